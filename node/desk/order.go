@@ -65,14 +65,26 @@ func (d *Desk) FindSupplier(typed string) (order.Supplier, error) {
 // SupplierNote returns the stand-in article under which a supplier's details hold what each order tells it, such as
 // the co-op's customer number, and that text.
 func SupplierNote(s *coop.State, supplier record.ID) (order.Article, string) {
-	a := order.Article{Code: supplierNoteCode, Name: supplierNoteCode}
+	return supplierDetail(s, supplier, supplierNoteCode)
+}
+
+// SupplierEmail is like [SupplierNote] for the address to which orders are sent.
+func SupplierEmail(s *coop.State, supplier record.ID) (order.Article, string) {
+	return supplierDetail(s, supplier, supplierEmailCode)
+}
+
+const (
+	supplierNoteCode  = "(order note)"
+	supplierEmailCode = "(order email)"
+)
+
+func supplierDetail(s *coop.State, supplier record.ID, code string) (order.Article, string) {
+	a := order.Article{Code: code, Name: code}
 	if supplier == (record.ID{}) { // the shelf
 		return a, ""
 	}
 	return a, s.Orders.DetailsOf(supplier, a).Description
 }
-
-const supplierNoteCode = "(order note)"
 
 func (orderSubject) identify(s *coop.State, id record.ID) Thing {
 	if o, ok := s.Orders.Orders.Get(id); ok {

@@ -131,7 +131,7 @@ func (d *Desk) describeSeriesRecord(r *record.Record) *reason.Reason {
 		return reason.New("order/says-standing", b.Series)
 	case order.KindDetails:
 		b, _ := decodeFields[order.DetailsBody](r)
-		if b.Code == supplierNoteCode {
+		if b.Code == supplierNoteCode || b.Code == supplierEmailCode {
 			return reason.New("order/says-note", b.Supplier)
 		}
 		return reason.New("order/says-details", b.Code)

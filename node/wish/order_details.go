@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
+	"coop/crdt/lazy"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -95,9 +96,11 @@ func (w DescribeArticle) readLimit(a order.Article) (int64, error) {
 type SetSupplierNote struct {
 	Supplier string `json:"supplier"`
 	Note     string `json:"note"` // empty removes it
+
+	Email *string `json:"email,omitempty"` // where orders are sent; it stays if it is omitted, and empty removes it
 }
 
-func (w SetSupplierNote) Statements(a *Author) ([]Statement, error) {
+func (w SetSupplierNote) Statements(a *Author) (all []Statement, err error) {
 	supplier, err := a.supplierToEdit(w.Supplier)
 	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
 		return nil, err
@@ -106,11 +109,23 @@ func (w SetSupplierNote) Statements(a *Author) ([]Statement, error) {
 	note := strings.TrimSpace(text.Lines(w.Note))
 	if len(note) > order.MaxDescriptionLen {
 		return nil, reason.New("order/long-field", "note", len(note), order.MaxDescriptionLen)
-	} else if note == was {
+	} else if note != was {
+		all = detailsStatement(supplier.ID, article, order.Details{Description: note})
+	}
+	article, was = desk.SupplierEmail(a.State, supplier.ID)
+	if email := strings.TrimSpace(*cmp.Or(w.Email, &was)); email != was {
+		if email != "" && !emailAddress().MatchString(email) {
+			return nil, reason.New("supplier/email", text.Begin(email, 60))
+		}
+		all = append(all, detailsStatement(supplier.ID, article, order.Details{Description: email})...)
+	}
+	if all == nil {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return detailsStatement(supplier.ID, article, order.Details{Description: note}), nil
+	return all, nil
 }
+
+var emailAddress = lazy.Regexp(`^[^\s@<>,;]{1,64}@[^\s@<>,;]{1,180}\.\pL{2,}$`)
 
 func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
 

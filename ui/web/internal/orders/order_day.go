@@ -33,6 +33,7 @@ type dayOrder struct {
 	deliveryPage
 	Name         string // of its supplier, or else its title
 	Email        string // see [orderEmail]
+	HasRecipient bool   // whether that has one
 	Cost         string
 	NeedsInvoice bool
 }
@@ -47,6 +48,18 @@ func (o dayOrder) Unweighed() []api.Packing {
 	waits := func(s api.Share) bool { return s.Reference != "" && !s.Recorded && !s.Collected && s.Quantity != "0" }
 	return slices.DeleteFunc(slices.Clone(o.Packings), func(p api.Packing) bool {
 		return !p.Weighed || !slices.ContainsFunc(p.Shares, waits)
+	})
+}
+
+// HasEstimates reports whether settling would charge a member for the ordered weight of loose goods or of a piece
+// whose article has been weighed for others.
+func (o dayOrder) HasEstimates() bool {
+	isMeasured := func(s api.Share) bool { return s.Measured != "" }
+	isEstimate := func(s api.Share) bool {
+		return s.Reference == "" && s.Quantity != "0" && !isMeasured(s) && !(s.Weighed && s.Recorded)
+	}
+	return slices.ContainsFunc(o.Packings, func(p api.Packing) bool {
+		return (p.Weighed || slices.ContainsFunc(p.Shares, isMeasured)) && slices.ContainsFunc(p.Shares, isEstimate)
 	})
 }
 
@@ -112,12 +125,14 @@ func showSupplyDay(v *api.View, r *kit.Visit, first order.Order) (out kit.Page, 
 		part.Prefix = o.ID.String() + ":"
 		if o.Status == order.Closed {
 			part.Email = orderEmail(v, r, all[i])
+			part.HasRecipient = supplierEmail(v, all[i].Order) != ""
 		}
 		d.Orders = append(d.Orders, part)
 	}
 	d.dayPage = newDayPage(v, r, v.JoinOrders(all), stored...)
 	d.Whole, d.Due = true, d.Order.DeliverBy <= v.Today().String()
 	if d.Made {
+		d.addAmounts(v, all...)
 		d.addCharges(v)
 		d.addMargin(v, stored)
 		d.trySettling(v, stored)

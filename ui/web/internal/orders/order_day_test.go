@@ -97,11 +97,12 @@ func (c hub) wantBalance(owner record.ID, want int64) {
 	}
 }
 
-// sendEmails selects each link that writes an email, and returns their texts.
+// sendEmails selects each link that writes an email, and returns their recipients and texts.
 func (b *baker) sendEmails() (texts string) {
-	for _, link := range regexp.MustCompile(`href="mailto:\?([^"]*)`).FindAllStringSubmatch(b.page, -1) {
-		query, _ := url.ParseQuery(html.UnescapeString(link[1]))
-		texts, b.clicks = texts+query.Get("body"), b.clicks+1
+	for _, link := range regexp.MustCompile(`href="mailto:([^?"]*)\?([^"]*)`).FindAllStringSubmatch(b.page, -1) {
+		query, _ := url.ParseQuery(html.UnescapeString(link[2]))
+		texts += "To: " + html.UnescapeString(link[1]) + "\n" + query.Get("body")
+		b.clicks++
 	}
 	return texts
 }
@@ -213,6 +214,65 @@ func TestBuyersWeekIsShort(t *testing.T) {
 	c.wantBalance(c.chi.See().State.People.Coop, 570)
 }
 
+// newDairyDay has a closed order, in which Chi wants 400 g of a cheese that is priced by 100 g, and twelve yoghurts.
+func newDairyDay(t *testing.T) hub {
+	c := newHub(t)
+	c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price,unit,case\n" +
+		"Village Dairy,1,Cheddar,20.00,kg,\nVillage Dairy,2,Brie,2.00,100 g,\nVillage Dairy,3,Yoghurt,0.40,pot,6\n")})
+	c.sync(c.bo, c.chi)
+	c.chi.Does(wish.FillBasket{Order: c.dairy, Lines: []wish.BasketLine{
+		{Code: "1", Count: "0.2"}, {Code: "2", Count: "4"}, {Code: "3", Count: "12"},
+	}})
+	c.sync(c.chi)
+	c.fill(c.chi, c.bees, "1")
+	c.awaitPickup()
+	return c
+}
+
+func TestDayPageHasEveryWeightAndAmount(t *testing.T) {
+	tier.Long(t)
+	c := newDairyDay(t)
+	b := c.atHome(c.bo)
+	b.page = b.Get(c.day)
+	brie, cheddar := "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":2", "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":1"
+	wantFields := func() {
+		t.Helper()
+		if !strings.Contains(b.page, `name="`+brie+`"`) || !strings.Contains(b.page, `name="`+cheddar+`"`) {
+			t.Errorf("a weight has no field:\n%s", webtest.MainText(b.page))
+		}
+	}
+	wantFields()
+	b.press("receive", nil, brie, "0.44")
+	webtest.WantText(t, b.page, "0.44 kg", "€34.50", "Some portions from Village Dairy are not weighed")
+	wantFields()
+	b.press("correct", url.Values{"order": {c.dairy}}, cheddar, "0.22")
+	webtest.WantText(t, b.page, "0.44 kg", "€35.00")
+	webtest.WantNoText(t, b.page, "not weighed")
+	b.press("settle", nil)
+	webtest.WantText(t, b.page, "€35.00", "Refund or charge members")
+	c.sync(c.bo)
+	c.wantBalance(c.chi.See().Me.ID, 5000-3500)
+}
+
+func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
+	tier.Long(t)
+	c := newDairyDay(t)
+	b := c.atHome(c.bo)
+	webtest.WantText(t, b.Get(c.day), "Add their email address: Village Dairy")
+	c.bo.Refuses(wish.SetSupplierNote{Supplier: "Village Dairy", Email: new("the dairy")}, "supplier/email")
+	dairy := order.SupplierID(c.bo.See().State.People.Coop, "Village Dairy")
+	b.Post("/suppliers/"+dairy.String(), "do", "note", "email", "orders@dairy.example")
+	c.bo.Does(wish.SetSupplierNote{Supplier: "Village Dairy", Note: "Back door"}) // the address stays
+	b.page = b.Get(c.day)
+	webtest.WantNoText(t, b.page, "Add their email address: Village Dairy")
+	emails := b.sendEmails()
+	for _, want := range []string{"To: orders@dairy.example", "2 cases, each of 6 × Yoghurt", "4 × Brie (100 g)"} {
+		if strings.Count(emails, want) != 1 {
+			t.Errorf("want %q once in the emails:\n%s", want, emails)
+		}
+	}
+}
+
 func TestDayIsSignedWholeOrNotAtAll(t *testing.T) {
 	tier.Long(t)
 	c := newHub(t)
@@ -305,6 +365,7 @@ func hubForms(t *testing.T, covered map[string]bool) {
 	f.Send("/suppliers/"+webtest.LatestOrder(c.bo).Supplier.String(), "note", "note", "Customer 4711")
 	f.Send(c.day, "close-all")
 	f.Send(c.day, "receive")
+	f.Send(c.day, "correct", "order", c.farm, "p:"+c.farm+":1", "19")
 	f.Send(c.day, "invoices", "amount:"+c.farm, "20")
 	f.Send(c.day, "settle")
 }

@@ -130,12 +130,23 @@ type deliveryPage struct {
 	FromDay  bool         // whether to return to the pickup day
 
 	portions int // of goods that are sold by weight
+	measured int // the portions of pieces that can be billed by weight or volume
 }
 
+// maxPortions is how many weights of each kind a form has fields for.
+const maxPortions = 200
+
 // WeighsAll reports whether the form for the delivery has room for the weights of all portions.
-func (d deliveryPage) WeighsAll() bool {
-	const maxPortions = 200
-	return d.portions <= maxPortions
+func (d deliveryPage) WeighsAll() bool { return d.portions <= maxPortions }
+
+// MeasuresAll is like WeighsAll for the [deliveryPage.Measurable] articles.
+func (d deliveryPage) MeasuresAll() bool { return d.measured <= maxPortions }
+
+// Measurable returns the articles whose pieces can be billed by weight or volume, such as cheese priced by 100 g.
+func (d deliveryPage) Measurable() []api.Packing {
+	return slices.DeleteFunc(slices.Clone(d.Packings), func(p api.Packing) bool {
+		return p.MeasuredIn == "" || len(p.Shares) == 0
+	})
 }
 
 // IsShort reports whether all fields of the delivery fit on about one screen.
@@ -149,6 +160,8 @@ func newDeliveryPage(v *api.View, o api.OrderA) deliveryPage {
 	for _, p := range d.Packings {
 		if p.Weighed {
 			d.portions += len(p.Shares)
+		} else if p.MeasuredIn != "" {
+			d.measured += len(p.Shares)
 		}
 	}
 	return d

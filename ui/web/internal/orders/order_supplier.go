@@ -48,6 +48,8 @@ type supplierPage struct {
 	Search, Category, Sort string
 	Page, Pages            int // counted from 1
 	MayManage              bool
+	Email                  string // where orders are sent
+	AsksEmail              bool   // whether the user has come to enter that
 }
 
 func showSupplier(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -63,6 +65,8 @@ func showSupplier(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 		d.Pages = max(1, (d.Matching+catalogueRows-1)/catalogueRows)
 	}
+	_, d.Email = desk.SupplierEmail(v.State, d.Supplier.ID)
+	d.AsksEmail = r.FormValue("ask") == "email"
 	return kit.Page{Template: "supplier", Title: "Catalogue of {0}", TitleArg: d.Supplier.Name, Data: d,
 		Style: orderStyle}, nil
 }

@@ -22,8 +22,17 @@ func supplierNote(v *api.View, o api.Order) (note string) {
 	return note
 }
 
+// supplierEmail returns the address to which an order is sent, or "" if no buyer has entered one.
+func supplierEmail(v *api.View, o api.Order) (address string) {
+	if o.Supplier != nil {
+		_, address = desk.SupplierEmail(v.State, o.Supplier.ID)
+	}
+	return address
+}
+
 func saveSupplierNote(v *kit.Visit) (string, error) {
-	next, err := v.Sign(wish.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note")})
+	w := wish.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note"), Email: v.Edited("email")}
+	next, err := v.Sign(w)
 	return next, kit.IgnoreUnchanged(err)
 }
 
@@ -32,20 +41,34 @@ func saveSupplierNote(v *kit.Visit) (string, error) {
 func orderEmail(v *api.View, r *kit.Visit, o api.OrderA) string {
 	var lines []string
 	for _, a := range o.ToOrder() {
-		goods := "× " + desk.WithSize(a.Name, a.Measure)
-		if a.Weighed {
-			goods = "kg " + a.Name
-		}
-		lines = append(lines, fmt.Sprintf("%s %s [%s]", r.Language.Number(a.Ordered), goods, a.Code))
+		lines = append(lines, fmt.Sprintf("%s [%s]", describeOrdered(r, a), a.Code))
 	}
 	when := r.Language.Say("Please deliver before {0}.", r.FormatDate("Monday 2 January", *o.Pickup)+", "+
 		r.FormatDate("15:04", *o.Pickup))
 	body := strings.TrimSpace(strings.Join([]string{when, strings.Join(lines, "\n"), supplierNote(v, o.Order)}, "\n\n"))
 	query := url.Values{"subject": {v.State.People.Name + ": " + o.Title},
 		"body": {strings.ReplaceAll(body, "\n", "\r\n")}}
-	link := "mailto:?" + strings.ReplaceAll(query.Encode(), "+", "%20")
+	link := "mailto:" + url.PathEscape(supplierEmail(v, o.Order)) + "?" +
+		strings.ReplaceAll(query.Encode(), "+", "%20")
 	if lines == nil || len(link) > maxEmailLink {
 		return ""
 	}
 	return link
+}
+
+// describeOrdered says how much of an article is ordered, so that a supplier cannot mistake pieces for cases.
+func describeOrdered(r *kit.Visit, a api.OrderArticle) string {
+	goods := func(quantity string) string {
+		if a.Weighed {
+			return r.Language.Number(quantity) + " kg " + a.Name
+		}
+		return r.Language.Number(quantity) + " × " + desk.WithSize(a.Name, a.Measure)
+	}
+	switch {
+	case a.Loose || (!a.Weighed && a.Case == "1"):
+		return goods(a.Ordered)
+	case a.Cases == 1:
+		return r.Language.Say("1 case of {0}", goods(a.Case))
+	}
+	return r.Language.Say("{0} cases, each of {1}", fmt.Sprint(a.Cases), goods(a.Case))
 }

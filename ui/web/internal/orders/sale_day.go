@@ -26,8 +26,28 @@ type dayPage struct {
 	CashBoxes []api.Who
 	Doubted   string // see [confirmDoubts]
 	Coin      string
-	Whole     bool               // whether it has all orders of the day
-	Ticks     map[record.ID]bool // the members who can be ticked
+	Whole     bool                 // whether it has all orders of the day
+	Ticks     map[record.ID]bool   // the members who can be ticked
+	Amounts   map[record.ID]string // what each member pays for the goods that have arrived
+}
+
+// addAmounts sums what each member is charged for the orders that are delivered or settled.
+func (d *dayPage) addAmounts(v *api.View, orders ...api.OrderA) {
+	unit, _ := v.State.People.Unit(d.Order.Unit)
+	sums := map[record.ID]int64{}
+	for _, o := range orders {
+		if o.Status != order.Delivered.String() && o.Status != order.Settled.String() {
+			continue
+		}
+		for _, m := range o.Members {
+			charge, _ := ledger.ParseAmount(m.Charge, unit) // the view formatted it
+			sums[m.Who.ID] += charge
+		}
+	}
+	d.Amounts = map[record.ID]string{}
+	for id, sum := range sums {
+		d.Amounts[id] = ledger.FormatAmount(sum, unit)
+	}
 }
 
 // usedCoin returns the smallest coin to which cash for an order was rounded, or "".
@@ -50,8 +70,14 @@ func showDay(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return showSupplyDay(v, r, o)
 	}
 	day, err := api.SaleDayR.Answer(v, api.SaleDayQ{ID: o.ID.String()})
-	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: newDayPage(v, r, day, o),
-		Live: "requests", Style: orderStyle}, err
+	d := newDayPage(v, r, day, o)
+	if err == nil && d.Made && len(d.Members) > 0 {
+		var whole api.OrderA
+		whole, err = api.OrderR.Answer(v, api.OrderQ{ID: o.ID.String(), Members: true})
+		d.addAmounts(v, whole)
+	}
+	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests",
+		Style: orderStyle}, err
 }
 
 func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order) dayPage {
