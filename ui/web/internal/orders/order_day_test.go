@@ -214,9 +214,8 @@ func TestBuyersWeekIsShort(t *testing.T) {
 	c.wantBalance(c.chi.See().State.People.Coop, 570)
 }
 
-// newDairyDay has a closed order, in which Chi wants 400 g of a cheese that is priced by 100 g, and twelve yoghurts.
-func newDairyDay(t *testing.T) hub {
-	c := newHub(t)
+// orderDairy has Chi order 200 g of Cheddar, 400 g of a cheese that is priced by 100 g, and twelve yoghurts.
+func (c hub) orderDairy() {
 	c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price,unit,case\n" +
 		"Village Dairy,1,Cheddar,20.00,kg,\nVillage Dairy,2,Brie,2.00,100 g,\nVillage Dairy,3,Yoghurt,0.40,pot,6\n")})
 	c.sync(c.bo, c.chi)
@@ -224,6 +223,12 @@ func newDairyDay(t *testing.T) hub {
 		{Code: "1", Count: "0.2"}, {Code: "2", Count: "4"}, {Code: "3", Count: "12"},
 	}})
 	c.sync(c.chi)
+}
+
+// newDairyDay has closed orders with Chi's dairy goods and a jar of honey.
+func newDairyDay(t *testing.T) hub {
+	c := newHub(t)
+	c.orderDairy()
 	c.fill(c.chi, c.bees, "1")
 	c.awaitPickup()
 	return c
@@ -375,6 +380,7 @@ func hubPages(t *testing.T, ctx context.Context) {
 	c.fill(c.chi, c.farm, "1")
 	c.request("José Núñez")
 	c.request("Zoë O'Neill")
+	c.orderDairy()
 	c.awaitPickup()
 	b := &baker{User: webtest.OpenTab(t, ctx, c.bo).User, t: t, buys: true}
 	b.page = b.Get(c.day)
