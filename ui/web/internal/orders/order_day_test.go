@@ -250,7 +250,7 @@ func TestDayPageHasEveryWeightAndAmount(t *testing.T) {
 	b.press("receive", nil, brie, "0.44")
 	webtest.WantText(t, b.page, "0.44 kg", "€34.50", "Some portions from Village Dairy are not weighed")
 	wantFields()
-	b.press("correct", url.Values{"order": {c.dairy}}, cheddar, "0.22")
+	b.press("correct", url.Values{"order": {c.dairy}}, cheddar, "0.22", brie, "440 g", c.dairy+":portioned", "1")
 	webtest.WantText(t, b.page, "0.44 kg", "€35.00")
 	webtest.WantNoText(t, b.page, "not weighed")
 	b.press("settle", nil)
