@@ -52,7 +52,10 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.FromHome.explainAbsence(d.Rows)
 	d.Folder = describeFolder(r)
 	d.Uncertain = v.PingDue() && d.Provisional == 0
-	const live = "word warnings overview relay-state folder-state"
+	live := "word warnings overview relay-state"
+	if d.Folder != nil && d.Folder.Path != "" {
+		live += " folder-state"
+	}
 	return kit.Page{Template: "sync", Title: "Sync", Data: d, Style: "sync", Live: live}, nil
 }
 
