@@ -13,7 +13,8 @@ import (
 // isolated.
 func CheckHarmless(t *testing.T, path, page string) *html.Node {
 	t.Helper()
-	root, err := html.Parse(strings.NewReader(page))
+	readNoscript := html.ParseOptionEnableScripting(false) // or its elements would be one text
+	root, err := html.ParseWithOptions(strings.NewReader(page), readNoscript)
 	if err != nil {
 		t.Fatal(err)
 	}
