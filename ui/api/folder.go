@@ -32,7 +32,7 @@ type FolderA struct {
 
 func (s *Server) folder(context.Context, Nothing) (FolderA, error) {
 	if s.process.Letterbox == nil {
-		return FolderA{}, reason.New("node/no-network")
+		return FolderA{Problem: localizeReason(s.plainSpeaker, reason.New("node/no-network"))}, nil
 	}
 	out, failure := s.process.Letterbox.Status()
 	if failure != nil {
