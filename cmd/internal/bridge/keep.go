@@ -28,11 +28,22 @@ type keeper struct {
 func (b *Bridge) Resume() {
 	b.switching.Lock()
 	defer b.switching.Unlock()
-	isOn := false
-	b.report(b.locked(func() error { isOn = b.store != nil && b.store.On; return nil }))
-	if isOn {
+	if b.isKeptOn() {
 		b.keep()
 	}
+}
+
+// isKeptOn reports whether [Bridge.Start] was called, in any run, and not undone.
+func (b *Bridge) isKeptOn() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.store != nil && b.store.On
+}
+
+func (b *Bridge) hasKeeper() bool {
+	b.switching.Lock()
+	defer b.switching.Unlock()
+	return b.keeper != nil
 }
 
 // Start serves in the background until [Bridge.Stop] is called, and makes [Bridge.Resume] do the same. If the bridge is

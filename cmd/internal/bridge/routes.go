@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 
+	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -30,6 +31,10 @@ func (b *Bridge) Handler(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case api.Base + ServeR.Path:
+			if b.hasKeeper() { // even if it has not begun to serve yet
+				b.respond(w, r, nil, reason.New("automerge/running"))
+				return
+			}
 			begun := false
 			err := b.Serve(r.Context(), func(a Address) { begun = true; b.respond(w, r, a, nil) })
 			if begun {

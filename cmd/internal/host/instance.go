@@ -106,6 +106,7 @@ func (h *Host) start(
 			stop()
 		},
 	}
+	f.bridge.Resume()
 	i.handler = f.bridge.Handler(api.New(f.node, words.English, process))
 	i.ui.Attach(f.node, process)
 	listener, err := api.Listen(keys.Socket(dir))
