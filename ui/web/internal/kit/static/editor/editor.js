@@ -67,7 +67,9 @@ function createView(typing) {
       }),
       EditorView.updateListener.of(update => {
         const own = update.transactions.filter(tr => !tr.annotation(Transaction.remote))
-        if (own.length || update.focusChanged) link.changed()
+        const isKey = own.length > 0 && own.every(tr => tr.isUserEvent('input.type'))
+        if (isKey && !document.hidden) link.typed()
+        else if (own.length || update.focusChanged) link.changed()
         else if (update.geometryChanged) refreshChooser(update.view, link)
       }),
     ],
@@ -169,7 +171,11 @@ async function start() {
   document.getElementById('say')?.removeAttribute('action') // so that posting a comment returns to the editor
   addEventListener('click', saveBeforeLeaving)
   addEventListener('beforeunload', event => { if (!link.stored) event.preventDefault() })
-  addEventListener('pagehide', () => link.stop())
+  document.addEventListener('visibilitychange', () => link.catchUp())
+  addEventListener('pagehide', () => {
+    link.catchUp()
+    link.stop()
+  })
   // A browser allows six connections to one server, so a hidden tab gives its stream back.
   document.addEventListener('visibilitychange', async () => {
     if (!document.hidden) return link.start()

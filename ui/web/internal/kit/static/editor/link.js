@@ -57,6 +57,7 @@ export class Link {
   #wanted = false
   #opening = false
   #pushing = false
+  #awaitsPaint = false
   #staleRev = -1
   #sentCaret = -1
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -91,6 +92,21 @@ export class Link {
     this.#store()
     this.screen.refresh()
     this.#push()
+  }
+
+  /** Is like changed, but lets the browser paint a key before it stores and sends the typing. */
+  typed() {
+    if (this.#awaitsPaint) return
+    this.screen.refresh()
+    this.#awaitsPaint = true
+    requestAnimationFrame(() => setTimeout(() => this.catchUp()))
+  }
+
+  /** Does now what typed has put off. It must be called when the page is hidden, which then paints nothing. */
+  catchUp() {
+    if (!this.#awaitsPaint) return
+    this.#awaitsPaint = false
+    this.changed()
   }
 
   /**
