@@ -531,7 +531,7 @@ func TestForeignSnapshotIsDiscarded(t *testing.T) {
 	want := replay(t, all).State().Digest()
 	_, others := live(t, 8, 60)
 	later := cached(replay(t, all))
-	later.Fold[9]++ // the version number, which follows a list header and an array header
+	later.Fold[10]++ // the version number, which follows the headers of a list, an array and a one-byte integer
 	for name, snapshot := range map[string]coop.Stored{
 		"another version":            later,
 		"another co-op":              cached(replay(t, others)),
