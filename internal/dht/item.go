@@ -49,7 +49,7 @@ type Item struct {
 	leases map[netip.AddrPort]putTerm // from the last call of Read
 }
 
-// putTerm is what a node requires of the next put.
+// putTerm is a node's condition for the next put.
 type putTerm struct {
 	token string
 	seq   int64

@@ -112,7 +112,7 @@ type Status struct {
 	Warning  *reason.Reason `json:"-"`        // set when this device nears its limit for the document
 }
 
-// Kept is what a client keeps so that a reload or a crash loses no typing. See [Hub.Open].
+// Kept is the state that a client stores so that a reload or a crash loses no typing. See [Hub.Open].
 type Kept struct {
 	Text    string      `json:"text"`    // the text when it was last saved
 	Version []record.ID `json:"version"` // from the last update

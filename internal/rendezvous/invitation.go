@@ -14,7 +14,7 @@ const (
 	clockSlack     = time.Hour // by which a newcomer's clock may be behind the inviter's
 )
 
-// An Invitation is what the note of an invitation code needs. It cannot be used to join.
+// An Invitation holds the values for the note of an invitation code. It cannot be used to join.
 type Invitation struct {
 	Key       record.Key `json:"key"`
 	Secret    secret     `json:"secret"`

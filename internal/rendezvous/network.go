@@ -59,7 +59,7 @@ type Router interface {
 	Forward(ctx context.Context, port uint16) (outside netip.Addr, release func())
 }
 
-// Coop is what the node knows about its co-op at one moment.
+// Coop is the node's view of its co-op at one moment.
 type Coop struct {
 	Joined   bool // whether this device holds the records, and is authorized
 	Admitted bool // whether that is also committed

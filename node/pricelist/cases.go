@@ -64,7 +64,7 @@ func (r *rowReader) completeCase(row listing.Row, casePrice *big.Rat, scale int)
 	}
 }
 
-// A casePrice is what was made of the price of one row's case.
+// A casePrice is the interpretation of the price of one row's case.
 type casePrice struct {
 	listed, each *big.Rat // each is for a piece or a kilogram
 	scale        int

@@ -15,7 +15,7 @@ import (
 	"coop/ui/api"
 )
 
-// A folder is what a node knows about the files in one folder. One goroutine uses it.
+// A folder is a node's view of the files in one folder. One goroutine uses it.
 type folder struct {
 	node    *node.Node
 	courier courier.Courier

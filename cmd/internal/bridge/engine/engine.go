@@ -61,7 +61,7 @@ type Text struct {
 	Version []record.ID `json:",omitempty"` // the signed version under it; if empty, a [Typing] never has a Base
 }
 
-// Typing is what some runs do to a text.
+// Typing is the effect of some runs on a text.
 type Typing struct {
 	Spans    int       // how many it covers, at least one
 	Splices  []Splice  `json:",omitempty"` // ascending and disjoint

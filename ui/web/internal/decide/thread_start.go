@@ -10,7 +10,7 @@ import (
 	"coop/ui/api"
 )
 
-// threadStart is what the form for a proposal takes over from the thread that it continues.
+// threadStart holds the values that the form for a proposal takes from the thread that it continues.
 type threadStart struct {
 	Discussion *api.Discussion // the discussion that is put to a vote, or nil
 	Carried    bool            // whether the form starts with that discussion's text
