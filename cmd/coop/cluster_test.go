@@ -126,9 +126,9 @@ func newerProgram(t *testing.T) string {
 		{File: records, Old: "case h.Version != Version:", New: "case h.Version != 1 && h.Version != Version:"},
 		{File: "crdt/proposal/body.go", Old: `"proposal/withdraw"`, New: `"proposal/retract"`},
 		// This forces the state to be rebuilt.
-		{File: "crdt/member/rules.go", Old: "const Rules = 6", New: "const Rules = 7"},
+		{File: "crdt/member/rules.go", Old: "const Rules = 7", New: "const Rules = 8"},
 		// This lets today's program join.
-		{File: "node/start/found.go", Old: "(later.rules, member.Rules)", New: "(later.rules, 6)"},
+		{File: "node/start/found.go", Old: "(later.rules, member.Rules)", New: "(later.rules, 7)"},
 	}
 	path := filepath.Join(t.TempDir(), "coop")
 	check(t, coopbin.BuildEdited(path, edits, "-gcflags=coop/...=-N -l -dwarf=false"))

@@ -92,6 +92,15 @@ const SettledBoards Feature = "settled-boards"
 // Networks is the feature of rules version 6 by which co-ops pay each other's members.
 const Networks Feature = "networks"
 
+// The features of rules version 7.
+const (
+	BoardConsents   Feature = "board-consents"   // minutes undo nothing that a signer saw; a changed vote signs nothing
+	OwnPosts        Feature = "own-posts"        // a board cannot fill a post whose holder another board chose
+	NetworkRequests Feature = "network-requests" // a sole coordinator requests a payment, and someone else approves it
+	NetworkUnits    Feature = "network-units"    // unlike units trade only if the vote stated their rate
+	FiledReturns    Feature = "filed-returns"    // a treasurer records a filed VAT return
+)
+
 // features has the version of the rules that introduced each feature.
 var features = map[Feature]int64{
 	Trading: 2, Polls: 2, Meetings: 2, Profiles: 2, Bookkeeping: 2, OwnRoles: 2, Discussions: 2, PhoneApp: 2,
@@ -112,6 +121,8 @@ var features = map[Feature]int64{
 	SealedTexts: 5, SettledOrders: 5, ClientWork: 5,
 
 	SettledBoards: 6, Networks: 6,
+
+	BoardConsents: 7, OwnPosts: 7, NetworkRequests: 7, NetworkUnits: 7, FiledReturns: 7,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.
