@@ -3,6 +3,7 @@ package coop_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -102,10 +103,23 @@ func (b boardroom) disturbances(id record.ID) (all []disturbance) {
 }
 
 // TestBoardsResultStandsInEveryOrder is [TestDeclaredResultStandsInEveryOrder] for a board. Every order must end as
-// the item did on the chair's device.
+// the item did on the chair's device. From rules 7 on, it awaits another signature if Gus has taken back the third.
 func TestBoardsResultStandsInEveryOrder(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
+	for _, rules := range []int64{6, member.Rules} {
+		checkBoardsResultInEveryOrder(t, rules)
+	}
+}
+
+// gusOpposesLast reports whether the last ballot of Gus's before the conclusion in a story is his no from home.
+func gusOpposesLast(story string) bool {
+	before := story[:strings.LastIndex(story, proposal.KindConclude)]
+	inFavour := max(strings.LastIndex(before, proposal.KindBallot), strings.LastIndex(before, "Gus votes 1"))
+	return strings.LastIndex(before, "Gus votes 0") > inFavour
+}
+
+func checkBoardsResultInEveryOrder(t *testing.T, rules int64) {
 	for name, c := range map[string]struct {
 		want proposal.Status
 		meet func(b boardroom, id record.ID)
@@ -135,7 +149,7 @@ func TestBoardsResultStandsInEveryOrder(t *testing.T) {
 			b.endInRoom(id, named(2, b.cy, b.gus), named(1, b.bo))
 		}},
 	} {
-		b := newBoardroomIn(t, member.Rules)
+		b := newBoardroomIn(t, rules)
 		id := b.fridge()
 		if name == "election" {
 			id = b.opens(b.dee, b.electionTerms(tally.TypeApprove, 1, b.dee, b.bo), fill("chair"), byBoard)
@@ -151,6 +165,10 @@ func TestBoardsResultStandsInEveryOrder(t *testing.T) {
 		b.ana.pull(b.bo)
 		want := result(&b.bo.c.State().Acts)
 		orders := b.everyOrder(start, b.bo.held[known:], others, func(a *coop.Acts, story string) {
+			want := want
+			if name == "amended and carried" && member.BoardConsents.In(rules) && gusOpposesLast(story) {
+				want = strings.NewReplacer("passed", "open", " 300 ", " 0 ").Replace(want)
+			}
 			if got := result(a); got != want {
 				t.Fatalf("%s: got %s, want %s after: %s", name, got, want, story)
 			}
@@ -302,7 +320,7 @@ func TestBoardsOpenBudgetPaysNoDirector(t *testing.T) {
 }
 
 func TestOneOfficerCannotPassAnItemThatTheyRestored(t *testing.T) {
-	b := newBoardroomIn(t, member.Rules)
+	b := newBoardroomIn(t, 6) // later rules restore nothing for one signature under the minutes
 	dropped, amended := b.fridge(), b.fridge()
 	items := []record.ID{dropped, amended}
 	for _, id := range items {

@@ -240,6 +240,7 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 		s.markings.Put(v.ID, m)
 	}
 	if v.Late && poll.BoardItem(p) {
+		s.addSigner(poll, by.ID, v)
 		return []record.ID{p.ID}, nil // see [State.Supporters]
 	} else if v.Late {
 		return nil, nil

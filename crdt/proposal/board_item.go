@@ -69,7 +69,8 @@ func (s *State) checkBoardItem(people *member.State, t Terms, others []Effect) (
 	case !fills || t.Type != tally.TypeApprove || len(AllEffects(others, t.Choices)) > 1:
 		return nil, reason.New("board/item-type")
 	}
-	return nil, s.checkPost(people, fill.Role)
+	d, _ := DelegationOf(t.Effects)
+	return nil, s.checkPost(people, d.Board, fill.Role)
 }
 
 // recordVotes stores the directors' votes on which both officers agree. A director's own ballot comes before it.

@@ -10,8 +10,9 @@ import (
 
 // A post is a role without powers that a board fills, such as its chair.
 
-// checkPost fails unless a board may elect to a role: it has no powers, and no holder whom the members chose.
-func (s *State) checkPost(people *member.State, role string) error {
+// checkPost fails unless a board may elect to a role: it has no powers, and no holder whom the members or another board
+// chose.
+func (s *State) checkPost(people *member.State, board, role string) error {
 	if _, _, isSeat := people.SeatsOf(role); isSeat || people.RoleSigns(role) {
 		return reason.New("board/post", role)
 	}
@@ -20,7 +21,29 @@ func (s *State) checkPost(people *member.State, role string) error {
 			return reason.New("board/members-role", role, holder)
 		}
 	}
+	if holder, other, taken := s.OtherBoardsChoice(people, board, role); taken && people.Has(member.OwnPosts) {
+		return reason.New("board/others-post", role, holder, other.Name)
+	}
 	return nil
+}
+
+// OtherBoardsChoice returns a holder of a role whom another board than the named one chose, and that board.
+func (s *State) OtherBoardsChoice(people *member.State, board, role string) (record.ID, member.Board, bool) {
+	for _, holder := range people.Appointed(role) {
+		other, exists := s.ChoosingBoard(people, role, holder)
+		if exists && member.NameID(other.Name) != member.NameID(board) {
+			return holder, other, true
+		}
+	}
+	return record.ID{}, member.Board{}, false
+}
+
+// ChoosingBoard returns the board whose election gave a holder their role, if that board still exists.
+func (s *State) ChoosingBoard(people *member.State, role string, holder record.ID) (member.Board, bool) {
+	p, _ := s.Proposals.Get(s.TermOf(role, holder).Election)
+	d, _ := DelegationOf(p.Effects)
+	board, err := people.Board(d.Board)
+	return board, err == nil && s.ChosenByBoard(role, holder)
 }
 
 // ChosenByBoard reports whether a holder of a role has it from a board's election.
@@ -43,11 +66,11 @@ func fillPost(on Subjects, p Proposal, e Effect) error {
 	if p.Status == StatusPassed { // and not a trial
 		on.People.EndRoleAsHelper(role)
 	}
-	if err := s.checkPost(on.People, role); err != nil {
+	d, _ := DelegationOf(p.Effects)
+	if err := s.checkPost(on.People, d.Board, role); err != nil {
 		return err
 	}
 	if poll := s.PollOf(p.ID); poll.Board.Applies {
-		d, _ := DelegationOf(p.Effects)
 		poll.Board.Filled = on.People.Acts
 		_, poll.Board.Elections = s.IncomingDirectors(on.People, d.Board)
 		s.updatePoll(poll)

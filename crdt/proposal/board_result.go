@@ -38,44 +38,68 @@ func (s *State) asVoterSaw(descends ancestry, p Proposal, ballot record.ID) Prop
 }
 
 // rewind undoes the withdrawal or lapse of a board's item, and its author's amendments, unless the act has seen them.
-// The act must be an officer's, or a director's nomination, which resumes no meeting but their board's.
 func (a *roomAct) rewind(id record.ID) {
-	if !a.boardItems.Has(id) {
-		return
+	if a.mayRewind(id) && !a.meeting.Final {
+		a.restore(seenBy(a.descends, a.r.ID))
 	}
-	ended := a.load(id) != nil
+}
+
+// mayRewind loads a board's item, and reports whether it is unconcluded and the act comes from its room. The act must
+// be an officer's, or a director's nomination, which resumes no meeting but their board's.
+func (a *roomAct) mayRewind(id record.ID) bool {
+	if !a.boardItems.Has(id) {
+		return false
+	}
+	_ = a.load(id) // it may have ended
 	d, _ := DelegationOf(a.p.Effects)
 	resumesOther := a.meeting.Cancelled && member.NameID(a.BoardOfMeeting(a.meeting.ID)) != member.NameID(d.Board)
-	inRoom := a.isOfficer(a.by.ID) || (a.r.Kind == KindNominate && contains(a.p.Voters, a.by.ID) && !resumesOther)
-	if !inRoom || a.meeting.Final || a.item.Concluded() {
-		return
-	}
-	restores := ended || a.hasUnseenAmendment()
-	end := a.p.Decided
+	nominates := a.r.Kind == KindNominate && contains(a.p.Voters, a.by.ID) && !resumesOther
+	return (a.isOfficer(a.by.ID) || nominates) && !a.item.Concluded()
+}
+
+// endedUnseen reports whether the loaded item is shelved, by a record that was not seen.
+func (a *roomAct) endedUnseen(seen func(record.ID) bool) bool {
+	return a.Shelved(a.p) && !seen(a.p.Decided)
+}
+
+// restore undoes the loaded item's end and its latest amendments, unless they were seen.
+func (a *roomAct) restore(seen func(record.ID) bool) {
+	ended := !a.Unclosed(a.p.ID)
+	restores := ended || a.hasUnseenAmendment(seen)
 	if ended {
-		if !a.Shelved(a.p) || a.descends(a.r.ID, end) {
+		if !a.endedUnseen(seen) {
 			return
 		}
+		end := a.p.Decided
+		a.noteUndone(end)
 		a.revive()
 		a.editBallots(func(v *Vote) { v.Late = v.Late && (a.descends(v.ID, end) || a.MarkingOf(*v).Revision == 0) })
 		a.admitVoters()
 	}
-	for a.hasUnseenAmendment() {
+	for a.hasUnseenAmendment(seen) {
+		a.noteUndone(a.latestRuling().Record)
 		a.undoAmendment()
 	}
 	a.poll.Board.Restored = a.poll.Board.Restored || restores
 	a.putCounted(a.p, a.poll)
-	a.Items.Put(id, a.item)
+	a.Items.Put(a.p.ID, a.item)
 }
 
-// hasUnseenAmendment reports whether the item's latest revision is not from the floor, and the act has not seen it.
-func (a *roomAct) hasUnseenAmendment() bool {
+// hasUnseenAmendment reports whether the item's latest revision is not from the floor, and was not seen.
+func (a *roomAct) hasUnseenAmendment(seen func(record.ID) bool) bool {
 	if len(a.poll.Revisions) == 0 || a.poll.Procedure.Secret {
 		return false
 	}
+	ruling := a.latestRuling()
+	fromFloor := ruling.Record == a.poll.Revisions[len(a.poll.Revisions)-1].Amendment
+	return !fromFloor && !seen(ruling.Record)
+}
+
+// latestRuling returns the ruling that made the latest revision of an amended item.
+func (a *roomAct) latestRuling() Ruling {
 	amendment := a.poll.Revisions[len(a.poll.Revisions)-1].Amendment
 	ruling, _ := a.Rulings.Get(AmendmentKey{Poll: a.p.ID, Amendment: amendment})
-	return ruling.Record != amendment && !a.descends(a.r.ID, ruling.Record)
+	return ruling
 }
 
 // undoAmendment returns to the previous revision and its ballots. The next amendment gets the same number, so the
@@ -156,6 +180,7 @@ func (c *sitting) settle(seen func(record.ID) bool) {
 		return
 	}
 	c.editBallots(func(v *Vote) { v.Late = v.Late || !seen(v.ID) })
+	c.fixSigners()
 	out := c.poll.Board.Declined(seen)
 	for _, option := range c.poll.departed(c.people) {
 		if sawLeave(c.people, c.poll.Choices[option].Person, seen) {
@@ -173,8 +198,14 @@ func (s *State) SignMinutes(
 ) (meeting.Meeting, error) {
 	a := &roomAct{sitting: sitting{State: s, people: people}, meetings: meetings, by: by, r: r, descends: descends}
 	items := s.PollsOfMeeting(SignedBody[meeting.SignBody](r.Body).Meeting)
+	jointly := people.Has(member.BoardConsents)
 	for _, id := range items {
-		a.rewind(id)
+		switch {
+		case !jointly:
+			a.rewind(id)
+		case a.mayRewind(id) && a.endedUnseen(seenBy(descends, r.ID)):
+			a.resumeMeeting() // the item waits for the second signature
+		}
 	}
 	m, err := meetings.Apply(people, by, r)
 	if err != nil || !m.Final {
@@ -182,6 +213,10 @@ func (s *State) SignMinutes(
 	}
 	seen := seenBy(descends, m.Signatures[0].Record, r.ID)
 	for _, id := range items {
+		if jointly && a.mayRewind(id) {
+			a.restore(seen)
+			a.acceptUndoing(seen)
+		}
 		if s.boardItems.Has(id) && a.load(id) == nil {
 			a.seatAsSeen(seen)
 			a.settle(seen)

@@ -129,7 +129,7 @@ func (s *State) lapseAll(people *member.State, m meeting.Meeting, at record.ID) 
 // Lapses reports whether p would lapse if its meeting's minutes became final, or the tellers closed it, now.
 func (s *State) Lapses(people *member.State, p Proposal) bool {
 	c := sitting{s, people, p, s.PollOf(p.ID)}
-	return s.AwaitsMeeting(p.ID) && !(c.poll.BoardItem(p) && c.carries())
+	return s.AwaitsMeeting(p.ID) && (!c.poll.BoardItem(p) || !c.carries() || s.hasUndone(p.ID))
 }
 
 func (s *State) leaveUndecided(people *member.State, id, at record.ID, why End) {

@@ -82,6 +82,11 @@ func (a *roomAct) revive() {
 	a.poll.Procedure.Changes = slices.DeleteFunc(slices.Clone(a.poll.Procedure.Changes), func(c Change) bool {
 		return c.Kind == KindWithdrawPoll
 	})
+	a.resumeMeeting()
+}
+
+// resumeMeeting undoes the cancellation of the loaded item's meeting, if there was one.
+func (a *roomAct) resumeMeeting() {
 	if a.meeting.Cancelled {
 		a.meetings.Resume(a.meeting)
 		a.OpenMeeting(a.meeting.ID)
