@@ -143,6 +143,8 @@ type Decisions struct {
 	ReordersAgenda  bool // the items of an agenda can be moved
 	GuardsPosts     bool // a board cannot fill the members' roles, and its posts never become seats
 	BoardPurchases  bool // a board's budget needs no payee
+	JointMinutes    bool // a board's minutes undo nothing that a signer saw, and a changed vote signs nothing
+	OwnPosts        bool // a board cannot fill another board's post
 }
 
 func decisionsIn(rules int64) Decisions {
@@ -159,6 +161,8 @@ func decisionsIn(rules int64) Decisions {
 		ReordersAgenda:  member.DeclaredResults.In(rules),
 		GuardsPosts:     member.SettledBoards.In(rules),
 		BoardPurchases:  member.SettledBoards.In(rules),
+		JointMinutes:    member.BoardConsents.In(rules),
+		OwnPosts:        member.OwnPosts.In(rules),
 	}
 }
 

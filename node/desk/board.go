@@ -17,6 +17,8 @@ import (
 const (
 	TaskElectBoard TaskKind = "elect-board" // fill a board that has too few members to decide
 	TaskRenewBoard TaskKind = "renew-board" // ask the members to renew a total that is nearly used up
+	TaskFillPosts  TaskKind = "fill-posts"  // choose a new board's officers, or replace one who has lost their seat
+	TaskEndBudget  TaskKind = "end-budget"  // end a board's budget for a purchase that the bank seems to have paid
 )
 
 // boardSubject is the [subject] of boards and committees.
@@ -78,7 +80,10 @@ func (d *Desk) CheckEntitled(p proposal.Proposal) error {
 }
 
 func (boardSubject) taskSources() []taskSource {
-	return []taskSource{{TaskElectBoard, (*Desk).electBoardTasks}, {TaskRenewBoard, (*Desk).renewBoardTasks}}
+	return []taskSource{
+		{TaskElectBoard, (*Desk).electBoardTasks}, {TaskRenewBoard, (*Desk).renewBoardTasks},
+		{TaskFillPosts, (*Desk).fillPostTasks}, {TaskEndBudget, (*Desk).endBudgetTasks},
+	}
 }
 
 // electBoardTasks waits until the co-op has more voters than the board has seats, since it needs no board before.

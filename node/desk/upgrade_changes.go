@@ -31,6 +31,7 @@ var upgradeSummaries = []struct {
 	{member.LastingReplacements, reason.New("adopt/lasting-replacements")},
 	{member.DeclaredResults, reason.New("adopt/declared-results")},
 	{member.SettledBoards, reason.New("adopt/settled-boards")},
+	{member.BoardConsents, reason.New("adopt/board-consents")},
 	{member.SealedTexts, reason.New("adopt/sealed-texts")},
 	{member.DatedPayments, reason.New("adopt/dated-payments")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},

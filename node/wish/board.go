@@ -13,6 +13,7 @@ import (
 	"coop/crdt/tally"
 	"coop/crdt/text"
 	"coop/internal/edition"
+	"coop/node/desk"
 )
 
 // UsualCharter returns a board of five for two years, which may decide all that a board can up to 500 at a time and
@@ -28,10 +29,30 @@ func UsualCharter(name string, unit member.Unit) member.Charter {
 var roleSpelling = strings.NewReplacer(
 	"ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "á", "a", "é", "e", "í", "i", "ó", "o", "ú", "u", "ñ", "n")
 
+// RoleName returns the role that someone means by what they typed, such as "vice-chair" for "Vice chair".
+func RoleName(typed string) string {
+	return strings.Join(strings.Fields(roleSpelling.Replace(strings.ToLower(text.Line(typed)))), "-")
+}
+
+// ChairRole suggests a name for the post of a board's chair. Where there are several boards, each gets its own.
+func ChairRole(d *desk.Desk, board string) string {
+	const chair = "chair"
+	people := d.State.People
+	_, _, taken := d.State.Proposals.OtherBoardsChoice(people, board, chair)
+	isOwn := slices.ContainsFunc(people.Appointed(chair), func(holder record.ID) bool {
+		_, byBoard := d.State.Proposals.ChoosingBoard(people, chair, holder)
+		return byBoard
+	})
+	if !taken && (isOwn || people.Boards.Len() == 1) {
+		return chair
+	}
+	return seatRole(board + " " + chair)
+}
+
 // seatRole returns the role for the seats that have a name, such as "board-workers" for "Board Workers". Where that
 // loses letters, a hash keeps different names apart.
 func seatRole(name string) string {
-	role := strings.Join(strings.Fields(roleSpelling.Replace(strings.ToLower(name))), "-")
+	role := RoleName(name)
 	if member.CheckRole(role, member.Rules) == nil {
 		return role
 	}

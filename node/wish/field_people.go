@@ -67,7 +67,8 @@ func officeField() field {
 		scan:   scanOffice,
 		read: func(a *Author, v Values, e *proposal.Effect) error {
 			people := a.State.People
-			switch e.Name = v.get("office"); {
+			e.Name = RoleName(v.get("office"))
+			switch {
 			case slices.Contains(member.OfficesIn(people.Rules), e.Name), people.Holders(e.Name) != nil,
 				slices.Contains(a.SeatRoles(), e.Name):
 				return nil

@@ -73,7 +73,7 @@ func (a *Author) findHelper(typed string) (member.HelperTerms, error) {
 		m, err := desk.FindMember(a.State, typed)
 		return member.HelperTerms{Helper: m.ID}, err
 	}
-	t := member.HelperTerms{Role: strings.ToLower(role)}
+	t := member.HelperTerms{Role: RoleName(role)}
 	if a.State.People.Holders(t.Role) == nil {
 		return t, reason.New("helper/no-holder", role)
 	}

@@ -102,7 +102,7 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 // readElection completes a poll about a role. An election takes its candidates from the nominations, and its type and
 // seats from the mandate if there is one.
 func (a *Author) readElection(w OpenProposal, t *proposal.Terms) error {
-	role := strings.ToLower(text.Line(w.Role))
+	role := RoleName(w.Role)
 	switch {
 	case w.Until != "" && (role == "" || t.Type == tally.TypeOptIn):
 		return reason.New("election/until-alone")

@@ -1,8 +1,6 @@
 package wish
 
 import (
-	"strings"
-
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -73,7 +71,7 @@ func convenerField() field {
 func fillRoleField() field {
 	form := FormField{Name: "role", Input: InputLine, Label: reason.New("form/office")}
 	return bodyField(form, ",OFFICE", func(_ *Author, typed string, _ Values, b *proposal.Fill) error {
-		b.Role = strings.ToLower(typed)
+		b.Role = RoleName(typed)
 		return nil
 	})
 }

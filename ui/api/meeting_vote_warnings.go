@@ -7,6 +7,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -17,8 +18,12 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 		return
 	}
 	countable := s.CheckCountable(i.State.People, i.p) == nil
-	if i.poll.BoardItem(i.p) && !i.poll.Board.Applies && !i.item.Concluded() {
+	switch {
+	case !i.poll.BoardItem(i.p) || i.item.Concluded():
+	case !i.poll.Board.Applies:
 		out.Cautions = []*Said{i.localize(reason.New("caution/board-tellers"))}
+	case !edition.Of(i.State.People).Decisions.JointMinutes:
+		out.Cautions = []*Said{i.localize(reason.New("caution/board-sync"))}
 	}
 	if !i.poll.Declared.Applies {
 		out.Cautions = appendEach(out.Cautions, i.olderRuleCautions(out, countable), i.localize)

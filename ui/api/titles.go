@@ -55,13 +55,15 @@ func (v *View) DisplayTitle(p proposal.Proposal) string {
 
 // languageOfTitle returns the language in which a proposal's title describes its effects, or nil.
 func (v *View) languageOfTitle(p proposal.Proposal) *words.Language {
-	// A signed title may call a bylaw by its key.
-	byKey := func(e proposal.Effect) *reason.Reason { return e.Says(v.State.Ledger) }
-	setsBylaw := slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectBylaw })
+	// A signed title may have an effect's whole sentence, which calls a bylaw by its key.
+	whole := func(e proposal.Effect) *reason.Reason { return e.Says(v.State.Ledger) }
+	shortens := slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
+		return e.Kind == proposal.EffectBylaw || (e.Kind == proposal.EffectBudget && e.Member == record.ID{})
+	})
 	// The API's English differs from that of the pages in how it writes amounts.
 	for _, language := range append([]*words.Language{words.English}, words.Languages()...) {
 		if sameTitle(p.Title, v.describeEffects(language, p.Effects)) ||
-			(setsBylaw && sameTitle(p.Title, v.joinEffects(language, p.Effects, byKey))) {
+			(shortens && sameTitle(p.Title, v.joinEffects(language, p.Effects, whole))) {
 			return language
 		}
 	}

@@ -13,6 +13,9 @@ func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
 	if says.Code == "does/network" {
 		return reason.New("sets/network", says.Args[0].String())
 	}
+	if says.Code == "does/budget-open" {
+		return &reason.Reason{Code: "sets/budget", Args: says.Args}
+	}
 	if says.Code != "does/bylaw" {
 		return says
 	}

@@ -38,6 +38,19 @@ func boardCautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 	return all
 }
 
+// otherBoardCautions warns, under rules that allow it, that a board's election would replace another board's choice.
+func otherBoardCautions(d *desk.Desk, p proposal.Proposal) []*reason.Reason {
+	fill, fills := proposal.FillOf(p.Effects)
+	by, byBoard := proposal.DelegationOf(p.Effects)
+	if !fills || !byBoard || edition.Of(d.State.People).Decisions.OwnPosts {
+		return nil
+	}
+	if holder, board, taken := d.State.Proposals.OtherBoardsChoice(d.State.People, by.Board, fill.Role); taken {
+		return []*reason.Reason{reason.New("caution/others-post", fill.Role, holder, board.Name)}
+	}
+	return nil
+}
+
 // newSeats returns the roles that the effects would turn into seats of a board.
 func newSeats(d *desk.Desk, effects []proposal.Effect) (roles []string) {
 	for _, e := range effects {

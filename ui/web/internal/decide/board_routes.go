@@ -1,8 +1,11 @@
 package decide
 
 import (
+	"net/url"
+
 	"coop/crdt/member"
 	"coop/node/desk"
+	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
@@ -15,7 +18,7 @@ var boardSubject = kit.Subject{
 	ErrorFields: kit.ErrorFields{
 		"board/name": {"name"}, "board/role": {"name"}, "board/seats": {"seats"}, "board/election-seats": {"seats"},
 		"board/term": {"months"}, "board/ceiling-above-total": {"ceiling"}, "board/ceiling": {"amount"},
-		"board/total": {"amount"},
+		"board/total": {"amount"}, "board/others-post": {"role"},
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		if !f.Supports(member.Boards) {
@@ -28,6 +31,16 @@ var boardSubject = kit.Subject{
 			Tab: kit.PeopleMenu, Heading: f.Say("Boards"), Action: f.Say("View details"),
 			Path: kit.FixedPath("/boards"),
 		}
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskElectBoard: style, desk.TaskRenewBoard: style}
+		posts, budget := style, style
+		posts.Action = f.Say("Call a meeting")
+		posts.Path = func(t api.Task) string { return "/meetings/new?board=" + url.QueryEscape(t.About.Title) }
+		budget.Action = f.Say("Propose ending it")
+		budget.Path = func(t api.Task) string {
+			return "/decisions/new?what=budget-end&board=" + url.QueryEscape(t.About.Title)
+		}
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskElectBoard: style, desk.TaskRenewBoard: style,
+			desk.TaskFillPosts: posts, desk.TaskEndBudget: budget,
+		}
 	},
 }

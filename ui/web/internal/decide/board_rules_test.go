@@ -1,6 +1,7 @@
 package decide_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -32,19 +33,27 @@ func (c roomCoop) chooseBo(item string) {
 	c.both(wish.ConcludeItem{Proposal: item, Room: &wish.BoardVotes{Votes: votes}})
 }
 
+// newBoardOfTwo founds a co-op in which Ana and Bo have two of a board's three seats.
+func newBoardOfTwo(t *testing.T, rules int64) roomCoop {
+	street := nodetest.NewStreet()
+	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}, Rules: rules})
+	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
+	street.Meet(ana, bo)
+	bo.Await("joined", nodetest.Joined)
+	nodetest.Decide([]string{"board:Board,3,24,all,500 euro,5000"}, ana)
+	nodetest.Decide([]string{"members:Bo", "office:Ana,board", "office:Bo,board"}, ana)
+	c := roomCoop{ana: ana, bo: bo}
+	c.houses = []*nodetest.House{ana, bo}
+	c.people = []*webtest.User{webtest.OpenAsMember(t, ana)}
+	return c
+}
+
 func TestBoardsAreWarnedOnlyUnderOlderRules(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	for rules, not := range map[int64]string{5: "", member.Rules: "!"} {
-		street := nodetest.NewStreet()
-		ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}, Rules: rules})
-		bo := nodetest.Join(t, street, ana.Code(0), "Bo")
-		street.Meet(ana, bo)
-		bo.Await("joined", nodetest.Joined)
-		nodetest.Decide([]string{"board:Board,3,24,all,500 euro,5000"}, ana)
-		nodetest.Decide([]string{"members:Bo", "office:Ana,board", "office:Bo,board"}, ana)
-		a, c := webtest.OpenAsMember(t, ana), roomCoop{ana: ana, bo: bo}
-		c.houses, c.people = []*nodetest.House{ana, bo}, []*webtest.User{a}
+		c := newBoardOfTwo(t, rules)
+		a, ana, bo := c.people[0], c.ana, c.bo
 		webtest.CheckPageTexts(t, a, "/decisions/new?what=budget&board=Board", not+"must be a named person")
 
 		charter := c.do(ana, wish.OpenProposal{Title: "Finance", Effects: []string{"board:Finance,1,24,budget,9 euro,9"}})
@@ -81,10 +90,69 @@ func TestFirstBoardChoosesItsChairOnTheEvening(t *testing.T) {
 		c.do(c.houses[2], w)
 		c.do(c.houses[3], w)
 	}
-	webtest.CheckPageTexts(t, c.people[0], "/meetings/new", "Who meets?")
+	webtest.CheckPageTexts(t, c.people[0], "/", "the officers of")
+	webtest.CheckPageTexts(t, c.people[2], "/", "!the officers of")
+	webtest.CheckPageTexts(t, c.people[0], "/meetings/new?board=Board", "Who meets?", "Election of the board’s officers")
 	post := c.proposeBo(c.callBoard(), "chair")
+	webtest.CheckPageTexts(t, c.people[0], "/", "!the officers of")
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+post+"/end", "Votes in the room")
 	if c.chooseBo(post); !c.bo.See().Me.Holds("chair") || c.bo.See().Me.Holds("board") {
 		t.Errorf("Bo has the roles %v, want only the post", c.bo.See().Me.Offices)
 	}
+}
+
+func TestBoardsAreWarnedOfChangedVotesAndRivalPostsUnderRules6(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for rules, not := range map[int64]string{6: "", member.Rules: "!"} {
+		c := newBoardOfTwo(t, rules)
+		a, meeting := c.people[0], c.callBoard()
+		c.chooseBo(c.proposeBo(meeting, "chair"))
+		purchase := wish.OpenProposal{Title: "Fridge", Meeting: meeting, Effects: []string{"budget:anyone,400 euro,Fridge"}}
+		item := c.do(c.ana, purchase)
+		webtest.CheckPageTexts(t, a, "/items/"+item+"/end", not+"should both sync")
+		webtest.CheckPageTexts(t, a, "/meetings/"+meeting, not+"should both sync")
+
+		nodetest.Decide([]string{"board:Garden,1,24,task,0 euro,0"}, c.houses...)
+		nodetest.Decide([]string{"office:Ana,garden"}, c.houses...)
+		garden := c.do(c.ana, wish.CallMeeting{
+			Title: "Beds", Board: "Garden", Agenda: "Posts", Secretary: "Bo",
+			Start: c.ana.Now().Local().Add(-time.Hour).Format("2006-01-02 15:04"),
+		})
+		for at, suggestion := range map[string]string{meeting: "chair", garden: "garden-chair"} {
+			input := regexp.MustCompile(`<input[^>]* name="role"[^>]*>`).FindString(a.Get("/meetings/" + at + "/election"))
+			if !strings.Contains(input, `value="`+suggestion+`"`) {
+				t.Errorf("the form does not suggest %q: %s", suggestion, input)
+			}
+		}
+		if rules == 6 {
+			webtest.CheckPageTexts(t, a, "/decisions/"+c.proposeBo(garden, "chair"), "this election would take it away")
+		}
+	}
+}
+
+func TestBoardIsAskedToReplaceAnOfficerWhoLostTheirSeat(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	c := newBoardOfTwo(t, member.Rules)
+	meeting := c.callBoard()
+	c.chooseBo(c.proposeBo(meeting, "Vice chair"))
+	c.both(wish.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
+	webtest.CheckPageTexts(t, c.people[0], "/", "!is no longer a member of")
+	nodetest.Decide([]string{"office:Bo,-board"}, c.houses...)
+	webtest.CheckPageTexts(t, c.people[0], "/", "vice-chair", "is no longer a member of")
+}
+
+func TestMinutesHaveAPurchasesWholeTitle(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	const purpose = "shelves for the dry goods in the back room"
+	c := newBoardOfTwo(t, member.Rules)
+	a, meeting := c.people[0], c.callBoard()
+	at := "/decisions/new?what=budget&board=Board&meeting=" + meeting
+	form := a.Get(at)
+	anyone := regexp.MustCompile(`<option value="([^"]*)"[^>]*>(<bdi>)?Anyone`).FindStringSubmatch(form)[1]
+	preview := proceed(a, t, at, form, "look", "who", anyone, "amount", "120", "for", purpose)
+	proceed(a, t, at, preview, "open")
+	webtest.CheckPageTexts(t, a, "/meetings/"+meeting+"/minutes", ": Approve a budget of €120.00 for "+purpose+"; a decision", "!…")
 }

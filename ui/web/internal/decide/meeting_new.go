@@ -32,6 +32,13 @@ func showMeetingForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if edition.Of(v.State.People).Decisions.BoardMeetings {
 		d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanMeet(b) })
 	}
+	if board, unknown := v.State.People.Board(r.Query("board")); unknown == nil { // it meets at once
+		d.Board = board.Name
+		d.Title = board.Name
+		d.Agenda = r.Language.Say("Election of the board’s officers")
+		d.FirstDay = v.Now.Local().Format(time.DateOnly)
+		d.StartTime = v.Now.Local().Format("15:04")
+	}
 	if poll := r.Query("poll"); poll != "" && err == nil {
 		err = d.fillFromPoll(v, poll, r.Query("time"))
 	}

@@ -79,7 +79,7 @@ func showMeetingElection(v *api.View, r *kit.Visit) (kit.Page, error) {
 		break
 	}
 	if m.Board != "" {
-		d.Role = "chair"
+		d.Role = wish.ChairRole(v.Desk, m.Board)
 	}
 	return kit.Page{Template: "meeting-election", Title: "Add an election", Data: d}, err
 }

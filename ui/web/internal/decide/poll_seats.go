@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -54,4 +55,4 @@ func sharedRoles(v *api.View) (shared []api.Role) {
 }
 
 // postedStay returns the holders of a role who were ticked to keep their seats.
-func postedStay(v *kit.Visit, role string) []string { return v.PostForm["stay-"+strings.ToLower(role)] }
+func postedStay(v *kit.Visit, role string) []string { return v.PostForm["stay-"+wish.RoleName(role)] }

@@ -1,0 +1,130 @@
+package desk
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// This file has the tasks that follow from a board's elections and purchases.
+
+// purchaseDays is how long after its proposal a board's purchase is assumed to be paid.
+const purchaseDays = 45
+
+// fillPostTasks asks a board's directors to hold the election of its officers, unless it has a meeting open.
+func (d *Desk) fillPostTasks() (list TaskList) {
+	for _, b := range d.Boards() {
+		directors, elections := d.State.Proposals.IncomingDirectors(d.State.People, b.Name)
+		sits := func(id record.ID) bool {
+			m, _ := d.State.People.Members.Get(id)
+			return slices.Contains(directors, id) || (directors == nil && m.SitsOn(b))
+		}
+		if !sits(d.Me.ID) || d.hasOpenMeeting(b) {
+			continue
+		}
+		id, posts := member.NameID(b.Name), d.postsOf(b)
+		filledSince := func(p post) bool { return slices.Equal(p.poll.Board.Elections, elections) }
+		if elections != nil && !slices.ContainsFunc(posts, filledSince) {
+			key := dismissKey(TaskFillPosts, id, elections)
+			list.add(Task{What: reason.New("task/fill-posts", b.Name), About: id, Dismiss: key})
+			continue
+		}
+		for _, p := range posts {
+			if p.wasDirector && !sits(p.holder) {
+				what := reason.New("task/refill-post", p.role, p.holder, b.Name)
+				list.add(Task{What: what, About: id, Dismiss: dismissKey(TaskFillPosts, p.poll.ID, p.holder)})
+			}
+		}
+	}
+	return list
+}
+
+func (d *Desk) hasOpenMeeting(b member.Board) bool {
+	for m := range d.State.Meetings.AllOpen() {
+		if d.State.Proposals.BoardOfMeeting(m.ID) == b.Name && m.Start > d.Now.Add(-day).UnixMilli() {
+			return true
+		}
+	}
+	return false
+}
+
+// post is a role that a board has given someone.
+type post struct {
+	role        string
+	holder      record.ID
+	poll        proposal.Poll // the election
+	wasDirector bool          // whether the holder had a vote in it
+}
+
+func (d *Desk) postsOf(b member.Board) (all []post) {
+	s, people := d.State.Proposals, d.State.People
+	for name := range s.Terms.All() {
+		role := string(name)
+		for _, holder := range people.Appointed(role) {
+			if chooser, exists := s.ChoosingBoard(people, role, holder); exists && chooser.Name == b.Name {
+				p, _ := s.Proposals.Get(s.TermOf(role, holder).Election)
+				all = append(all, post{role, holder, s.PollOf(p.ID), slices.Contains(p.Voters, holder)})
+			}
+		}
+	}
+	return all
+}
+
+// endBudgetTasks asks a treasurer to have a board's budget without a payee ended. A payment through the bank names no
+// budget, so the same money could otherwise be spent again.
+func (d *Desk) endBudgetTasks() (list TaskList) {
+	if !d.Me.Holds(member.Treasurer) {
+		return list
+	}
+	for key, b := range d.State.Ledger.Budgets.All() {
+		if b.Left() == 0 || b.Paid > 0 || b.Line.Payee != d.State.People.Coop {
+			continue
+		}
+		p, _ := d.State.Proposals.Proposals.Get(key.Proposal)
+		by, _ := proposal.DelegationOf(p.Effects)
+		board, err := d.State.People.Board(by.Board)
+		ends := func(e proposal.Effect) bool {
+			return e.Kind == proposal.EffectBudgetEnd && e.Proposal == key.Proposal && e.Line == key.Line
+		}
+		if err != nil || d.underVote(ends) {
+			continue
+		}
+		task := Task{About: member.NameID(board.Name), Dismiss: dismissKey(TaskEndBudget, key)}
+		opened := time.UnixMilli(p.Opened)
+		if paid, found := d.findBankPayment(b.Line, bank.DayOf(opened)); found {
+			amount := reason.Amount{N: b.Line.Total, Unit: b.Line.Unit}
+			task.What = reason.New("task/end-budget", d.BudgetPurpose(key), amount, paid.String())
+		} else if d.Now.After(opened.AddDate(0, 0, purchaseDays)) {
+			task.What = reason.New("task/end-old-budget", d.BudgetPurpose(key))
+		} else {
+			continue
+		}
+		list.add(task)
+	}
+	return list
+}
+
+// findBankPayment returns the day of a posted line that pays exactly a budget's total, within [purchaseDays] of a day.
+func (d *Desk) findBankPayment(budget ledger.BudgetLine, from bank.Day) (bank.Day, bool) {
+	for account := range d.State.Bank.Accounts.All() {
+		if owner, _ := d.State.Ledger.Owners.Get(account); owner.Unit != budget.Unit {
+			continue
+		}
+		for line := range d.State.Bank.Posted.From(bank.Key{Account: account, Day: from, Amount: math.MinInt64}) {
+			if line.Account != account || line.Day > from+purchaseDays {
+				break
+			}
+			if line.Amount == -budget.Total && line.N > 0 {
+				return line.Day, true
+			}
+		}
+	}
+	return 0, false
+}
