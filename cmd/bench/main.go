@@ -78,6 +78,7 @@ var works = []work{
 	{"append", (*bench).appends, []string{"own write", "append at 10k against 1k"}},
 	{"proposals", (*bench).proposals, append([]string{"proposal and vote"}, caughtUpLines("W1 proposals")...)},
 	{"W2", (*bench).live, []string{"W2 p50", "W2 p99"}},
+	{"W2 with pauses", (*bench).liveWithPauses, []string{"W2 with pauses"}},
 	{"W3", (*bench).burst, []string{"W3", "W3 against writers who wait", "W3 by 64 writers"}},
 	{"W4", (*bench).difference, []string{"W4", "W4 wire"}},
 	starting,
@@ -349,6 +350,19 @@ func (b *bench) live() {
 	}
 	b.print("W2 p50", n, "ms", p50, raw50)
 	b.print("W2 p99", n, "ms", p99, raw99)
+}
+
+// liveWithPauses is like live for writes that are as far apart as those in peers/compare.js.
+func (b *bench) liveWithPauses() {
+	const pause = 150 * time.Millisecond
+	peers := b.group(2)
+	defer closeAll(peers)
+	var took []float64
+	for i := range b.size(40) {
+		time.Sleep(pause)
+		took = append(took, spread(peers, i))
+	}
+	b.print("W2 with pauses", len(took), "ms", took, nil)
 }
 
 // spreads calls spread for n listings, alternating with the baseline.

@@ -87,7 +87,8 @@ func BenchmarkTargetReports(b *testing.B) {
 	})
 }
 
-// BenchmarkTargetOverview measures the first page under Manage with 100,000 payments in the year (target: 100 ms).
+// BenchmarkTargetOverview measures the first page under Manage with 100,000 payments in the year. The target in
+// euros is 100 ms. Hours have none, because a time bank has a hundredth of those payments.
 func BenchmarkTargetOverview(b *testing.B) {
 	for _, unit := range []string{"euro", "hour"} {
 		b.Run(unit, func(b *testing.B) {

@@ -63,8 +63,8 @@ func openLargeSecretPoll(b *testing.B, street *nodetest.Street) (*foodCoop, reco
 	return c, id
 }
 
-// BenchmarkTargetPagesWhileVerifying has a node read 1,000 secret ballots of ten options (target 10 s on two cores),
-// and measures the poll's page meanwhile (target 50 ms).
+// BenchmarkTargetPagesWhileVerifying has a node read 1,000 secret ballots of ten options, and measures the poll's page
+// meanwhile (target 50 ms). The reading has no target, because it runs in the background as the ballots arrive.
 func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 	for range b.N {
 		street := nodetest.NewStreet()

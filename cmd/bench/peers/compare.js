@@ -8,8 +8,9 @@ import { setTimeout as sleep } from "node:timers/promises"
 
 const [bench, ...flags] = process.argv.slice(2)
 const small = flags.includes("-small")
-const listings = small ? 20 : 10_000, perChange = small ? 10 : 1000, writes = small ? 4 : 40, runs = small ? 1 : 3
-const restMillis = 150 // between writes, which is longer than automerge-repo's throttle
+const listings = small ? 20 : 10_000, perChange = small ? 10 : 1000, runs = small ? 1 : 3
+const pauseMillis = 150 // between writes, which is longer than automerge-repo's throttle
+const writes = small ? 4 : 500, writesWithPauses = small ? 4 : 40
 const maxRepeatMillis = 15_000 // after which a workload is not run again
 const maxStepMillis = 300_000
 
@@ -42,14 +43,14 @@ async function initialSync(library, address) {
   return took
 }
 
-// latency measures W2.
-async function latency(library) {
+// latency measures W2, with a pause before each write or without.
+async function latency(library, pauses) {
   const writer = await start(library), reader = await start(library)
   await writer.do("create")
   await reader.do("join", ...await writer.do("serve"))
-  const took = await median(writes, async i => {
+  const took = await median(pauses ? writesWithPauses : writes, async i => {
     const seen = reader.do("see", i, 1)
-    await sleep(restMillis)
+    if (pauses) await sleep(pauseMillis)
     const began = await writer.do("write", i, 1)
     return await seen - began
   })
@@ -75,7 +76,8 @@ async function measureLibrary(library) {
   const address = await full.do("serve")
   const w1 = await median(runs, () => initialSync(library, address))
   await full.stop()
-  return [w1, await latency(library), await median(runs, () => startUp(library, full.dir))]
+  const w2 = [await latency(library, true), await latency(library, false)]
+  return [w1, ...w2, await median(runs, () => startUp(library, full.dir))]
 }
 
 // measureCoop returns the first figure of a workload, in milliseconds.
@@ -90,10 +92,11 @@ const format = millis => (millis < 200 ? `${round(millis)} ms` : `${round(millis
 
 const names = [
   `A new device receives ${listings.toLocaleString("en")} listings`,
-  "A write reaches a peer",
+  "A write reaches a peer, after a pause",
+  "The same, without pauses",
   `Starting with ${listings.toLocaleString("en")} listings`,
 ]
-const columns = [["W1", "W2", "W5"].map(measureCoop)]
+const columns = [["W1", "W2 with pauses", "W2", "W5"].map(measureCoop)]
 for (const library of ["automerge-repo", "yjs"]) columns.push(await measureLibrary(library))
 console.log("| Work | Coop | automerge-repo 2.5 | Yjs 13 |\n|---|---|---|---|")
 names.forEach((name, row) => console.log(`| ${name} | ${columns.map(column => format(column[row])).join(" | ")} |`))
