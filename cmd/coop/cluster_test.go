@@ -216,13 +216,13 @@ func testOutdatedProgram(t *testing.T, program string) {
 			t.Errorf("coop %v: status %d, %s", args, status, errs)
 		}
 	}
-	id := newer.mustRun("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:7", "--quiet")
+	id := newer.mustRun("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:8", "--quiet")
 	newer.waitForSameState("Ana", "Bo")
-	refused("this needs version 7", "vote", id, "yes")
+	refused("this needs version 8", "vote", id, "yes")
 	newer.mustRun("Ana", "vote", id, "yes")
 	paid := newer.mustRun("Ana", "pay", "Bo", "1", "--quiet")
 	h.waitUntil("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
-	refused("has upgraded to version 7", "listing", "add", "--offer", "--title", "Eggs")
+	refused("has upgraded to version 8", "listing", "add", "--offer", "--title", "Eggs")
 	if s := h.status("Bo"); !messageContains(s.Broken, "install the latest version") || len(s.ToConfirm) > 0 || s.Trouble > 0 {
 		t.Errorf("the older program says %+v", s)
 	}
