@@ -52,6 +52,8 @@ func TestMinutesUndoOnlyWhatNeitherOfficerSaw(t *testing.T) {
 				}
 				story := fmt.Sprintf("passed under rules %d, with the %s seen by %v", rules, name, sees)
 				equal(t, story, b.ana.proposal(id).Status == passed, want)
+				stands := b.ana.proposal(id).Status == proposal.StatusWithdrawn || b.ana.pollOf(id).Revision == 2
+				equal(t, "not undone, when not "+story, stands, !want)
 			}
 		}
 	}
