@@ -12,13 +12,13 @@ import (
 var unbound = map[string]string{
 	"it consents to a record that fixes its own amounts, people and text": `
 		ledger/accept deal/accept expense/answer member/agree member/endorse poll/second round/pledge shelf/pay
-		vote/cast link/object wage/review network/finish`,
+		vote/cast link/object wage/review network/finish network/answer`,
 	"its body repeats the amounts, people or version to which it consents": `
 		class/consent deal/deliver deal/receive deal/request deal/settle entry/correct helper/add hours/correct
 		ledger/instalment ledger/transfer meeting/sign member/admit member/change order/answer order/basket order/lines
 		order/settle wage/enter
 		order/standing outside/book outside/payout period/sign poll/amend proxy/set room/amend room/roll
-		order/collect ledger/once
+		order/collect ledger/once network/request
 		seat/reseat share/buy shelf/take shift/confirm shift/join year/sign meeting/addendum room/witness ledger/dated`,
 	"it is signed only on committed state, or wraps a kind of this table": `secret/cast helper/act`,
 	"it refuses or withdraws, which counts whatever has changed": `

@@ -20,11 +20,18 @@ func (networkRules) kinds() map[string]kind {
 			return err
 		}}
 	}
+	later := func(k kind) kind {
+		k.since = member.NetworkRequests.Since()
+		return k
+	}
 	return map[string]kind{
 		network.KindOnce:   of(network.OnceBody{}, network.Env.Once),
 		network.KindFinish: of(network.FinishBody{}, network.Env.Finish),
 		network.KindHome:   of(network.Home{}, network.Env.SetHome),
 		network.KindReport: of(network.Report{}, network.Env.SetReport),
+
+		network.KindRequest: later(of(network.RequestBody{}, network.Env.Request)),
+		network.KindAnswer:  later(of(network.AnswerBody{}, network.Env.Answer)),
 	}
 }
 

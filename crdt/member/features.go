@@ -98,6 +98,7 @@ const (
 	OwnPosts        Feature = "own-posts"        // a board cannot fill a post whose holder another board chose
 	NetworkRequests Feature = "network-requests" // a sole coordinator requests a payment, and someone else approves it
 	NetworkUnits    Feature = "network-units"    // unlike units trade only if the vote stated their rate
+	NetworkChanges  Feature = "network-changes"  // a vote on a network's limit keeps its delegates, and the reverse
 	FiledReturns    Feature = "filed-returns"    // a treasurer records a filed VAT return
 )
 
@@ -122,7 +123,7 @@ var features = map[Feature]int64{
 
 	SettledBoards: 6, Networks: 6,
 
-	BoardConsents: 7, OwnPosts: 7, NetworkRequests: 7, NetworkUnits: 7, FiledReturns: 7,
+	BoardConsents: 7, OwnPosts: 7, NetworkRequests: 7, NetworkUnits: 7, NetworkChanges: 7, FiledReturns: 7,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

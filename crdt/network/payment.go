@@ -78,12 +78,15 @@ func (e Env) NoteTransfer(id record.ID) {
 	}
 }
 
-// checkSigner checks who signs for the outside account. An officer may sign only where a delegate would gain. That
-// takes an account which the delegate has used, because any guest can name them as a helper.
+// gains reports whether a person could spend what an account gets. That takes an account which they have used, because
+// any guest can name them as a helper.
+func (e Env) gains(person, payee record.ID) bool {
+	return e.MayGain(person, payee) && e.People.Interested(person, payee)
+}
+
+// checkSigner checks who signs for the outside account. An officer may sign only where a delegate would gain.
 func (e Env) checkSigner(link Link, by member.Member, payee record.ID, pays bool) error {
-	gains := func(person record.ID) bool {
-		return pays && e.MayGain(person, payee) && e.People.Interested(person, payee)
-	}
+	gains := func(person record.ID) bool { return pays && e.gains(person, payee) }
 	standsIn := e.People.IsOfficer(by) && slices.ContainsFunc(link.Terms.Delegates, gains)
 	switch {
 	case !link.IsDelegate(e.People, by) && !standsIn:
@@ -126,9 +129,10 @@ func (e Env) Once(by member.Member, r *record.Record) error {
 	} else if b.From != by.ID || !e.People.IsNetwork() {
 		return reason.New("outside/not-delegate")
 	}
+	if err := checkAmount(b.Amount, 0); err != nil {
+		return err
+	}
 	switch {
-	case b.Amount < 0 || b.Amount > ledger.MaxAmount:
-		return reason.New("amount/out-of-range", b.Amount, 0, int64(ledger.MaxAmount))
 	case b.Amount == 0 && !b.Refusal.known(), b.Amount > 0 && b.Refusal != "":
 		return reason.New("outside/malformed")
 	case b.Unit != unit:
@@ -136,6 +140,19 @@ func (e Env) Once(by member.Member, r *record.Record) error {
 	case e.Outcomes.Has(Key(b.From, b.Key)):
 		return reason.New(Done)
 	}
+	return e.pay(link, by, r, b)
+}
+
+func checkAmount(n, least int64) error {
+	if n < least || n > ledger.MaxAmount {
+		return reason.New("amount/out-of-range", n, least, int64(ledger.MaxAmount))
+	}
+	return nil
+}
+
+// pay stores the outcome of b under its unused key, and makes the payment unless that is a refusal.
+func (e Env) pay(link Link, by member.Member, r *record.Record, b OnceBody) error {
+	outside := b.From == link.Account
 	p := ledger.Payment{
 		ID: r.ID, By: by.ID, From: b.From, To: b.To, Unit: b.Unit, Amount: b.Amount, For: b.For, Time: r.Time,
 	}
@@ -143,6 +160,7 @@ func (e Env) Once(by member.Member, r *record.Record) error {
 		b.Refusal = e.refusal(link, p)
 	}
 	e.Outcomes.Put(Key(b.From, b.Key), Outcome{Record: r.ID, Refusal: b.Refusal})
+	e.dropRequest(Key(b.From, b.Key))
 	if b.Refusal != "" {
 		return nil
 	}
@@ -182,8 +200,6 @@ func (e Env) Finish(by member.Member, r *record.Record) error {
 	step, known := e.Steps.Get(b.Payment)
 	p, _ := e.Ledger.Payments.Get(b.Payment)
 	link, _ := e.Link()
-	payee, isMember := e.People.Members.Get(p.To)
-	gone := isMember && payee.Gone()
 	switch {
 	case !known:
 		return reason.New("outside/no-step")
@@ -192,17 +208,26 @@ func (e Env) Finish(by member.Member, r *record.Record) error {
 	case step.Finished:
 		return reason.New(Done)
 	case p.To == link.Account:
-		if err := e.checkSigner(link, by, p.From, b.Refusal != ""); err != nil {
+		leavesNothing := e.People.Has(member.NetworkRequests) && e.Ledger.Unreturned(p) <= 0
+		if err := e.checkSigner(link, by, p.From, b.Refusal != "" && !leavesNothing); err != nil {
 			return err
 		}
 	case by.ID == p.To:
-	case !gone || !e.People.IsOfficer(by): // a co-op that was expelled can no longer answer
+	case !e.isGone(p.To) || !e.People.IsOfficer(by): // a co-op that was expelled can no longer answer
 		return reason.New("outside/not-delegate")
 	case b.Refusal != "" && e.MayGain(by.ID, p.From):
 		return reason.New(OwnBenefit)
 	}
+	return e.finish(link, by, r, b)
+}
+
+// finish ends an open step, and refunds it if b has a refusal.
+func (e Env) finish(link Link, by member.Member, r *record.Record, b FinishBody) error {
+	step, _ := e.Steps.Get(b.Payment)
+	p, _ := e.Ledger.Payments.Get(b.Payment)
 	step.Finished, step.Refusal = true, b.Refusal
 	e.putStep(p, step)
+	e.dropRequest(p.ID)
 	refund := ledger.Payment{
 		ID: r.ID, By: by.ID, From: p.To, To: p.From, Unit: p.Unit, Amount: e.Ledger.Unreturned(p), For: p.For,
 		Reverses: p.ID, Time: r.Time,
@@ -210,10 +235,15 @@ func (e Env) Finish(by member.Member, r *record.Record) error {
 	switch {
 	case b.Refusal == "" || refund.Amount <= 0: // a decision may have returned it
 		return nil
-	case !gone && !e.covers(link, refund):
+	case !e.isGone(p.To) && !e.covers(link, refund):
 		return reason.New(Waits)
 	case p.To == link.Account:
 		e.addCarried(p.To, -refund.Amount)
 	}
 	return e.post(link, refund, 0)
+}
+
+func (e Env) isGone(account record.ID) bool {
+	m, isMember := e.People.Members.Get(account)
+	return isMember && m.Gone()
 }

@@ -3,12 +3,14 @@
 // A network is a co-op whose members are co-ops. Each of those has one outside account at home, which mirrors its
 // account in the network. A payment takes three steps: into the payer's outside account, between the two co-ops in the
 // network, and out of the payee's outside account. Delegates sign the last two with [KindOnce], and pass the result
-// back with [KindFinish]. No rule reads another co-op's records.
+// back with [KindFinish]. Where a delegate would gain from a step, they sign a [KindRequest] and someone else approves
+// it. No rule reads another co-op's records.
 //
 // # Invariants
 //
 //   - A payer and a key have at most one [Outcome], which never changes.
 //   - A [Step] is finished at most once, as delivered or as returned. Only a decision can refund it in another way.
+//   - A [Request] waits only while its step has not been taken.
 //   - Only a decision takes the outside account beyond its limit.
 package network
 
@@ -62,6 +64,9 @@ type State struct {
 	link    table.Table[record.ID, Link]  // under the zero ID
 	carried table.Table[record.ID, int64] // by outside account, the part of its balance that steps explain
 	open    table.Index                   // the unfinished steps, under both parties
+
+	requests table.Table[record.ID, Request] // by the key of the outcome, or by the step to refund
+	stated   table.Table[record.ID, string]  // under the zero ID; see [State.StatedUnit]
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -71,6 +76,12 @@ func (s *State) Tables() []table.Any {
 		table.Of(&s.carried), table.Of(&s.open),
 	}
 }
+
+// RequestTables is like [State.Tables] for [member.NetworkRequests].
+func (s *State) RequestTables() []table.Any { return []table.Any{table.Of(&s.requests)} }
+
+// UnitTables is like [State.Tables] for [member.NetworkUnits].
+func (s *State) UnitTables() []table.Any { return []table.Any{table.Of(&s.stated)} }
 
 // Key identifies the [Outcome] for a payer and a key. That of the second step is the key of the third, so no other
 // co-op can use it up.
@@ -105,6 +116,12 @@ func (s *State) Adjusted(l *ledger.State) int64 {
 func (s *State) addCarried(account record.ID, change int64) {
 	sum, _ := s.carried.Get(account)
 	s.carried.Put(account, sum+change)
+}
+
+func (s *State) dropRequest(key record.ID) {
+	if s.requests.Has(key) {
+		s.requests.Delete(key)
+	}
 }
 
 func (s *State) putStep(p ledger.Payment, step Step) {

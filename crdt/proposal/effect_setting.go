@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"coop/crdt/books"
+	"coop/crdt/network"
 	"coop/crdt/record"
 	"coop/crdt/wage"
 )
 
-// ShareSetting reports whether two lists of effects set the same bylaw, credit limit, levy, pay rate or network.
-// The later decision then replaces the earlier.
+// ShareSetting reports whether two lists of effects set the same bylaw, credit limit, levy, pay rate or term of a
+// network. The later decision then replaces the earlier.
 func ShareSetting(a, b []Effect) bool {
 	own := settingsOf(a)
 	return own != nil && slices.ContainsFunc(settingsOf(b), func(s setting) bool { return slices.Contains(own, s) })
@@ -28,7 +29,13 @@ func settingsOf(effects []Effect) (all []setting) {
 		case EffectBylaw, EffectCreditLimit:
 			all = append(all, setting{kind: e.Kind, name: e.Name + "/" + e.Unit, who: e.Member})
 		case EffectNetwork:
-			all = append(all, setting{kind: e.Kind})
+			t := BodyOf[network.Terms](e)
+			if !t.KeepsLimit {
+				all = append(all, setting{kind: e.Kind, name: "limit"})
+			}
+			if !t.KeepsDelegates {
+				all = append(all, setting{kind: e.Kind, name: "delegates"})
+			}
 		case EffectLevy:
 			l := BodyOf[books.LevyBody](e)
 			all = append(all, setting{kind: e.Kind, name: l.Name, from: l.From})

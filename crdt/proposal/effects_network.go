@@ -1,6 +1,7 @@
 package proposal
 
 import (
+	"coop/crdt/amount"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/network"
@@ -21,8 +22,23 @@ func decideNetwork(on Subjects, p Proposal, e Effect) error {
 
 func describeNetwork(_ *ledger.State, e Effect) *reason.Reason {
 	t := BodyOf[network.Terms](e)
-	if t.Limit == 0 {
-		return reason.New("does/network-close", t.Name, t.Delegates)
+	if t.NetworkUnit == "" || amount.Same(t.Unit, t.NetworkUnit) {
+		return describeTerms(t)
 	}
-	return reason.New("does/network", t.Name, reason.Amount{N: t.Limit, Unit: t.Unit}, t.Delegates)
+	return reason.New("does/network-rate", t.Unit, t.NetworkUnit, describeTerms(t))
+}
+
+func describeTerms(t network.Terms) *reason.Reason {
+	limit := reason.Amount{N: t.Limit, Unit: t.Unit}
+	switch {
+	case t.KeepsLimit && t.KeepsDelegates:
+		return reason.New("does/network-same", t.Name)
+	case t.KeepsLimit:
+		return reason.New("does/network-delegates", t.Name, t.Delegates)
+	case t.Limit == 0:
+		return reason.New("does/network-close", t.Name, t.Delegates)
+	case t.KeepsDelegates:
+		return reason.New("does/network-limit", t.Name, limit)
+	}
+	return reason.New("does/network", t.Name, limit, t.Delegates)
 }

@@ -41,7 +41,7 @@ var layers = map[string][]string{
 	"crdt/blob":       {"crdt/record"},
 	"crdt/listing":    {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/sale":       {"crdt/allowance", "crdt/arith", "crdt/bank", "crdt/deal", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/shelf", "crdt/table", "crdt/text"},
-	"crdt/proposal":   {"crdt/network", "crdt/wage", "crdt/internal/declared", "crdt/internal/consent", "crdt/sale", "crdt/internal/elgamal", "crdt/year", "crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/proposal":   {"crdt/amount", "crdt/network", "crdt/wage", "crdt/internal/declared", "crdt/internal/consent", "crdt/sale", "crdt/internal/elgamal", "crdt/year", "crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/tally":      {"crdt/record", "crdt/reason"},
 	"crdt/ledger":     {"crdt/arith", "crdt/text", "crdt/amount", "crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/arith":      {"crdt/record"},

@@ -2,6 +2,7 @@ package activity
 
 import (
 	"iter"
+	"slices"
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -30,6 +31,11 @@ func termsWith(people *member.State, limit int64, delegates ...record.ID) networ
 func networkTerms(a *Actor) any {
 	t := termsWith(a.People, 300*a.Int64N(5), a.randomPerson(), a.Me.ID)
 	t.Unit = a.unit()
+	if a.People.Has(member.NetworkUnits) {
+		t.NetworkUnit = oneOf(a, "", "hour", "point")
+		t.KeepsLimit = a.chance(3)
+		t.KeepsDelegates = a.chance(3)
+	}
 	return t
 }
 
@@ -40,6 +46,21 @@ func (a *Actor) carrier() record.ID {
 }
 
 func openSteps(a *Actor) iter.Seq[ledger.Payment] { return a.Network.Open(a.Ledger, a.carrier()) }
+
+func waitingRequests(a *Actor) iter.Seq[network.Request] {
+	return slices.Values(a.Network.Requests(a.People))
+}
+
+// networkRequest asks for the actor's own money: a refund if they have an open step, or else a third step.
+func networkRequest(a *Actor) any {
+	link, _ := a.Network.Link()
+	for p := range a.Network.Open(a.Ledger, a.Me.ID) {
+		if p.To == link.Account && a.chance(2) {
+			return network.RequestBody{Key: p.ID, To: p.From, Amount: a.Ledger.Unreturned(p), Refusal: network.NoAddress}
+		}
+	}
+	return network.RequestBody{Key: record.ID{byte(a.IntN(80))}, To: oneOf(a, a.Me.ID, a.account()), Amount: a.amount()}
+}
 
 var networkWriters = map[string]writer{
 	network.KindOnce: func(a *Actor) any {
@@ -53,6 +74,10 @@ var networkWriters = map[string]writer{
 	},
 	network.KindFinish: on(openSteps, func(a *Actor, p ledger.Payment) any {
 		return network.FinishBody{Payment: p.ID, Refusal: oneOf(a, "", network.OverLimit)}
+	}),
+	network.KindRequest: networkRequest,
+	network.KindAnswer: on(waitingRequests, func(a *Actor, r network.Request) any {
+		return network.AnswerBody{Request: r.ID, Decline: a.chance(4)}
 	}),
 	network.KindHome: func(a *Actor) any { return network.Home{Coop: a.Me.ID, Scale: a.Uint32N(8)} },
 	network.KindReport: func(a *Actor) any {

@@ -93,6 +93,7 @@ var stories = [][]string{
 		order.KindDetails, order.KindOwn, order.KindPause, order.KindEdit, order.KindClose, order.KindCycle,
 	}),
 	{network.KindOnce, network.KindOnce, network.KindOnce, network.KindFinish, network.KindFinish},
+	{network.KindRequest, network.KindRequest, network.KindAnswer, network.KindAnswer},
 	billingStory,
 	meetingStory,
 	{
