@@ -91,6 +91,7 @@ type Node struct {
 	handshake handshakeStatus
 	events    eventLog
 	followers followers
+	seat      desk.Seat // see [Node.SetSeat]
 	repair    repairState
 	files     fileSync
 	lately    desk.Lately // results that successive views share

@@ -112,7 +112,7 @@ func adoptRules5(t *testing.T, released, current string) {
 	for _, home := range []string{"ana", "eva", thirdFolder + "eva", fourthFolder + "eva"} {
 		maps.Copy(written, firstOfEachKind(pinned, home))
 	}
-	sixth := tellSixth(newLab(t, only(current)))
+	sixth := tellNetworkRequests(tellSixth(newLab(t, only(current))))
 	for _, home := range sixthHomes {
 		maps.Copy(written, firstOfEachKind(sixth, home))
 	}

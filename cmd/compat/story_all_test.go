@@ -7,5 +7,5 @@ func tellAll(t *testing.T, program, backdated, later string) (*story, *secondSto
 	s := tell(newLab(t, only(program)), backdated)
 	second, third := tellSecond(s.lab, backdated, later), tellThird(newLab(t, only(program)), program)
 	return s, second, third, tellFourth(newLab(t, only(program)), program), tellFifth(newLab(t, only(program)), program),
-		tellSixth(newLab(t, only(program)))
+		tellNetworkRequests(tellSixth(newLab(t, only(program))))
 }

@@ -14,6 +14,9 @@ import (
 // SharedTag marks a listing that its owner shares with the network.
 const SharedTag = "net:shared"
 
+// MaxShared is how many listings are copied from one co-op, so that none can flood the others.
+const MaxShared = 500
+
 const tagPrefix = "net:"
 
 // IsTag reports whether a tag is [SharedTag] or the address of a [Copy].

@@ -52,7 +52,8 @@ func Latest(a *coop.Acts) (latest network.Report) {
 // Former members come last.
 func Peers(a *coop.Acts) (all Directory) {
 	if !a.People.IsNetwork() {
-		return Latest(a).Peers
+		all, _ = splitPeers(Latest(a))
+		return all
 	}
 	var gone Directory
 	for id, m := range a.People.Members.All() {
@@ -93,6 +94,9 @@ func Findings(a *coop.Acts) (all []Finding) {
 		if !slices.ContainsFunc(all, func(o Finding) bool { return o.What.Equal(*f.What) }) {
 			all = append(all, f)
 		}
+	}
+	if what := unitFinding(a); what != nil {
+		add(Finding{What: what})
 	}
 	for _, r := range Reports(a) {
 		sum := reason.Amount{N: max(r.Unbooked, -r.Unbooked), Unit: link.Terms.Unit}
@@ -164,14 +168,4 @@ func Describe(s *coop.State, p ledger.Payment) *reason.Reason {
 	default:
 		return reason.New("cause/network-open", peers.Format(at))
 	}
-}
-
-// NeedsHand reports whether no delegate's computer will finish a step, so that m may do it by hand. That is so for
-// a group with other software, for a co-op that has gone, and for a late payment after the account was closed.
-func NeedsHand(a *coop.Acts, m member.Member, p ledger.Payment, now time.Time) bool {
-	if link, _ := a.Network.Link(); p.To == link.Account {
-		return link.Closed && IsLate(p, now) && (link.IsDelegate(a.People, m) || a.People.IsOfficer(m))
-	}
-	payee, _ := a.People.Members.Get(p.To)
-	return (p.To == m.ID && !a.Network.Homes.Has(m.ID)) || (payee.Gone() && a.People.IsOfficer(m))
 }

@@ -30,6 +30,8 @@ type Here struct {
 	FromHome func() reach.Status
 	FromAfar func(member.Invite) reach.Invitation
 
+	Seat Seat // the co-op's place in a network whose node runs beside this one
+
 	Sample bool // whether this is the sample co-op, whose other members have no computers to sync with
 
 	Waits   *reason.Reason // what the join request waits for, as a peer last reported

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/amount"
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/network"
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/outside"
@@ -42,6 +44,10 @@ func (d *Desk) networkTasks() (list TaskList) {
 	s := d.State
 	add := func(what *reason.Reason, occasion any) {
 		list.add(Task{What: what, About: outside.Topic, Dismiss: dismissKey(TaskNetwork, what, occasion)})
+	}
+	d.addRequestTasks(&list)
+	for _, what := range d.seatChores() {
+		add(what, nil)
 	}
 	for _, what := range d.NetworkWarnings() {
 		add(what, s.Network.Adjusted(s.Ledger)) // the same dues can be charged again after they were booked
@@ -97,6 +103,47 @@ func (d *Desk) NetworkWarnings() (all []*reason.Reason) {
 			all = append(all, f.What)
 		}
 	}
+	if what := d.unsharedWarning(oversees); what != nil && !link.Closed {
+		all = append(all, what)
+	}
+	return all
+}
+
+// LeavingWarning says what closing the outside account would leave unsettled, or returns nil.
+func (d *Desk) LeavingWarning() *reason.Reason {
+	link, _ := d.State.Network.Link()
+	switch owes := link.Balance(d.State.Ledger); {
+	case owes == 0 || !d.SeesAll():
+		return nil
+	case owes > 0:
+		return reason.New("caution/network-owes", reason.Amount{N: owes, Unit: link.Terms.Unit})
+	default:
+		return reason.New("caution/network-owed", reason.Amount{N: -owes, Unit: link.Terms.Unit})
+	}
+}
+
+// A Seat is what the node of a network, which runs beside this one, knows of the co-op's place there.
+type Seat struct {
+	Network    string    // the network's name, or "" if no such node runs
+	ID         record.ID // the co-op's ID there, or zero while it has no access
+	Waits      bool      // whether its join request is unanswered
+	IsMember   bool      // whether it is no longer a guest
+	Applicants int       // how many co-ops ask that node to let them join
+}
+
+// seatChores returns the next steps in setting up a network.
+func (d *Desk) seatChores() (all []*reason.Reason) {
+	link, _ := d.State.Network.Link()
+	isTerms := func(e proposal.Effect) bool { return e.Kind == proposal.EffectNetwork }
+	switch seat := d.Seat; {
+	case seat.Waits:
+		all = append(all, reason.New("task/network-waits", seat.Network))
+	case seat.ID != record.ID{} && seat.ID != link.Terms.ID && !d.underVote(isTerms):
+		all = append(all, reason.New("task/network-terms", seat.Network))
+	}
+	if d.Seat.Applicants > 0 {
+		all = append(all, reason.New("task/network-applicants", d.Seat.Network, d.Seat.Applicants))
+	}
 	return all
 }
 
@@ -147,12 +194,30 @@ func (d *Desk) networkChores() (all []*reason.Reason) {
 }
 
 // deliveredToSelf reports whether m is a question from another co-op that the user must answer. Their own computer
-// wrote it, so it does not count as unread. It is about nothing that this co-op has.
+// wrote it, so it does not count as unread.
 func (d *Desk) deliveredToSelf(m *Message) bool {
-	s, me := d.State, d.Me.ID
+	people, me := d.State.People, d.Me.ID
+	return m.From == me && (m.To == me || (people.WithoutDevice(m.To) && people.ActsFor(me, m.To))) && d.isRelayed(m)
+}
+
+// isRelayed reports whether m is a question from another co-op. Such a message is about nothing that this co-op has.
+func (d *Desk) isRelayed(m *Message) bool {
 	_, isRecord := d.Coop.History().Find(m.About)
-	return m.From == me && (m.To == me || (s.People.WithoutDevice(m.To) && s.People.ActsFor(me, m.To))) &&
-		!isRecord && m.About != record.ID{} && m.About != outside.Topic && s.TradeParties(m.About) == nil
+	return !isRecord && m.About != record.ID{} && m.About != outside.Topic && d.State.TradeParties(m.About) == nil
+}
+
+// ReplyWarning warns that a reply to a person would not reach the member of another co-op whose question is their
+// latest message. It returns nil for any other conversation.
+func (d *Desk) ReplyWarning(to record.ID) *reason.Reason {
+	if _, linked := d.State.Network.Link(); !linked {
+		return nil
+	}
+	all := d.Messages(to)
+	latest := slices.IndexFunc(all, func(m *Message) bool { return m.From == to })
+	if latest < 0 || !d.isRelayed(all[latest]) || d.Now.Sub(all[latest].Time) >= outside.QuestionsLast {
+		return nil
+	}
+	return reason.New("caution/network-reply", to)
 }
 
 // NetworkQuestions returns the latest questions for other co-ops that the user can pass on as a delegate.
@@ -178,14 +243,28 @@ func (networkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 		return reason.New("record/network-finish")
 	case network.KindHome, network.KindReport:
 		return reason.New("record/network-report")
+	case network.KindRequest:
+		return reason.New("record/network-request")
+	case network.KindAnswer:
+		return reason.New("record/network-answer")
 	}
 	return nil
 }
 
-func (networkSubject) readNews(r *newsReader, n News, kind string, _ history.Ref) {
-	if kind != network.KindOnce && kind != network.KindFinish {
-		return
+func (networkSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	switch kind {
+	case proposal.KindCast, proposal.KindBallot:
+		r.readChangedVote(n, kind, ref)
+	case network.KindOnce, network.KindFinish:
+		r.readArrival(n)
+	case network.KindAnswer:
+		r.readArrival(n)
+		r.readRequestAnswer(n, ref)
 	}
+}
+
+// readArrival reports money that the user got from another co-op, or got back.
+func (r *newsReader) readArrival(n News) {
 	if p, paid := r.State.Ledger.Payments.Get(n.ID); paid && p.To == r.Me.ID {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		r.notify(n, WhyAccount, p.ID, reason.New("news/network", sum, outside.Describe(r.State, p)))
@@ -198,4 +277,17 @@ func (d *Desk) isDelegatesRace(t coop.Trouble) bool {
 		p, _ := d.State.Problem(id)
 		return p.Reason.Code != network.Done
 	})
+}
+
+// MatchingUnit returns the co-op's unit that means the same as a network's, or "".
+func MatchingUnit(s *coop.State, networkUnit string) string {
+	if u, exact := s.People.Unit(networkUnit); exact {
+		return u.Code
+	}
+	for _, u := range s.People.Units {
+		if amount.Same(u.Code, networkUnit) {
+			return u.Code
+		}
+	}
+	return ""
 }

@@ -41,6 +41,8 @@ var upgradeSummaries = []struct {
 	{member.ClientWork, reason.New("adopt/wages")},
 	{member.SettledBooks, reason.New("adopt/settled-books")},
 	{member.Networks, reason.New("adopt/networks")},
+	{member.NetworkRequests, reason.New("adopt/network-requests")},
+	{member.NetworkUnits, reason.New("adopt/network-units")},
 }
 
 // gains reports whether adopting a version of the rules would give the co-op f.

@@ -40,6 +40,8 @@ func neededBy(w Wish) member.Feature {
 		return member.Meetings
 	case ChooseParts:
 		return member.Menus
+	case AnswerNetworkRequest:
+		return member.NetworkRequests
 	case ReturnEmpties:
 		return member.OrderCorrections
 	case PauseStanding, SetOwnGoods:

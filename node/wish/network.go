@@ -7,12 +7,14 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
+	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sealed"
 	"coop/crdt/text"
 	"coop/internal/outside"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -36,6 +38,9 @@ func (a *Author) readAddressed(address, typed, code string) (p payment, err erro
 	peer, _ := peers.Find(to)
 	if peer.ID == cmp.Or(link.Terms.ID, a.Me.ID) {
 		return p, reason.New("outside/own-coop")
+	}
+	if err := outside.CheckUnit(&a.State.Acts, outside.UnagreedUnit(&a.State.Acts)); err != nil {
+		return p, err
 	}
 	u, n, err := readPositivePayment(a.State, typed, cmp.Or(code, namedUnit(a.State, typed), link.Terms.Unit))
 	if _, exact := outside.Rescale(n, uint32(u.Scale), peer.Scale); err == nil && !exact {
@@ -83,7 +88,7 @@ func (a *Author) payByHand(p payment) ([]Statement, error) {
 }
 
 // FinishNetworkPayment states by hand that a payment between co-ops has arrived, or returns it. It is refused where a
-// delegate's computer would do that.
+// delegate's computer would do that. A delegate who returns their own payment only requests that.
 type FinishNetworkPayment struct {
 	Payment string `json:"payment"`
 	Return  bool   `json:"return,omitempty"`
@@ -98,7 +103,37 @@ func (w FinishNetworkPayment) Statements(a *Author) ([]Statement, error) {
 	if w.Return {
 		b.Refusal = network.Closed
 	}
-	return fieldStatement(network.KindFinish, b), err
+	finish := fieldStatement(network.KindFinish, b)
+	if err != nil || !a.State.People.Has(member.NetworkRequests) ||
+		!reason.Is(a.Coop.Try(a.Device, finish[0].Kind, finish[0].Body), network.OwnBenefit) {
+		return finish, err
+	}
+	if link, _ := a.State.Network.Link(); p.To != link.Account || !link.IsDelegate(a.State.People, a.Me) {
+		return finish, nil
+	}
+	return fieldStatement(network.KindRequest, network.RequestBody{
+		Key: p.ID, To: p.From, Amount: a.State.Ledger.Unreturned(p), Refusal: b.Refusal,
+	}), nil
+}
+
+// AnswerNetworkRequest approves money from the network for a delegate, on their word. Declining sends it back to its
+// payer.
+type AnswerNetworkRequest struct {
+	Request string `json:"request"` // its ID, or a prefix of that
+	Decline bool   `json:"decline,omitempty"`
+}
+
+func (w AnswerNetworkRequest) Statements(a *Author) ([]Statement, error) {
+	found := slices.DeleteFunc(a.State.Network.Requests(a.State.People), func(r network.Request) bool {
+		return !parse.MatchesID(r.ID, w.Request)
+	})
+	switch len(found) {
+	case 0:
+		return nil, reason.New("outside/no-request")
+	case 1:
+		return fieldStatement(network.KindAnswer, network.AnswerBody{Request: found[0].ID, Decline: w.Decline}), nil
+	}
+	return nil, reason.New("id/several", w.Request, len(found))
 }
 
 // checkNetworkSettled keeps a co-op from leaving a network while it has money there.

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/amount"
 	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/outside"
 	"coop/node/desk"
 )
 
@@ -19,7 +21,7 @@ type ProposeNetwork struct {
 	Title     string   `json:"title,omitempty"` // defaults to the network's name
 	Code      string   `json:"code,omitempty"`  // the membership code that the network shows to this co-op
 	Limit     string   `json:"limit,omitempty"` // how much the co-op may owe or be owed; 0 closes the account
-	Unit      string   `json:"unit,omitempty"`
+	Unit      string   `json:"unit,omitempty"`  // defaults to the network's, if the co-op has that
 	Delegates []string `json:"delegates,omitempty"`
 }
 
@@ -27,6 +29,9 @@ func (w ProposeNetwork) Statements(a *Author) ([]Statement, error) {
 	var t network.Terms
 	if err := cmp.Or(a.State.People.Need(member.Networks), readMembershipCode(a, w.Code, nil, &t)); err != nil {
 		return nil, err
+	}
+	if w.Limit != "" && w.Unit != "" && t.NetworkUnit != "" && namedUnit(a.State, w.Limit) == "" {
+		w.Limit += " " + w.Unit // it takes precedence over the network's
 	}
 	fields := Values{"code": {w.Code}, "amount": {w.Limit}, "unit": {w.Unit}, "who": w.Delegates}
 	return OpenProposal{
@@ -47,36 +52,72 @@ var networkEffects = []effectSpec{{
 	},
 }}
 
-// readMembershipCode reads NAME/ID. It starts from the present terms if that is empty or names the same membership.
-func readMembershipCode(a *Author, typed string, _ Values, t *network.Terms) (err error) {
+// readMembershipCode starts from the present terms if the code is empty or names the same membership.
+func readMembershipCode(a *Author, typed string, _ Values, t *network.Terms) error {
+	present, linked := presentTerms(a)
+	if strings.TrimSpace(typed) == "" && linked {
+		*t = present
+		return nil
+	}
+	m, err := outside.ParseMembership(typed)
+	if err != nil {
+		return err
+	}
+	if m.ID == present.ID {
+		*t = present
+	}
+	t.ID = m.ID
+	t.Name = m.Network
+	t.NetworkUnit = m.Unit
+	return nil
+}
+
+// presentTerms returns the terms that would change nothing.
+func presentTerms(a *Author) (_ network.Terms, linked bool) {
 	link, linked := a.State.Network.Link()
 	if link.Closed {
 		link.Terms.Limit = 0
 	}
-	if typed = strings.TrimSpace(typed); typed == "" && linked {
-		*t = link.Terms
-		return nil
-	}
-	slash := strings.LastIndex(typed, "/")
-	if t.ID, err = record.ParseID(typed[slash+1:]); err != nil || slash < 1 {
-		return reason.New("outside/code")
-	}
-	if t.ID == link.Terms.ID {
-		*t = link.Terms
-	}
-	t.Name = typed[:slash]
-	return nil
+	return link.Terms, linked
 }
 
+// readNetworkLimit also chooses the unit. An account keeps its own, and a new one gets that of the network if the co-op
+// has it. A unit that is typed with the limit comes first, if the account can still take it.
 func readNetworkLimit(a *Author, typed string, v Values, t *network.Terms) error {
 	if typed == "" && t.Unit != "" {
 		return nil
 	} else if typed == "" {
 		return reason.New("outside/no-limit")
 	}
-	u, n, err := ReadAmount(a.State, typed, cmp.Or(t.Unit, v.get("unit")))
+	unit := t.Unit
+	if unit == "" || a.State.Network.MayChangeUnit(a.State.People, a.State.Ledger) {
+		matching := desk.MatchingUnit(a.State, t.NetworkUnit)
+		if named := namedUnit(a.State, typed); named != "" && (matching != "" || unit != "") {
+			matching = named
+		}
+		unit = cmp.Or(matching, unit, v.get("unit"))
+	}
+	u, n, err := ReadAmount(a.State, typed, unit)
 	t.Unit, t.Limit = u.Code, n
 	return err
+}
+
+// fitTerms leaves out of t what the co-op's rules cannot state, and marks the terms that it does not change.
+func fitTerms(a *Author, t *network.Terms) error {
+	people := a.State.People
+	present, _ := presentTerms(a)
+	if t.ID == present.ID && people.Has(member.NetworkChanges) {
+		t.KeepsLimit = t.Limit == present.Limit && t.Unit == present.Unit
+		t.KeepsDelegates = slices.Equal(t.Delegates, present.Delegates)
+	}
+	if people.Has(member.NetworkUnits) {
+		return nil
+	}
+	if t.ID != present.ID && t.NetworkUnit != "" && !amount.Same(t.Unit, t.NetworkUnit) {
+		return reason.New("outside/rate-needs-rules", t.Unit, t.NetworkUnit)
+	}
+	t.NetworkUnit = ""
+	return nil
 }
 
 func delegatesField() field {
@@ -92,10 +133,13 @@ func delegatesField() field {
 		return all
 	}
 	f.read = func(a *Author, v Values, e *proposal.Effect) (err error) {
-		if len(v["who"]) > 0 {
-			editBody(e, func(t *network.Terms) { t.Delegates, err = a.findMembers(v["who"]) })
-		}
-		return cmp.Or(err, proposal.BodyOf[network.Terms](*e).Check())
+		editBody(e, func(t *network.Terms) {
+			if len(v["who"]) > 0 {
+				t.Delegates, err = a.findMembers(v["who"])
+			}
+			err = cmp.Or(err, t.Check(), fitTerms(a, t))
+		})
+		return err
 	}
 	return f
 }

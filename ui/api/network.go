@@ -26,6 +26,8 @@ var networkCommands = []Wish{
 	declareCommand[wish.PassOnQuestion]("pass-on-question", "pass a question on to another co-op, as a delegate"),
 	declareCommand[wish.FinishNetworkPayment]("finish-network-payment",
 		"state by hand that a payment between co-ops has arrived, or return it"),
+	declareCommand[wish.AnswerNetworkRequest]("answer-network-request",
+		"approve or decline money from the network for a delegate"),
 }
 
 // The endpoints for networks of co-ops, other than commands.
@@ -40,7 +42,7 @@ type (
 	// NetworkA describes a co-op's part in its network, from either side.
 	NetworkA struct {
 		Name      string   `json:"name"`
-		Code      string   `json:"code,omitempty"`    // in the network itself, the membership code for the vote at home
+		Code      string   `json:"code,omitempty"`    // in the network itself, the membership code without the unit
 		Address   string   `json:"address,omitempty"` // where members of other co-ops can pay the account
 		Closed    bool     `json:"closed,omitempty"`
 		Unit      string   `json:"unit"`
@@ -53,6 +55,25 @@ type (
 		Warnings  []*Said           `json:"warnings,omitempty"`
 		Votes     []string          `json:"votes,omitempty"`     // for a delegate, the titles of the open votes
 		Questions []NetworkQuestion `json:"questions,omitempty"` // for a delegate, those to pass on
+
+		// in the network itself, the membership code for the vote at home, which also names the network's unit
+		FullCode string           `json:"full_code,omitempty"`
+		Requests []NetworkRequest `json:"requests,omitempty"` // those that concern the user
+		Caution  *Said            `json:"caution,omitempty"`  // set if the account's money can hang under these rules
+	}
+
+	// NetworkRequest is money from the network that a delegate could spend, and that someone else must approve.
+	NetworkRequest struct {
+		ID        record.ID `json:"id"`
+		Time      time.Time `json:"time"`
+		By        Who       `json:"by"`
+		To        Who       `json:"to"`
+		Amount    string    `json:"amount"`
+		Unit      string    `json:"unit"`
+		Refund    bool      `json:"refund,omitempty"` // whether it returns a payment; it cannot be declined then
+		What      *Said     `json:"what"`
+		Approvers []Who     `json:"approvers"`
+		MayAnswer bool      `json:"may_answer,omitempty"` // whether the user is one of them
 	}
 
 	// NetworkPayment is one co-op's step of a payment between co-ops.
@@ -96,7 +117,10 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 	balance, limit, report := -link.Balance(s.Ledger), link.Terms.Limit, outside.Latest(&s.Acts)
 	own := (ledger.AccountKey{Unit: out.Unit, Owner: v.Me.ID})
 	if !linked {
-		out.Code = s.People.Name + "/" + v.Me.ID.String()
+		seat := outside.Membership{Network: s.People.Name, ID: v.Me.ID}
+		out.Code = seat.String()
+		seat.Unit = out.Unit
+		out.FullCode = seat.String()
 		balance, limit = s.Ledger.Account(own).Balance, s.Ledger.Limit(s.People, own)
 	} else if report.AsOf > 0 {
 		limit = min(limit, report.Limit)
@@ -111,6 +135,10 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 	}
 	slices.Sort(out.Coops)
 	out.Warnings = convertAll(v.NetworkWarnings(), v.localize)
+	out.Requests = networkRequests(v, link)
+	if linked && !link.Closed && !s.People.Independent(link.Terms.Delegates[0], account) {
+		out.Caution = v.localize(v.SoleDelegateWarning(link.Terms.Delegates))
+	}
 	if v.OverseesNetwork() {
 		out.Votes = report.Votes
 	}
@@ -120,6 +148,22 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 		}
 	}
 	return out, nil
+}
+
+func networkRequests(v *View, link network.Link) (all []NetworkRequest) {
+	for _, r := range v.State.Network.Requests(v.State.People) {
+		approvers := r.Approvers(v.State.People)
+		mayAnswer := slices.Contains(approvers, v.Me.ID)
+		if mayAnswer || v.OverseesNetwork() || v.PaysFor(r.Body.To) {
+			all = append(all, NetworkRequest{
+				ID: r.ID, Time: time.UnixMilli(r.Time).UTC(), By: v.who(r.By), To: v.who(r.Body.To),
+				Amount: v.amount(r.Body.Amount, link.Terms.Unit), Unit: link.Terms.Unit, Refund: r.Body.IsRefund(),
+				What: v.localize(v.DescribeNetworkRequest(r)), Approvers: v.whos(approvers), MayAnswer: mayAnswer,
+			})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b NetworkRequest) int { return a.Time.Compare(b.Time) })
+	return all
 }
 
 // networkPayments returns the open steps that concern the user, followed by the latest finished ones.
@@ -184,6 +228,31 @@ func slipPayee(v *View, s wish.PlannedSlip) Who {
 		return Who{s.To, outside.Peers(&v.State.Acts).Format(outside.Address(s.For))}
 	}
 	return v.who(s.To)
+}
+
+// nameOtherSide names the payee's address or the payer's co-op in a payment between co-ops, in place of the network.
+func nameOtherSide(v *View, p ledger.Payment, out *Payment) {
+	link, linked := v.State.Network.Link()
+	if !linked || (p.To != link.Account && p.From != link.Account) || (!p.Asked && !v.State.Network.Steps.Has(p.ID)) {
+		return
+	}
+	peers, at := outside.Peers(&v.State.Acts), outside.Address(p.For)
+	switch _, known := peers.Find(at); {
+	case !known:
+	case p.To == link.Account:
+		out.To.Name = peers.Format(at)
+	default:
+		out.From.Name = peers.Name(at)
+	}
+}
+
+// doubtSharedVote says that the vote just cast in a network has replaced another delegate's, or returns nil.
+func (v *View) doubtSharedVote(typed string) *reason.Reason {
+	if !v.State.People.IsNetwork() {
+		return nil
+	}
+	p, _ := desk.FindProposal(v.State, typed)
+	return v.ReplacedVoteWarning(p.ID)
 }
 
 // markShared says whether a listing is shared. One from another co-op gets that co-op's name, not the delegate's.

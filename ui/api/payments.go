@@ -166,6 +166,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		Cause: v.cause(p), Levies: paymentLevies(v, p), Acted: v.acted(p.ID, p.From), Day: statedDay(v, p),
 		Doubt: v.localize(v.SlipDoubt(p)),
 	}
+	nameOtherSide(v, p, &out)
 	final := p.Reverses != record.ID{} && edition.Of(v.State.People).Books.FinalRefunds
 	if left := v.State.Ledger.Unreturned(p); left > 0 && !final && desk.TakesRefunds(v.State, p.From) {
 		out.Left = v.amount(left, p.Unit)

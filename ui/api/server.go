@@ -82,6 +82,9 @@ type Process struct {
 
 	// SyncNetwork does a delegate's work once. It is nil on a phone.
 	SyncNetwork func(context.Context) error
+	// ReadNetwork calls read for each data folder on this computer that has the network of a name and a member. It is
+	// nil on a phone.
+	ReadNetwork func(ctx context.Context, name string, member record.ID, read func(*desk.Desk)) error
 
 	// ForPages makes messages leave out the figures that the user's pages hide.
 	// See [desk.Desk.ForPages].
@@ -331,6 +334,9 @@ func (s *Server) commandHandler(row Wish) http.Handler {
 			return
 		}
 		wanted, err := row.read(b)
+		if err == nil {
+			wanted, err = s.consultNetwork(r.Context(), wanted)
+		}
 		switch {
 		case err != nil:
 			s.respond(w, nil, err)

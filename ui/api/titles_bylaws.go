@@ -3,6 +3,7 @@ package api
 import (
 	"strings"
 
+	"coop/crdt/network"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 )
@@ -10,8 +11,8 @@ import (
 // effectTitle is like [proposal.Effect.Says], but uses words for the bylaws that it calls by their keys.
 func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
 	says := e.Says(v.State.Ledger)
-	if says.Code == "does/network" {
-		return reason.New("sets/network", says.Args[0].String())
+	if e.Kind == proposal.EffectNetwork {
+		return networkTitle(proposal.BodyOf[network.Terms](e))
 	}
 	if says.Code == "does/budget-open" {
 		return &reason.Reason{Code: "sets/budget", Args: says.Args}
@@ -49,6 +50,20 @@ func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
 		return renaming(reason.New("sets/for-members"), e.Text)
 	}
 	return says
+}
+
+func networkTitle(t network.Terms) *reason.Reason {
+	switch {
+	case t.KeepsLimit && t.KeepsDelegates:
+		return reason.New("sets/network-rate", t.Name)
+	case t.KeepsLimit:
+		return reason.New("sets/network-delegates", t.Name)
+	case t.Limit == 0:
+		return reason.New("sets/network-close", t.Name)
+	case t.KeepsDelegates:
+		return reason.New("sets/network-limit", t.Name)
+	}
+	return reason.New("sets/network", t.Name)
 }
 
 func renaming(what *reason.Reason, nouns string) *reason.Reason {

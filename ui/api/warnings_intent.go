@@ -28,6 +28,14 @@ func (v *View) doubtIntent(w wish.Wish) *reason.Reason {
 		return doubtPriceBasis(w.CatalogueFields)
 	case wish.EditCatalogueArticle:
 		return doubtPriceBasis(w.CatalogueFields)
+	case wish.SendMessage:
+		if to, err := desk.FindAccount(v.State, w.To); err == nil {
+			return v.ReplyWarning(to)
+		}
+	case wish.Vote:
+		return v.doubtSharedVote(w.Proposal)
+	case wish.CastBallot:
+		return v.doubtSharedVote(w.Proposal)
 	}
 	return nil
 }

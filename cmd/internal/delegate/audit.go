@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/amount"
 	"coop/crdt/ledger"
 	"coop/crdt/network"
 	"coop/crdt/record"
@@ -82,10 +83,10 @@ func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
 		id = second.Record
 	}
 	cause, _ := other.State.Minuted.Ledger.Payments.Get(id)
-	amount, exact := outside.Rescale(cause.Amount, other.scale, on.scale)
+	n, exact := outside.Rescale(cause.Amount, other.scale, on.scale)
 	at := outside.Address(cause.For)
 	wasReceived := other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner
-	sameAmount := exact && amount == paid.Amount
+	sameAmount := exact && n == paid.Amount
 	reachesCoop := at.In(paid.To) && paid.For == cause.For
 	reachesPayee := paid.From == p.link.Account && at.Code() == outside.Code(paid.To)
 	return wasReceived && sameAmount && (reachesCoop || reachesPayee)
@@ -148,6 +149,9 @@ func (p *pass) report(a *audit) {
 		return
 	}
 	r.Peers = peers[:min(len(peers), network.MaxPeers)]
+	if unit := p.hub.account.Unit; !amount.Same(unit, p.home.account.Unit) {
+		r.Peers = append(r.Peers[:min(len(peers), network.MaxPeers-1)], outside.UnitEntry(unit))
+	}
 	r.Votes = nil
 	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
 	err := p.hub.node.Read(p.ctx, func(d *desk.Desk) {

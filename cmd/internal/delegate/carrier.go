@@ -48,6 +48,9 @@ func (c *Carrier) Step(ctx context.Context) (signed int, more bool, err error) {
 	if p.isTied() {
 		c.work(p)
 	}
+	if p.err == nil && !p.link.Closed {
+		p.err = p.unitErr
+	}
 	return p.signed, p.signed > 0 || p.behind, p.err
 }
 

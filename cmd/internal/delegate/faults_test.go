@@ -21,7 +21,7 @@ import (
 	"coop/ui/api"
 )
 
-var seed = flag.Uint64("seed", 1, "the seed of TestEachPaymentEndsOnce")
+var seed = flag.Uint64("seed", 1, "the seed of the tests whose names begin with TestEachPaymentEndsOnce")
 
 // TestEachPaymentEndsOnce starts payments in every round, so that each fault meets payments at every step.
 func TestEachPaymentEndsOnce(t *testing.T) {
@@ -218,7 +218,7 @@ func TestOfficerStandsInAndACoopLeaves(t *testing.T) {
 	r.wantEnd(valley, tooMuch, network.OverLimit)
 	r.wantEnd(valley, tooFine, network.NoFit)
 	r.wantBalance(hill, "Dan", 0)
-	r.wantTask("task/network-unsigned", hill.officer, dan)
+	r.wantTask("task/network-request", hill.officer)
 	must(t, (&computer{home: hill.officer, hub: hill.seat}).restart().Sync(t.Context()))
 	r.settle()
 	r.wantBalance(hill, "Dan", 100)

@@ -15,10 +15,7 @@ import (
 	"coop/node/wish"
 )
 
-const (
-	copiesLast = 30 * 24 * time.Hour // unless they are renewed, which is due after a third of that
-	maxShared  = 500                 // listings from one co-op, so that none can flood the others
-)
+const copiesLast = 30 * 24 * time.Hour // unless they are renewed, which is due after a third of that
 
 // A mirror keeps the copies of listings on one side in step with their originals on the other.
 //
@@ -98,10 +95,10 @@ func (p *pass) versions(from, to side) map[record.ID]version {
 	all := make(map[record.ID]version, to.State.Listings.Len())
 	shared := map[record.ID]int{}
 	lapse := to.Now.Add(copiesLast).UnixMilli()
-	if p.isDelegate() && !p.link.Closed {
+	if p.isDelegate() && !p.link.Closed && p.unitErr == nil {
 		for _, l := range from.State.Listings.All() {
 			at, id, ok := p.original(from, &l)
-			if coopID := record.ID(outside.At(record.ID(at), "00000")); ok && shared[coopID] < maxShared {
+			if coopID := record.ID(outside.At(record.ID(at), "00000")); ok && shared[coopID] < outside.MaxShared {
 				shared[coopID]++
 				c := outside.Copy{Listing: sharedFields(l), Address: at, Version: id, AsOf: from.State.Records}
 				if c.Price.Unit == from.account.Unit {
@@ -141,7 +138,7 @@ func (p *pass) original(from side, l *listing.Listing) (at outside.Address, id r
 	case isCopy:
 		id = record.DomainDerived.Hash(append(c.Version[:], c.Address[:]...)) // no other co-op can claim it
 		return c.Address, id, inHub && c.IsShown(s, from.Now.UnixMilli())
-	case desk.ListingOver(s, l, from.Now):
+	case !desk.IsShared(s, l, from.Now):
 		return at, id, false
 	case inHub: // a group with other software has posted it
 		at = outside.At(owner.ID, outside.Code(owner.ID))
@@ -151,7 +148,7 @@ func (p *pass) original(from side, l *listing.Listing) (at outside.Address, id r
 		at = outside.At(p.link.Terms.ID, outside.Code(payee.ID))
 	}
 	id = ledger.PartyOf(l.ID, l.Expires, record.ID(at), sharedFields(*l))
-	return at, id, slices.Contains(l.Tags, outside.SharedTag)
+	return at, id, true
 }
 
 // sharedFields returns the fields of l that may leave its co-op.

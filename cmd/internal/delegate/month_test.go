@@ -65,6 +65,9 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	}
 	r.settle()
 	r.wantMessages(hill.officer, "Valley · Lesson\n\nCall 555")
+	if nodetest.Ask(hill.officer, func(d *desk.Desk) bool { return d.ReplyWarning(d.Correspondents()[0]) == nil }) {
+		t.Error("nothing says that a reply would not reach Valley")
+	}
 	r.wantEnd(valley, lost, network.NoAddress)
 	r.wantBalance(valley, "Olga", -125)
 	r.wantBalance(moor, "Pia", -1175)

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/outside"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -40,6 +41,7 @@ type pass struct {
 	ctx       context.Context
 	home, hub side
 	link      network.Link
+	unitErr   error // why the two sides' units do not trade, or nil
 
 	signed   int
 	behind   bool        // whether it has left work for the next pass
@@ -65,6 +67,7 @@ func (c *Carrier) begin(ctx context.Context) (p *pass, err error) {
 	p.home.scale = uint32(here.Scale)
 	p.hub.account = ledger.AccountKey{Unit: there.Code, Owner: p.hub.Me.ID}
 	p.hub.scale = uint32(there.Scale)
+	p.unitErr = outside.CheckUnit(p.home.State.Minuted, there.Code)
 	return p, nil
 }
 
@@ -79,7 +82,9 @@ func (c command) Statements(a *wish.Author) ([]wish.Statement, error) { return c
 func (p *pass) do(on side, c command) error {
 	ids, err := on.node.Do(p.ctx, c)
 	p.signed += len(ids)
-	expected := []string{network.Done, network.Waits, network.OwnBenefit, "outside/not-delegate", "erase/twice"}
+	expected := []string{
+		network.Done, network.Waits, network.OwnBenefit, network.Full, "outside/not-delegate", "erase/twice",
+	}
 	if err != nil && p.err == nil && !slices.Contains(expected, reason.Of(err).Code) {
 		p.err = err
 	}
@@ -99,10 +104,10 @@ func (p *pass) sign(on side, kind string, body any) error {
 func (p *pass) isTied() bool {
 	own := network.Home{Coop: ledger.PartyOf(network.KindHome, p.home.State.People.Coop), Scale: p.home.scale}
 	home, claimed := p.hub.State.Minuted.Network.Homes.Get(p.hub.Me.ID)
-	if claimed && home != own {
+	if claimed && home.Coop != own.Coop {
 		p.err = reason.New("outside/other-home")
 	} else if p.isDelegate() && !p.hub.State.Network.Homes.Has(p.hub.Me.ID) {
 		_ = p.sign(p.hub, network.KindHome, own)
 	}
-	return home == own
+	return home.Coop == own.Coop
 }

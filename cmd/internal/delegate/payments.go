@@ -59,7 +59,10 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			return
 		case pending.Finished:
 		case fate.Finished:
-			p.pay(from, paid.From, network.KindFinish, network.FinishBody{Payment: paid.ID, Refusal: fate.Refusal})
+			if p.pay(from, network.KindFinish, network.FinishBody{Payment: paid.ID, Refusal: fate.Refusal}) {
+				left := from.State.Ledger.Unreturned(paid)
+				p.request(paid, network.RequestBody{Key: paid.ID, To: paid.From, Amount: left, Refusal: fate.Refusal})
+			}
 		case !to.State.Network.Outcomes.Has(network.Key(to.account.Owner, key)):
 			b := next(paid)
 			amount, exact := outside.Rescale(paid.Amount, from.scale, to.scale)
@@ -67,7 +70,8 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			if !exact {
 				b.Refusal = network.NoFit
 			}
-			if from.State.Minuted.Ledger.Unreturned(paid) < paid.Amount { // a decision has given it back
+			givenBack := from.State.Minuted.Ledger.Unreturned(paid) < paid.Amount // by a decision
+			if givenBack || p.isRefundRequested(paid) || p.unitErr != nil {
 				b.Refusal = network.Closed
 			}
 			b.Day = plausibleDay(from.step(paid.ID).Day, to)
@@ -77,16 +81,17 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			b.Key = key
 			b.From = to.account.Owner
 			b.Unit = to.account.Unit
-			p.pay(to, b.To, network.KindOnce, b)
+			if p.pay(to, network.KindOnce, b) {
+				p.request(paid, network.RequestBody{Key: b.Key, To: b.To, Amount: b.Amount, Day: b.Day, For: b.For})
+			}
 		}
 	}
 }
 
-// pay signs a record that may credit payee. An officer who is no delegate signs only at home, where the rules say when.
-func (p *pass) pay(on side, payee record.ID, kind string, body any) {
-	if (p.isDelegate() || on.node == p.home.node) && reason.Is(p.sign(on, kind, body), network.OwnBenefit) {
-		p.unsigned = append(p.unsigned, payee)
-	}
+// pay signs a step, and reports whether that needs someone else because the user could spend its money. An officer who
+// is no delegate signs only at home, where the rules say when.
+func (p *pass) pay(on side, kind string, body any) (needsOther bool) {
+	return (p.isDelegate() || on.node == p.home.node) && reason.Is(p.sign(on, kind, body), network.OwnBenefit)
 }
 
 // plausibleDay drops a day that is not in the past year. Another co-op must not open old financial years here.

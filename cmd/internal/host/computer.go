@@ -53,12 +53,12 @@ func describeUpgrade(h *web.Home) {
 	h.Upgrade.First, h.Upgrade.Computer, h.Upgrade.Here = old.FirstToUpgrade()
 }
 
-// Open opens one of the listed folders, or a free one if dir is "". A browser
-// cannot open any other path.
+// Open opens one of the listed folders, that of the co-op's network, or a free one
+// if dir is "". A browser cannot open any other path.
 func (c computer) Open(ctx context.Context, dir, passphrase string) (address string, err error) {
 	if dir == "" {
 		dir, err = c.group.host.FreeDir()
-	} else if !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir }) {
+	} else if !c.isNetworkDir(dir) && !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir }) {
 		err = reason.New("home/gone")
 	}
 	if err != nil {

@@ -23,6 +23,8 @@ type Group struct {
 	running sync.WaitGroup // counts the background nodes
 	sample  sampleSlot
 
+	hubStarters sync.Map // a *hubStarter for each running node, by the absolute path of its folder
+
 	mu         sync.Mutex
 	openErrors map[string]error // why a folder could not be opened, by path; guarded by mu
 	runError   error            // why the first background node failed; guarded by mu

@@ -103,6 +103,7 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 	}
 	process := api.Process{
 		Remove: func() { h.removeOnClose(f.home) }, SyncNetwork: h.networkSync(f, unlock),
+		ReadNetwork: h.networkReader(f, unlock),
 		Examine: func(context.Context) *reason.Reason {
 			return cmp.Or(p2p.Taken(allInterfaces(f.home.Secrets().Port)), reason.New("network/off"))
 		},

@@ -100,7 +100,7 @@ func (h *Host) start(
 	}
 	process := api.Process{
 		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
-		Hosting: i, Letterbox: letterbox, SyncNetwork: h.networkSync(f, nil),
+		Hosting: i, Letterbox: letterbox, SyncNetwork: h.networkSync(f, nil), ReadNetwork: h.networkReader(f, nil),
 		Remove: func() {
 			h.removeOnClose(f.home)
 			stop()

@@ -39,38 +39,19 @@ func hubDirs(ctx context.Context, n *node.Node, dir string) (dirs []string, err 
 	case !works:
 		return nil, reason.New("outside/not-delegate")
 	}
-	dir, err = filepath.Abs(dir)
-	for _, other := range keys.Homes(filepath.Dir(dir)).All() {
-		if !other.Empty && other.Dir != dir && other.Window.Coop == link.Terms.Name {
-			dirs = append(dirs, other.Dir)
-		}
-	}
-	return dirs, err
+	return namedDirs(dir, link.Terms.Name)
 }
 
-// networkSync returns [api.Process.SyncNetwork] for an open folder. It opens the network's folder if that is not open.
+// networkSync returns [api.Process.SyncNetwork] for an open folder.
 func (h *Host) networkSync(f folder, unlock Unlocker) func(context.Context) error {
-	syncWith := func(ctx context.Context, dir string) error {
-		if hub, ok := groupNodes.Load(dir); ok {
-			return delegate.New(f.node, hub.(*node.Node)).Sync(ctx)
-		}
-		if IsRunning(dir) {
-			return reason.New("outside/two-processes")
-		}
-		hub, err := h.open(ctx, dir, unlock)
-		if err != nil {
-			return err
-		}
-		defer hub.close()
-		return delegate.New(f.node, hub.node).Sync(ctx)
-	}
 	return func(ctx context.Context) error {
 		dirs, err := hubDirs(ctx, f.node, f.home.Dir())
 		if err != nil {
 			return err
 		}
+		carry := func(hub *node.Node) error { return delegate.New(f.node, hub).Sync(ctx) }
 		for _, dir := range dirs {
-			if err := syncWith(ctx, dir); !reason.Is(err, "outside/not-here") {
+			if err := h.useNode(ctx, dir, unlock, carry); !reason.Is(err, "outside/not-here") {
 				return err
 			}
 		}
@@ -91,48 +72,140 @@ func (g *Group) start(
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(i.ctx)
-	var work sync.WaitGroup
+	s := &hubStarter{group: g, ctx: ctx, home: i.Node, dir: path, network: n.onOtherPorts(), started: map[string]bool{}}
 	groupNodes.Store(path, i.Node)
-	work.Go(func() { g.keepCarrying(ctx, i, n.onOtherPorts(), &work) })
+	g.hubStarters.Store(path, s)
+	s.work.Go(s.keepCarrying)
 	i.cleanup = append(i.cleanup, func() {
 		groupNodes.Delete(path)
+		g.hubStarters.Delete(path)
 		stop()
-		work.Wait()
+		s.wait()
 	})
 	return i, nil
 }
 
-// keepCarrying does a delegate's work until ctx ends. It starts a network's folder only once, so that the user can
-// stop it.
-func (g *Group) keepCarrying(ctx context.Context, i *Instance, n Network, work *sync.WaitGroup) {
-	started := map[string]bool{}
-	warn := func(err error) { g.host.Log.Warn("the co-op is not in step with its network", "error", err) }
+// A hubStarter runs the networks beside a co-op's node, until ctx ends.
+type hubStarter struct {
+	group   *Group
+	ctx     context.Context
+	home    *node.Node
+	dir     string // the absolute path of the co-op's folder
+	network Network
+	work    sync.WaitGroup
+
+	mu      sync.Mutex      // held while a folder starts
+	started map[string]bool // the folders that have run; guarded by mu
+}
+
+func (s *hubStarter) warn(err error) {
+	s.group.host.Log.Warn("the co-op is not in step with its network", "error", err)
+}
+
+// wait waits for all work to end. ctx must have ended.
+func (s *hubStarter) wait() {
+	s.mu.Lock() // a page may still be starting a folder
+	clear(s.started)
+	s.mu.Unlock()
+	s.work.Wait()
+}
+
+// keepCarrying does a delegate's work. It also runs a network that the co-op has yet to vote on.
+func (s *hubStarter) keepCarrying() {
 	for {
 		select {
 		case <-time.After(maintenanceInterval):
+		case <-s.ctx.Done():
+			return
+		}
+		if dir, _ := seatDirs(s.dir); dir != "" {
+			s.startOnce(dir)
+		}
+		dirs, _ := hubDirs(s.ctx, s.home, s.dir) // most people have none
+		for _, dir := range dirs {
+			if hub := s.startOnce(dir); hub != nil {
+				delegate.New(s.home, hub).Run(s.ctx, s.warn)
+			}
+		}
+	}
+}
+
+// startOnce returns the node of a folder, or nil. It starts a folder only once, so that the user can stop it.
+func (s *hubStarter) startOnce(dir string) *node.Node {
+	s.mu.Lock()
+	started := s.started[dir]
+	s.mu.Unlock()
+	if _, running := groupNodes.Load(dir); !started && (running || staysClosed(dir)) {
+		if _, err := s.start(dir); err != nil && s.ctx.Err() == nil {
+			s.warn(err)
+		}
+	}
+	if hub, ok := groupNodes.Load(dir); ok {
+		return hub.(*node.Node)
+	}
+	return nil
+}
+
+// start runs a network's folder, unless the group does so already.
+func (s *hubStarter) start(dir string) (*node.Node, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.ctx.Err(); err != nil {
+		return nil, err
+	}
+	s.started[dir] = true
+	if running, ok := groupNodes.Load(dir); ok {
+		s.work.Go(func() { s.followSeat(s.ctx, running.(*node.Node)) })
+		return running.(*node.Node), nil
+	}
+	g := s.group
+	hub, err := g.start(s.ctx, dir, s.network, g.unlock, g.serveUI)
+	g.NoteOpenError(dir, err)
+	if err != nil {
+		return nil, err
+	}
+	s.work.Go(func() {
+		defer hub.Close()
+		hub.Maintain(nil)
+	})
+	s.work.Go(func() { s.followSeat(hub.Context(), hub.Node) })
+	return hub.Node, nil
+}
+
+// followSeat keeps the co-op's node informed of its place in the network, until ctx ends or the hub stops.
+func (s *hubStarter) followSeat(ctx context.Context, hub *node.Node) {
+	defer func() { _ = s.home.SetSeat(s.ctx, desk.Seat{}) }() // it fails only if the co-op's node stops too
+	changed, err := hub.Follow(ctx)
+	for err == nil {
+		var seat desk.Seat
+		if err = hub.Read(ctx, func(d *desk.Desk) { seat = seatIn(d) }); err != nil {
+			return
+		}
+		if seat.Waits {
+			seat.Network = hub.Knocks()
+		}
+		err = s.home.SetSeat(ctx, seat)
+		time.Sleep(seatPause)
+		select {
+		case <-changed:
 		case <-ctx.Done():
 			return
 		}
-		dirs, _ := hubDirs(ctx, i.Node, i.home.Dir()) // most people have none
-		for _, dir := range dirs {
-			if !started[dir] && staysClosed(dir) {
-				started[dir] = true
-				hub, err := g.start(ctx, dir, n, g.unlock, g.serveUI)
-				g.NoteOpenError(dir, err)
-				if err != nil {
-					warn(err)
-					continue
-				}
-				work.Go(func() {
-					defer hub.Close()
-					hub.Maintain(nil)
-				})
-			}
-			if hub, ok := groupNodes.Load(dir); ok {
-				started[dir] = true
-				delegate.New(i.Node, hub.(*node.Node)).Run(ctx, warn)
-			}
-		}
+	}
+}
+
+// seatPause keeps a busy network from costing its co-op's node much work.
+const seatPause = 250 * time.Millisecond
+
+func seatIn(hub *desk.Desk) desk.Seat {
+	switch {
+	case !hub.Known:
+		return desk.Seat{Waits: true}
+	case hub.State == nil || !hub.State.People.IsNetwork():
+		return desk.Seat{}
+	}
+	return desk.Seat{
+		Network: hub.State.People.Name, ID: hub.Me.ID, IsMember: hub.Me.Full(), Applicants: len(hub.AtDoor()),
 	}
 }
 

@@ -37,6 +37,12 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 				in.Required(&w.Payment)
 				in.BoolVar(&w.Return, "return", false, "return it to the payer instead")
 			}, "payment finished"),
+		answerCmd(t, &cobra.Command{
+			Use: "approve ID", Short: "Approve money from the network for a delegate, on their word",
+		}, false, "request approved"),
+		answerCmd(t, &cobra.Command{
+			Use: "decline ID", Short: "Decline money for a delegate, so that it goes back to its payer",
+		}, true, "request declined"),
 		&cobra.Command{
 			Use: "sync", Short: "Carry payments and listings now, as a delegate", Args: cli.Args(cobra.NoArgs),
 			Long: "Coop does this automatically while it runs. Use this command between two syncs by USB drive.",
@@ -67,7 +73,7 @@ func importSaleCmd(t *cli.Terminal) *cobra.Command {
 func proposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose [CODE]", Short: "Propose joining a network, or other delegates or another limit",
-		Long:    "`coop network show` prints the membership code when you run it in the network.",
+		Long:    "`coop network show` prints the full membership code when you run it in the network.",
 		Example: "coop network propose CODE --max 50 --delegate Ana --delegate Bo",
 	}, func(w *wish.ProposeNetwork, in *cli.Inputs) {
 		in.Optional(&w.Code)
@@ -83,9 +89,20 @@ func shareCmd(t *cli.Terminal, c *cobra.Command, shared bool) *cobra.Command {
 	}, "listing saved")
 }
 
+func answerCmd(t *cli.Terminal, c *cobra.Command, decline bool, done string) *cobra.Command {
+	return cli.SignCmd(t, c, func(w *wish.AnswerNetworkRequest, in *cli.Inputs) {
+		w.Decline = decline
+		in.Required(&w.Request)
+	}, done)
+}
+
 func printNetwork(t *cli.Terminal, a api.NetworkA) {
 	t.PrintFields("name", a.Name, "code", a.Code, "address", a.Address, "balance", t.Sum(a.Balance, a.Unit),
 		"limit", t.Sum(a.Limit, a.Unit), "delegates", cli.JoinNames(a.Delegates), "co-ops", strings.Join(a.Coops, ", "))
+	t.PrintFields("full code", a.FullCode)
+	for _, r := range a.Requests {
+		t.PrintFields("request", t.ID(r.ID.String())+"  "+r.What.Text)
+	}
 	for _, p := range a.Payments {
 		t.PrintFields("payment", t.ID(p.ID.String())+"  "+t.Sum(p.Amount, p.Unit)+"  "+p.What.Text)
 	}
@@ -100,5 +117,8 @@ func printNetwork(t *cli.Terminal, a api.NetworkA) {
 	}
 	for _, w := range a.Warnings {
 		t.Warn(w)
+	}
+	if a.Caution != nil {
+		t.Warn(a.Caution)
 	}
 }

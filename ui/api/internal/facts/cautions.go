@@ -38,7 +38,7 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
 		runningPeriodCautions(d, p.Effects), pastPeriodCautions(d, p.Effects), namesakeCautions(d, p.Effects),
 		overduePeriodCautions(d, p.Effects), noPeriodCautions(d, p.Effects), boardCautions(d, p),
-		otherBoardCautions(d, p))
+		otherBoardCautions(d, p), networkCautions(d, p))
 }
 
 // namesakeCautions warns of a new member without a device who may be a known person, spelled differently.

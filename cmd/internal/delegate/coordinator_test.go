@@ -1,0 +1,218 @@
+package delegate_test
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"coop/crdt/network"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// makeSole makes a bank's only officer its only delegate, and returns her computer.
+func (r *ring) makeSole(b *bank) *computer {
+	b.pass(wish.ProposeNetwork{Delegates: []string{b.officer.Name}})
+	c := (&computer{home: b.officer, hub: b.seat}).restart()
+	b.delegates = append(b.delegates, c)
+	r.settle()
+	return c
+}
+
+// finishByHand returns the code of the error with which a computer refuses a manual step, or "".
+func (c *computer) finishByHand(t *testing.T, payment record.ID, returns bool) string {
+	process := api.Process{ReadNetwork: func(ctx context.Context, _ string, _ record.ID, read func(*desk.Desk)) error {
+		return c.hub.Read(ctx, read)
+	}}
+	w := wish.FinishNetworkPayment{Payment: payment.String(), Return: returns}
+	if _, err := api.Direct(api.New(c.home.Node, words.English, process)).Do(t.Context(), w); err != nil {
+		return api.AsError(err).Code
+	}
+	return ""
+}
+
+func (r *ring) wantNews(code string, houses ...*house) {
+	r.t.Helper()
+	for _, h := range houses {
+		all := nodetest.Ask(h, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all })
+		if !slices.ContainsFunc(all, func(n desk.News) bool { return n.What.Code == code }) {
+			r.t.Errorf("%s lacks the notification %s", h.Name, code)
+		}
+	}
+}
+
+func TestSoleCoordinatorIsPaidAndRefunded(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	valley, hill := r.banks[0], r.banks[1]
+	r.makeSole(hill)
+	dan, eve := hill.delegates[0].home, hill.delegates[1].home
+	answer := func(task string, decline bool) {
+		t.Helper()
+		r.settle()
+		r.wantTask(task, dan, eve)
+		w := wish.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String(), Decline: decline}
+		hill.officer.Refuses(w, "outside/not-approver")
+		dan.Does(w)
+		r.settle()
+	}
+	paid := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "2"})
+	answer("task/network-request", false)
+	r.wantEnd(valley, paid, "")
+	r.wantNews("news/network-approved", eve)
+	r.wantNews("news/network", hill.officer)
+
+	lost := hill.officer.Does(wish.Pay{Who: valley.address("Nobody"), Amount: "1"})
+	answer("task/network-refund", false)
+	r.wantEnd(hill, lost, network.NoAddress)
+
+	doubted := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "3"})
+	answer("task/network-request", true)
+	r.wantEnd(valley, doubted, network.Closed)
+	r.wantNews("news/network-declined", hill.officer)
+	r.wantBalance(hill, "Olga", 200)
+	r.wantBalance(valley, "Olga", -200)
+	r.checkMirrors()
+}
+
+func TestPaymentIsNotBothReturnedAndCredited(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	valley, hill := r.banks[0], r.banks[1]
+	dan := valley.delegates[0]
+	passedOn := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "3"})
+	r.settle(hill.delegates...)
+	unsent := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "1"})
+	own := dan.home.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
+	valley.pass(wish.ProposeNetwork{Limit: "0"})
+	r.sleep(outside.LateAfter + day)
+	try := func(payment record.ID, returns bool, want string) {
+		t.Helper()
+		if got := dan.finishByHand(t, payment, returns); got != want {
+			t.Errorf("finishing with returns=%v gives %q, want %q", returns, got, want)
+		}
+	}
+	try(passedOn, true, "outside/passed-on")
+	try(passedOn, false, "outside/passed-on")
+	try(unsent, false, "outside/not-delivered")
+	try(unsent, true, "")
+	try(own, true, "") // it is only requested, and must not go on meanwhile
+	r.settle(valley.delegates...)
+	try(passedOn, true, "outside/delivered")
+	r.settle()
+	r.wantEnd(valley, own, network.Closed)
+	r.wantBalance(valley, "Olga", -300)
+	r.wantBalance(valley, "Dan", 0)
+	r.wantBalance(hill, "Pia", 300)
+	r.checkMirrors()
+}
+
+// TestEachPaymentEndsOnceWithASoleCoordinator is like [TestEachPaymentEndsOnce] for what people do. Computers are away,
+// members answer requests while apart, the bank leaves, and its coordinator tries every manual step.
+func TestEachPaymentEndsOnceWithASoleCoordinator(t *testing.T) {
+	tier.Long(t)
+	r, dice := newRing(t, "Valley", "Hill"), rand.New(rand.NewPCG(*seed, 1))
+	hill := r.banks[1]
+	olga := r.makeSole(hill)
+	approvers := hill.homes()[1:]
+	type payment struct {
+		id    record.ID
+		from  int
+		payee string
+		n     int64
+	}
+	var sent []payment
+	pay := func(from int) {
+		payee, n := []string{"Olga", "Olga", "Pia", "Nobody"}[dice.IntN(4)], 1+dice.Int64N(4)
+		id := r.banks[from].officer.Does(wish.Pay{Who: r.banks[1-from].address(payee), Amount: fmt.Sprint("0.", n)})
+		sent = append(sent, payment{id, from, payee, 10 * n})
+	}
+	answers, manual := 0, map[string]int{}
+	answer := func(h *house, odds int) {
+		for _, request := range networkOf(t, h).Requests {
+			w := wish.AnswerNetworkRequest{Request: request.ID.String(), Decline: !request.Refund && dice.IntN(4) == 0}
+			if dice.IntN(odds) == 0 {
+				h.Does(w)
+				answers++
+			}
+		}
+	}
+	const rounds = 14
+	leaves := 7 + dice.IntN(3)
+	for round := range rounds {
+		pay(0)
+		if round <= leaves {
+			pay(1)
+			pay(1)
+		}
+		if round == leaves {
+			hill.pass(wish.ProposeNetwork{Limit: "0"})
+			r.sleep(outside.LateAfter + day)
+		}
+		r.exchange()
+		for _, p := range networkOf(t, hill.officer).Payments {
+			if p.ByHand {
+				manual[olga.finishByHand(t, p.ID, dice.IntN(2) == 0)]++
+			}
+		}
+		for _, h := range approvers { // they may answer the same request, and in different ways
+			r.street.Part(h)
+			answer(h, 2)
+		}
+		for _, c := range []*computer{olga, r.banks[0].delegates[dice.IntN(2)]} {
+			if dice.IntN(4) > 0 {
+				_, _, err := c.restart().Step(t.Context())
+				must(t, err)
+			}
+		}
+		r.connect()
+	}
+	for r.settle(); len(networkOf(t, approvers[0]).Requests) > 0; r.settle() {
+		answer(approvers[0], 1)
+	}
+	want := [2]map[string]int64{{}, {}}
+	for _, p := range sent {
+		step, _ := r.banks[p.from].officer.See().State.Minuted.Network.Steps.Get(p.id)
+		if step.Refusal == "" {
+			want[p.from]["Olga"] -= p.n
+			want[1-p.from][p.payee] += p.n
+		}
+	}
+	for i, b := range r.banks {
+		for _, first := range []string{"Olga", "Pia", "Dan", "Eve", "Nobody"} {
+			r.wantBalance(b, first, want[i][first])
+		}
+	}
+	r.checkMirrors()
+	if t.Log("answers:", answers, "manual steps:", manual); answers == 0 || len(manual) < 2 {
+		t.Error("no request was answered, or all manual steps ended alike")
+	}
+}
+
+func TestDelegateIsToldOfAChangedVote(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	dan, eve := r.banks[1].delegates[0].hub, r.banks[1].delegates[1].hub
+	id := r.teller.Does(wish.OpenProposal{Title: "Summer fair"})
+	r.exchange()
+	dan.Votes(id, "yes")
+	r.exchange()
+	if got := ask(t, eve, api.ProposalR, api.IDQ{ID: id.String()}).Cautions; len(got) != 1 {
+		t.Errorf("before voting, Eve is told %v", got)
+	}
+	made, err := client(eve).Do(t.Context(), wish.Vote{Proposal: id.String(), Option: "no"})
+	must(t, err)
+	if len(made.Warnings) != 1 || made.Warnings[0].Code != "caution/network-replaced" {
+		t.Errorf("after voting, Eve is told %v", made.Warnings)
+	}
+	r.exchange()
+	r.wantNews("news/network-vote", dan)
+}

@@ -1,0 +1,126 @@
+package host
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/start"
+)
+
+// namedDirs returns the folders beside dir whose co-op has a name.
+func namedDirs(dir, name string) (dirs []string, err error) {
+	dir, err = filepath.Abs(dir)
+	for _, other := range keys.Homes(filepath.Dir(dir)).All() {
+		if !other.Empty && other.Dir != dir && other.Window.Coop == name {
+			dirs = append(dirs, other.Dir)
+		}
+	}
+	return dirs, err
+}
+
+// seatDirs returns the latest folder that the pages of the co-op in dir have made for a network, or "", and the path
+// for the next. Its name ties it to the co-op until a vote does.
+func seatDirs(dir string) (latest, next string) {
+	next = dir + "-network"
+	for n := 2; keys.Taken(next); n++ {
+		latest = next
+		next = fmt.Sprintf("%s-network-%d", dir, n)
+	}
+	return latest, next
+}
+
+// useNode calls use with the node of a network's folder. It opens the folder for that long, if it is not open.
+func (h *Host) useNode(ctx context.Context, dir string, unlock Unlocker, use func(*node.Node) error) error {
+	if hub, ok := groupNodes.Load(dir); ok {
+		return use(hub.(*node.Node))
+	}
+	if IsRunning(dir) {
+		return reason.New("outside/two-processes")
+	}
+	hub, err := h.open(ctx, dir, unlock)
+	if err != nil {
+		return err
+	}
+	defer hub.close()
+	return use(hub.node)
+}
+
+// networkReader returns [api.Process.ReadNetwork] for an open folder.
+func (h *Host) networkReader(f folder, unlock Unlocker) func(context.Context, string, record.ID, func(*desk.Desk)) error {
+	return func(ctx context.Context, name string, seat record.ID, read func(*desk.Desk)) error {
+		readIfSame := func(hub *node.Node) error {
+			return hub.Read(ctx, func(d *desk.Desk) {
+				if d.State != nil && d.State.People.IsNetwork() && d.State.People.Members.Has(seat) {
+					read(d)
+				}
+			})
+		}
+		dirs, err := namedDirs(f.home.Dir(), name)
+		for _, dir := range dirs {
+			if err := h.useNode(ctx, dir, unlock, readIfSame); err != nil {
+				return err
+			}
+		}
+		return err
+	}
+}
+
+// Network implements the method of that name for the pages; see package web.
+func (c computer) Network(name string) (dir string, hub *node.Node) {
+	dir, _ = seatDirs(c.dir)
+	if name != "" {
+		dirs, _ := namedDirs(c.dir, name) // c.dir is absolute
+		if len(dirs) == 0 {
+			return "", nil
+		}
+		if !slices.Contains(dirs, dir) {
+			dir = dirs[0]
+		}
+	}
+	if running, ok := groupNodes.Load(dir); ok {
+		hub = running.(*node.Node)
+	}
+	return dir, hub
+}
+
+// FoundNetwork creates a network beside the co-op, and starts it.
+func (c computer) FoundNetwork(ctx context.Context, in start.FoundAs) (*node.Node, error) {
+	return c.addNetwork(ctx, c.group.host.founder(in))
+}
+
+// JoinNetwork is like [computer.FoundNetwork] for a network that exists.
+func (c computer) JoinNetwork(ctx context.Context, in start.JoinAs) (*node.Node, error) {
+	return c.addNetwork(ctx, c.group.host.joiner(in))
+}
+
+func (c computer) addNetwork(ctx context.Context, fill Filler) (*node.Node, error) {
+	starter, ok := c.group.hubStarters.Load(c.dir)
+	if !ok {
+		return nil, reason.New("window/none")
+	}
+	_, dir := seatDirs(c.dir)
+	home, err := OpenKeys(ctx, dir, c.group.unlock)
+	if err != nil {
+		return nil, err
+	}
+	_, err = Fill(home, fill)
+	home.Close()
+	if err != nil {
+		return nil, err
+	}
+	return starter.(*hubStarter).start(dir)
+}
+
+// isNetworkDir reports whether dir is a network's folder beside the co-op's, which its pages may open.
+func (c computer) isNetworkDir(dir string) bool {
+	latest, _ := seatDirs(c.dir)
+	_, running := groupNodes.Load(dir)
+	return c.dir != "" && (dir == latest || (running && filepath.Dir(dir) == filepath.Dir(c.dir)))
+}

@@ -1,0 +1,73 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/network"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/outside"
+)
+
+// DescribeNetworkRequest says what a delegate asks for, and that the approver cannot check it.
+func (d *Desk) DescribeNetworkRequest(r network.Request) *reason.Reason {
+	link, _ := d.State.Network.Link()
+	peers := outside.Peers(&d.State.Acts)
+	sum := reason.Amount{N: r.Body.Amount, Unit: link.Terms.Unit}
+	if !r.Body.IsRefund() {
+		return reason.New("task/network-request", r.By, sum, r.Body.To, peers.Name(outside.Address(r.Body.For)))
+	}
+	p, _ := d.State.Ledger.Payments.Get(r.Body.Key)
+	return reason.New("task/network-refund", r.By, sum, r.Body.To, peers.Format(outside.Address(p.For)))
+}
+
+// addRequestTasks asks the user to answer the requests that they may, and tells them of their own that nobody may.
+func (d *Desk) addRequestTasks(list *TaskList) {
+	for _, r := range d.State.Network.Requests(d.State.People) {
+		task := Task{About: outside.Topic}
+		switch approvers := r.Approvers(d.State.People); {
+		case slices.Contains(approvers, d.Me.ID):
+			task.What = d.DescribeNetworkRequest(r)
+		case approvers == nil && r.By == d.Me.ID:
+			task.What = reason.New("task/network-no-approver", r.Body.Key.Short())
+		default:
+			continue
+		}
+		if r.Body.IsRefund() { // it cannot be declined
+			task.Dismiss = dismissKey(TaskNetwork, r.ID)
+		}
+		list.addUpTo(network.MaxListed, task)
+	}
+}
+
+// SoleDelegateWarning warns that a delegate's money can hang, because the co-op's rules let nobody approve it from
+// home. It returns nil if they do, or if there is a second delegate.
+func (d *Desk) SoleDelegateWarning(delegates []record.ID) *reason.Reason {
+	if len(delegates) != 1 || d.State.People.Has(member.NetworkRequests) {
+		return nil
+	}
+	return reason.New("caution/network-sole", delegates[0])
+}
+
+// readRequestAnswer tells all members of money that was paid on a delegate's word, and a delegate of a refusal.
+func (r *newsReader) readRequestAnswer(n News, ref history.Ref) {
+	if _, void := r.State.Problem(n.ID); void || n.by == r.Me.ID || !r.Me.Full() {
+		return
+	}
+	if p, paid := r.State.Ledger.Payments.Get(n.ID); paid {
+		if p.To != r.Me.ID { // who is told that it has arrived
+			sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+			r.notify(n, WhyAll, outside.Topic, reason.New("news/network-approved", n.by, sum, p.To))
+		}
+		return
+	}
+	var b network.AnswerBody
+	if record.UnmarshalFields(r.Load(ref).Body, &b, member.Rules) != nil || !b.Decline {
+		return
+	}
+	if request, held := r.Coop.History().Find(b.Request); held && r.isMe(r.Coop.History().At(request).Owner) {
+		r.notify(n, WhyYours, outside.Topic, reason.New("news/network-declined", n.by))
+	}
+}

@@ -1,0 +1,72 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// In a network, a member's devices belong to different people, who share one vote.
+
+// ownVotes returns the votes that the user's co-op has cast in time on a proposal of its network, oldest first.
+func (d *Desk) ownVotes(poll record.ID) []proposal.Vote {
+	if !d.State.People.IsNetwork() {
+		return nil
+	}
+	b, _ := d.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: poll, Voter: d.Me.ID})
+	return slices.DeleteFunc(slices.Clone(b.Votes), func(v proposal.Vote) bool { return v.Late })
+}
+
+// otherDevice returns the device that signed a vote, unless that is this one.
+func (d *Desk) otherDevice(v proposal.Vote) (record.Key, bool) {
+	ref, held := d.Coop.History().Find(v.ID)
+	if !held {
+		return record.Key{}, false
+	}
+	device := d.Coop.History().At(ref).Device
+	return device, device != d.Device
+}
+
+// SharedVoteWarning warns that voting would replace the vote that another delegate has cast, or returns nil.
+func (d *Desk) SharedVoteWarning(poll record.ID) *reason.Reason {
+	if votes := d.ownVotes(poll); len(votes) > 0 {
+		if device, other := d.otherDevice(votes[len(votes)-1]); other {
+			return reason.New("caution/network-voted", device)
+		}
+	}
+	return nil
+}
+
+// ReplacedVoteWarning says that the latest vote has replaced one from another device than this, or returns nil.
+func (d *Desk) ReplacedVoteWarning(poll record.ID) *reason.Reason {
+	if votes := d.ownVotes(poll); len(votes) > 1 {
+		if device, other := d.otherDevice(votes[len(votes)-2]); other {
+			return reason.New("caution/network-replaced", device)
+		}
+	}
+	return nil
+}
+
+// readChangedVote reports that another delegate has replaced the co-op's vote.
+func (r *newsReader) readChangedVote(n News, kind string, ref history.Ref) {
+	if n.by != r.Me.ID || !r.State.People.IsNetwork() {
+		return
+	}
+	var cast proposal.CastBody
+	var ballot proposal.BallotBody
+	if body := r.Load(ref).Body; kind == proposal.KindCast && record.Unmarshal(body, &cast) == nil {
+		ballot.Poll = cast.Proposal
+	} else if record.UnmarshalFields(body, &ballot, member.Rules) != nil {
+		return
+	}
+	votes := r.ownVotes(ballot.Poll)
+	if i := slices.IndexFunc(votes, func(v proposal.Vote) bool { return v.ID == n.ID }); i > 0 {
+		if device, other := r.otherDevice(votes[i]); other {
+			r.notify(n, WhyYours, ballot.Poll, reason.New("news/network-vote", device, ballot.Poll))
+		}
+	}
+}

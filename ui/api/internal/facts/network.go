@@ -1,0 +1,41 @@
+package facts
+
+import (
+	"slices"
+
+	"coop/crdt/network"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// networkCautions warns of what a vote on the terms with a network would do besides, and in the network itself of a
+// vote that another delegate has cast.
+func networkCautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
+	for _, e := range p.Effects {
+		if e.Kind == proposal.EffectNetwork {
+			all = append(all, termsCautions(d, proposal.BodyOf[network.Terms](e))...)
+		}
+	}
+	if shared := d.SharedVoteWarning(p.ID); shared != nil {
+		all = append(all, shared)
+	}
+	return all
+}
+
+func termsCautions(d *desk.Desk, t network.Terms) (all []*reason.Reason) {
+	link, _ := d.State.Network.Link()
+	if t.Limit == 0 && !t.KeepsLimit {
+		if warning := d.LeavingWarning(); warning != nil {
+			all = append(all, warning)
+		}
+	} else if warning := d.SoleDelegateWarning(t.Delegates); warning != nil {
+		all = append(all, warning)
+	}
+	for _, id := range t.Delegates {
+		if !t.KeepsDelegates && t.ID == link.Terms.ID && slices.Contains(link.Former, id) {
+			all = append(all, reason.New("caution/network-former", id))
+		}
+	}
+	return all
+}
