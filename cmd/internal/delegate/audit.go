@@ -46,8 +46,9 @@ func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bo
 	c.watched = slices.DeleteFunc(c.watched, func(paid ledger.Payment) bool {
 		step := on.step(paid.ID)
 		if paid.To == on.account.Owner {
-			fate, _ := other.fate(on.nextKey(paid))
-			if !step.Finished {
+			fate, taken := other.fate(on.nextKey(paid))
+			returnedUnsent := step.Refusal != "" && !taken
+			if !step.Finished || returnedUnsent {
 				return false // it stays watched
 			}
 			endedAlike := fate.Finished && (fate.Refusal == "") == (step.Refusal == "")
