@@ -162,7 +162,7 @@ func (e *everyday) deal() {
 }
 
 func (e *everyday) claim() {
-	e.open("More", "Expenses", "Claim an expense")
+	e.open("Money", "Expenses", "Claim an expense")
 	e.bo.fill("What was it for?", "Bin bags")
 	e.bo.fill("Amount", "12.50")
 	e.bo.fill("Photos of receipts", string(nodetest.Picture(color.White)))

@@ -106,8 +106,8 @@ func (p laptop) postOffer(title string) {
 	p.press("Publish")
 }
 
-// startVoteOnMembers proposes some guests as members.
-func (p laptop) startVoteOnMembers(title string, guests ...string) {
+// previewNewMembers fills in the proposal to make some guests members.
+func (p laptop) previewNewMembers(title string, guests ...string) {
 	p.visit("/decisions/new?what=members")
 	for _, name := range guests {
 		p.choose(name)
@@ -115,7 +115,6 @@ func (p laptop) startVoteOnMembers(title string, guests ...string) {
 	p.activate("More options")
 	p.fill("title", title)
 	p.press("Preview")
-	p.press("Start the vote")
 }
 
 func (p laptop) voteYes() {
@@ -146,8 +145,8 @@ func TestMembersSyncFromHomeInABrowser(t *testing.T) {
 	cy.fillJoinForm(ana.invite(), "Cy")
 	cy.press("Ask to join")
 	ana.approve(cy, "Cy")
-	ana.startVoteOnMembers("Welcome", "Bo", "Cy")
-	ana.voteYes()
+	ana.previewNewMembers("Welcome", "Bo", "Cy")
+	ana.press("Decide now")
 	awaitAgreement(ana.computer, bo.computer, cy.computer)
 
 	t.Log("they go home, where Cy turns it on")
@@ -198,7 +197,8 @@ func TestMembersSyncFromHomeInABrowser(t *testing.T) {
 	ana.approve(dee, "Dee")
 
 	t.Log("they vote")
-	ana.startVoteOnMembers("Dee becomes a member", "Dee")
+	ana.previewNewMembers("Dee becomes a member", "Dee")
+	ana.press("Start the vote")
 	ana.voteYes()
 	for _, member := range []laptop{bo, cy} {
 		member.visit("/decisions")

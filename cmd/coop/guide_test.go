@@ -248,13 +248,11 @@ func (p *guideUsers) invite() {
 	p.step("In **People**, select **Propose guests as members**.")
 	p.ana.press("People")
 	p.ana.press("Propose guests as members")
-	p.step("Tick their names, select **Preview** and then **Start the vote**. Remember to [vote](#vote) yourself.")
+	p.step("Tick their names, select **Preview** and then **Decide now**. If there are other members, this starts a [vote](#vote).")
 	p.ana.choose("Bo")
 	p.ana.choose("Chiara")
 	p.ana.press("Preview")
-	p.ana.press("Start the vote")
-	p.ana.choose("Yes")
-	p.ana.press("Submit vote")
+	p.ana.press("Decide now")
 	p.ana.wantText("Passed")
 }
 
@@ -429,9 +427,10 @@ func (p *guideUsers) sync() {
 	p.bo.press("Up to date")
 	p.bo.wantText("Online now", "Who has your changes")
 
-	p.step("In **Settings**, select **Sync by USB drive**.")
+	p.step("In **Settings**, open **Sync** and select **Sync by USB drive**.")
 	for _, r := range []*formUser{p.ana, p.bo} {
 		r.press("Settings")
+		r.press("Sync")
 		r.press("Sync by USB drive")
 	}
 	p.step("Select **Download sync file** and copy the file to the drive.")
@@ -447,13 +446,15 @@ func (p *guideUsers) sync() {
 func (r *formUser) writeDownPhrase() string {
 	r.t.Helper()
 	r.press("Settings")
+	r.press("Security")
 	r.press("Write down your recovery phrase")
 	return strings.Join(r.recoveryPhrase(), " ")
 }
 
 func (p *guideUsers) backUp() {
-	p.step("In **Settings**, select **Download backup**.")
+	p.step("In **Settings**, open **Backup** and select **Download backup**.")
 	p.bo.press("Settings")
+	p.bo.press("Backup")
 	backup := p.bo.press("Download backup")
 	p.step("Keep the file on another drive, away from your recovery phrase. You need both to restore it.")
 	phrase := p.bo.writeDownPhrase()
@@ -493,8 +494,9 @@ func (p *guideUsers) loseComputer() {
 	p.chi.press("Restore access")
 	p.chi.waitForText("−3 h") // her balance
 
-	p.step("In **Settings**, select **Lost or stolen device**.")
+	p.step("In **Settings**, open **Devices** and select **Lost or stolen device**.")
 	p.chi.press("Settings")
+	p.chi.press("Devices")
 	p.chi.press("Lost or stolen device")
 	p.step("If several devices are listed, select **Remove device…** below the lost one. " +
 		"Confirm that you want to remove it permanently.")
@@ -509,14 +511,16 @@ func (p *guideUsers) changeSettings() {
 	p.bo.press("Settings")
 	p.step("Under **Language and display**, select a language and then **Save language**. " +
 		"The German and Spanish translations are model-made (written by an AI) and may contain mistakes.")
-	p.bo.wantText("Language and display")
+	p.bo.press("Language and display")
 	p.bo.choose("Deutsch")
 	p.bo.press("Save language")
 	p.bo.wantText("Einstellungen")
+	p.bo.press("Sprache und Darstellung")
 	p.bo.choose("English")
 	p.bo.press("Sprache speichern")
-	p.step("Tick **Start Coop when I log in** or **Show Coop in the applications menu**, " +
+	p.step("Under **This computer**, tick **Start Coop when I log in** or **Show Coop in the applications menu**, " +
 		"and select **Save settings**.")
+	p.bo.press("This computer")
 	p.bo.choose("Start Coop when I log in")
 	p.bo.choose("Show Coop in the applications menu")
 	p.bo.press("Save settings")
@@ -525,24 +529,28 @@ func (p *guideUsers) changeSettings() {
 			p.t.Error(err)
 		}
 	}
-	p.step("Select **Add a device** to use your account on a second computer.")
+	p.step("Under **Devices**, select **Add a device** to use your account on a second computer.")
+	p.bo.press("Devices")
 	p.bo.press("Add a device")
 	p.bo.wantText("Invitation for your other computer", "It works once.")
 	p.ana.press("Settings") // her recovery phrase is only on paper
+	p.ana.press("Devices")
 	p.ana.press("Add a device")
 	p.ana.wantText("Invitation for your other computer", "You will also need your recovery phrase.")
-	p.step("Select **Switch or add a co-op**, then **Add a co-op or person**, " +
+	p.step("Under **Your co-ops**, select **Switch or add a co-op**, then **Add a co-op or person**, " +
 		"for a second co-op or for someone who shares your computer.")
 	p.bo.press("Settings")
+	p.bo.press("Your co-ops")
 	p.bo.press("Switch or add a co-op")
 	p.bo.press("Add a co-op or person")
 	p.bo.wantText("Create a co-op")
 
-	p.step("At the end of **Settings**, select the link that removes your co-op from this computer, " +
+	p.step("In **Settings**, open **Leave the co-op**, select the link that removes your co-op from this computer, " +
 		"and read the warnings.")
 	p.bo.open(p.bo.address)
 	p.bo.waitForText("Up to date") // unsynced changes would need another confirmation
 	p.bo.press("Settings")
+	p.bo.press("Leave the co-op")
 	p.bo.press("Remove Willow Street from this computer")
 	p.bo.wantText("Your recovery phrase will be deleted too.")
 	p.step("Type the co-op's name and select **Remove from this computer**.")

@@ -343,9 +343,7 @@ func playStory(t *testing.T, w inputMode) {
 	ana.activate("More options")
 	ana.fill("title", "Bo and Chiara become members")
 	ana.press("Preview")
-	ana.press("Start the vote")
-	ana.choose("Yes")
-	ana.press("Submit vote")
+	ana.press("Decide now")
 	ana.wantText("Passed")
 
 	tradeBread(bo, chi, filepath.Join(dir, "bread.png"))
@@ -388,9 +386,9 @@ func tradeBread(bo, chi *browserTab, photo string) {
 	bo.wantText("Chiara sent you 1 h")
 	bo.press("Accept")
 	bo.visit("/money")
-	bo.wantText("+1 h", "Payment from Chiara")
+	bo.wantText("+1 h", "Chiara")
 	chi.visit("/money")
-	chi.wantText("−1 h", "Payment to Bo")
+	chi.wantText("−1 h", "Bo")
 }
 
 // approveBudget has Ana and Bo edit a draft concurrently, and the members pass it with a budget.

@@ -82,9 +82,9 @@ func TestPrivateNoteNeverBecomesPublic(t *testing.T) {
 	c.Guest("Bo")
 	ana := webtest.OpenAsMember(t, c.Ana)
 	webtest.CheckPageTexts(t, ana, "/money/pay", "Only the two of you")
-	webtest.CheckPageTexts(t, ana, "/money/pay?to=treasury", "Everyone in the co-op can read this")
+	webtest.CheckPageTexts(t, ana, "/money/pay?to=treasury", "Everyone in the co-op, including guests, can read this")
 	refusal := ana.PostExpecting("/money/pay", http.StatusConflict, "do", "sign", "to", "treasury", "amount", "1", "message", "HUSH")
-	webtest.WantText(t, refusal, "nothing was sent", "Everyone in the co-op can read this")
+	webtest.WantText(t, refusal, "nothing was sent", "Everyone in the co-op, including guests, can read this")
 
 	nodetest.Decide([]string{"bylaw:privacy=off"}, c.Ana) // while the form is open
 	review := ana.Post("/money/pay", "do", "look", "to", "Bo", "amount", "1", "message", "HUSH")

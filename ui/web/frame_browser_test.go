@@ -191,7 +191,7 @@ func testOlderBrowser(t *testing.T, ctx context.Context) {
 			pages.ServeHTTP(w, r)
 		})
 	choose := func(language string) {
-		webtest.Run(t, ctx, webtest.Navigate(server.URL+"/settings"),
+		webtest.Run(t, ctx, webtest.Navigate(server.URL+"/settings"), webtest.Activate(`details:has(#language) > summary`),
 			chromedp.SendKeys(chromedp.CSS(`[name=language][value=`+language+`]`), " "), webtest.Activate(`[action="/language"] button`))
 	}
 	choose("de")

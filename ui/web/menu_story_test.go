@@ -26,6 +26,7 @@ const frameFaults = `document.fonts.ready.then(() => {
 		boxes('#nav a').length > 5 && 'more than five tabs',
 		new Set(boxes('.menu a').map(b => b.top)).size > 1 && 'the menu wraps',
 		boxes('.menu [aria-current]').some(b => b.left < 0 || b.right > innerWidth) && 'the current entry is out of view',
+		[...document.querySelectorAll('h1')].some(h => !h.innerText.includes(' ') && h.offsetHeight > 50) && 'the title breaks',
 		boxes('h1, .idhead')[0].top + scrollY > innerHeight / 3 && 'the content starts below the top third',
 	].filter(Boolean)
 })`
@@ -68,12 +69,6 @@ func (u newUser) wantDone(step string) {
 	u.WantText(step + " (done)")
 }
 
-func (u newUser) voteYes() {
-	u.T.Helper()
-	webtest.Run(u.T, u.Ctx, chromedp.Focus(chromedp.CSS(`input[value="yes"]`)), chromedp.KeyEvent(" "))
-	u.Press(`//button[@value="vote"]`)
-}
-
 // TestChecklistLeadsEachCoopToItsMainJob follows the checklist of each kind of co-op to its first order, decision or exchange.
 func TestChecklistLeadsEachCoopToItsMainJob(t *testing.T) {
 	tier.Long(t)
@@ -95,8 +90,7 @@ func TestChecklistLeadsEachCoopToItsMainJob(t *testing.T) {
 func firstOrder(ctx context.Context, c webtest.TemplateCoop, ana newUser) {
 	ana.follow("Add the bank account")
 	ana.Enter("name", "Current account", "iban", webtest.BankIBAN)
-	ana.Click("Start the vote")
-	ana.voteYes()
+	ana.Click("Add the account")
 	ana.follow("Add a supplier")
 	webtest.UploadCatalogue(ana.Tab, webtest.MillList)
 	ana.Click("Import")
@@ -120,7 +114,7 @@ func firstOrder(ctx context.Context, c webtest.TemplateCoop, ana newUser) {
 	bo.wantDone("Fill your first basket")
 	bo.selectTab("More")
 	bo.inspect()
-	for _, label := range []string{"Manage", "Former members"} {
+	for _, label := range []string{"People", "Former members"} {
 		bo.Click(label)
 		bo.inspect()
 	}
@@ -130,8 +124,7 @@ func firstDecision(_ context.Context, _ webtest.TemplateCoop, ana newUser) {
 	ana.follow("Take your first decision")
 	ana.Enter("title", "Meet on Mondays?")
 	ana.Click("Preview")
-	ana.Click("Start the vote")
-	ana.voteYes()
+	ana.Click("Decide now")
 	ana.WantText("Passed")
 	ana.wantDone("Take your first decision")
 	ana.selectTab("Hours")
@@ -147,8 +140,7 @@ func firstExchange(ctx context.Context, c webtest.TemplateCoop, ana newUser) {
 	ana.Click("Publish")
 	house := c.Guest("Bo")
 	ana.selectTab("Home")
-	ana.Click("Start the vote")
-	ana.voteYes()
+	ana.Click("Decide now")
 	nodetest.AwaitSame(c.Ana, house)
 
 	bo := newUser{webtest.OpenTab(c.T, ctx, house), ana.seen}

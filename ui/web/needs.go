@@ -7,13 +7,12 @@ import (
 // pageNeeds lists the pages that a co-op has only if its rules have a feature. A page that shows the answer of a
 // query with such a need has no entry.
 var pageNeeds = map[member.Feature][]string{
-	member.Bookkeeping:      {"/manage", "/books/move-in"},
+	member.Bookkeeping:      {"/manage", "/manage/menus", "/books/move-in"},
 	member.Classes:          {"/probation"},
 	member.DatedPayments:    {"/slips/import", "/slips/new"},
 	member.Helpers:          {"/helpers/new"},
 	member.Invoices:         {"/orders/{id}/invoice"},
 	member.ManagedPolls:     {"/decisions/{id}/manage", "/discussions", "/poll-templates"},
-	member.Menus:            {"/manage/menus"},
 	member.OpeningSheet:     {"/books/opening"},
 	member.OrderCorrections: {"/orders/empties", "/orders/{id}/edit"},
 	member.SealedTexts:      {"/messages", "/messages/{id}", "/people/details"},

@@ -83,6 +83,9 @@ func (l *Language) Units(unit string) string {
 	if _, said := l.Says[unit]; said {
 		return l.Sentence(unit)
 	}
+	if iso, ok := l.currencyOf(unit); ok && !l.keepsReleasedFormats() && strings.EqualFold(iso.Code, unit) {
+		return iso.Code
+	}
 	return l.guessPlural(unit)
 }
 

@@ -32,6 +32,24 @@ func (l *Language) Bounds(from, until time.Time) (starts, ends string) {
 	return starts, l.Time("2 January 2006, 15:04", until)
 }
 
+// SpellDate writes a day such as 2030-05-17, or a month such as 2030-05, as people do. It returns any other text
+// unchanged, and so does [English], whose output programs rely on.
+func (l *Language) SpellDate(iso string) string {
+	if l.keepsReleasedFormats() {
+		return iso
+	}
+	if day, err := time.ParseInLocation(time.DateTime, iso+" 12:00:00", l.local(time.Time{}).Location()); err == nil {
+		return l.Time("2 January 2006", day)
+	}
+	if len(iso) != len("2006-01") {
+		return iso
+	}
+	if day, err := time.ParseInLocation(time.DateOnly, iso+"-15", l.local(time.Time{}).Location()); err == nil {
+		return l.Time("January 2006", day)
+	}
+	return iso
+}
+
 // lastMoment returns the last time before an exclusive end.
 func lastMoment(until time.Time) time.Time { return until.Add(-time.Millisecond) }
 

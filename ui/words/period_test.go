@@ -1,6 +1,7 @@
 package words_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -21,6 +22,22 @@ func TestPeriodOmitsRedundantParts(t *testing.T) {
 		clash := words.Speaker{Language: words.English}.Text(*reason.New("booking/taken", "Bo", span[0], span[1]))
 		if clash != "Bo has already booked this for "+want {
 			t.Errorf("got %q, want the period %q", clash, want)
+		}
+	}
+}
+
+func TestPagesSpellDatesAndCurrencies(t *testing.T) {
+	german := words.Languages()[1]
+	for _, test := range []struct{ got, want string }{
+		{words.Window.SpellDate("2026-12"), "December 2026"},
+		{german.SpellDate("2030-05-17"), "17. Mai 2030"},
+		{words.Window.SpellDate("2026-0001"), "2026-0001"},
+		{words.English.SpellDate("2026-12"), "2026-12"},
+		{words.Window.Units("gbp"), "GBP"},
+		{words.English.Units("gbp"), "gbp"},
+	} {
+		if got := strings.ReplaceAll(test.got, "\u00a0", " "); got != test.want {
+			t.Errorf("got %q, want %q", got, test.want)
 		}
 	}
 }

@@ -13,6 +13,7 @@
 //	;    a list with one item per line, and each nested message with its hint
 //	t    a keyword such as "declined", translated
 //	c    the reading of a clock, with its full date even if that is "today"
+//	d    a day without its time; also a day or a month that is given as text, see [Language.SpellDate]
 //	n    a decimal number with the language's decimal mark
 //
 // The form {0 day days} gives a number with its singular or plural noun. The form {0-1} gives the period between two
@@ -222,6 +223,7 @@ func (s Speaker) marked(a reason.Arg, marks string) string {
 		if a.Kind == reason.KindTime {
 			return s.Language.Time("2 January 2006", time.UnixMilli(a.Number()))
 		}
+		return s.Language.SpellDate(s.Arg(a))
 	case "c":
 		return s.Language.Time("on 2 January 2006 at 15:04", s.Language.local(time.UnixMilli(a.Number())))
 	case "n":

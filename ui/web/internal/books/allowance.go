@@ -24,7 +24,7 @@ var allowanceSubject = kit.Subject{
 	Tab:   kit.ManageTab,
 	Parts: map[string]menu.Part{costsPath: menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.BuyingMenu, Path: costsPath, Label: f.Say("Costs and credit notes")}}
+		return []kit.MenuLink{{Menu: kit.ManageTab, Path: costsPath, Label: f.Say("Costs and credit notes")}}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{

@@ -157,7 +157,7 @@ func proposeBankAccount(v *kit.Visit) (string, error) {
 		Currency: v.Typed("currency"), IBAN: v.Typed("iban"), BIC: v.Typed("bic"), Holder: v.Typed("holder"),
 		Number: v.Typed("number")}
 	w.Title = html.UnescapeString(string(v.Say("Account: {0}", template.HTML(html.EscapeString(w.Name)))))
-	return v.SignAndOpen("/decisions/", w)
+	return v.Propose(w, BankPath)
 }
 
 // bankAccountPage shows one account's entries, with the forms that sign them.

@@ -50,7 +50,7 @@ var bankSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{
 			{Menu: kit.MoneyMenu, Path: TopUpPath, Label: f.Say("Top up")},
-			{Menu: kit.BooksMenu, Path: BankPath, Label: f.Say("Bank and cash")},
+			{Menu: kit.ManageTab, Path: BankPath, Label: f.Say("Bank and cash")},
 		}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {

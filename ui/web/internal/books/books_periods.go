@@ -33,9 +33,10 @@ func proposePeriods(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/decisions/", wish.ProposePeriods{
+	w := wish.ProposePeriods{
 		Title: v.Language.Say("Accounting periods"), First: v.Typed("first"), Months: months,
-	})
+	}
+	return v.Propose(w, "/books/periods")
 }
 
 // periodPage shows one period, with the form for an auditor or a teller.

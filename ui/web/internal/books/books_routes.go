@@ -36,8 +36,8 @@ var booksSubject = kit.Subject{
 			{Menu: kit.MoneyMenu, Path: "/money/levies", Label: f.Say("Dues")},
 			{Menu: kit.MoneyMenu, Path: "/shares", Label: f.Say("Shares")},
 			{Menu: kit.MoneyMenu, Path: "/dividends", Label: f.Say("Dividends")},
-			{Menu: kit.ReportsMenu, Path: "/books/periods", Label: f.Say("Periods")},
-			{Menu: kit.BooksMenu, Path: "/books/leavers", Label: f.Say("Former members")},
+			{Menu: kit.ManageTab, Path: "/books/periods", Label: f.Say("Periods")},
+			{Menu: kit.PeopleMenu, Path: "/books/leavers", Label: f.Say("Former members")},
 		}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {

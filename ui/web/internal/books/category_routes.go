@@ -43,8 +43,8 @@ var categorySubject = kit.Subject{
 	Parts: map[string]menu.Part{entriesPath: menu.Books, categoriesPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{
-			{Menu: kit.BooksMenu, Path: entriesPath, Label: f.Say("Entries and corrections")},
-			{Menu: kit.BooksMenu, Path: categoriesPath, Label: f.Say("Categories")},
+			{Menu: kit.ManageTab, Path: entriesPath, Label: f.Say("Entries and corrections")},
+			{Menu: kit.ManageTab, Path: categoriesPath, Label: f.Say("Categories")},
 		}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {

@@ -93,17 +93,26 @@ const maxFundPayments = 50
 
 func showFund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	var d fundPage
-	if d.Fund, err = api.FundR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil {
+	if d.Fund, d.Claims, err = loadFund(v, r.PathValue("id")); err != nil {
 		return out, err
 	}
-	claims, err := api.ExpensesR.Whole(v, api.ExpensesQ{Fund: d.ID.String(), Status: string(fund.Open)})
-	if err != nil {
-		return out, err
+	if d.Treasury {
+		return kit.Page{Redirect: "/treasury"}, nil
 	}
-	d.Claims, d.TopUp = claims.Expenses, d.Decision != nil && v.Me.Full()
+	d.TopUp = d.Decision != nil && v.Me.Full()
 	payments, err := api.PaymentsR.Answer(v, api.PaymentsQ{
 		Who: d.ID.String(), Status: ledger.StatusAccepted.String(), Page: api.Page{Limit: maxFundPayments},
 	})
 	d.Payments = slices.DeleteFunc(payments.Payments, func(p api.Payment) bool { return p.Asked })
 	return kit.Page{Template: "fund", Title: "Funds", Style: "funds", Data: d}, err
+}
+
+// loadFund returns a fund with its open claims.
+func loadFund(v *api.View, id string) (api.Fund, []api.ExpenseClaim, error) {
+	found, err := api.FundR.Answer(v, api.IDQ{ID: id})
+	if err != nil {
+		return found, nil, err
+	}
+	claims, err := api.ExpensesR.Whole(v, api.ExpensesQ{Fund: found.ID.String(), Status: string(fund.Open)})
+	return found, claims.Expenses, err
 }

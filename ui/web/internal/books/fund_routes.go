@@ -56,7 +56,7 @@ var fundSubject = kit.Subject{
 			{Menu: kit.MoneyMenu, Path: "/expenses", Label: f.Say("Expenses")},
 			{Menu: kit.MoneyMenu, Path: "/bills", Label: f.Say("Bills")},
 			{Menu: kit.DecisionsMenu, Path: "/rounds", Label: f.Say("Budget rounds")},
-			{Menu: kit.BooksMenu, Path: "/books/funds", Label: f.Say("Funds")},
+			{Menu: kit.ManageTab, Path: "/books/funds", Label: f.Say("Funds")},
 		}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {

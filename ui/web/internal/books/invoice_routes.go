@@ -40,6 +40,6 @@ var invoiceSubject = kit.Subject{
 	},
 	Parts: map[string]menu.Part{invoicesPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.BooksMenu, Path: invoicesPath, Label: f.Say("Invoices")}}
+		return []kit.MenuLink{{Menu: kit.ManageTab, Path: invoicesPath, Label: f.Say("Invoices")}}
 	},
 }

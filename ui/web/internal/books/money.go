@@ -28,6 +28,8 @@ type moneyPage struct {
 	People         []string // the names that the search form suggests
 	Filter         paymentFilter
 	OlderURL       string // the next page, or empty on the last one
+
+	sideAmounts map[string][]api.Amount // see [sideAmounts]
 }
 
 // paymentFilter holds the fields of the search form: the other party, and the first and last day.
@@ -76,6 +78,7 @@ func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		q.Set("after", strconv.Itoa(d.Next))
 		d.OlderURL = "?" + q.Encode()
 	}
+	d.sideAmounts = sideAmounts(v, d.Unit)
 	d.Unaccepted = shared.FindUnaccepted(v, v.Me.ID)[d.Unit]
 	listings, err := shared.FindPaymentListings(v, d.Movements, slices.Concat(d.ToAnswer, d.Unanswered)...)
 	if err != nil {
@@ -84,7 +87,8 @@ func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if query.After == 0 && !d.Filter.Active() {
 		d.Chart, err = newBalanceChart(v, d.Unit)
 	}
-	return kit.Page{Template: "money", Title: "Money", Data: d, Related: listings, Live: "account heard"}, err
+	return kit.Page{Template: "money", Title: "Money", Data: d, Related: listings, Style: "money",
+		Live: "balance side account heard"}, err
 }
 
 // loadOverview fills in the fields that do not depend on the search. Without a unit it selects the account with the

@@ -101,11 +101,11 @@ func payingApprovedExpense(t *testing.T, ctx context.Context) {
 	tab.Open("/treasury?unit=euro")
 	tab.WantText("a new scale €48.00 left to pay")
 	tab.Press(`//a[contains(., "Review and pay")]`)
-	tab.WantText("Approved expense a new scale", "Payer treasury", "Recipient Bo", "doesn’t have enough to pay €48.00")
+	tab.WantText("Approved expense a new scale", "Payer Treasury", "Recipient Bo", "doesn’t have enough to pay €48.00")
 	send(tab)
-	tab.WantText("from treasury to Bo", "Approved expense a new scale")
+	tab.WantText("from Treasury to Bo", "Approved expense a new scale")
 	tab.Open("/treasury?unit=euro")
-	tab.WantText("No expenses are waiting", "Payment to Bo Approved expense: a new scale")
+	tab.WantText("No expenses are waiting", "Bo Approved expense: a new scale")
 }
 
 func payingInHours(t *testing.T, ctx context.Context) {
@@ -138,11 +138,11 @@ func payingThroughThirdNode(t *testing.T, ctx context.Context) {
 	}
 	tab := webtest.OpenTab(t, ctx, dev)
 	tab.Review("treasury", "30", "euro")
-	tab.WantText("You are about to send €30.00 to treasury.")
+	tab.WantText("You are about to send €30.00 to Treasury.")
 	send(tab)
 	nodetest.AwaitSame(all...)
 	tab.Open(webtest.Evaluate[string](t, ctx, `location.pathname`))
-	tab.WantText("You paid treasury €30.00")
+	tab.WantText("You paid Treasury €30.00")
 
 	street.Part(dev)
 	tab.Review("treasury", "15", "euro")

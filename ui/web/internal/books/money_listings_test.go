@@ -58,7 +58,7 @@ func TestPayerIsLedToTheOpenRequest(t *testing.T) {
 	}
 	webtest.WantText(t, a.Get("/money"), paid)
 	webtest.WantText(t, a.Get("/offers/"+need), "Bo paid you €12.50 on ")
-	webtest.WantText(t, a.Get("/money/euro"), "Payment from Bo"+named)
+	webtest.WantText(t, a.Get("/money/euro"), "Bo"+named)
 	webtest.WantText(t, b.Get("/money/statement?unit=euro"), "Payment to Ana"+named, "Download for accounting software (hledger)")
 
 	ana.Does(wish.Reverse{Payment: payment})
@@ -85,7 +85,7 @@ func TestBothSidesLearnWhyAGuestCannotPay(t *testing.T) {
 	request := ana.Does(wish.Request{Who: "Bo", Amount: "5", Unit: "euro"}).String()
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Get("/payments/"+request), remedy)
-	webtest.WantText(t, a.Get("/"), "they get a vote and the members’ credit limit")
+	webtest.WantText(t, a.Get("/"), "Members can vote and get the co-op’s standard credit limit")
 
 	nodetest.Decide([]string{"members:Bo"}, ana)
 	nodetest.AwaitSame(ana, others[0])

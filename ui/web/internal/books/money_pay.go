@@ -219,8 +219,8 @@ func (d payPage) Doubtful() bool {
 	return d.Reversed != nil || d.Preview.Duplicate != nil || len(d.Requests) > 0
 }
 
-// TreasuryName returns what to type for the treasury in the page's language.
-func (d payPage) TreasuryName() string { return d.People[len(d.People)-1] }
+// TreasuryURL returns the address of the form for a payment to the treasury, which is the last of the suggestions.
+func (d payPage) TreasuryURL() string { return d.formURL(sendPaymentPath, d.People[len(d.People)-1]) }
 
 // SendURL returns the address of the form for a payment with the same party, subject and currency.
 func (d payPage) SendURL() string { return d.formURL(sendPaymentPath, d.To) }

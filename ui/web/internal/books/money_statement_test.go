@@ -30,9 +30,11 @@ func TestStatementNamesRefunds(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	for _, page := range []string{"/money/statement", "/money"} {
-		webtest.WantText(t, a.Get(page), "Payment from Bo", "Refund to Bo")
-		webtest.WantText(t, b.Get(page), "Payment to Ana", "Refund from Ana")
+		webtest.WantText(t, a.Get(page), "Refund to Bo")
+		webtest.WantText(t, b.Get(page), "Refund from Ana")
 	}
+	webtest.WantText(t, a.Get("/money/statement"), "Payment from Bo")
+	webtest.WantText(t, b.Get("/money/statement"), "Payment to Ana")
 	if journal := a.Get("/money/statement?save=journal"); strings.Count(journal, "; refunds:"+paid) != 1 {
 		t.Errorf("the journal does not tag the refund:\n%s", journal)
 	}

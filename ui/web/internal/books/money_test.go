@@ -62,10 +62,10 @@ func TestPaymentIsReviewedAcceptedAndRefunded(t *testing.T) {
 	waiting := b.Get("/money/euro")
 	webtest.WantText(t, waiting, "Ana sent you €6.60", "Accept")
 	webtest.WantText(t, b.Post("/money/euro", "do", "accept", "id", strings.TrimPrefix(webtest.PagePath(paid), "/payments/")),
-		"Payment from Ana", "+€6.60")
+		"A Ana", "+€6.60")
 	nodetest.AwaitSame(ana, others[0])
-	webtest.WantText(t, a.Get("/money/euro"), "Payment to Bo", "−€6.60", "Last three months")
-	webtest.WantText(t, a.Get("/money/euro?with=Bo"), "Payment to Bo", "Only payments to or from Bo.")
+	webtest.WantText(t, a.Get("/money/euro"), "B Bo", "−€6.60", "Last three months")
+	webtest.WantText(t, a.Get("/money/euro?with=Bo"), "B Bo", "Only payments to or from Bo.")
 	webtest.WantText(t, a.Get("/money/euro?from=2020-01-01&to=2020-01-31"), "No transactions match", "Start date: 1 January 2020.")
 	webtest.WantText(t, b.Post(webtest.PagePath(paid), "do", "back", "amount", "0.6", "why", "It was 6"), "€0.60", "RecipientAna",
 		"View original payment")
@@ -144,7 +144,7 @@ func TestRequestIsPaidDeclinedOrCancelled(t *testing.T) {
 	a.Post(first, "do", "accept")
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, a.Get(first), "Paid and confirmed.", "View payment")
-	webtest.WantText(t, b.Get("/money"), "Payment from Ana", "+1 h 30 min")
+	webtest.WantText(t, b.Get("/money"), "A Ana", "+1 h 30 min")
 
 	second := ask("2.00", "2 h")
 	webtest.WantText(t, a.Post(second, "do", "decline", "why", "It squeaks"), "Declined. No money was moved.", "It squeaks")
@@ -171,7 +171,7 @@ func TestPayerLearnsOfACancelledRequest(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	street.Part(ana)
 	page := b.Post("/payments/"+asked, "do", "accept")
-	webtest.WantText(t, b.Get("/money"), "Payment to Ana", "Pending until confirmed by Ana")
+	webtest.WantText(t, b.Get("/money"), "A Ana", "Pending until confirmed by Ana")
 	paid := regexp.MustCompile(`href="(/payments/\w+)">View payment`).FindStringSubmatch(page)[1]
 	ana.Does(wish.Cancel{Payment: asked})
 	street.Meet(ana, others[0])
@@ -202,7 +202,7 @@ func TestStatementAgreesInEveryFormat(t *testing.T) {
 	ana.Does(wish.Pay{Who: "treasury", Amount: "2", Note: "=dues; \"half\""})
 	nodetest.AwaitSame(ana, others[0])
 	page := a.Get("/money/statement?unit=hour")
-	webtest.WantText(t, page, "Statement", "Willow Street · hours", "Payment to treasury", "−2 h", "Credit limit: 50 h.")
+	webtest.WantText(t, page, "Statement", "Willow Street · hours", "Payment to Treasury", "−2 h", "Credit limit: 50 h.")
 	sheet := a.Get("/money/statement?unit=hour&save=csv")
 	if !strings.Contains(sheet, `,treasury,-2.00,-2.00,hour,"'=dues; ""half""",true,`) {
 		t.Errorf("got the table\n%s", sheet)
@@ -276,9 +276,9 @@ func TestInstalmentWarnsOfANegativeTreasury(t *testing.T) {
 	doubt := a.PostExpecting("/treasury/pay?of="+link[1]+"&line=0", http.StatusConflict, fields...)
 	webtest.WantText(t, doubt, "the co-op owes the shortfall", "Pay from the treasury anyway")
 	webtest.WantText(t, a.Post("/treasury/pay", append(fields, "overdraw", webtest.FilledValue(t, doubt, "overdraw"))...),
-		"from treasury to Bo", "€3.00", "Approved expensemill")
+		"from Treasury to Bo", "€3.00", "Approved expensemill")
 	nodetest.AwaitSame(ana, others[0])
-	webtest.WantText(t, b.Get("/treasury?unit=euro"), "−€3.00", "instalment 2 of 2", "Payment to Bo", "Approved expense: mill")
+	webtest.WantText(t, b.Get("/treasury?unit=euro"), "−€3.00", "instalment 2 of 2", "B Bo", "Approved expense: mill")
 	id := regexp.MustCompile(`/money/statement\?who=(\w+)`).FindStringSubmatch(a.Get("/treasury"))[1]
 	webtest.WantText(t, a.Get("/money/statement?unit=euro&who="+id), "treasury · Willow Street", "Payment to Bo", "−€3.00",
 		"Approved expense: mill")
@@ -289,7 +289,7 @@ func TestInstalmentWarnsOfANegativeTreasury(t *testing.T) {
 	}
 	again := a.PostExpecting("/treasury/pay?of="+link[1]+"&line=0", http.StatusConflict, append(fields, "overdraw", "1")...)
 	webtest.WantText(t, again, "The previous instalment was paid recently.")
-	webtest.WantText(t, a.Post("/money/pay", "to", "treasury", "amount", "1", "unit", "hour", "do", "look"), "1 h to treasury",
+	webtest.WantText(t, a.Post("/money/pay", "to", "treasury", "amount", "1", "unit", "hour", "do", "look"), "1 h to Treasury",
 		"accepted automatically")
 	if books := a.Get("/treasury?save=books"); len(books) < 1000 {
 		t.Errorf("the books have %d bytes", len(books))
@@ -465,7 +465,7 @@ func TestPaymentIsCalledPaidOnlyOnceItIs(t *testing.T) {
 	}
 	street.Part(bo)
 	unconfirmed := b.Post("/money/pay", "to", "treasury", "amount", "1", "unit", "euro", "do", "sign")
-	webtest.WantText(t, unconfirmed, "Payment of €1.00 to treasury", "Not delivered yet", "Pending until confirmed by Ana")
+	webtest.WantText(t, unconfirmed, "Payment of €1.00 to Treasury", "Not delivered yet", "Pending until confirmed by Ana")
 	webtest.WantNoText(t, unconfirmed, "You paid")
 	webtest.WantText(t, b.Post("/money/pay", "to", "Chi", "amount", "0.5", "unit", "euro", "do", "look"),
 		"Balance now−€2.00 −€3.00 once pending", "Already reserved−€1.00", "once paid −€4.50")

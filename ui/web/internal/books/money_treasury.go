@@ -29,6 +29,9 @@ type treasuryPage struct {
 	Tellers        api.TellersA
 	Treasurers     []api.Who
 	IsTreasurer    bool // whether the user is one of them
+
+	Fund   api.Fund           // the treasury as claims see it; zero if the rules have none
+	Claims []api.ExpenseClaim // those that are open
 }
 
 func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -54,6 +57,11 @@ func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.arrange(accounts, items.Budgets)
+	if v.State.People.Has(member.Bookkeeping) {
+		if d.Fund, d.Claims, err = loadFund(v, d.Who.ID.String()); err != nil {
+			return out, err
+		}
+	}
 	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
@@ -62,7 +70,7 @@ func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.Treasurers, err = listTreasurers(v)
-	return kit.Page{Template: "treasury", Title: "Treasury", Data: d, Related: listings,
+	return kit.Page{Template: "treasury", Title: "Treasury", Data: d, Related: listings, Style: "money",
 		Live: "treasury treasurers heard"}, err
 }
 

@@ -18,7 +18,7 @@ func TestOverviewShowsTheBooks(t *testing.T) {
 	c.Does(wish.BookInvoice{Party: "Soap", New: true, Total: "20 euro", Day: c.day(3), Category: new("goods")})
 	webtest.WantText(t, ana.Get("/manage"), "Owed to the co-op€214.80", "Owed by the co-op€54.30",
 		c.month.Format("January 2006")+"€180.50€20.00", "days overdue", "For your accountant")
-	webtest.WantText(t, ana.Get("/books"), c.Now().Format("2006")+"-01-01")
+	webtest.WantText(t, ana.Get("/books"), "1 January "+c.Now().Format("2006"))
 	webtest.CheckPageTexts(t, ana, "/billing/draft/Bakery", "Services sold", "!Insurance", "!VAT 19")
 
 	file, err := sheet.Read(strings.NewReader(ana.Get("/invoices/tax?save=xlsx&first="+c.day(0))), sheet.Options{})

@@ -21,8 +21,8 @@ var reportSubject = kit.Subject{
 	Parts: map[string]menu.Part{annualPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{
-			{Menu: kit.ReportsMenu, Path: "/books", Label: f.Say("Reports")},
-			{Menu: kit.ReportsMenu, Path: annualPath, Label: f.Say("Annual accounts")},
+			{Menu: kit.ManageTab, Path: "/books", Label: f.Say("Reports")},
+			{Menu: kit.ManageTab, Path: annualPath, Label: f.Say("Annual accounts")},
 		}
 	},
 }

@@ -9,6 +9,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
 )
 
 // newPayroll returns a co-op in which two members worked last month, and that month.
@@ -29,7 +30,7 @@ func newPayroll(t *testing.T) (paperBank, string) {
 func TestPayListIsEnteredSignedAndListedToTransfer(t *testing.T) {
 	c, month := newPayroll(t)
 	path := "/wages/" + month
-	webtest.WantText(t, c.ana.Get("/"), "pay list for "+month)
+	webtest.WantText(t, c.ana.Get("/"), "pay list for "+words.Window.SpellDate(month))
 	if file := c.ana.Get(path + "?save=csv"); !strings.Contains(file, maeve+",8.00,0.00,8.00,0.00,120.00,") {
 		t.Errorf("the file for the payroll office is %s", file)
 	}

@@ -190,5 +190,5 @@ func reviewOpening(v *kit.Visit) (string, error) {
 }
 
 func proposeOpening(v *kit.Visit) (string, error) {
-	return v.SignAndOpen("/decisions/", postedOpening(v))
+	return v.Propose(postedOpening(v), "")
 }

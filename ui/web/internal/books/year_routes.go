@@ -40,9 +40,9 @@ var yearSubject = kit.Subject{
 		if !f.Supports(member.FinancialYears) {
 			return nil
 		}
-		links := []kit.MenuLink{{Menu: kit.ReportsMenu, Path: yearsPath, Label: f.Say("Year end")}}
+		links := []kit.MenuLink{{Menu: kit.ManageTab, Path: yearsPath, Label: f.Say("Year end")}}
 		if f.Supports(member.OpeningSheet) {
-			links = append(links, kit.MenuLink{Menu: kit.SetupMenu, Path: openingPath,
+			links = append(links, kit.MenuLink{Menu: kit.ManageTab, Path: openingPath,
 				Label: f.Say("Opening balance sheet")})
 		}
 		return links

@@ -40,10 +40,11 @@ func connectHost(v *kit.Visit) (string, error) {
 }
 
 func addHost(v *kit.Visit) (string, error) {
-	return v.SignAndOpen("/decisions/", wish.AddHost{
+	w := wish.AddHost{
 		Name: v.Typed("found"), Device: v.Typed("device"), Teller: v.Typed("teller") != "", App: v.Typed("app") != "",
 		Title: html.UnescapeString(string(v.Say("Set up the always-on node"))),
-	})
+	}
+	return v.Propose(w, "")
 }
 
 func removeHost(v *kit.Visit) (string, error) {

@@ -29,17 +29,17 @@ func reachSections(t *testing.T, ctx context.Context) {
 	webtest.SignIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	webtest.Run(t, ctx, chromedp.EmulateViewport(1280, 900), webtest.AwaitPage("home"),
 		chromedp.Click(chromedp.CSS(`#nav a[href="/settings"]`)), webtest.AwaitPage("settings"))
-	for _, section := range []string{"Profile", "Devices", "Security", "Backup", "Sync", "Language and display"} {
-		webtest.Evaluate[bool](t, ctx, `scrollTo(0, 0), true`)
-		webtest.Run(t, ctx, chromedp.Click(`//main//nav/a[normalize-space() = "`+section+`"]`))
-		heading := webtest.Evaluate[string](t, ctx, `new Promise(done => requestAnimationFrame(() => {
-			const target = document.querySelector(':target'), {x, y} = target.getBoundingClientRect()
-			done(document.elementFromPoint(x + 5, y + 5) == target ? target.textContent : 'something hidden')
-		}))`)
-		if heading != section {
-			t.Errorf("the link %q leads to %s", section, heading)
-		}
+	webtest.Run(t, ctx, chromedp.EmulateViewport(375, 667))
+	if height := webtest.Evaluate[int](t, ctx, `document.documentElement.scrollHeight`); height > 1000 {
+		t.Errorf("Settings is %d pixels high", height)
+	} else {
+		t.Logf("Settings is %d pixels high", height)
 	}
+	for _, section := range []string{"profile", "devices", "security", "backup", "sync-options", "language"} {
+		webtest.Evaluate[string](t, ctx, `location.hash = "`+section+`"`)
+		webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS("details[open] > #"+section)))
+	}
+	webtest.Run(t, ctx, chromedp.EmulateViewport(1280, 900))
 	webtest.Run(t, ctx, chromedp.Click(chromedp.CSS(`.choice[lang=de]`)), webtest.Activate(`form.flow[action="/language"] button`),
 		chromedp.WaitVisible(`//h1[. = "Einstellungen"]`),
 		webtest.AwaitLoaded(), chromedp.Click(chromedp.CSS(`.choice[lang=en]`)), webtest.Activate(`form.flow[action="/language"] button`),

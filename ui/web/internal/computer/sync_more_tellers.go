@@ -38,5 +38,5 @@ func proposeTellers(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/decisions/", w)
+	return v.Propose(w, "/sync")
 }

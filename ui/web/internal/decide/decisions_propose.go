@@ -149,7 +149,7 @@ func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
 	opening, err := v.Opening(w)
 	p.Opening, p.DraftChanged, p.TitleSuggested = &opening, r.Typed("do") == "open", r.Result == titleSuggested
 	p.Typed = slices.DeleteFunc(r.InputFields(), func(f kit.Field) bool {
-		return f.Name == "seen" || (p.TitleSuggested && f.Name == "title")
+		return f.Name == "seen" || f.Name == kit.AloneField || (p.TitleSuggested && f.Name == "title")
 	})
 	return err
 }
@@ -162,6 +162,12 @@ func (p proposePage) Meeting() string { return p.query.Get("meeting") }
 
 // IsPoll reports whether the proposal has no effect.
 func (p proposePage) IsPoll() bool { return p.Kind == pollKind }
+
+// NeedsOnlyYes reports whether the previewed proposal is an open yes-or-no vote outside any meeting.
+func (p proposePage) NeedsOnlyYes() bool {
+	isSecret := p.Opening.Poll != nil && p.Opening.Poll.Secret
+	return tally.Type(p.Opening.Type) == tally.TypeSimple && !isSecret && p.Meeting() == ""
+}
 
 // Seen returns the version of the draft that the page shows.
 func (p proposePage) Seen() string { return kit.FormatVersion(p.Draft.Version) }
@@ -258,5 +264,5 @@ func openAsPreviewed(v *kit.Visit, w wish.OpenProposal) (string, error) {
 		}
 	}
 	w.Continues = continuedItem(v.URL.Query())
-	return v.SignAndOpen("/decisions/", w)
+	return v.Propose(w, "")
 }

@@ -1,6 +1,8 @@
 package home_test
 
 import (
+	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +11,7 @@ import (
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
 )
 
 // TestSearchFindsPeopleListingsAndProposals checks that one search finds people, listings and proposals.
@@ -31,6 +34,41 @@ func TestSearchWarnsWhileSyncing(t *testing.T) {
 			page := ana.ShowWith(path+"?q=rice", func(v *api.View) { v.Peers = []replica.Peer{peer} })
 			if warns := strings.Contains(page, "still syncing"); warns != (peer.Left > 0) {
 				t.Errorf("%s with %d records to come: warns %v", path, peer.Left, warns)
+			}
+		}
+	}
+}
+
+func TestSearchFindsPagesByEverydayWords(t *testing.T) {
+	ana := webtest.NewTemplateCoop(t, "food").Ana
+	for _, test := range []struct{ want, en, de, es string }{
+		{"/invites", "invite", "einladen", "invitar"},
+		{"/money/pay", "pay", "bezahlen", "pagar"},
+		{"/money/pay", "send money", "Geld überweisen", "enviar dinero"},
+		{"/decisions", "vote", "abstimmen", "votar"},
+		{"/offers/new", "offer", "Angebot", "oferta"},
+		{"/settings#language", "language", "Sprache", "idioma"},
+		{"/settings#language", "dark mode", "dunkel", "modo oscuro"},
+		{"/settings#security", "recovery", "Wiederherstellung", "recuperacion"},
+		{"/computer/lost", "I lost my phone", "Handy verloren", "móvil perdido"},
+		{"/dividends", "dividend", "Rückvergütung", "retorno"},
+	} {
+		for i, search := range []string{test.en, test.de, test.es} {
+			p := webtest.OpenAsMember(t, ana, words.Languages()[i])
+			found := strings.Fields(linksIn(p.Get("/find?q="+url.QueryEscape(search)), "ul", "rows"))
+			if at := slices.Index(found, test.want); at < 0 || at > 2 {
+				t.Errorf("%q finds %q, want %s among the first three", search, found, test.want)
+			}
+		}
+	}
+}
+
+func TestSearchLeavesOutClosedPages(t *testing.T) {
+	guest := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, "food").Guest("Bo"))
+	for _, search := range []string{"treasury", "import a statement", "new proposal"} {
+		for _, path := range strings.Fields(linksIn(guest.Get("/find?q="+url.QueryEscape(search)), "ul", "rows")) {
+			if slices.Contains([]string{"/treasury", "/books/bank/import", "/decisions/new"}, path) {
+				t.Errorf("a guest finds %s", path)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/record"
 	"coop/ui/api"
 	"coop/ui/web/internal/computer"
 	"coop/ui/web/internal/kit"
@@ -21,6 +22,7 @@ type dashboardPage struct {
 	Unaccepted   map[string]shared.Unaccepted // by currency, the payments that the balances leave out
 	Dates        []api.UpcomingDate           // what is coming up
 	Requests     []api.CustomerRequest        // the first of those that wait for the user
+	Faces        map[record.ID]*api.Who       // by notification, the person whom it is about
 	FirstVisit   bool                         // whether this browser shows Home for the first time
 	Missing      *api.Error                   // a warning that a bug keeps a section from being shown, or nil
 	AwaitsLink   bool                         // whether the user has joined to take over an account without a device
@@ -73,6 +75,7 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	_, d.AwaitsLink = v.State.People.Claims(v.Me)
 	d.Words = v.Words && !v.AddedItself()
 	v.Section(func() { d.NewsA, err = latestNews(v) })
+	d.Faces = findFaces(v, d.News)
 	if len(v.Bugs) > warned { // the status has the earlier ones
 		d.Missing = v.Error(v.Bugs[warned])
 	}

@@ -75,7 +75,7 @@ func describeJobStep(v kit.Translator, step api.Step) checklistStep {
 	switch step.Name {
 	case desk.StepBank:
 		s.Path, s.Action = books.BankPath+"/new", v.Say("Add the bank account")
-		s.Why = v.Say("Members top up their balances there. You propose the account, and a vote adds it.")
+		s.Why = v.Say("Members top up their balances there.")
 	case desk.StepSupplier:
 		s.Path, s.Action = "/suppliers", v.Say("Add a supplier and its articles")
 		s.Why = v.Say("Import a price list, or enter a few articles by hand.")

@@ -31,11 +31,12 @@ func linksIn(page, tag, class string) string {
 func menuForms(t *testing.T, covered map[string]bool) {
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, "food").Ana), T: t, Covered: covered}
 	f.Send("/manage/menus", "save", "main", "hours")
+	f.Send("/manage/menus", "add", "page", "/bills")
 }
 
 func TestTemplatesChooseMenus(t *testing.T) {
 	for _, test := range []struct{ template, menu, steps, tool, noTool string }{
-		{"food", "/orders", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},
+		{"food", "/orders", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/storefront"},
 		{"worker", "/hours /jobs /hours/month /clients", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
 		{"time-bank", "/offers /deals /searches", "/offers/new /invites /words", "/books", "/books/bank"},
 	} {
@@ -49,7 +50,7 @@ func TestTemplatesChooseMenus(t *testing.T) {
 				t.Errorf("%s: the links are %q, want %q", test.template, got, want)
 			}
 		}
-		tools := strings.Fields(linksIn(p.Get("/more"), "div", "hub"))
+		tools := strings.Fields(linksIn(p.Get("/manage"), "ul", "pages"))
 		if !slices.Contains(tools, test.tool) || slices.Contains(tools, test.noTool) {
 			t.Errorf("%s has the tools %q", test.template, tools)
 		}
@@ -71,17 +72,17 @@ func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
 	nodetest.AwaitSame(append(others, ana)...)
 	wantMenu := func(h *nodetest.House, want string) {
 		t.Helper()
-		got := linksIn(webtest.OpenAsMember(t, h).Get("/money"), "nav", "menu")
+		got := linksIn(webtest.OpenAsMember(t, h).Get("/money"), "nav", "side")
 		if got = strings.Join(regexp.MustCompile(`expenses|hours`).FindAllString(got, -1), " "); got != want {
 			t.Errorf("the menu has %q, want %q", got, want)
 		}
 	}
-	wantMenu(bo, "expenses hours")
+	wantMenu(bo, "hours expenses")
 	wantMenu(others[1], "")
 	wantMenu(ana, "hours") // she is asked to confirm them
 	bo.Does(wish.ClaimExpense{Amount: "4 euro", Note: "Soap"})
 	nodetest.AwaitSame(append(others, ana)...)
-	wantMenu(ana, "expenses hours")
+	wantMenu(ana, "hours expenses")
 	hidden := nodetest.Ask(bo, func(d *desk.Desk) []menu.Part { return d.HiddenParts(nil) })
 	if want := menu.Only(menu.Orders, menu.Expenses, menu.Hours, menu.Offers); !slices.Equal(slices.Sorted(slices.Values(hidden)), want.Hidden) {
 		t.Errorf("Bo does not see %v, want %v", hidden, want.Hidden)
@@ -176,6 +177,7 @@ func TestHomeShowsWhatIsComingUp(t *testing.T) {
 func menuPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, webtest.SignIn(t, ctx, webtest.NewTemplateCoop(t, "food").Ana), map[string]string{
 		"home-food-founder": "/", "more": "/more", "manage": "/manage", "menus": "/manage/menus",
+		"find-pages": "/find?q=pay",
 	})
 	bo, order := foodWeek(t)
 	webtest.CheckPages(t, ctx, webtest.SignIn(t, ctx, bo), map[string]string{"home-food": "/", "food-order": order})
@@ -187,7 +189,7 @@ func TestPageJoinsItsMenuOnceUsed(t *testing.T) {
 	if got := linksIn(p.Get("/orders"), "ul", "pages"); got != "" {
 		t.Errorf("a new co-op's sidebar lists %q", got)
 	}
-	for _, path := range []string{"/more", "/find?q=SHIFT"} {
+	for _, path := range []string{"/manage/menus", "/find?q=SHIFT"} {
 		if !strings.Contains(p.Get(path), `href="/shifts"`) {
 			t.Errorf("%s does not lead to the shifts", path)
 		}
@@ -229,4 +231,28 @@ func TestSpendingOnCreditIsNoTopUp(t *testing.T) {
 	nodetest.AwaitSame(c.Ana, bo)
 	bo.Does(wish.Accept{Payment: paid.String()})
 	webtest.WantText(t, p.Get("/"), "Top up your balance (done)")
+}
+
+func TestMoreHasOnlyTheTabsThatDoNotFit(t *testing.T) {
+	page := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, "food").Ana).Get("/more")
+	_, main, _ := strings.Cut(page, "<main")
+	if got := linksIn(main, "div", "narrow"); !strings.HasPrefix(got, "/messages") || strings.Count(main, "<a ") != 4 {
+		t.Errorf("More has %d links, which begin with %q", strings.Count(main, "<a "), got)
+	}
+}
+
+func TestSetupAddsAHiddenPartForEveryone(t *testing.T) {
+	c := webtest.NewTemplateCoop(t, "food")
+	ana, bo := webtest.OpenAsMember(t, c.Ana), c.Guest("Bo")
+	c.Ana.Does(wish.Endorse{Who: "Bo"})
+	ana.PostExpecting("/manage/menus", http.StatusBadRequest, "do", "add", "page", "//elsewhere")
+	webtest.WantText(t, ana.Post("/manage/menus", "do", "add", "page", "/offers"), "No listings here yet")
+	nodetest.AwaitSame(c.Ana, bo)
+	p := webtest.OpenAsMember(t, bo)
+	if got := linksIn(p.Get("/orders"), "ul", "pages"); !strings.Contains(got, "/offers") {
+		t.Errorf("Bo's menu has %q", got)
+	}
+	if got := linksIn(p.Get("/manage"), "ul", "pages"); strings.Contains(got, "/manage/menus") {
+		t.Errorf("Bo is no officer, and his menu has %q", got)
+	}
 }

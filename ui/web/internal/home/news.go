@@ -190,3 +190,18 @@ func latestNews(v *api.View) (api.NewsA, error) {
 	all.News = all.News[:min(len(all.News), maxHomeNews)]
 	return all, err
 }
+
+// findFaces returns the person with whom each notification begins, if there is one.
+func findFaces(v *api.View, all []api.News) map[record.ID]*api.Who {
+	faces := map[record.ID]*api.Who{}
+	for _, n := range all {
+		if len(n.What.Args) == 0 {
+			continue
+		}
+		id, _ := record.ParseID(fmt.Sprint(n.What.Args[0])) // any other argument names no one
+		if m, ok := v.State.People.Person(id); ok {
+			faces[n.ID] = &api.Who{ID: m.ID, Name: m.Name}
+		}
+	}
+	return faces
+}

@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"html/template"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -59,6 +60,20 @@ func (v Translator) FormatDay(at time.Time) string { return v.FormatDate("2 Janu
 
 // FormatShortDay formats a date without its year, for narrow columns.
 func (v Translator) FormatShortDay(at time.Time) string { return v.FormatDate("2 Jan", at) }
+
+// titleDay matches the day with which the signed title of a repeating order ends, also inside quotation marks.
+var titleDay = regexp.MustCompile(`, (\d{4}-\d\d-\d\d)($|["“”»])`)
+
+// spellTitleDays writes "Mill Farm, 2030-05-17" as "Mill Farm, 17 May 2030".
+func (v Translator) spellTitleDays(text string) string {
+	if !strings.Contains(text, ", 2") {
+		return text
+	}
+	return titleDay.ReplaceAllStringFunc(text, func(found string) string {
+		parts := titleDay.FindStringSubmatch(found)
+		return ", " + v.Language.SpellDate(parts[1]) + parts[2]
+	})
+}
 
 // when formats a time.Time or *time.Time relative to now. It returns "" for a nil or zero time.
 func (v Translator) when(now time.Time, at any) template.HTML {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"html/template"
 	"math"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -126,6 +127,9 @@ func (f Frame) Regions() string {
 	if f.Status.Joined {
 		ids = append([]string{"sync", "bell", "nav"}, ids...)
 	}
+	if f.Status.Joined && f.Site.sidePages[f.Path] != nil && !slices.Contains(ids, "side") {
+		ids = append(ids, "side")
+	}
 	if f.Status.Joined && f.Phone {
 		ids = append(ids, "unsent")
 	}
@@ -142,7 +146,7 @@ func (f Frame) Typed(do, field string, value any) bool {
 }
 
 // Heading capitalizes a message. Messages start in lower case, so that they can be part of a sentence.
-func (v Translator) Heading(text string) string { return words.Capitalize(text) }
+func (v Translator) Heading(text string) string { return words.Capitalize(v.spellTitleDays(text)) }
 
 // Sentence capitalizes a message and ends it with a full stop, unless it has its own final punctuation.
 func (v Translator) Sentence(text string) string {

@@ -93,9 +93,17 @@ func (f Frame) SeesAll() bool { return !f.limits.guest }
 // Discretion returns the value of the bylaw privacy if that limits the user's pages, and otherwise "".
 func (f Frame) Discretion() string { return f.limits.discretion }
 
-// openLinks removes the entries whose pages are closed to the user.
+// MayOpen reports whether a route is open to the user, on this device and under the co-op's rules.
+func (f Frame) MayOpen(path string) bool {
+	if feature, ok := f.Site.needs[path]; ok && !f.Supports(feature) {
+		return false
+	}
+	return !f.Site.isClosed(path, f.limits) && !(f.Phone && f.Site.needsComputer(path))
+}
+
+// openLinks removes the entries whose pages the user may not open.
 func (f Frame) openLinks(all []MenuLink) []MenuLink {
-	return slices.DeleteFunc(all, func(l MenuLink) bool { return f.Site.isClosed(l.Path, f.limits) })
+	return slices.DeleteFunc(all, func(l MenuLink) bool { return !f.MayOpen(l.Path) })
 }
 
 // MayOpenThing reports whether the user may open the pages of a kind of [api.Thing].

@@ -37,6 +37,9 @@ func (s *Server) chooseLanguage(w http.ResponseWriter, r *http.Request) {
 		if at.RawQuery != "" {
 			back += "?" + at.RawQuery
 		}
+		if at.Fragment != "" {
+			back += "#" + at.EscapedFragment()
+		}
 	}
 	http.Redirect(w, r, back, http.StatusSeeOther)
 }

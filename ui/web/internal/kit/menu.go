@@ -20,27 +20,17 @@ const (
 	SettingsMenu  = "/settings"
 	MessagesTab   = "/messages"
 	ManageTab     = "/manage" // the officers' tools
-	MoreTab       = "/more"   // lists all pages
+	MoreTab       = "/more"   // stands in for the tabs that a narrow screen has no room for
 )
 
-// The menus under [ManageTab].
-const (
-	BuyingMenu  = ManageTab + "#buying"
-	BooksMenu   = ManageTab + "#books"
-	ReportsMenu = ManageTab + "#reports"
-	SetupMenu   = ManageTab + "#setup"
-)
+// SetupPath is the page on which officers add what the co-op does not use yet.
+const SetupPath = ManageTab + "/menus"
 
 // MenuLink is an entry of a menu.
 type MenuLink struct {
 	Menu  string
 	Path  string
 	Label template.HTML
-}
-
-func (l MenuLink) tab() string {
-	tab, _, _ := strings.Cut(l.Menu, "#")
-	return tab
 }
 
 // Uses reports whether the user's menus show a part.
@@ -68,16 +58,17 @@ func (s *Site) unusedPages(v *api.View) (paths []string) {
 	return paths
 }
 
-// allLinks returns the entries of all menus, including those of hidden parts. The main job's entry comes first.
-func (f Frame) allLinks() []MenuLink {
+// MenuLinks returns the entries of all menus, including those of hidden parts. The main job's entry comes first.
+func (f Frame) MenuLinks() []MenuLink {
 	all := []MenuLink{
 		{DecisionsMenu, DecisionsMenu, f.Say("Proposals")},
 		{MoneyMenu, MoneyMenu, f.Say("Account")},
+		{MoneyMenu, "/treasury", f.Say("Treasury")},
 		{PeopleMenu, PeopleMenu, f.Say("Members")},
 		{SettingsMenu, SettingsMenu, f.Say("Settings")},
 	}
 	if !f.Supports(member.Trading) {
-		return all // rules version 1 has none of the other pages' features
+		return f.openLinks(all) // rules version 1 has none of the other pages' features
 	}
 	all = append(all, MenuLink{ManageTab, ManageTab, f.Say("Overview")})
 	for _, s := range f.Site.Subjects {
@@ -85,8 +76,8 @@ func (f Frame) allLinks() []MenuLink {
 			all = append(all, s.Links(f)...)
 		}
 	}
-	all = append(all, MenuLink{DecisionsMenu, "/bylaws", f.Say("Bylaws")})
-	all = slices.DeleteFunc(f.openLinks(all), func(l MenuLink) bool { return f.Phone && f.Site.needsComputer(l.Path) })
+	all = f.openLinks(append(all,
+		MenuLink{DecisionsMenu, "/bylaws", f.Say("Bylaws")}, MenuLink{ManageTab, SetupPath, f.Say("Set up the co-op")}))
 	job := f.jobTab().Path
 	if i := slices.IndexFunc(all, func(l MenuLink) bool { return l.Path == job }); i >= 0 {
 		all = slices.Concat([]MenuLink{{OffersMenu, job, all[i].Label}}, all[:i], all[i+1:])
@@ -94,23 +85,27 @@ func (f Frame) allLinks() []MenuLink {
 	return all
 }
 
-// entriesOf returns the entries of one menu, without those of hidden parts.
-func (f Frame) entriesOf(all []MenuLink, name string) (shown []MenuLink) {
-	for _, l := range all {
-		if l.Menu == name && f.Uses(f.Site.merged.Parts[l.Path]) {
-			shown = append(shown, l)
-		}
-	}
-	return shown
+// PartOf returns the part that a menu entry belongs to, or "" if every co-op has it.
+func (f Frame) PartOf(path string) menu.Part { return f.Site.merged.Parts[path] }
+
+// InUse reports whether a menu entry's part is shown, and its condition in [Site.ListWhen] holds.
+func (f Frame) InUse(path string) bool {
+	return path == f.jobTab().Path || (f.Uses(f.PartOf(path)) && !slices.Contains(f.unused, path))
 }
 
-// pagesOf returns the pages of a tab that are in use, and the one that is open. It returns nil if there is no choice.
+// pagesOf returns the pages of a tab that are in use, and the one that is open. A side page is represented by the page
+// that lists it. It returns nil if there is no choice.
 func (f Frame) pagesOf(all []MenuLink, tab string) (pages []Tab) {
-	open, job := nearestLink(all, f.Path).Path, f.jobTab().Path
+	open := nearestLink(all, f.Path)
+	if parent, ok := f.parentOf(all, open); ok {
+		open = parent
+	}
 	for _, l := range all {
-		used := f.Uses(f.Site.merged.Parts[l.Path]) && !slices.Contains(f.unused, l.Path)
-		if l.tab() == tab && (used || l.Path == open || l.Path == job) {
-			pages = append(pages, Tab{Path: l.Path, Word: l.Label, Here: l.Path == open})
+		if l.Menu != tab || (l != open && !f.InUse(l.Path)) {
+			continue
+		}
+		if _, isSide := f.parentOf(all, l); !isSide {
+			pages = append(pages, Tab{Path: l.Path, Word: l.Label, Here: l == open})
 		}
 	}
 	if len(pages) < 2 {
@@ -132,7 +127,7 @@ func nearestLink(all []MenuLink, path string) (nearest MenuLink) {
 
 // tabFor returns the tab of a path's nearest menu entry, or else the one that its subject declares.
 func (s *Site) tabFor(all []MenuLink, path string) string {
-	return cmp.Or(nearestLink(all, path).tab(), s.TabOf(path))
+	return cmp.Or(nearestLink(all, path).Menu, s.TabOf(path))
 }
 
 // Tab is an entry of the navigation.
@@ -149,12 +144,13 @@ type navigation struct {
 	More         Tab
 	UnderMore    bool  // whether the page belongs to one of Others
 	Pages        []Tab // those of the open tab
-	Listed       bool  // whether the page is itself a menu entry
+	Listed       bool  // whether the page is itself one of the tab's menu entries
+	Back         Tab   // if it is a side page instead, the page that lists it
 }
 
 // Navigation returns the tabs. Every task counts on exactly one of those that a screen shows.
 func (f Frame) Navigation() navigation {
-	all := f.allLinks()
+	all := f.MenuLinks()
 	styles := f.TaskStyles()
 	counts := map[string]int{}
 	for _, group := range f.Status.TaskGroups() {
@@ -172,20 +168,43 @@ func (f Frame) Navigation() navigation {
 			newTab(MoneyMenu, "wallet", f.Say("Money")),
 		},
 		More:  newTab(MoreTab, "ellipsis", f.Say("More")),
-		Pages: f.pagesOf(all, here), Listed: nearestLink(all, f.Path).Path == f.Path,
+		Pages: f.pagesOf(all, here),
 	}
-	if f.entriesOf(all, MessagesTab) != nil {
+	if slices.ContainsFunc(all, func(l MenuLink) bool { return l.Path == MessagesTab }) {
 		n.Others = append(n.Others, newTab(MessagesTab, "message-circle", f.Say("Messages")))
 	}
 	n.Others = append(n.Others, newTab(PeopleMenu, "users", f.Say("People")))
-	if f.Supports(member.Bookkeeping) {
+	if f.Supports(member.Bookkeeping) && f.SeesAll() {
 		n.Others = append(n.Others, newTab(ManageTab, "list-checks", f.Say("Manage")))
 	}
 	n.Others = append(n.Others, newTab(SettingsMenu, "settings", f.Say("Settings")))
 	for _, t := range n.Others {
 		n.More.Count, n.UnderMore = n.More.Count+t.Count, n.UnderMore || t.Here
 	}
+	if open := nearestLink(all, f.Path); open.Path == f.Path {
+		parent, isSide := f.parentOf(all, open)
+		n.Listed = !isSide
+		n.Back = n.tabOrPage(parent)
+	}
 	return n
+}
+
+// tabOrPage returns the tab that leads to an entry's page, or else the entry itself.
+func (n navigation) tabOrPage(l MenuLink) Tab {
+	for _, t := range slices.Concat(n.Main, n.Others) {
+		if t.Path == l.Path {
+			return t
+		}
+	}
+	return Tab{Path: l.Path, Word: l.Label}
+}
+
+// Rows returns the tabs that More stands in for.
+func (n navigation) Rows() (rows []Row) {
+	for _, t := range n.Others {
+		rows = append(rows, Row{Path: t.Path, Icon: t.Icon, Label: t.Word, Count: t.Count})
+	}
+	return rows
 }
 
 func (f Frame) jobTab() Tab {

@@ -34,10 +34,9 @@ var partialFuncs = template.FuncMap{
 	"postTo":    func(path string, b buttonForm) buttonForm { b.Path = path; return b },
 	"asActions": func(b buttonForm) buttonForm { b.AsActions = true; return b },
 
-	"header":    func(title template.HTML) pageHeader { return pageHeader{Title: title} },
-	"userTitle": func(title string) pageHeader { return pageHeader{Title: Isolated(title), ByUser: true} },
-	"lede":      func(text template.HTML, h pageHeader) pageHeader { h.Lede = text; return h },
-	"narrow":    func(h pageHeader) pageHeader { h.Narrow = true; return h },
+	"header": func(title template.HTML) pageHeader { return pageHeader{Title: title} },
+	"lede":   func(text template.HTML, h pageHeader) pageHeader { h.Lede = text; return h },
+	"narrow": func(h pageHeader) pageHeader { h.Narrow = true; return h },
 	"back": func(path string, label template.HTML, h pageHeader) pageHeader {
 		h.BackPath, h.BackLabel = path, label
 		return h
@@ -142,6 +141,11 @@ type pageHeader struct {
 	BackPath               string
 	ByUser                 bool // whether a user wrote the title
 	Narrow                 bool // whether it is only as wide as the text column
+}
+
+// userTitle returns the header of a page whose title a user wrote.
+func (v Translator) userTitle(title string) pageHeader {
+	return pageHeader{Title: v.titled(title), ByUser: true}
 }
 
 // suggestions renders the options of a datalist. A loop in a template is too slow for hundreds of names.

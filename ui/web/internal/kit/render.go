@@ -40,6 +40,7 @@ type Frame struct {
 	token       formToken
 	limits      viewLimits
 	unused      []string // see [Site.ListWhen]
+	alone       bool     // see [Frame.DecidesAlone]
 	Related     any      // see [Page]
 	Time        time.Time
 	NewProblems int // number of problems that need attention and that this browser has not shown
@@ -96,7 +97,7 @@ func (v *Visit) NewFrame(title string, status api.Status) Frame {
 		Site: v.Server.Site, Translator: v.Translator, Form: v.PostForm, Time: v.Now, Keys: keys == nil ||
 			keys.Value != "off",
 		Theme: v.theme(), Sample: v.Server.Sample, token: v.formToken(), ShowsResult: v.usedToken && v.Err == nil,
-		limits: v.limits, unused: v.unused,
+		limits: v.limits, unused: v.unused, alone: v.alone,
 	}
 }
 

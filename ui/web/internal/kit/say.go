@@ -29,9 +29,10 @@ func (v Translator) funcs() template.FuncMap {
 		"input": v.FormatInput, "inputUnlessZero": v.FormatInputUnlessZero,
 		"date": v.FormatDate, "day": v.FormatDay, "shortDay": v.FormatShortDay,
 		"add": add, "sub": sub, "out": IsNegative, "some": IsNonzero,
-		"name": v.name, "names": v.names, "plain": PlainName, "mono": monogram,
+		"name": v.name, "names": v.names, "plain": PlainName, "mono": Monogram,
 		"quote": v.Quote, "isolated": Isolated, "brief": ShortenForCard, "prose": markdown.Render,
-		"sentence": v.Sentence, "icon": Icon, "command": command, "asset": assetPath, "link": Link,
+		"sentence": v.Sentence, "icon": Icon, "command": command, "asset": assetPath, "link": v.link,
+		"titled": v.titled, "userTitle": v.userTitle,
 		"deliveryMark": v.deliveryMark, "waitingMark": v.waitingMark,
 	}
 	maps.Copy(funcs, partialFuncs)
@@ -102,13 +103,20 @@ func (v Translator) name(who api.Who) template.HTML {
 	if who.Name == v.Language.Sentence(member.Treasury) { // a person with this name would carry a mark
 		to = "/treasury"
 	}
-	return template.HTML(`<a class="name" href="` + to + `">` +
-		string(Isolated(who.Name)) + `</a>`)
+	return template.HTML(`<a class="name" href="` + to + `">` + string(Isolated(shownName(who))) + `</a>`)
 }
 
 // PlainName renders a name without a link, for use inside another link.
 func PlainName(who api.Who) template.HTML {
-	return template.HTML(`<span class="name">` + string(Isolated(who.Name)) + `</span>`)
+	return template.HTML(`<span class="name">` + string(Isolated(shownName(who))) + `</span>`)
+}
+
+// shownName writes the treasury's keyword as a name.
+func shownName(who api.Who) string {
+	if who.Name == member.Treasury {
+		return words.Capitalize(who.Name)
+	}
+	return who.Name
 }
 
 // names links to several people: "Ana, Bo and Chi".
@@ -133,7 +141,7 @@ func Isolated(text string) template.HTML {
 
 // Quote puts a line of user text in quotation marks.
 func (v Translator) Quote(text string) template.HTML {
-	return `<bdi class="words">` + v.Say("“{0}”", text) + `</bdi>`
+	return `<bdi class="words">` + v.Say("“{0}”", v.spellTitleDays(text)) + `</bdi>`
 }
 
 // maxBriefLen is the number of characters of a text that a card shows.
@@ -157,6 +165,12 @@ func Link(to, title string) template.HTML {
 		string(Isolated(title)) + `</a>`)
 }
 
+// link is [Link] for any title, including that of an order.
+func (v Translator) link(to, title string) template.HTML { return Link(to, v.spellTitleDays(title)) }
+
+// titled is [Isolated] for the title of an order.
+func (v Translator) titled(title string) template.HTML { return Isolated(v.spellTitleDays(title)) }
+
 // Icon renders a decorative icon. Screen readers skip it, so it must not replace a label.
 func Icon(id string) template.HTML {
 	return template.HTML(`<svg class="i" aria-hidden="true"><use href="` + assetPath("icons.svg") + `#` + id +
@@ -176,8 +190,8 @@ func assetPath(file string) string {
 // monogramTints holds the CSS classes of the monogram colours, which tell apart people with the same initial.
 const monogramTints = " bcde"
 
-// monogram renders a person's monogram: their initial on one of five colours.
-func monogram(who api.Who, size string) template.HTML {
+// Monogram renders a person's monogram: their initial on one of five colours.
+func Monogram(who api.Who, size string) template.HTML {
 	class := strings.Join(strings.Fields("mono "+size+" "+string(monogramTints[int(who.ID[0])%len(monogramTints)])),
 		" ")
 	return template.HTML(`<span class="` + class + `" aria-hidden="true">` +

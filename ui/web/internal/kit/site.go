@@ -36,6 +36,8 @@ type Site struct {
 	templates sync.Map                  // a *templateSet for each language
 
 	listedWhen map[string]func(*api.View) bool // see [Site.ListWhen]
+	sidePages  map[string][]SidePage           // see [Site.ListBeside]
+	parents    map[string]string               // by the path of a side page, the page that lists it
 }
 
 // NewSite combines areas. order names subjects in the order of their menu entries, and any others follow those.

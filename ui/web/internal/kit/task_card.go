@@ -47,7 +47,7 @@ func (f Frame) subjectPath(task api.Task) string {
 
 // TaskTabs returns the tab that counts each kind of task that the user has.
 func (f Frame) TaskTabs() map[desk.TaskKind]string {
-	all := f.allLinks()
+	all := f.MenuLinks()
 	styles := f.TaskStyles()
 	tabs := map[desk.TaskKind]string{}
 	for _, group := range f.Status.TaskGroups() {

@@ -42,6 +42,7 @@ type Visit struct {
 	account accountSwitch // see [Visit.useAccount]
 	limits  viewLimits    // those of the page's view
 	unused  []string      // see [Site.ListWhen]
+	alone   bool          // see [Frame.DecidesAlone]
 
 	building *api.View // set while a page is being built in the event loop of the node
 }
@@ -65,6 +66,7 @@ func (v *Visit) Show(p Route) {
 			v.limits = limitsOf(view)
 			v.Translator = v.Server.withNouns(v.Translator, view.Nouns)
 			v.Now = d.Now
+			v.alone = decidesAlone(view)
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
 			view, status = v.useAccount(p, view, status)
 			v.Tasks, v.unused = status.Tasks, v.Server.Site.unusedPages(view)

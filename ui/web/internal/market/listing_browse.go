@@ -60,7 +60,7 @@ func browseListings(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if p.NeedsFilters() {
 		live += " which"
 	}
-	return kit.Page{Template: "offers", Title: "Offers and requests", Data: p, Style: "offers", Live: live}, err
+	return kit.Page{Template: "offers", Title: "Offers", Data: p, Style: "offers", Live: live}, err
 }
 
 func (p browsePage) query(after string) api.StorefrontQ {

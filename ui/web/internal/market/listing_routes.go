@@ -30,7 +30,7 @@ var listingSubject = kit.Subject{
 	OtherTabs: map[string]string{"/erase": kit.NoTab},
 	Parts:     map[string]menu.Part{"/offers": menu.Offers},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/offers", Label: f.Say("Listings")}}
+		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/offers", Label: f.Say("Offers")}}
 	},
 	Things: map[string]kit.ThingPages{"listing": {Path: "/offers/", Icon: "store"}},
 	ErrorFields: kit.ErrorFields{

@@ -1,9 +1,6 @@
 package market
 
-import (
-	"coop/crdt/menu"
-	"coop/ui/web/internal/kit"
-)
+import "coop/ui/web/internal/kit"
 
 // importPath is the page that imports listings from a price list.
 const importPath = "/offers/import"
@@ -17,8 +14,4 @@ var uploadSubject = kit.Subject{
 	Tab:            kit.OffersMenu,
 	ErrorFields:    kit.ErrorFields{"table": {"table"}},
 	StreamedFields: map[string]string{importPath: kit.TableField},
-	Parts:          map[string]menu.Part{importPath: menu.Offers},
-	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.SetupMenu, Path: importPath, Label: f.Say("Import your listings")}}
-	},
 }

@@ -30,7 +30,8 @@ func showProbation(v *api.View, _ *kit.Visit) (kit.Page, error) {
 }
 
 func proposeProbation(v *kit.Visit) (string, error) {
-	return v.SignAndOpen("/decisions/", wish.ProposeProbation{
+	w := wish.ProposeProbation{
 		Who: v.Typed("who"), Title: v.Typed("title"), Class: v.Typed("class"), End: v.Typed("class") == "",
-	})
+	}
+	return v.Propose(w, "")
 }

@@ -23,7 +23,7 @@ var supplierSubject = kit.Subject{
 	Things: map[string]kit.ThingPages{"supplier": {Path: "/suppliers/"}},
 	Parts:  map[string]menu.Part{"/suppliers": menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.BuyingMenu, Path: "/suppliers", Label: f.Say("Suppliers")}}
+		return []kit.MenuLink{{Menu: kit.ManageTab, Path: "/suppliers", Label: f.Say("Suppliers")}}
 	},
 	StreamedFields: map[string]string{"/suppliers/import": kit.TableField},
 	ErrorFields: kit.ErrorFields{

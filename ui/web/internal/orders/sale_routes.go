@@ -61,7 +61,7 @@ var saleSubject = kit.Subject{
 	},
 	Links: func(f kit.Frame) (links []kit.MenuLink) {
 		if f.Supports(member.Storefront) {
-			links = append(links, kit.MenuLink{Menu: kit.SetupMenu, Path: storefrontPath, Label: f.Say("Storefront")})
+			links = append(links, kit.MenuLink{Menu: kit.ManageTab, Path: storefrontPath, Label: f.Say("Storefront")})
 		}
 		if f.Status.Setup.Storefront {
 			links = append(links, kit.MenuLink{Menu: kit.OffersMenu, Path: salesPath, Label: f.Say("Customer orders")})

@@ -204,5 +204,5 @@ func proposeDeviceless(v *kit.Visit) (_ string, err error) {
 	if w.Powers, err = postedPowers(v); err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/decisions/", w.Titled(v.Language.Say("New members without a device")))
+	return v.Propose(w.Titled(v.Language.Say("New members without a device")), "/helpers")
 }

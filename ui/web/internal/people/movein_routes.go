@@ -14,6 +14,6 @@ var moveinSubject = kit.Subject{
 	ErrorFields:   kit.ErrorFields{"movein/supplier": {"supplier"}, "movein/unit": {"unit"}},
 	NeedsComputer: []string{moveInPath},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.SetupMenu, Path: moveInPath, Label: f.Say("Move in")}}
+		return []kit.MenuLink{{Menu: kit.ManageTab, Path: moveInPath, Label: f.Say("Move in")}}
 	},
 }

@@ -37,20 +37,31 @@ func wordNewGuestsTask(f kit.Frame, c *kit.TaskCard) {
 		"credit. The members decide in a vote.") + " " +
 		f.Say("If the proposal passes, they get a vote and the members’ credit limit.")
 	c.Path, c.Action = "", f.Say("Start the vote") // the button posts a form
+	if f.DecidesAlone() {
+		c.Text = f.Say("Members can vote and get the co-op’s standard credit limit. Guests cannot.")
+		c.Action = f.Say("Decide now")
+	}
 }
 
-// ProposeGuests opens one proposal to make members of the guests whom the task named, and leads to its vote.
+// ProposeGuests opens one proposal to make members of the guests whom the task named.
 func ProposeGuests(v *kit.Visit) (string, error) {
-	made, err := proposeAsMembers(v, v.PostForm["who"])
-	return "/decisions/" + made.ID.String(), err
+	w, err := membersProposal(v, v.PostForm["who"])
+	if err != nil {
+		return "", err
+	}
+	return v.Propose(w, kit.PeopleMenu)
 }
 
-func proposeAsMembers(v *kit.Visit, guests []string) (api.Made, error) {
-	var w wish.OpenProposal
-	err := v.ReadView(func(at *api.View) (err error) {
+func membersProposal(v *kit.Visit, guests []string) (w wish.OpenProposal, err error) {
+	err = v.ReadView(func(at *api.View) (err error) {
 		w, err = at.MembersProposal(guests)
 		return err
 	})
+	return w, err
+}
+
+func proposeAsMembers(v *kit.Visit, guests []string) (api.Made, error) {
+	w, err := membersProposal(v, guests)
 	if err != nil {
 		return api.Made{}, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 	"sync"
 
 	"coop/crdt/ledger"
@@ -30,6 +31,11 @@ type paymentListing struct {
 	Title   string       // empty if the listing is hidden, erased or not synced yet
 	Earlier *api.Payment // for an open request, the latest payment between its parties for that listing, or nil
 	Notes   []api.Message
+
+	// WithCoop is set if the rules moved money between the person whose page it is and one of the co-op's accounts. Its
+	// cause, such as a top-up, then says more than the name of that account.
+	WithCoop bool
+	Faceless bool // whether the other party of a transaction is not a person
 }
 
 // PaymentListings maps the IDs of the payments and requests on a page to their listings.
@@ -88,12 +94,20 @@ func FindListingActivity(v *api.View, listing, other record.ID) (found ListingAc
 func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.Payment) (PaymentListings, error) {
 	found := PaymentListings{}
 	for _, m := range movements {
-		if p, _ := v.State.Ledger.Payments.Get(m.ID); p.For != (record.ID{}) {
-			found[m.ID] = paymentListing{Title: visibleTitle(v, p.For)}
+		p, _ := v.State.Ledger.Payments.Get(m.ID)
+		l := paymentListing{Faceless: !isPerson(v, m.Other.ID)}
+		l.WithCoop = l.Faceless && hasOwnCause(m.Cause) && (isPerson(v, p.From) || isPerson(v, p.To))
+		if p.For != (record.ID{}) {
+			l.Title = visibleTitle(v, p.For)
 		}
+		found[m.ID] = l
 	}
 	latest := sync.OnceValue(func() map[paymentRoute]record.ID { return latestPayments(v) })
 	for _, p := range payments {
+		isMine := p.From.ID == v.Me.ID || p.To.ID == v.Me.ID
+		if isMine && hasOwnCause(p.Cause) && isPerson(v, p.From.ID) != isPerson(v, p.To.ID) {
+			found[p.ID] = paymentListing{WithCoop: true}
+		}
 		if p.For == nil || !v.State.Listings.Has(*p.For) {
 			continue
 		}
@@ -116,6 +130,17 @@ func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.
 		found.addNotes(v, p.ID)
 	}
 	return found, nil
+}
+
+func isPerson(v *api.View, id record.ID) bool {
+	_, ok := v.State.People.Person(id)
+	return ok
+}
+
+// hasOwnCause reports whether a payment's cause can stand in for its other party. That of a gift or of a payment to
+// another co-op cannot.
+func hasOwnCause(c *api.Cause) bool {
+	return c != nil && c.What != nil && strings.Contains(c.Label, "/")
 }
 
 func (all PaymentListings) addNotes(v *api.View, payment record.ID) {

@@ -1,6 +1,7 @@
 package shared
 
 import (
+	"cmp"
 	"html/template"
 	"strings"
 
@@ -46,8 +47,8 @@ func (f paymentHelpers) BalanceTitle() template.HTML {
 	return f.Say("Your balance")
 }
 
-// Describe returns the headline of a payment or a request. It names both parties, and says "paid" only of a
-// payment that is both accepted and confirmed.
+// Describe returns the headline of a payment or a request. It names both parties or the cause, and says "paid" only
+// of a payment that is both accepted and confirmed.
 func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 	isMe := func(who api.Who) bool { return f.Status.Me != nil && who.ID == f.Status.Me.ID }
 	sum := f.FormatAmount(p.Amount, p.Unit)
@@ -64,6 +65,8 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 		return f.Say("Declined: {0} from {1} to {2}", sum, payer, payee)
 	case p.Status == "cancelled":
 		return f.Say("Cancelled: {0} from {1} to {2}", sum, payer, payee)
+	case p.Status == "accepted" && p.Minuted && f.ListingOf(p.ID).WithCoop:
+		return kit.Isolated(f.Heading(p.Cause.What.Text)) + " · " + sum
 	case p.Status == "accepted" && p.Minuted && isMe(p.From):
 		return f.Say("You paid {0} {1}", payee, sum)
 	case p.Status == "accepted" && p.Minuted && isMe(p.To):
@@ -83,6 +86,37 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 		return f.Say("{0}, awaiting acceptance", sent)
 	}
 	return f.Say("{0}, awaiting confirmation", sent)
+}
+
+// Title returns what a list calls a transaction: the other party, or else its cause.
+func (f paymentHelpers) Title(m api.Movement) template.HTML {
+	switch {
+	case f.ListingOf(m.ID).WithCoop:
+		return kit.Isolated(f.Heading(m.Cause.What.Text))
+	case m.Reverses != nil && kit.IsNegative(m.Change):
+		return f.Say("Refund to {0}", kit.PlainName(m.Other))
+	case m.Reverses != nil:
+		return f.Say("Refund from {0}", kit.PlainName(m.Other))
+	}
+	return kit.PlainName(m.Other)
+}
+
+// causeIcons has the icons of transactions, by the first part of the label of their cause.
+var causeIcons = map[string]string{
+	"order": "shopping-basket", "shelf": "package", "levy": "repeat", "share": "award", "dividend": "award",
+	"expense": "receipt", "invoice": "file-text", "wage": "clock",
+}
+
+// Face returns the monogram of a transaction's other party, or an icon if that is not a person.
+func (f paymentHelpers) Face(m api.Movement) template.HTML {
+	if !f.ListingOf(m.ID).Faceless {
+		return kit.Monogram(m.Other, "")
+	}
+	var kind string
+	if m.Cause != nil {
+		kind, _, _ = strings.Cut(m.Cause.Label, "/")
+	}
+	return `<span class="mono thing">` + kit.Icon(cmp.Or(causeIcons[kind], "landmark")) + `</span>`
 }
 
 // Unaccepted sums an account's payments that await acceptance, which its balance does not include.
@@ -129,7 +163,13 @@ func (paymentHelpers) MovementNote(m api.Movement) string {
 	if m.Cause != nil && m.Cause.Goods != nil {
 		return m.Cause.Bought()
 	}
-	if m.Note == m.Purpose || (m.Cause != nil && m.Cause.What != nil && strings.EqualFold(m.Note, m.Cause.What.Text)) {
+	var cause string
+	if m.Cause != nil && m.Cause.What != nil {
+		cause = m.Cause.What.Text
+	}
+	isTitle := m.Cause != nil && m.Cause.About != nil && m.Note == m.Cause.About.Title
+	repeatsTitle := isTitle && strings.Contains(cause, m.Note)
+	if m.Note == m.Purpose || strings.EqualFold(m.Note, cause) || repeatsTitle {
 		return ""
 	}
 	return m.Note

@@ -14,4 +14,14 @@ for (const kind of ['click', 'focusin', 'keydown']) {
   })
 }
 
+// An address such as /settings#backup opens the folded section that it names.
+const reveal = () => {
+  const fold = document.getElementById(location.hash.slice(1))?.closest('.rows > details')
+  if (!fold) return
+  fold.open = true
+  fold.scrollIntoView()
+}
+reveal()
+addEventListener('hashchange', reveal)
+
 if (document.querySelector('[data-keep]') || sessionStorage.unsent) import('./unsent.js')

@@ -1,0 +1,124 @@
+package web_test
+
+import (
+	"net/http"
+	"net/url"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/internal/tier"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// releasedAddresses returns the routes of release 0.7, each followed by the actions of its forms.
+func releasedAddresses(t *testing.T) (all [][]string) {
+	b, err := os.ReadFile("testdata/routes-0.7.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(b)) {
+		all = append(all, strings.Fields(line))
+	}
+	return all
+}
+
+func TestReleasedRoutesAndActionsRemain(t *testing.T) {
+	actions := map[string][]string{}
+	for _, s := range webtest.Site().Subjects {
+		for _, route := range s.Routes {
+			actions[route.Path] = []string{}
+			for name := range route.Actions {
+				actions[route.Path] = append(actions[route.Path], "do="+name)
+			}
+		}
+	}
+	for _, released := range releasedAddresses(t) {
+		now, ok := actions[released[0]]
+		if !ok {
+			t.Errorf("%s is gone", released[0])
+		}
+		for _, action := range released[1:] {
+			if !slices.Contains(now, action) {
+				t.Errorf("%s no longer takes %s", released[0], action)
+			}
+		}
+	}
+}
+
+// formerMore has the addresses that More listed in release 0.7, for the founder of a co-op without a storefront.
+var formerMore = strings.Fields(`/messages /people /manage /settings /sync /orders /shop /shifts /offers /deals /searches
+	/decisions /meetings /outcomes /proxy /bylaws /rounds /money /top-up /owed /payments/code /expenses /bills
+	/money/levies /shares /dividends /hours /people/details /roles /people/profiles /agreement /helpers /boards /classes
+	/suppliers /books/costs /books/bank /invoices /books/funds /entries /books/categories /books/leavers /books
+	/books/report /books/periods /books/year /manage/menus /books/move-in /books/opening /storefront /offers/import`)
+
+var localLink = regexp.MustCompile(`<a [^>]*href="(/[^"?#]*)`)
+
+// TestEveryPageCanBeReachedWithoutMore checks that what More listed is at most three links from Home in a new co-op
+// that shows all parts, and that the search finds it by its title. A template may hide parts, but the search still
+// finds them.
+func TestEveryPageCanBeReachedWithoutMore(t *testing.T) {
+	tier.Long(t)
+	c := webtest.NewTemplateCoop(t, "food")
+	c.AddBankAccount()
+	c.Ana.Does(wish.ImportCatalogue{
+		SupplierFile: wish.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nflour,Flour,2\n")},
+	})
+	p := webtest.OpenAsMember(t, c.Ana)
+	title := regexp.MustCompile(`<title>([^·<0-9]*)`)
+	for _, path := range formerMore {
+		search := strings.TrimSpace(title.FindStringSubmatch(p.Get(path))[1])
+		_, found, _ := strings.Cut(p.Get("/find?q="+url.QueryEscape(search)), `id="found"`)
+		if !strings.Contains(found, `href="`+path+`"`) {
+			t.Errorf("a search for %q does not find %s", search, path)
+		}
+	}
+
+	c.Ana.Does(wish.ChooseParts{Show: []string{"offers"}})
+	reached, level := map[string]bool{"/": true, "/more": true}, []string{"/"}
+	for range 3 {
+		var next []string
+		for _, path := range level {
+			page, _ := p.Fetch(path)
+			for _, link := range localLink.FindAllStringSubmatch(page, -1) {
+				if !reached[link[1]] {
+					reached[link[1]] = true
+					next = append(next, link[1])
+				}
+			}
+		}
+		level = next
+	}
+	for _, path := range formerMore {
+		if !reached[path] && path != "/owed" { // it has nothing to do until an order leaves a debt
+			t.Errorf("%s is more than three links from Home", path)
+		}
+	}
+}
+
+// TestReleasedAddressesAnswer opens each page of release 0.7 that has no ID in its address.
+func TestReleasedAddressesAnswer(t *testing.T) {
+	tier.Long(t)
+	p := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	explains := regexp.MustCompile(`<meta name="page" content="refused">`)
+	for _, released := range releasedAddresses(t) {
+		if strings.Contains(released[0], "{") {
+			continue
+		}
+		resp, err := p.Client.Get(p.BaseURL + released[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		// Some pages need a parameter or a feature, and say so.
+		status := resp.StatusCode
+		page := p.Read(resp, nil, status)
+		if status >= http.StatusInternalServerError || (status != http.StatusOK && !explains.MatchString(page)) {
+			t.Errorf("%s answers with status %d: %.200s", released[0], status, page)
+		}
+	}
+}

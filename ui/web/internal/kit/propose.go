@@ -1,0 +1,60 @@
+package kit
+
+import (
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// AloneField is posted by a button that promises to decide at once; see the template "start-vote".
+const AloneField = "alone"
+
+// decidesAlone reports whether the user is the only member with a vote.
+func decidesAlone(v *api.View) bool {
+	if v.State == nil {
+		return false
+	}
+	people := v.State.People
+	return slices.Equal(people.Voters(), []record.ID{v.Me.ID}) && len(people.VotersWithoutDevice()) == 0
+}
+
+// DecidesAlone reports whether the user is the only member with a vote.
+func (f Frame) DecidesAlone() bool { return f.alone }
+
+// Propose opens a proposal, and leads to its page. If the form promised to decide at once and the user still can, it
+// also casts their yes. A proposal that has then passed leads to the page at result instead, unless that is empty.
+func (v *Visit) Propose(w wish.Wish, result string) (string, error) {
+	made, err := v.Do(w)
+	id := made.ID.String()
+	page := "/decisions/" + id
+	if err != nil || v.Typed(AloneField) == "" {
+		return page, err
+	}
+	// The proposal is open whatever fails from here on, and its page says what it still needs.
+	var alone bool
+	_ = v.ReadView(func(view *api.View) error {
+		opened, _ := view.State.Proposals.Proposals.Get(made.ID)
+		alone = slices.Equal(opened.Voters, []record.ID{view.Me.ID})
+		return nil
+	})
+	if !alone {
+		return page, nil
+	}
+	if _, err := v.Do(wish.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
+		return page, nil
+	}
+	p, err := Ask(v, api.ProposalR, api.IDQ{ID: id})
+	if err != nil || result == "" || !tookEffect(p) {
+		return page, nil
+	}
+	v.SetConfirmation(v.Say("Decided: {0}", Link(page, p.DisplayTitle)))
+	return result, nil
+}
+
+// tookEffect reports whether a proposal has passed and all its effects were applied.
+func tookEffect(p api.Proposal) bool {
+	return p.Status == "passed" && !slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return e.Failed != nil })
+}
