@@ -116,6 +116,7 @@ func adoptRules5(t *testing.T, released, current string) {
 	for _, home := range sixthHomes {
 		maps.Copy(written, firstOfEachKind(sixth, home))
 	}
+	maps.Copy(written, firstOfEachKind(tellTaxReturns(newLab(t, only(current))), "eva"))
 	for _, kind := range honestKinds() {
 		if written[kind] == "" {
 			t.Errorf("no story writes a record of the kind %s: extend the sixth", kind)

@@ -34,7 +34,7 @@ func TestPin(t *testing.T) {
 	fast, err := release.BackdatedProgram(*pin, -backdatedDays)
 	check(t, err)
 	fastProgram = func(testing.TB) string { return fast }
-	s, second, third, fourth, fifth, sixth := tellAll(t, program, backdated, later)
+	s, second, third, fourth, fifth, sixth, tax := tellAll(t, program, backdated, later)
 	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
 		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
 	}
@@ -47,11 +47,12 @@ func TestPin(t *testing.T) {
 	for _, home := range sixthHomes {
 		check(t, os.CopyFS(s.path("fixture/"+sixthFolder+home), os.DirFS(sixth.path(home))))
 	}
+	check(t, os.CopyFS(s.path("fixture/"+taxFolder+"eva"), os.DirFS(tax.path("eva"))))
 
 	// Record from an unpacked copy, which is what later programs will see.
 	l := unpack(t, archive(t, s.path("fixture")), program)
 	m := manifest{Commands: listCommands(l), Codes: listCodes(t, *pin), Photo: s.photo}
-	for _, q := range s.queries(second, third, fourth, fifth, sixth) {
+	for _, q := range s.queries(second, third, fourth, fifth, sixth, tax) {
 		m.Calls = append(m.Calls, l.try(q[0], q[1:]...), l.try(q[0], append(q[1:], "--json")...))
 	}
 	m.Pages = visitPages(l, "ana", s.pages())
@@ -76,7 +77,7 @@ func TestPin(t *testing.T) {
 }
 
 // queries returns the commands whose answers are recorded, each preceded by its data folder.
-func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthStory, fifth *fifthStory, sixth *lab) (all [][]string) {
+func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthStory, fifth *fifthStory, sixth, tax *lab) (all [][]string) {
 	add := func(home string, commands ...string) {
 		for _, c := range commands {
 			all = append(all, append([]string{home}, strings.Fields(c)...))
@@ -114,6 +115,8 @@ func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthSt
 		add(sixthFolder+home, "network show", "ledger")
 		homes, logs = append(homes, sixthFolder+home), append(logs, firstOfEachKind(sixth, home))
 	}
+	add(taxFolder+"eva", "tax report --from 2025-01-01 --until 2025-03-31")
+	homes, logs = append(homes, taxFolder+"eva"), append(logs, firstOfEachKind(tax, "eva"))
 	for _, kind := range honestKinds() {
 		i := slices.IndexFunc(logs, func(first map[string]string) bool { return first[kind] != "" })
 		if i < 0 {

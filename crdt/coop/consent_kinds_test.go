@@ -25,13 +25,13 @@ var unbound = map[string]string{
 		deal/cancel deal/decline deal/dispute device/revoke expense/cancel helper/remove invoice/withdraw ledger/cancel
 		ledger/decline meeting/cancel member/leave member/uninvite order/cancel order/release order/waive
 		outside/payout-decline personal/forget poll/refuse poll/withdraw proposal/withdraw room/demand room/drop
-		shift/cancel shift/leave job/decline`,
+		shift/cancel shift/leave job/decline billing/withdraw-return`,
 	"a node writes it unasked, to witness time or as a trustee": `
 		ack entry/lapse key/complain key/confirm key/deal key/offer link/lapse member/restore order/expire order/overdue
 		period/end personal/expire poll/close poll/reveal round/close secret/share vote/close room/notice order/cycle`,
 	"it proposes or states something new": `
 		client/add client/edit client/notes client/service job/plan job/visit
-		billing/issue billing/setup billing/tax billing/terms
+		billing/issue billing/return billing/setup billing/tax billing/terms
 		attachment/add category/put coop/found deal/return deal/review device/add doc/create doc/edit doc/erase doc/hide
 		doc/show entry/enter expense/claim hours/add invoice/enter ledger/bill ledger/journal ledger/request ledger/rule
 		personal/details network/home network/report

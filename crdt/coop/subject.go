@@ -56,6 +56,7 @@ var subjects = []struct {
 	{billingRules{}, member.ClientWork},
 	{sealedRules{}, member.SealedTexts},
 	{datedRules{}, member.DatedPayments}, {clientRules{}, member.ClientWork}, {networkRules{}, member.Networks},
+	{returnRules{}, member.FiledReturns},
 }
 
 // noRules provides a subject with defaults that do nothing.

@@ -192,6 +192,11 @@ func (billingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 		return reason.New("billing/says-setup")
 	case invoice.KindTax:
 		return reason.New("billing/says-tax")
+	case invoice.KindReturn:
+		b, _ := decodeFields[invoice.ReturnBody](r)
+		return reason.New("billing/says-return", b.Days.First.String(), b.Days.Last.String())
+	case invoice.KindWithdrawReturn:
+		return reason.New("billing/says-withdraw-return")
 	}
 	return nil
 }

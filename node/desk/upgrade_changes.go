@@ -43,6 +43,7 @@ var upgradeSummaries = []struct {
 	{member.Networks, reason.New("adopt/networks")},
 	{member.NetworkRequests, reason.New("adopt/network-requests")},
 	{member.NetworkUnits, reason.New("adopt/network-units")},
+	{member.FiledReturns, reason.New("adopt/filed-returns")},
 }
 
 // gains reports whether adopting a version of the rules would give the co-op f.

@@ -48,12 +48,25 @@ type PaidByDay func(invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day)
 
 // Tax returns the tax from one day through another. Invoices count on their dates or, if paid is not nil, as far as
 // they are paid. For a sale to a customer, the date is that of the hand-over or of an earlier payment.
-func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (r Tax) {
+func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) Tax {
+	b = b.forTax(paid, local)
+	r := b.taxItems(dayRange{first, last})
+	r.Unpaid, _ = b.OpenSales(last, local)
+	r.InIncome, r.InSpending = b.unmovedTax(dayRange{b.acts.Invoices.Tax().From, last})
+	r.Owed = -b.balances(endOfTime)[b.categoryAccount(category.TaxOffice)]
+	return r
+}
+
+func (b Books) forTax(paid PaidByDay, local *time.Location) Books {
 	b.zone = local
 	if paid != nil {
 		b.paid = &paid
 	}
-	during, start := dayRange{first, last}, b.acts.Invoices.Tax().From
+	return b
+}
+
+// taxItems returns the parts of a [Tax] that are about its own days: Items, Paid and Unrated.
+func (b Books) taxItems(during dayRange) (r Tax) {
 	for v := range b.acts.Invoices.From(record.ID{}) {
 		switch {
 		case v.Unit != b.unit:
@@ -63,24 +76,22 @@ func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (
 					r.Paid -= n
 				}
 			}
-		case paid == nil || (isBillForZero(v) && during.Contains(v.Day)):
+		case b.paid == nil || (isBillForZero(v) && during.Contains(v.Day)):
 			b.addInvoicedTax(&r, v, during)
 		case len(b.postedTaxes(v)) > 0 && b.acts.Invoices.DebtOf(v.ID) == v.ID:
-			b.addPaidTax(&r, v, during, paid)
+			b.addPaidTax(&r, v, during, *b.paid)
 		}
 	}
 	slices.Reverse(r.Items)
 	b.addBookedTax(&r, during)
-	basis := b.dueThrough(local)
-	if paid != nil {
+	basis := b.dueThrough(b.zone)
+	if b.paid != nil {
 		basis = b.paidThrough
 	}
 	b.addUnrated(&r, b.enteredTax(during), during, basis)
-	r.Unpaid, _ = b.OpenSales(last, local)
-	r.add(TaxItem{Day: last}, b.goodsTaxes(dayRange{max(first, start), last}, basis), 1)
+	taxed := dayRange{max(during.first, b.acts.Invoices.Tax().From), during.last}
+	r.add(TaxItem{Day: during.last}, b.goodsTaxes(taxed, basis), 1)
 	slices.SortStableFunc(r.Items, byDay)
-	r.InIncome, r.InSpending = b.unmovedTax(dayRange{start, last})
-	r.Owed = -b.balances(endOfTime)[b.categoryAccount(category.TaxOffice)]
 	return r
 }
 

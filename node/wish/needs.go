@@ -24,6 +24,8 @@ func neededBy(w Wish) member.Feature {
 		return member.DeclaredResults
 	case CorrectMinutes:
 		return member.FairMeetings
+	case RecordTaxReturn, WithdrawTaxReturn:
+		return member.FiledReturns
 	case ChangeMember, RemoveHelper, RenewHelper:
 		return member.Helpers
 	case AddHost, RemoveHost:

@@ -37,6 +37,39 @@ var billingWriters = map[string]writer{
 	invoice.KindTax: rarely(func(a *Actor) any {
 		return invoice.Tax{Name: "VAT", From: a.recentDay(), Rates: []int64{190_000, oneOf[int64](a, 70_000, 55_000)}}
 	}),
+	invoice.KindReturn: recordTaxReturn,
+	invoice.KindWithdrawReturn: rarely(on(taxReturns, func(_ *Actor, id record.ID) any {
+		return invoice.WithdrawReturnBody{Return: id}
+	})),
+}
+
+func taxReturns(a *Actor) iter.Seq[record.ID] { return keys(a.Invoices.Returns.All()) }
+
+// recordTaxReturn returns a return for a few days, which may correct another.
+func recordTaxReturn(a *Actor) any {
+	first := a.recentDay()
+	sold := invoice.Including(a.amount(), a.taxRate())
+	b := invoice.ReturnBody{
+		Days:    invoice.ReturnDays{Unit: a.unit(), First: first, Last: first + bank.Day(a.IntN(3)), ByPayment: a.chance(2)},
+		Figures: invoice.Figures{Sales: []invoice.Taxed{sold}, Due: sold.Tax},
+	}
+	if id, ok := pick(a, taxReturns(a)); ok {
+		b.Corrections = []invoice.Correction{{Return: id, Figures: invoice.Figures{Due: a.signedAmount()}}}
+	}
+	return b
+}
+
+// checkTaxReturns checks that no day has two returns.
+func checkTaxReturns(s *coop.Acts) error {
+	for _, unit := range s.People.Units {
+		all := s.Invoices.ReturnsIn(unit.Code)
+		for i := 1; i < len(all); i++ {
+			if first := all[i].Filed.Days.First; first <= all[i-1].Filed.Days.Last {
+				return fmt.Errorf("two tax returns cover %s", first)
+			}
+		}
+	}
+	return nil
 }
 
 // billClient returns an invoice for all unbilled hours, or a credit note or write-off for an earlier one. Its series

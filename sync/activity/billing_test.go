@@ -23,7 +23,8 @@ import (
 
 var billingStory = []string{
 	order.KindSupplier, invoice.KindTax, invoice.KindSetup, invoice.KindTerms, invoice.KindIssue, invoice.KindIssue,
-	invoice.KindIssue, allowance.KindReview, invoice.KindWithdraw,
+	invoice.KindIssue, allowance.KindReview, invoice.KindWithdraw, invoice.KindReturn, invoice.KindReturn,
+	invoice.KindWithdrawReturn,
 }
 
 // numberedInvoices cannot be corrected: a credit note is another invoice.

@@ -12,6 +12,8 @@ var billingCommands = []Wish{
 	declareCommand[wish.SetClientPrice]("set-client-price", "set a client's monthly fee or price by quantity"),
 	declareCommand[wish.SetTax]("set-tax", "start, change or stop the tax on invoices, as a treasurer"),
 	declareCommand[wish.SetTaxNumber]("set-tax-number", "state a supplier's or customer's tax ID, as a treasurer"),
+	declareCommand[wish.RecordTaxReturn]("record-tax-return", "record that a tax return was filed, as a treasurer"),
+	declareCommand[wish.WithdrawTaxReturn]("withdraw-tax-return", "take back the record of a tax return"),
 }
 
 // The endpoints for billing clients, and for tax.

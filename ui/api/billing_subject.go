@@ -20,6 +20,8 @@ func billingSubject() subject {
 				read: clientInvoiceRows, successor: countedWithParent},
 			{name: "books/client-prices", title: "Fees and prices", like: BillingTerms{}, read: billingTermsRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Invoices.Terms.Len()} }},
+			{name: "books/tax-returns", title: "Tax returns", like: TaxReturn{}, read: taxReturnRows,
+				successor: func(p Predecessor) leftItems { return leftItems{count: p.Invoices.Returns.Len()} }},
 		},
 	}
 }

@@ -123,14 +123,18 @@ func (f accountsFile) writeCSV(to io.Writer) error {
 	return out.Error()
 }
 
-// tables returns one table for each of the [YearReportParts].
+// tables returns one table for each of the [YearReportParts] and, in a co-op with tax, one for its quarters.
 func (f accountsFile) tables() []sheet.Tab {
 	w, l := f.writer, f.writer.v.speaker.Language
 	var unusual UnusualA
 	for _, found := range report.Unusual(f.State, f.Unit, f.During) {
 		unusual.Entries = append(unusual.Entries, w.finding(found))
 	}
-	return append(w.annual().Tables(l), w.taxSales().Table(l), unusual.Table(l))
+	all := append(w.annual().Tables(l), w.taxSales().Table(l), unusual.Table(l))
+	if quarters, taxed := w.taxByQuarter(); taxed {
+		all = append(all, quarters)
+	}
+	return all
 }
 
 // about returns the lines that say what the reports cover.

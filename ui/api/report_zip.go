@@ -46,9 +46,10 @@ func (f accountsFile) receiptsOf(e report.Entry) (all []receiptFile) {
 // the receipts that are not on this node.
 func (f accountsFile) writeZip(to io.Writer) error {
 	z := zipfile.NewWriter(to, f.writer.v.Now)
+	names := append(YearReportParts(), "tax-by-quarter")
 	for i, tab := range f.tables() {
 		rows := append([][]sheet.Cell{sheet.Texts(tab.Header...)}, tab.Rows...)
-		z.Add("reports/"+YearReportParts()[i]+".csv", func(w io.Writer) error { return sheet.WriteCSV(w, rows, false) })
+		z.Add("reports/"+names[i]+".csv", func(w io.Writer) error { return sheet.WriteCSV(w, rows, false) })
 	}
 	z.Add("entries.csv", f.writeCSV)
 	z.Add("entries.journal", f.WriteHledger)

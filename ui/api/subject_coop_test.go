@@ -128,6 +128,8 @@ func (c fullCoop) order() {
 	c.do(c.ana, wish.SetUpBilling{Address: new("1 Mill Lane")})
 	c.do(c.ana, wish.SetClientPrice{Client: "Library", Text: "Delivery", Amount: "6"})
 	c.do(c.ana, wish.IssueInvoice{Client: "Library", Extra: true, Lines: []wish.InvoiceLine{{Text: "Delivery"}}})
+	c.do(c.ana, wish.SetTax{Rates: []string{"19"}, From: "2090-01-01"})
+	c.do(c.ana, wish.RecordTaxReturn{From: "2020-01-01", Until: "2020-03-31"})
 	c.do(c.ana, wish.AddHelper{Helper: "Bo"})
 	c.do(c.ana, wish.AddHours{Hours: "2"})
 	crate := []wish.MemberAmount{{Who: "Bo", Amount: "3"}}

@@ -50,6 +50,11 @@ type (
 		// the entries that would move the tax of orders and the shop out of income and spending
 		Moves   []wish.AddBookEntry `json:"moves,omitempty"`
 		Unrated []UnratedIncome     `json:"unrated,omitempty"` // the income that sales leaves out
+
+		Filed []TaxReturn `json:"filed,omitempty"` // the recorded returns that cover any of these days
+		// the changes to earlier returns that no recorded return has corrected; absent if filed has any
+		Corrections []TaxCorrection `json:"corrections,omitempty"`
+		Total       string          `json:"total,omitempty"` // due, with the corrections
 	}
 
 	// UnratedIncome is the income of one category that has no tax rate.
@@ -98,12 +103,9 @@ func (q *TaxReportQ) complete(v *View) (first, last bank.Day, err error) {
 	}
 	from, wrongFrom := parse.Day(cmp.Or(q.From, start.String()))
 	until, wrongUntil := parse.Day(cmp.Or(q.Until, end.String()))
-	if accounts := desk.BankAccounts(v.State); q.Unit == "" && len(accounts) > 0 {
-		q.Unit = accounts[0].Unit
-	}
-	unit, wrongUnit := desk.FindUnit(v.State, cmp.Or(q.Unit, desk.Units(v.State)[0]))
+	unit, wrongUnit := desk.FindTaxUnit(v.State, q.Unit)
 	first, last = bank.DayOf(from), bank.DayOf(until)
-	*q = TaxReportQ{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit.Code}
+	*q = TaxReportQ{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit}
 	switch err = cmp.Or(v.State.People.Need(member.ClientWork), wrongFrom, wrongUntil, wrongUnit); {
 	case err != nil:
 	case first > last:
@@ -122,34 +124,27 @@ func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
 	if err != nil {
 		return out, err
 	}
-	var paid report.PaidByDay
-	if q.Basis == "payment" {
-		paid = func(in invoice.Invoice) (map[bank.Day]int64, bank.Day) { return v.owed.PaidByDay(v.State, in) }
-	}
-	r := report.BooksOf(&v.State.Acts, q.Unit).Tax(first, last, paid, v.sellingZone())
+	days := invoice.ReturnDays{Unit: q.Unit, First: first, Last: last, ByPayment: q.Basis == "payment"}
+	books := v.TaxBooks(q.Unit)
+	r := books.Report(days)
+	figures := r.Figures()
+	sums := taxFigures(v, figures, q.Unit)
 	out = TaxReportA{
-		TaxReportQ: q, Name: v.State.Invoices.Tax().Name,
+		TaxReportQ: q, Name: v.State.Invoices.Tax().Name, Sales: sums.Sales, Purchases: sums.Purchases, Due: sums.Due,
 		Paid: v.amount(r.Paid, q.Unit), Owed: v.amount(r.Owed, q.Unit),
 		Items: []TaxItem{}, Moves: taxMoves(v, r, q.Unit, min(last, v.Today())), Warnings: taxWarnings(v, r, q.Unit),
 	}
-	if paid != nil {
+	if days.ByPayment {
 		out.Warnings = appendEach(out.Warnings, facts.TaxByPaymentWarnings(v.Desk, q.Unit, first, last), v.localize)
 	}
+	out.Warnings = appendEach(out.Warnings, facts.LateTaxWarnings(v.Desk, days), v.localize)
+	out.addReturns(v, books, days, figures)
 	for _, u := range r.Unrated {
 		out.Unrated = append(out.Unrated, unratedIncome(v, u, q.Unit, min(last, v.Today())))
 	}
-	var sales, purchases []invoice.Taxed
-	var due int64
 	for _, item := range r.Items {
 		out.Items = append(out.Items, taxItem(v, item, q.Unit))
-		if item.Purchase {
-			purchases, due = append(purchases, item.Taxed), due-item.Tax
-		} else {
-			sales, due = append(sales, item.Taxed), due+item.Tax
-		}
 	}
-	out.Sales = taxedAmounts(v, report.SumByRate(sales), q.Unit)
-	out.Purchases, out.Due = taxedAmounts(v, report.SumByRate(purchases), q.Unit), v.amount(due, q.Unit)
 	return out, nil
 }
 

@@ -156,24 +156,38 @@ func (w registerWriter) remark(row taxRow) *reason.Reason {
 	return nil
 }
 
-func (w registerWriter) basis() *reason.Reason {
-	if w.report.Basis == "payment" {
+func describeTaxBasis(basis string) *reason.Reason {
+	if basis == "payment" {
 		return reason.New("tax/by-payment")
 	}
 	return reason.New("tax/by-invoice")
 }
 
 func (w registerWriter) totals() sheet.Tab {
-	tab := w.table(reason.New("report/tax"), w.basis(), reason.New("report/tax-rate"), reason.New("report/net"),
-		reason.New("report/tax"), reason.New("report/gross"))
+	tab := w.table(reason.New("report/tax"), describeTaxBasis(w.report.Basis), reason.New("report/tax-rate"),
+		reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))
 	add := func(name *reason.Reason, all []TaxedAmount) {
 		for _, t := range all {
 			tab.Rows = append(tab.Rows, reportRow([]string{w.word(name)}, t.Rate, t.Net, t.Tax, t.Gross))
 		}
 	}
+	addSum := func(name *reason.Reason, tax string) {
+		tab.Rows = append(tab.Rows, reportRow([]string{w.word(name), "", ""}, tax))
+	}
 	add(reason.New("tax/issued"), w.report.Sales)
 	add(reason.New("tax/received"), w.report.Purchases)
-	tab.Rows = append(tab.Rows, reportRow([]string{w.word(reason.New("tax/due")), "", ""}, w.report.Due))
+	addSum(reason.New("tax/due"), w.report.Due)
+	for _, c := range w.report.Corrections {
+		add(reason.New("tax/corrected-sales", c.From, c.Until), c.Sales)
+		add(reason.New("tax/corrected-purchases", c.From, c.Until), c.Purchases)
+		addSum(reason.New("tax/correction", c.From, c.Until), c.Due)
+	}
+	if len(w.report.Corrections) > 0 {
+		addSum(reason.New("tax/total"), w.report.Total)
+	}
+	for _, r := range w.report.Filed {
+		addSum(reason.New("tax/filed", r.From, r.Until), r.Total)
+	}
 	for _, u := range w.report.Unrated {
 		name := w.word(reason.New("tax/row-unrated", u.Category.Title.Text))
 		tab.Rows = append(tab.Rows, reportRow([]string{name, "", "", ""}, u.Amount))
@@ -185,7 +199,7 @@ func (w registerWriter) about() sheet.Tab {
 	r, setup := w.report, w.v.State.Invoices.Setup()
 	tab := sheet.Tab{Name: w.word(reason.New("report/about")), Rows: [][]sheet.Cell{
 		sheet.Texts(cmp.Or(setup.Name, w.v.State.People.Name), setup.TaxNumber),
-		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), w.word(w.basis())),
+		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), w.word(describeTaxBasis(r.Basis))),
 		{sheet.Date(w.v.Now.Local())},
 	}}
 	for _, said := range append(r.Warnings, w.v.localize(w.v.HeardOf())) {

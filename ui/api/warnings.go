@@ -41,6 +41,12 @@ func (v *View) addWarnings(out *Made) {
 	if late := v.PostedLate(out.ID); late != nil {
 		out.Warnings = append(out.Warnings, v.localize(late))
 	}
+	for _, id := range out.IDs {
+		if closed := facts.ChangesClosedTax(v.Desk, id); closed != nil {
+			out.Warnings = append(out.Warnings, v.localize(closed))
+			break
+		}
+	}
 	out.Warnings = append(out.Warnings, v.workWarnings(out.IDs)...)
 	for _, what := range facts.LossesOf(v.Desk, out.ID) {
 		out.Warnings = append(out.Warnings, v.localize(what))

@@ -28,6 +28,23 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 		}, bindTaxReport),
 		exportTaxCmd(t),
 		cli.SignCmd(t, &cobra.Command{
+			Use: "filed FIRST LAST", Short: "Record that you filed the return for these days",
+			Long:    "Later changes to these days then appear as corrections in the next report.",
+			Example: "coop tax filed 2026-10-01 2026-12-31",
+		}, func(w *wish.RecordTaxReturn, in *cli.Inputs) {
+			in.Required(&w.From, &w.Until)
+			in.StringVar(&w.Basis, "basis", "", "invoice or payment (default: as in the last return, or invoice)")
+			in.OneOf("basis", "invoice", "payment")
+			in.StringVar(&w.Amount, "amount", "", "the amount that you filed, if the report now has another")
+			cli.UnitFlag(in.Cmd, &w.Unit)
+		}, t.Tr("return recorded")),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "withdraw DAY", Short: "Withdraw the record of the return that covers a day",
+		}, func(w *wish.WithdrawTaxReturn, in *cli.Inputs) {
+			in.Required(&w.Return)
+			cli.UnitFlag(in.Cmd, &w.Unit)
+		}, t.Tr("record withdrawn")),
+		cli.SignCmd(t, &cobra.Command{
 			Use: "id NAME NUMBER", Short: "Set the tax ID of a supplier or customer",
 		}, func(w *wish.SetTaxNumber, in *cli.Inputs) { in.Required(&w.Party, &w.Number) }, t.Tr("tax ID saved")),
 	)
@@ -71,6 +88,7 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
 	printTexts(t, t.Tr("Tax on sales less tax on purchases: %s", t.Sum(r.Due, r.Unit)),
 		t.Tr("Paid to the tax office in these days: %s", t.Sum(r.Paid, r.Unit)),
 		t.Tr("Owed today, over all time: %s", t.Sum(r.Owed, r.Unit)))
+	printTaxReturns(t, r)
 	for _, warning := range r.Warnings {
 		t.Warn(warning)
 	}
@@ -88,6 +106,27 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
 		}
 	}
 	t.Note("Reverse charge on purchases is not included. Add it to your return yourself.")
+}
+
+// printTaxReturns prints a report's corrections, or the returns that were filed for its days.
+func printTaxReturns(t *cli.Terminal, r api.TaxReportA) {
+	for _, c := range r.Corrections {
+		printTexts(t, t.Tr("Correction for %s: %s", c.From+" – "+c.Until, t.Sum(c.Due, r.Unit)))
+		if len(c.Sales) > 0 {
+			printTexts(t, t.Tr("Sales"))
+			printTaxes(t, c.Sales, r.Unit)
+		}
+		if len(c.Purchases) > 0 {
+			printTexts(t, t.Tr("Purchases"))
+			printTaxes(t, c.Purchases, r.Unit)
+		}
+	}
+	if len(r.Corrections) > 0 {
+		printTexts(t, t.Tr("Total with corrections: %s", t.Sum(r.Total, r.Unit)))
+	}
+	for _, filed := range r.Filed {
+		printTexts(t, t.Tr("Filed for %s: %s", filed.From+" – "+filed.Until, t.Sum(filed.Total, r.Unit)))
+	}
 }
 
 func entryCommand(e wish.AddBookEntry) string {

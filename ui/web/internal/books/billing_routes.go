@@ -32,11 +32,14 @@ var billingSubject = kit.Subject{
 		}},
 		{Path: "/billing/print", Show: showInvoicesOfDay},
 		{Path: "/billing/reminder/{id}", Show: showPaymentReminder},
-		{Path: taxPath, Show: showTax, Actions: kit.Actions{"save": saveTax, "move": moveTax, "id": saveTaxNumber}},
+		{Path: taxPath, Show: showTax, Actions: kit.Actions{
+			"save": saveTax, "move": moveTax, "id": saveTaxNumber,
+			"filed": recordTaxReturn, "withdraw": withdrawTaxReturn,
+		}},
 	},
 	Tab: kit.ManageTab,
 	ErrorFields: kit.ErrorFields{
-		"amount": {"price-*"}, "billing/quantity": {"quantity-*"}, "billing/no-text": {"text"},
+		"amount": {"price-*", "filed"}, "billing/quantity": {"quantity-*"}, "billing/no-text": {"text"},
 		"billing/no-price": {"text-*"}, "date/unreadable": {"from", "until", "due"},
 		"billing/long-text": {"text", "text-*", "name", "tax_number", "service", "address", "footer", "exemption"},
 		"billing/period":    {"until"}, "billing/due": {"due"}, "billing/series": {"next", "number"},

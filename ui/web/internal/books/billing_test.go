@@ -66,6 +66,9 @@ func billingForms(t *testing.T, covered map[string]bool) {
 	f.Send("/billing/setup", "save", "footer", "Thank you")
 	f.Send("/invoices/tax", "save", "rates", "19 7 5.5")
 	f.Send("/invoices/tax", "id", "party", "Bakery", "tax_number", "DE999")
+	filed := "/invoices/tax?first=" + c.day(0) + "&last=" + c.day(27)
+	f.Send(filed, "filed", "filed", "12.50")
+	f.Send(filed, "withdraw")
 	f.Send("/billing/terms/Bakery", "save", "service", "Cleaning")
 	f.Send("/billing/draft/Bakery", "sign", "quantity-0", "12")
 	f.Send("/billing/terms/Bakery", "remove")
@@ -212,4 +215,22 @@ func TestBillingShowsADateOutOfOrderBeforeItIssues(t *testing.T) {
 	const at = "/billing/credit/W-0042"
 	page = sendBillingForm(t, ana, at, ana.Get(at), "look", "number", "CN-1")
 	webtest.WantText(t, sendBillingForm(t, ana, at, page, "sign"), "Credit note no. CN-1")
+}
+
+func TestTaxPageRemembersTheAmountThatItShowed(t *testing.T) {
+	const at, next = "/invoices/tax?first=2024-10-01&last=2024-12-31", "/invoices/tax?first=2025-01-01&last=2025-03-31"
+	house := webtest.NewTemplateCoop(t, "worker").Ana
+	house.Does(wish.SetTax{Rates: []string{"20"}, From: "2024-01-01"})
+	house.Does(wish.BookInvoice{Issued: true, Party: "Surgery", New: true, Total: "1200", Day: "2024-12-10",
+		Number: new("A-1"), Category: new("services"), Tax: new("20")})
+	ana := webtest.OpenAsMember(t, house)
+	shown := ana.Get(at)
+	house.Does(wish.BookInvoice{Party: "Skips", New: true, Total: "48", Day: "2024-12-20", Category: new("repairs"),
+		Tax: new("20")})
+	sendBillingForm(t, ana, at, shown, "filed")
+	webtest.WantText(t, ana.Get(at), "Return filed: €200.00", "€192.00")
+	webtest.WantNoText(t, ana.Get(at), "Record as filed")
+	webtest.WantText(t, ana.Get(next), "Total with corrections−€8.00")
+	sendBillingForm(t, ana, at, ana.Get(at), "withdraw")
+	webtest.WantNoText(t, ana.Get(next), "Total with corrections")
 }

@@ -8,8 +8,10 @@ import (
 
 	"coop/crdt/category"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/internal/alphabet"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -96,6 +98,7 @@ type taxPage struct {
 
 	Quarters []quarter // the latest, newest first
 	Parties  []taxParty
+	CanFile  bool // whether the user can record a return for the report's days
 }
 
 // taxParty is a supplier or customer.
@@ -106,6 +109,9 @@ type taxParty struct {
 
 func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	q := api.TaxReportQ{From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit")}
+	if unit, _ := desk.FindTaxUnit(v.State, q.Unit); q.Basis == "" && v.TaxBooks(unit).UsesPaymentDays() {
+		q.Basis = "payment"
+	}
 	if r.Query("save") != "" {
 		return downloadTax(v, r, q)
 	}
@@ -122,6 +128,8 @@ func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if err == nil && d.TaxFrom != "" {
 		d.Report = new(api.TaxReportA)
 		*d.Report, err = api.TaxReportR.Answer(v, q)
+		isOpen := len(d.Report.Filed) == 0 && d.Report.Until <= v.Today().String()
+		d.CanFile = isOpen && v.Me.Holds(member.Treasurer) && v.State.People.Has(member.FiledReturns)
 		texts := map[record.ID]*string{}
 		for i, item := range d.Report.Items {
 			if item.Text == "" {
@@ -155,6 +163,18 @@ func saveTax(v *kit.Visit) (string, error) {
 	rates := strings.Fields(separators.Replace(cmp.Or(v.Typed("rates"), "0")))
 	w := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
 	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+}
+
+func recordTaxReturn(v *kit.Visit) (string, error) {
+	w := wish.RecordTaxReturn{
+		From: v.Typed("filed_from"), Until: v.Typed("filed_until"), Basis: v.Typed("basis"), Unit: v.Typed("unit"),
+		Amount: v.Typed("filed"),
+	}
+	return v.SignAndConfirm(w, v.Say("Return recorded."), "")
+}
+
+func withdrawTaxReturn(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.WithdrawTaxReturn{Return: v.Typed("return")}, v.Say("Record withdrawn."), "")
 }
 
 func moveTax(v *kit.Visit) (string, error) {

@@ -1,0 +1,126 @@
+package desk
+
+import (
+	"cmp"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/parse"
+	"coop/node/report"
+)
+
+// TaxBooks computes the tax of any days in one unit. Every report, file and recorded return takes its figures from it.
+type TaxBooks struct {
+	d       *Desk
+	unit    string
+	books   report.Books
+	paid    report.PaidByDay
+	Returns []invoice.Return // the earliest first
+}
+
+// TaxBooks returns the tax books of a unit. They must be used with only one state.
+func (d *Desk) TaxBooks(unit string) TaxBooks {
+	type payments struct {
+		byDay   map[bank.Day]int64
+		assumed bank.Day
+	}
+	var owed OwedCache
+	known := map[record.ID]payments{} // each return by day of payment asks for every invoice
+	paid := func(v invoice.Invoice) (map[bank.Day]int64, bank.Day) {
+		p, ok := known[v.ID]
+		if !ok {
+			p.byDay, p.assumed = owed.PaidByDay(d.State, v)
+			known[v.ID] = p
+		}
+		return p.byDay, p.assumed
+	}
+	return TaxBooks{d, unit, report.BooksOf(&d.State.Acts, unit), paid, d.State.Invoices.ReturnsIn(unit)}
+}
+
+func (t TaxBooks) basis(days invoice.ReturnDays) report.PaidByDay {
+	if days.ByPayment {
+		return t.paid
+	}
+	return nil
+}
+
+// Report returns the tax of some days as the books have it now.
+func (t TaxBooks) Report(days invoice.ReturnDays) report.Tax {
+	return t.books.Tax(days.First, days.Last, t.basis(days), ZoneOf(t.d.State.People))
+}
+
+// Figures returns the sums of [TaxBooks.Report].
+func (t TaxBooks) Figures(days invoice.ReturnDays) invoice.Figures {
+	return t.books.TaxFigures(days.First, days.Last, t.basis(days), ZoneOf(t.d.State.People))
+}
+
+// overlapping returns the earliest return that covers any of the days.
+func (t TaxBooks) overlapping(days invoice.ReturnDays) (invoice.Return, bool) {
+	for _, r := range t.Returns {
+		if r.Filed.Days.Overlaps(days) {
+			return r, true
+		}
+	}
+	return invoice.Return{}, false
+}
+
+// Corrections returns what a return for some days has to correct: how the figures of each earlier return have changed,
+// less the corrections that other returns have made. It returns none if any of the days have a return already.
+func (t TaxBooks) Corrections(days invoice.ReturnDays) (all []invoice.Correction) {
+	if _, filed := t.overlapping(days); filed {
+		return nil
+	}
+	made := map[record.ID][]invoice.Figures{}
+	for _, r := range t.Returns {
+		for _, c := range r.Filed.Corrections {
+			made[c.Return] = append(made[c.Return], c.Figures)
+		}
+	}
+	for _, r := range t.Returns {
+		if r.Filed.Days.Last >= days.First {
+			break
+		}
+		change := report.Subtract(t.Figures(r.Filed.Days), r.Filed.Figures)
+		for _, corrected := range made[r.ID] {
+			change = report.Subtract(change, corrected)
+		}
+		if change.Due != 0 || len(change.Sales)+len(change.Purchases) > 0 {
+			all = append(all, invoice.Correction{Return: r.ID, Figures: change})
+		}
+	}
+	return all
+}
+
+// UsesPaymentDays reports whether the latest return went by day of payment.
+func (t TaxBooks) UsesPaymentDays() bool {
+	return len(t.Returns) > 0 && t.Returns[len(t.Returns)-1].Filed.Days.ByPayment
+}
+
+// Find returns the return that covers a typed day, or whose ID starts with typed.
+func (t TaxBooks) Find(typed string) (invoice.Return, error) {
+	when, err := parse.Day(typed)
+	if err != nil {
+		return findRow(t.d.State.Invoices.Returns, typed, reason.New("tax/no-return"))
+	}
+	if r, ok := t.Covering(bank.DayOf(when)); ok {
+		return r, nil
+	}
+	return invoice.Return{}, reason.New("tax/no-return")
+}
+
+// Covering returns the return that covers a day.
+func (t TaxBooks) Covering(day bank.Day) (invoice.Return, bool) {
+	return t.overlapping(invoice.ReturnDays{Unit: t.unit, First: day, Last: day})
+}
+
+// FindTaxUnit returns the code of a typed unit. The default is that of the first bank account, or else the first unit.
+func FindTaxUnit(s *coop.State, typed string) (string, error) {
+	if accounts := BankAccounts(s); typed == "" && len(accounts) > 0 {
+		typed = accounts[0].Unit
+	}
+	unit, err := FindUnit(s, cmp.Or(typed, Units(s)[0]))
+	return unit.Code, err
+}

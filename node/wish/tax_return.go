@@ -1,0 +1,85 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// RecordTaxReturn records that the tax report for some days was filed, with the corrections that it lists.
+type RecordTaxReturn struct {
+	From  string `json:"from"`            // the first day
+	Until string `json:"until"`           // the last day
+	Basis string `json:"basis,omitempty"` // invoice or payment; defaults to that of the latest return, or to invoice
+	Unit  string `json:"unit,omitempty"`  // defaults to that of the bank account
+	// the amount that was filed, with its corrections, and negative for a refund; defaults to that of the report
+	Amount string `json:"amount,omitempty"`
+}
+
+func (w RecordTaxReturn) Statements(a *Author) ([]Statement, error) {
+	days, err := a.readReturnDays(w.From, w.Until, w.Unit)
+	if err != nil {
+		return nil, err
+	}
+	books := a.TaxBooks(days.Unit)
+	switch w.Basis {
+	case "":
+		days.ByPayment = books.UsesPaymentDays()
+	case "invoice", "payment":
+		days.ByPayment = w.Basis == "payment"
+	default:
+		return nil, reason.New("request/field", "basis")
+	}
+	if days.Last > a.Today() {
+		return nil, reason.New("tax/not-ended", days.Last.String())
+	}
+	b := invoice.ReturnBody{Days: days, Figures: books.Figures(days), Corrections: books.Corrections(days)}
+	if strings.TrimSpace(w.Amount) != "" {
+		filed, err := a.readSignedAmount(w.Amount, days.Unit)
+		if err != nil {
+			return nil, err
+		}
+		b.Figures.Due += filed - b.Total()
+	}
+	return fieldStatement(invoice.KindReturn, b), nil
+}
+
+// WithdrawTaxReturn takes back the record of a filed return.
+type WithdrawTaxReturn struct {
+	Return string `json:"return"`         // any of its days, or its ID
+	Unit   string `json:"unit,omitempty"` // defaults to that of the bank account
+}
+
+func (w WithdrawTaxReturn) Statements(a *Author) ([]Statement, error) {
+	unit, err := desk.FindTaxUnit(a.State, w.Unit)
+	if err != nil {
+		return nil, err
+	}
+	r, err := a.TaxBooks(unit).Find(w.Return)
+	if err != nil {
+		return nil, err
+	}
+	return fieldStatement(invoice.KindWithdrawReturn, invoice.WithdrawReturnBody{Return: r.ID}), nil
+}
+
+func (a *Author) readReturnDays(from, until, unit string) (invoice.ReturnDays, error) {
+	if a.State.Invoices.Tax().From == 0 {
+		return invoice.ReturnDays{}, reason.New("tax/not-started")
+	}
+	first, wrongFrom := parse.Day(from)
+	last, wrongUntil := parse.Day(until)
+	unit, wrongUnit := desk.FindTaxUnit(a.State, unit)
+	days := invoice.ReturnDays{Unit: unit, First: bank.DayOf(first), Last: bank.DayOf(last)}
+	if err := cmp.Or(wrongFrom, wrongUntil, wrongUnit); err != nil {
+		return days, err
+	}
+	if days.First > days.Last {
+		return days, reason.New("billing/period")
+	}
+	return days, nil
+}

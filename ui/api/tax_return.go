@@ -1,0 +1,106 @@
+package api
+
+import (
+	"time"
+
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// TaxReturn is a tax return that a treasurer has recorded as filed.
+	TaxReturn struct {
+		ID    record.ID `json:"id"`
+		From  string    `json:"from"`  // the first day
+		Until string    `json:"until"` // the last day
+		Basis string    `json:"basis"` // invoice or payment
+		Unit  string    `json:"unit"`
+		TaxFigures
+		Corrections []TaxCorrection `json:"corrections,omitempty"` // those that were filed with it
+		Total       string          `json:"total"`                 // due, with the corrections
+		By          Who             `json:"by"`                    // who recorded it
+		Time        time.Time       `json:"time"`
+	}
+
+	// TaxFigures are the amounts of a tax return, or a change to them.
+	TaxFigures struct {
+		Sales     []TaxedAmount `json:"sales"`
+		Purchases []TaxedAmount `json:"purchases"`
+		// the tax on sales less that on purchases, unless a treasurer stated that another amount was filed
+		Due string `json:"due"`
+	}
+
+	// TaxCorrection says how the figures of a filed return have changed.
+	TaxCorrection struct {
+		Return record.ID `json:"return"`
+		From   string    `json:"from,omitempty"` // that return's first day; absent if it was withdrawn
+		Until  string    `json:"until,omitempty"`
+		TaxFigures
+	}
+)
+
+func taxBasis(days invoice.ReturnDays) string {
+	if days.ByPayment {
+		return "payment"
+	}
+	return "invoice"
+}
+
+func taxFigures(v *View, f invoice.Figures, unit string) TaxFigures {
+	return TaxFigures{taxedAmounts(v, f.Sales, unit), taxedAmounts(v, f.Purchases, unit), v.amount(f.Due, unit)}
+}
+
+func taxCorrections(v *View, corrections []invoice.Correction, unit string) (all []TaxCorrection) {
+	for _, c := range corrections {
+		out := TaxCorrection{Return: c.Return, TaxFigures: taxFigures(v, c.Figures, unit)}
+		if r, ok := v.State.Invoices.Returns.Get(c.Return); ok {
+			out.From, out.Until = r.Filed.Days.First.String(), r.Filed.Days.Last.String()
+		}
+		all = append(all, out)
+	}
+	return all
+}
+
+func taxReturn(v *View, r invoice.Return) TaxReturn {
+	days := r.Filed.Days
+	return TaxReturn{
+		ID: r.ID, From: days.First.String(), Until: days.Last.String(), Basis: taxBasis(days), Unit: days.Unit,
+		TaxFigures:  taxFigures(v, r.Filed.Figures, days.Unit),
+		Corrections: taxCorrections(v, r.Filed.Corrections, days.Unit),
+		Total:       v.amount(r.Filed.Total(), days.Unit), By: v.who(r.By), Time: time.UnixMilli(r.Time).UTC(),
+	}
+}
+
+// addReturns adds what the recorded returns mean for a report of some days, whose own figures are now.
+func (out *TaxReportA) addReturns(v *View, books desk.TaxBooks, days invoice.ReturnDays, now invoice.Figures) {
+	for _, r := range books.Returns {
+		if !r.Filed.Days.Overlaps(days) {
+			continue
+		}
+		out.Filed = append(out.Filed, taxReturn(v, r))
+		if r.Filed.Days == days && now.Due != r.Filed.Figures.Due {
+			change := reason.Amount{N: now.Due - r.Filed.Figures.Due, Unit: days.Unit}
+			out.Warnings = append(out.Warnings, v.localize(reason.New("tax/changed-since", change)))
+		}
+	}
+	next := invoice.ReturnBody{Figures: now, Corrections: books.Corrections(days)}
+	out.Corrections = taxCorrections(v, next.Corrections, days.Unit)
+	out.Total = v.amount(next.Total(), days.Unit)
+	if _, follows := books.Covering(days.First - 1); len(next.Corrections) > 0 && !follows {
+		out.Warnings = append(out.Warnings, v.localize(reason.New("tax/unrecorded", (days.First-1).String())))
+	}
+}
+
+func taxReturnRows(v *View, p *rowPage) error {
+	rank := func(r invoice.Return) int64 { return int64(r.Filed.Days.First) }
+	return addRows(p, v.State.Invoices.Returns, rank, func(r invoice.Return) TaxReturn { return taxReturn(v, r) })
+}
+
+func (r TaxReturn) cells() []cell {
+	return []cell{
+		column{name: "from", title: "First day"}.with(r.From), column{name: "until", title: "Last day"}.with(r.Until),
+		amountColumn.with(r.Total), unitColumn.with(r.Unit), forPrograms("basis", r.Basis), idColumn.with(r.ID),
+	}
+}
