@@ -5,9 +5,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"coop/crdt/bank"
+	"coop/crdt/category"
 	"coop/crdt/invoice"
+	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/parse"
@@ -126,7 +129,7 @@ func (w registerWriter) cells(row taxRow) []sheet.Cell {
 // party returns the other party as the invoice printed it, or else as Coop knows it today.
 func (w registerWriter) party(row taxRow) invoice.Party {
 	if row.Kind != "invoice" {
-		return invoice.Party{Name: cmp.Or(row.Text, w.bankNotes[row.ID.String()])}
+		return w.partyOfEntry(row.TaxItem)
 	}
 	b, _ := w.v.State.Invoices.Bills.Get(row.ID)
 	printed := w.v.InvoiceDetails(b).Buyer
@@ -134,6 +137,41 @@ func (w registerWriter) party(row taxRow) invoice.Party {
 		Name:      cmp.Or(printed.Name, desk.NameOf(w.v.State, row.in.Supplier)),
 		TaxNumber: cmp.Or(printed.TaxNumber, w.taxNumbers[row.in.Supplier]),
 	}
+}
+
+// partyOfEntry names whom an entry without an invoice paid, and what for. Its categories stand in for a description.
+func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
+	s := w.v.State
+	if item.Kind == "goods" {
+		return invoice.Party{}
+	}
+	p, _ := s.Ledger.Payments.Get(item.ID)
+	booking, _ := s.Bank.Bookings.Get(item.ID)
+	entry, _ := s.Bank.Entries.Get(item.ID)
+	line, _ := s.Bank.LineOf(item.ID)
+	parties := []record.ID{p.From, p.To}
+	for _, version := range line.Versions {
+		parties = append(parties, version.Other)
+	}
+	var who invoice.Party
+	for _, id := range parties {
+		if s.People.Members.Has(id) || s.Ledger.KindOf(id) == ledger.OwnerSupplier {
+			who = invoice.Party{Name: desk.NameOf(s, id), TaxNumber: w.taxNumbers[id]}
+		}
+	}
+	var categories []string
+	for _, part := range append(category.Split{{Category: entry.Debit}, {Category: entry.Credit}}, booking.Split...) {
+		if part.Category != "" && !part.Category.IsTax() {
+			categories = append(categories, w.v.category(part.Category).Name)
+		}
+	}
+	switch what := cmp.Or(item.Text, w.bankNotes[item.ID.String()], p.Note); {
+	case who.Name == "":
+		who.Name = cmp.Or(what, strings.Join(categories, ", "))
+	case what != "":
+		who.Name += ": " + what
+	}
+	return who
 }
 
 // remark says why a row is not an ordinary invoice, or returns nil.

@@ -124,3 +124,26 @@ func TestPaidInvoiceIsIncomeUntilItsWithdrawalIsApproved(t *testing.T) {
 	k.approveCosts()
 	k.wantBilled("once approved", askBank(k.ana, api.TaxReportR, q).Unrated, "[]")
 }
+
+func TestEveryRowOfThePurchasesHasAName(t *testing.T) {
+	k := newBilling(t)
+	taxed := func(code string) wish.EntryPurpose { return wish.EntryPurpose{Categories: &[]string{code, "19%"}} }
+	k.do(wish.BookInvoice{Party: "Soap", New: true, Unit: "euro", Total: "5", Day: "2023-01-01"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "5", Out: true, Other: "Soap", Day: "2023-01-02"})
+	k.do(wish.SetTaxNumber{Party: "Soap", Number: "B222"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "11.90", Out: true, Other: "Soap", Day: "2024-02-01",
+		EntryPurpose: taxed("repairs")})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: true, Day: "2024-02-02", EntryPurpose: taxed("rent")})
+	k.receiveAs("2024-01-15", "500", "sales")
+	claim := k.ana.Does(wish.ClaimExpense{Amount: "2.38", Unit: "euro", Note: "Mop", Day: "2024-02-03",
+		Categories: []string{"repairs", "19%"}})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.bo.Does(wish.ApproveExpense{Expense: claim.String()})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	register := k.taxSheets(api.TaxReportQ{From: "2024-02-01", Until: "2024-02-29"})[2]
+	for _, want := range []string{"2024-02-01|||Soap|B222|", "2024-02-02|||Rent||", "2024-02-03|||Ana: Mop||"} {
+		if !strings.Contains(register, want) {
+			t.Errorf("the register lacks %q:%s", want, register)
+		}
+	}
+}
