@@ -3,6 +3,7 @@ package wish
 import (
 	"cmp"
 	"crypto/sha256"
+	"slices"
 	"strings"
 
 	"coop/crdt/category"
@@ -91,6 +92,8 @@ func (a *Author) readCategories(typed []string, unit string, total int64) (split
 	}
 	if takesRest >= 0 && rest > 0 {
 		split[takesRest].Amount = rest
+	} else if takesRest >= 0 && rest == 0 && len(split) > 1 { // the others have stated all of it
+		split = slices.Delete(split, takesRest, takesRest+1)
 	} else if len(split) > 0 && rest != 0 {
 		return nil, reason.New("category/parts-differ",
 			reason.Amount{N: total - rest, Unit: unit}, reason.Amount{N: total, Unit: unit})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -233,4 +234,18 @@ func TestTaxPageRemembersTheAmountThatItShowed(t *testing.T) {
 	webtest.WantText(t, ana.Get(next), "Total with corrections−€8.00")
 	sendBillingForm(t, ana, at, ana.Get(at), "withdraw")
 	webtest.WantNoText(t, ana.Get(next), "Total with corrections")
+}
+
+// The treasurer's guide gives both amounts, whatever the category above them is.
+func TestLoanInstalmentIsSplitAsTheGuideSays(t *testing.T) {
+	c := newBillingCoop(t)
+	ana := webtest.OpenAsMember(t, c.House)
+	at := "/books/bank/" + desk.BankAccounts(c.See().State)[0].ID.String()
+	for i, main := range []string{"", "loans", "interest", "rent"} {
+		page := sendBillingForm(t, ana, at, ana.Get(at), "enter", "direction", "out", "amount", "220", "day", c.day(i),
+			"category", main, "category-1", "loans", "part-1", "200", "category-2", "interest", "part-2", "20")
+		if n := strings.Count(webtest.MainText(page), "Loans 200.00 · Interest paid 20.00"); n != i+1 {
+			t.Fatalf("with the category %q, %d entries are split:\n%s", main, n, webtest.MainText(page))
+		}
+	}
 }
