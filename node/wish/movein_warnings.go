@@ -7,6 +7,7 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
@@ -76,8 +77,10 @@ func (w *balanceWarnings) list() (all []*reason.Reason) {
 // movedBalanceWarnings returns the warnings about the rows that an import from another program proposes.
 func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.Reason {
 	w, sums := balanceWarnings{Desk: d, unit: unit}, map[record.ID]int64{}
+	var total int64
 	for _, r := range rows {
 		sums[r.Account] += r.Amount
+		total += r.Amount
 	}
 	for _, r := range rows {
 		sum := sums[r.Account]
@@ -89,7 +92,31 @@ func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.
 		}
 		delete(sums, r.Account)
 	}
-	return append(w.list(), similarNames(d, rows)...)
+	all := append(w.list(), similarNames(d, rows)...)
+	if total > 0 { // the co-op holds its members' money
+		all = append(all, unopenedBanks(d, unit, nil)...)
+	}
+	return all
+}
+
+// unopenedBanks asks for the money in each bank account that has no entries and is not among the stated items.
+func unopenedBanks(d *desk.Desk, unit string, stated []year.OpeningItem) (all []*reason.Reason) {
+	if !amount.IsMoney(unit) || !d.State.Menus.Choice().Uses(menu.Bank) {
+		return nil
+	}
+	accounts := slices.DeleteFunc(desk.BankAccounts(d.State), func(a desk.BankAccount) bool { return a.Unit != unit })
+	if len(accounts) == 0 {
+		return []*reason.Reason{reason.New("movein/no-bank")}
+	}
+	for _, a := range accounts {
+		isStated := slices.ContainsFunc(stated, func(i year.OpeningItem) bool { return i.Account == a.ID })
+		entries := d.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: a.ID}).Entries
+		isUsed := a.Opened != 0 || a.Waiting > 0 || entries > 0
+		if a.Kind != ledger.OwnerCash && !isStated && !isUsed {
+			all = append(all, reason.New("movein/unopened-bank", a.ID))
+		}
+	}
+	return all
 }
 
 // similarNames warns of the people whom an import admits although a member or an earlier row has nearly their name.
@@ -147,7 +174,11 @@ func OpeningWarnings(d *desk.Desk, b year.OpeningBody) (all []*reason.Reason) {
 	if n := len(openingProposals(b)); n > 1 {
 		all = append(all, reason.New("opening/parts", n))
 	}
-	return append(all, w.list()...)
+	all = append(all, w.list()...)
+	if StatedOpening(d, b.Unit).Day == 0 { // a correction states only what changes
+		all = append(all, unopenedBanks(d, b.Unit, b.Items)...)
+	}
+	return all
 }
 
 // heldOn returns an account's balance at the end of a day, with what was carried over from another program on any day.

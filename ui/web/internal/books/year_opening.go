@@ -29,6 +29,7 @@ type openingPage struct {
 	Warnings []*api.Said // about a table that was just read
 	Names    []string    // the accounts and categories to suggest
 	Classes  []string    // of shares
+	HasBank  bool        // whether the co-op has a bank account or a cash box
 	Day      string      // that of the sheet in force, or else the last day of the previous year
 }
 
@@ -49,6 +50,7 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 	for code := range v.State.Books.Classes.All() {
 		d.Classes = append(d.Classes, string(code))
 	}
+	d.HasBank = v.State.Bank.Accounts.Len() > 0
 	all := names.all()
 	for _, m := range all {
 		if m.Kind == "" && !text.LooksLikeID(m.Value) {
