@@ -118,11 +118,18 @@ func (d *Desk) approveCostTasks() (list TaskList) {
 
 // reviewCostsTasks asks for a review once half of an allowance is used, so that small refunds trouble nobody.
 func (d *Desk) reviewCostsTasks() (list TaskList) {
-	seen := map[ledger.AccountKey]bool{}
-	for _, c := range d.CostsToReview(allowance.Spent) {
+	seen, takenBack := map[ledger.AccountKey]bool{}, map[ledger.AccountKey]int64{}
+	costs := d.CostsToReview(allowance.Spent)
+	for _, c := range costs {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
-		used := d.State.Allowances.Used(k)
-		if !seen[k] && 2*used >= d.State.People.SpendingAllowance(c.Unit) {
+		if 2*d.State.Allowances.Used(k) >= d.State.People.SpendingAllowance(c.Unit) { // every page computes the tasks
+			takenBack[k] += TakenBack(d.State, c)
+		}
+	}
+	for _, c := range costs {
+		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
+		used := d.State.Allowances.Used(k) - takenBack[k]
+		if !seen[k] && used > 0 && 2*used >= d.State.People.SpendingAllowance(c.Unit) {
 			list.add(Task{
 				What:    reason.New("task/review-costs", c.By, reason.Amount{N: used, Unit: c.Unit}),
 				Dismiss: dismissKey(TaskReviewCosts, c.ID),

@@ -64,6 +64,8 @@ type (
 		Minuted    bool   `json:"minuted"`          // whether its status is committed
 		MayApprove bool   `json:"may_approve"`
 		MayDecline bool   `json:"may_decline"`
+		// what is left of a spent cost whose invoice was lowered or withdrawn since; absent if all of it is
+		Remaining string `json:"remaining,omitempty"`
 	}
 )
 
@@ -99,6 +101,9 @@ func costRow(v *View, reviewers allowance.Reviewers, c allowance.Cost) Cost {
 	}
 	if c.To == (record.ID{}) { // the customer of a sale has no name
 		out.To = Who{}
+	}
+	if n := desk.TakenBack(v.State, c); n > 0 {
+		out.Remaining = v.amount(c.Amount-n, c.Unit)
 	}
 	out.Reviewer = v.optionalWho(c.Reviewer)
 	return out

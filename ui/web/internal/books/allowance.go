@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/invoice"
 	"coop/crdt/menu"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -40,6 +39,7 @@ type costsPage struct {
 	Allowances              []api.SpendingAllowance
 	Waiting, Spent, Earlier []costRow
 	Approvable              string // the spent costs that the user may approve, separated by spaces
+	HasTakenBack            bool   // whether Spent leaves out costs of which nothing remains
 	Next                    string
 }
 
@@ -48,18 +48,11 @@ type costRow struct {
 	Changed string // see changedInvoice
 }
 
-// changedInvoice returns the ID of an invoice that was corrected or withdrawn after it caused a cost, or "". The cost
-// still needs its review, because the supplier may have been paid in between.
+// changedInvoice returns the ID of the [desk.ChangedInvoice] of a cost, or "".
 func changedInvoice(v *api.View, c api.Cost) string {
-	if c.About == nil {
-		return ""
-	}
-	caused := func(p invoice.Part) bool { return p.Order == c.About.ID }
-	for in := range v.State.Invoices.From(c.To.ID) {
-		if in.Record != in.ID && in.Time > c.Time.UnixMilli() &&
-			(in.ID == c.About.ID || slices.ContainsFunc(in.Parts, caused)) {
-			return in.ID.String()
-		}
+	stored, _ := v.State.Allowances.Costs.Get(c.ID)
+	if in, changed := desk.ChangedInvoice(v.State, stored); changed {
+		return in.ID.String()
 	}
 	return ""
 }
@@ -72,13 +65,17 @@ func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 		shown[c.ID] = kit.Shown(v, c.ID)
 	}
 	for _, c := range open.Costs {
-		if c.Status == "waiting" {
+		switch {
+		case c.Status == "waiting":
 			d.Waiting = append(d.Waiting, costRow{Cost: c})
-		} else {
+			continue
+		case c.Remaining != "" && !kit.IsNonzero(c.Remaining):
+			d.HasTakenBack = true
+		default:
 			d.Spent = append(d.Spent, costRow{c, changedInvoice(v, c)})
-			if c.MayApprove {
-				d.Approvable += shown[c.ID] + " "
-			}
+		}
+		if c.MayApprove {
+			d.Approvable += shown[c.ID] + " "
 		}
 	}
 	for _, c := range all.Costs {

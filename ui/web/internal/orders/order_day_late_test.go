@@ -54,5 +54,11 @@ func TestPagesFollowTheSuppliersInvoices(t *testing.T) {
 	typo.Corrects, typo.Total = id.String(), new("23")
 	c.bo.Does(typo)
 	c.sync(c.bo)
-	webtest.WantText(t, ana.Get("/books/costs"), "The invoice has been changed since")
+	webtest.WantText(t, ana.Get("/books/costs"), "No costs need a review") // the members paid 25.00
+	c.wait(time.Second)
+	typo.Total = new("27")
+	c.bo.Does(typo)
+	c.sync(c.bo)
+	webtest.WantText(t, ana.Get("/books/costs"), "€2.00")
+	webtest.WantNoText(t, ana.Get("/books/costs"), "€7.00", "€4.00")
 }

@@ -1,0 +1,38 @@
+package api_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestCorrectedInvoiceLeavesOnlyItsRealCostToReview(t *testing.T) {
+	k := newBilling(t)
+	want := func(remaining, hasTask string) {
+		t.Helper()
+		var all []string
+		for _, c := range askBank(k.bo, api.CostsR, api.CostsQ{Open: true}).Costs {
+			all = append(all, c.Amount+">"+c.Remaining)
+		}
+		k.wantBilled("the costs", all, remaining)
+		isReview := func(task api.Task) bool { return task.Kind == string(desk.TaskReviewCosts) }
+		tasks := askBank(k.bo, api.StatusR, api.StatusQ{}).Tasks
+		k.wantBilled("the task", slices.ContainsFunc(tasks, isReview), hasTask)
+		time.Sleep(2 * time.Millisecond) // a correction is later than its cost
+	}
+	id := k.do(wish.BookInvoice{Party: "Hall", New: true, Unit: "euro", Total: "80", Day: "2024-02-01"})
+	want("[80.00>]", "true")
+	k.do(wish.BookInvoice{Corrects: id, Total: "8"})
+	want("[80.00>8.00]", "false")
+	k.do(wish.BookInvoice{Corrects: id, Total: "10"})
+	k.do(wish.WithdrawInvoice{Invoice: id})
+	want("[2.00>0.00 80.00>0.00]", "false")
+
+	// Money that was paid for the wrong amount is gone, whatever the invoice says now.
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "80", Out: true, Other: "Hall", Day: "2024-02-02"})
+	want("[2.00> 80.00>]", "true")
+}
