@@ -9,6 +9,7 @@ var correctionCommands = []Wish{
 	declareCommand[wish.EnterBasket]("enter-basket", "add or change a member's basket in a closed order, as a buyer"),
 	declareCommand[wish.HandOut]("hand-out", "record who got how much of a delivered order, as a buyer"),
 	declareCommand[wish.AdjustOrder]("adjust-order", "refund or charge members for a settled order, as a buyer"),
+	declareCommand[wish.ReweighOrder]("reweigh-order", "correct the weights of a settled order, as a buyer"),
 	declareCommand[wish.AcceptDebt]("accept-debt", "pay an amount beyond the maximum of the user's basket"),
 	declareCommand[wish.DisputeDebt]("dispute-debt", "dispute an amount beyond the maximum of the user's basket"),
 	declareCommand[wish.WaiveDebt]("waive-debt", "drop an amount that a member owes for an order, as a buyer"),

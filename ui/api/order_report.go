@@ -11,6 +11,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/edition"
 	"coop/internal/scale"
+	"coop/node/desk"
 	"coop/ui/words"
 )
 
@@ -111,7 +112,12 @@ func (r *orderReport) addSettled() {
 		}
 		for _, item := range orders.Receipt(r.o.ID, t.Member) {
 			at := index[item.Article]
-			r.addShare(at, sold[at].Article(), t.Member, item, Share{Tolerance: "0"})
+			a := sold[at].Article()
+			share := Share{Tolerance: "0", Reweighed: desk.Reweighed(t, a)}
+			if share.Reweighed != "" {
+				share.MeasuredIn = desk.PortionUnit(a)
+			}
+			r.addShare(at, a, t.Member, item, share)
 		}
 	}
 }

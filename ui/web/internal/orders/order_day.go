@@ -51,6 +51,19 @@ func (o dayOrder) Unweighed() []api.Packing {
 	})
 }
 
+// Reweighable returns the articles of a settled order with the members' portions that can still get a weight.
+func (o dayOrder) Reweighable() (all []api.Packing) {
+	for _, p := range o.Packings {
+		p.Shares = slices.DeleteFunc(slices.Clone(p.Shares), func(s api.Share) bool {
+			return s.Reference != "" || s.Quantity == "0"
+		})
+		if (p.Weighed || p.MeasuredIn != "") && len(p.Shares) > 0 {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
 // HasEstimates reports whether settling would charge a member for the ordered weight of loose goods or of a piece
 // whose article has been weighed for others.
 func (o dayOrder) HasEstimates() bool {

@@ -41,6 +41,16 @@ func receiveOrders(v *kit.Visit) (string, error) {
 	return v.SignAndConfirm(w, v.Say("Delivery saved."), v.URL.Path)
 }
 
+// reweighOrder records the weights that were filled in for a settled order.
+func reweighOrder(v *kit.Visit) (string, error) {
+	id := v.Typed("order")
+	w := wish.ReweighOrder{Order: id, Weights: postedDelivery(v, id, id+":").Weights}
+	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+		return "", err
+	}
+	return v.SignAndConfirm(w, v.Say("The amounts are recorded, and the members are told."), v.URL.Path)
+}
+
 // settleOrders settles a day. If invoices were typed it only enters those, because they can change the amounts.
 func settleOrders(v *kit.Visit) (string, error) {
 	var invoices, settlements wish.AdvanceOrders

@@ -259,6 +259,42 @@ func TestDayPageHasEveryWeightAndAmount(t *testing.T) {
 	c.wantBalance(c.chi.See().Me.ID, 5000-3500)
 }
 
+func TestWeightsAreEnteredAndCorrectedAfterSettling(t *testing.T) {
+	tier.Long(t)
+	c := newDairyDay(t)
+	b := c.atHome(c.bo)
+	b.page = b.Get(c.day)
+	brie, cheddar := "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":2", "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":1"
+	b.press("receive", nil)
+	b.press("settle", nil)
+	wantPaid := func(cents int64, texts ...string) {
+		t.Helper()
+		webtest.WantText(t, b.page, texts...)
+		c.sync(c.bo)
+		c.wantBalance(c.chi.See().Me.ID, 5000-cents)
+	}
+	wantPaid(3350, "€33.50")
+
+	// With the markup, Cheddar costs 25.00 a kilogram, and Brie 2.50 for 100 g.
+	b.press("reweigh", nil, cheddar, "0.22", brie, "440 g")
+	wantPaid(3500, "€35.00", "Weighed later: 0.22 kg", "Weighed later: 0.44 kg")
+	b.press("reweigh", nil, brie, "0.38")
+	wantPaid(3350, "€33.50", "Weighed later: 0.22 kg", "Weighed later: 0.38 kg")
+	for typed, refusal := range map[string]string{
+		"0.38": "Nothing would change", "38": "380 g were charged", "0": "more than 0",
+	} {
+		b.page = b.Get(c.day)
+		b.press("reweigh", nil, brie, typed)
+		wantPaid(3350, refusal)
+	}
+
+	// A refund gives back what was paid in the end.
+	c.bo.Does(wish.RefundOrder{Order: c.dairy, Who: "Chi", Code: "2", Count: "4"})
+	wantPaid(3350 - 950)
+	again := wish.ReweighOrder{Order: c.dairy, Weights: []wish.PortionWeight{{Code: "2", Who: "Chi", Weight: "0.4"}}}
+	c.bo.Refuses(again, "order/reweigh-refunded")
+}
+
 func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
 	tier.Long(t)
 	c := newDairyDay(t)
@@ -365,6 +401,7 @@ func TestRepeatingOrderGoesByItsPickupDay(t *testing.T) {
 func hubForms(t *testing.T, covered map[string]bool) {
 	c := newHub(t)
 	c.fill(c.chi, c.farm, "1")
+	c.fill(c.chi, c.dairy, "0.2")
 	c.sync(c.bo)
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.bo), T: t, Covered: covered}
 	f.Send("/suppliers/"+webtest.LatestOrder(c.bo).Supplier.String(), "note", "note", "Customer 4711")
@@ -373,6 +410,7 @@ func hubForms(t *testing.T, covered map[string]bool) {
 	f.Send(c.day, "correct", "order", c.farm, "p:"+c.farm+":1", "19")
 	f.Send(c.day, "invoices", "amount:"+c.farm, "20")
 	f.Send(c.day, "settle")
+	f.Send(c.day, "reweigh", "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":1", "0.25")
 }
 
 func hubPages(t *testing.T, ctx context.Context) {
@@ -388,4 +426,7 @@ func hubPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, b.User, map[string]string{"order-day-receive": c.day})
 	b.press("receive", nil)
 	webtest.CheckPages(t, ctx, b.User, map[string]string{"order-day": c.day})
+	b.page = b.Get(c.day)
+	b.press("settle", nil)
+	webtest.CheckPages(t, ctx, b.User, map[string]string{"order-day-settled": c.day})
 }

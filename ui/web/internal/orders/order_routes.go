@@ -40,6 +40,7 @@ var orderSubject = kit.Subject{
 		"order/empties-count": {"n:*"}, "order/limit-case": {"limit"},
 		"order/limit-zero": {"limit"}, "order/shelf-limit-zero": {"limit"}, "supplier/email": {"email"},
 		"order/break": {"first", "last"}, "order/fund-sold": {"fund"}, "order/volume": {"w:*"},
+		"order/doubt-reweighed": {"w:*"}, "order/reweigh-zero": {"w:*"}, "order/reweigh-refunded": {"w:*"},
 		"order/doubt-measure": {"w:*"}, "order/collected": {"q:*", "g:*"}, "order/loose": {"c:*", "cases"},
 	},
 	Parts: map[string]menu.Part{"/orders": menu.Orders},

@@ -40,7 +40,7 @@ func (d *dayPage) addAmounts(v *api.View, orders ...api.OrderA) {
 			continue
 		}
 		for _, m := range o.Members {
-			charge, _ := ledger.ParseAmount(m.Charge, unit) // the view formatted it
+			charge, _ := ledger.ParseAmount(cmp.Or(m.Net, m.Charge), unit) // the view formatted it
 			sums[m.Who.ID] += charge
 		}
 	}

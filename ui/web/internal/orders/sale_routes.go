@@ -31,7 +31,7 @@ var saleSubject = kit.Subject{
 			"accept": acceptCustomers, "close": closeDay, "made": recordMade, "cash": handOver, "hand-over": handOver,
 			"undo": undoHandOver, "finish": finishDay,
 			"close-all": closeOrders, "receive": receiveOrders, "invoices": settleOrders, "settle": settleOrders,
-			"correct": receiveOrders,
+			"correct": receiveOrders, "reweigh": reweighOrder,
 		}},
 		{Path: "/sales/new", Show: showNewSale, Actions: kit.Actions{"add": addSale, "search": kit.Redisplay}},
 		{Path: "/sales/{id}", Show: showSale, Actions: kit.Actions{

@@ -1,0 +1,135 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// ReweighOrder enters or corrects the weights of members' portions in a settled order. Each member is charged or
+// refunded the difference at the price of the settlement, as by [AdjustOrder].
+type ReweighOrder struct {
+	Order   string          `json:"order"`
+	Weights []PortionWeight `json:"weights"`
+}
+
+// reweighing is one portion of a [ReweighOrder].
+type reweighing struct {
+	article order.Article
+	member  record.ID
+	grams   int64 // or millilitres
+	before  int64 // likewise, as last charged
+	change  int64 // minor units
+}
+
+func (w ReweighOrder) Statements(a *Author) (all []Statement, err error) {
+	o, portions, err := w.resolve(a.Desk)
+	if err != nil {
+		return nil, err
+	}
+	seen := a.State.Orders.PlanOf(o.ID).Adjustments
+	for _, p := range portions {
+		if p.change == 0 {
+			continue
+		}
+		all = append(all, fieldStatement(order.KindAdjust, order.AdjustBody{
+			Order: o.ID, Code: p.article.Code, Note: desk.ReweighedNote(p.article, p.grams), Seen: seen,
+			Changes: []order.Change{{Member: p.member, Amount: p.change}},
+		})...)
+		seen++
+	}
+	if len(all) == 0 {
+		return nil, reason.New("order/nothing-changed")
+	}
+	return all, nil
+}
+
+// Doubts names the weights that are far from those that were charged. It has none if w is invalid.
+func (w ReweighOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
+	_, portions, _ := w.resolve(d)
+	for _, p := range portions {
+		if p.grams > 2*p.before || doubtedFactor*p.grams < p.before {
+			unit := "g"
+			if !p.article.Weighed() {
+				unit = order.SizeOf(p.article.Measure).Unit
+			}
+			all = append(all, reason.New("order/doubt-reweighed", p.article.Name, p.grams, p.before, unit))
+		}
+	}
+	return all
+}
+
+func (w ReweighOrder) resolve(d *desk.Desk) (o order.Order, all []reweighing, err error) {
+	o, err = orderToCorrect(d, w.Order, order.Settled)
+	if err := cmp.Or(err, d.State.People.Need(member.SettledOrders)); err != nil {
+		return o, nil, err
+	}
+	sold := d.State.Orders.Sold(o.ID)
+	finder := newArticleFinder(sold, order.Sold.Article)
+	for _, typed := range w.Weights {
+		i, badCode := finder.find(typed.Code)
+		who, badWho := desk.FindMember(d.State, typed.Who)
+		if err := cmp.Or(badCode, badWho); err != nil {
+			return o, nil, err
+		}
+		p, err := reweigh(&d.State.Orders, o, sold[i], desk.BasketOwner(d.State, o, who), typed.Weight)
+		if err != nil {
+			return o, nil, err
+		}
+		isSame := func(q reweighing) bool { return q.member == p.member && q.article.Code == p.article.Code }
+		if slices.ContainsFunc(all, isSame) {
+			return o, nil, reason.New("order/code-twice", typed.Code+":"+typed.Who)
+		}
+		all = append(all, p)
+	}
+	return o, all, nil
+}
+
+// reweigh prices a typed weight of a member's portion.
+func reweigh(orders *order.State, o order.Order, sold order.Sold, who record.ID, typed string) (reweighing, error) {
+	a := sold.Article()
+	p := reweighing{article: a, member: who}
+	receipt := orders.Receipt(o.ID, who)
+	at := slices.IndexFunc(receipt, func(item order.Item) bool { return item.Article == sold.Number })
+	if at < 0 || receipt[at].Quantity == 0 {
+		return p, reason.New("order/no-portion", who, a.Name)
+	}
+	item := receipt[at]
+	if item.Spoiled > 0 {
+		return p, reason.New("order/reweigh-refunded", who, a.Name)
+	}
+	size := orders.MeasuredSize(o, a)
+	var err error
+	if p.grams, err = readMeasured(a, size, typed); err != nil {
+		return p, err
+	}
+	if p.grams == 0 {
+		return p, reason.New("order/reweigh-zero")
+	}
+
+	price, deposit := a.Price(o.Markup), orders.DepositOf(o, a)
+	cost := func(grams int64) int64 {
+		if a.Weighed() {
+			return a.Cost(grams, price)
+		}
+		return a.CostByMeasure(0, grams, price, deposit) + a.Cost(item.Quantity, min(deposit, price))
+	}
+	charged := a.CostByMeasure(item.Quantity, orders.Excess(o.ID, who, sold.Number, a), price, deposit)
+	p.before = item.Quantity
+	if !a.Weighed() {
+		p.before = cmp.Or(orders.Measured(o.ID, who, sold.Number), item.Quantity*size.N)
+	}
+	if number := desk.Reweighed(orders.TabOf(o.ID, who), a); number != "" {
+		if p.before, err = readMeasured(a, size, number); err != nil {
+			return p, err
+		}
+		charged = cost(p.before)
+	}
+	p.change = cost(p.grams) - charged
+	return p, nil
+}
