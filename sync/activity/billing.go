@@ -49,8 +49,9 @@ func taxReturns(a *Actor) iter.Seq[record.ID] { return keys(a.Invoices.Returns.A
 func recordTaxReturn(a *Actor) any {
 	first := a.recentDay()
 	sold := invoice.Including(a.amount(), a.taxRate())
+	last := first + bank.Day(a.IntN(3))
 	b := invoice.ReturnBody{
-		Days:    invoice.ReturnDays{Unit: a.unit(), First: first, Last: first + bank.Day(a.IntN(3)), ByPayment: a.chance(2)},
+		Days:    invoice.ReturnDays{Unit: a.unit(), First: first, Last: last, ByPayment: a.chance(2)},
 		Figures: invoice.Figures{Sales: []invoice.Taxed{sold}, Due: sold.Tax},
 	}
 	if id, ok := pick(a, taxReturns(a)); ok {

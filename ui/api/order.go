@@ -128,7 +128,7 @@ type (
 		Collected  bool   `json:"collected,omitempty"`   // whether they have the goods; absent once it is settled
 		Measured   string `json:"measured,omitempty"`    // the weight or volume by which pieces are billed
 		MeasuredIn string `json:"measured_in,omitempty"` // kg, l, lb or oz
-		Reweighed  string `json:"reweighed,omitempty"`   // its weight or volume, if that was entered after the settlement
+		Reweighed  string `json:"reweighed,omitempty"`   // a weight or volume from after the settlement
 		Variety    string `json:"variety,omitempty"`     // on a packing list, what tells it from others of its name
 		Reference  string `json:"reference,omitempty"`   // of the sale, for a customer
 	}

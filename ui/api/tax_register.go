@@ -139,7 +139,7 @@ func (w registerWriter) party(row taxRow) invoice.Party {
 	}
 }
 
-// partyOfEntry names whom an entry without an invoice paid, and what for. Its categories stand in for a description.
+// partyOfEntry returns the payee and description of an entry without an invoice. Without either, it lists its categories.
 func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
 	s := w.v.State
 	if item.Kind == "goods" {
@@ -235,9 +235,10 @@ func (w registerWriter) totals() sheet.Tab {
 
 func (w registerWriter) about() sheet.Tab {
 	r, setup := w.report, w.v.State.Invoices.Setup()
+	basis := w.word(describeTaxBasis(r.Basis))
 	tab := sheet.Tab{Name: w.word(reason.New("report/about")), Rows: [][]sheet.Cell{
 		sheet.Texts(cmp.Or(setup.Name, w.v.State.People.Name), setup.TaxNumber),
-		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), w.word(describeTaxBasis(r.Basis))),
+		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), basis),
 		{sheet.Date(w.v.Now.Local())},
 	}}
 	for _, said := range append(r.Warnings, w.v.localize(w.v.HeardOf())) {

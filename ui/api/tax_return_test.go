@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -78,6 +79,8 @@ func (k bookkeeping) wantCorrections(q api.TaxReportQ, want string) {
 }
 
 func TestLateInvoiceIsCorrectedInOneLaterReturn(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
 	k := newTaxedYear(t)
 	k.do(filing(lastQuarter))
 	k.adopt2024()
@@ -112,6 +115,8 @@ func TestLateInvoiceIsCorrectedInOneLaterReturn(t *testing.T) {
 }
 
 func TestTaxReturnKeepsTheAmountAndBasisThatWereFiled(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
 	k := newTaxedYear(t)
 	k.do(lateInvoice())
 	earlier := filing(lastQuarter)
@@ -133,6 +138,8 @@ func TestTaxReturnKeepsTheAmountAndBasisThatWereFiled(t *testing.T) {
 }
 
 func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
 	k := newTaxedYear(t)
 	k.receiveAs("2024-11-05", "-119", "rent", "19%")
 	k.adopt2024()
@@ -176,6 +183,8 @@ func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
 }
 
 func TestWorkOfAnAdoptedYearThatIsBilledLaterChangesNoOldTax(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
 	k := newTaxedYear(t)
 	k.workForElm("10", "2024-12-12")
 	k.adopt2024()
@@ -186,6 +195,8 @@ func TestWorkOfAnAdoptedYearThatIsBilledLaterChangesNoOldTax(t *testing.T) {
 }
 
 func TestYearsFileHasTheTaxOfItsQuarters(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
 	k := newTaxedYear(t)
 	k.do(lateInvoice())
 	k.workForElm("10", "2024-12-12")

@@ -281,7 +281,7 @@ func TestWeightsAreEnteredAndCorrectedAfterSettling(t *testing.T) {
 	b.press("reweigh", nil, brie, "0.38")
 	wantPaid(3350, "€33.50", "Weighed later: 0.22 kg", "Weighed later: 0.38 kg")
 	for typed, refusal := range map[string]string{
-		"0.38": "Nothing would change", "38": "380 g were charged", "0": "more than 0",
+		"380 g": "nothing would change", "38": "380 g were charged", "0": "more than 0",
 	} {
 		b.page = b.Get(c.day)
 		b.press("reweigh", nil, brie, typed)
@@ -401,7 +401,6 @@ func TestRepeatingOrderGoesByItsPickupDay(t *testing.T) {
 func hubForms(t *testing.T, covered map[string]bool) {
 	c := newHub(t)
 	c.fill(c.chi, c.farm, "1")
-	c.fill(c.chi, c.dairy, "0.2")
 	c.sync(c.bo)
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.bo), T: t, Covered: covered}
 	f.Send("/suppliers/"+webtest.LatestOrder(c.bo).Supplier.String(), "note", "note", "Customer 4711")
@@ -410,6 +409,11 @@ func hubForms(t *testing.T, covered map[string]bool) {
 	f.Send(c.day, "correct", "order", c.farm, "p:"+c.farm+":1", "19")
 	f.Send(c.day, "invoices", "amount:"+c.farm, "20")
 	f.Send(c.day, "settle")
+
+	c = newDairyDay(t)
+	c.bo.Does(wish.DeliverOrder{Order: c.dairy})
+	c.bo.Does(wish.SettleOrder{Order: c.dairy})
+	f.User = webtest.OpenAsMember(t, c.bo)
 	f.Send(c.day, "reweigh", "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":1", "0.25")
 }
 
