@@ -139,7 +139,7 @@ func (w registerWriter) party(row taxRow) invoice.Party {
 	}
 }
 
-// partyOfEntry returns the payee and description of an entry without an invoice. Without either, it lists its categories.
+// partyOfEntry returns the payee and description of an entry without an invoice, or else its categories.
 func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
 	s := w.v.State
 	if item.Kind == "goods" {
