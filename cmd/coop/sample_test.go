@@ -42,7 +42,7 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 		"/":          {"Hold a repair café", "Guitar lesson"},
 		"/people":    {"Carmen Núñez", "Dilek Meier-Weiß", "Bo O"},
 		"/offers":    {"Help moving a sofa", "/photos/"},
-		"/money":     {"1 h 30 min", "Bicycle repair"},
+		"/money":     {"Help in the garden", "For pruning the apple tree"},
 		"/decisions": {"Hold a repair café"},
 	} {
 		want(alex.get(path), append(texts, "Remove sample")...)
@@ -65,9 +65,11 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 		}
 		return m[1]
 	}
-	trySyncing(t, alex.newFormUser(func(string) {}), alex.newFormUser(func(string) {}))
-	alex.post("/money", url.Values{"do": {"accept"}, "id": {find("/money", `name="id" value="([^"]+)"`)}})
-	want(alex.get("/money"), "3 h 30 min")
+	const waiting = `(?s)sent you.*?name="id" value="([^"]+)"`
+	alex.post("/money", url.Values{"do": {"accept"}, "id": {find("/money", waiting)}})
+	if regexp.MustCompile(waiting).MatchString(alex.get("/money")) {
+		t.Error("the payment still waits after it was accepted")
+	}
 
 	resp, err := alex.browser.PostForm(alex.address+"/invites", url.Values{"uses": {"1"}})
 	if err != nil {
@@ -98,41 +100,15 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 	welcome.post("/language", url.Values{"language": {"de"}, "back": {"/"}})
 	open.Del("template")
 	want(welcome.postAndSwitch("/sample", open).get("/"), "Bestellung der Woche", "Lieferung verteilen",
-		"Mitgliederversammlung", "Beispiel entfernen")
+		"Mitgliederabend", "Beispiel entfernen")
 	open.Set("template", "worker")
 	hours := "/hours?from=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly) // they may be in last year
-	if want(welcome.postAndSwitch("/sample", open).get(hours), "Reparaturen", "21:45"); len(samples()) != 1 {
+	if want(welcome.postAndSwitch("/sample", open).get(hours), "Reparaturen"); len(samples()) != 1 {
 		t.Errorf("another kind does not replace the sample: %q", samples())
 	}
 	_ = program.Process.Signal(syscall.SIGINT)
 	_ = program.Wait()
 	if left, _ := os.ReadDir(temp); len(left) > 0 {
 		t.Errorf("quitting leaves %v", left)
-	}
-}
-
-// trySyncing follows the sample's tour in two tabs, which both start as Alex.
-func trySyncing(t *testing.T, alex, bo *formUser) {
-	bo.press("Sample co-op")
-	bo.press("Open as Bo")
-	bo.press("Go offline")
-	for r, edit := range map[*formUser][2]string{alex: {"bread", "cake"}, bo: {"chairs", "tables"}} {
-		r.press("Sample co-op")
-		r.press("Go to the vote")
-		r.setPage(r.browser.PostForm(r.url.String(), url.Values{"do": {"vote"}, "option": {"yes"}}))
-		r.press("Sample co-op")
-		r.press("Edit the draft")
-		r.fill("Text", strings.Replace(text(r.field("Text")), edit[0], edit[1], 1))
-		r.press("Save changes")
-	}
-	if strings.Contains(text(alex.page), "tables") || strings.Contains(text(bo.page), "cake") {
-		t.Error("an edit arrived although Bo is offline")
-	}
-	bo.press("Go online")
-	for _, r := range []*formUser{alex, bo} {
-		r.waitForText("Alex brings cake. Carmen brings music. Bo brings tables.")
-		r.press("Sample co-op")
-		r.press("Go to the vote")
-		r.waitForText("Passed")
 	}
 }

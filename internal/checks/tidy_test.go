@@ -152,10 +152,13 @@ var layers = map[string][]string{
 	},
 	"cmd/internal/host": {
 		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "cmd/internal/delegate", "sync/wire",
-		"cmd/internal/letterbox",
+		"cmd/internal/letterbox", "cmd/internal/sample",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
+	},
+	"cmd/internal/sample": {
+		"internal/seal", "node/desk", "node/keys", "node/photos", "node/start", "node/wish", "node/zone", "crdt/",
 	},
 	"cmd/internal/hosting":   {"internal/portmap", "crdt/reason", "node/files"},
 	"node/nodetest/internet": {"internal/lab/netlab", "node/nodetest/machine"},

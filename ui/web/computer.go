@@ -65,14 +65,10 @@ type Sample interface {
 	RemoveSample(context.Context) (address string, err error)
 }
 
-// syncedSample is a [Sample] with several nodes, two of which have pages.
-type syncedSample interface {
-	// Tour returns the name of the member who has the other pages, and the IDs of a draft and a poll for both to try.
-	Tour() (other, draft, poll string)
-	// OpenOther returns an address that lets a browser into that member's pages.
-	OpenOther() (address string)
-	// SetOnline connects this node to the sample's other nodes, or cuts it off.
-	SetOnline(ctx context.Context, online bool)
+// tourStarter is a [Sampler] whose samples have a [computer.Tour].
+type tourStarter interface {
+	// StartTour is like [Sampler.OpenSample], and also takes Bo offline.
+	StartTour(ctx context.Context, language string) (address string, err error)
 }
 
 // Upgrader is a [Computer] that can upgrade the data folders of an earlier format.
@@ -97,6 +93,10 @@ func (s *Server) On(c Computer) {
 		s.pages.Host = hostOf(c)
 	}
 	_, s.pages.Sample = c.(Sample)
+	s.pages.TourOrigin = ""
+	if c, ok := c.(computer.Tour); ok {
+		s.pages.TourOrigin = c.Origins()[0]
+	}
 }
 
 // hostOf converts c for the pages, which cannot import this package.
@@ -117,11 +117,10 @@ func hostOf(c Computer) computer.Host {
 	if c, ok := c.(Sample); ok {
 		host.RemoveSample = c.RemoveSample
 	}
-	if c, ok := c.(syncedSample); ok {
-		host.Tour = c.Tour
-		host.OpenOther = c.OpenOther
-		host.SetOnline = c.SetOnline
+	if c, ok := c.(tourStarter); ok {
+		host.StartTour = c.StartTour
 	}
+	host.Tour, _ = c.(computer.Tour)
 	if c, ok := c.(Upgrader); ok {
 		host.Upgrade = c.Upgrade
 	}

@@ -19,7 +19,7 @@ import (
 var actionsWithoutInput = []string{
 	"/ allow", "/ dismiss", "/ refuse", "/news hear", "/news seen", "/offers/{id} hide-here", "/searches delete",
 	"/money/pay change", "/treasury stay", "/books export", "/books/report export", "/invites admit", "/sample open", "/sample remove",
-	"/sample other", "/sample online",
+	"/sample other", "/sample online", "/sample tour", "/sample create",
 	"/settings backup", "/settings clock", "/settings habits", "/settings keys", "/settings stop", "/settings theme",
 	"/settings trust", "/computer/guard lock", "/computer/past read", "/computer/past remove", "/sync relay",
 	"/sync from-home", "/sync home", "/wait from-home", "/invites from-home", "/invites poster",

@@ -25,14 +25,14 @@ import (
 var loopback = Network{Listen: []string{"127.0.0.1:0"}, NoMDNS: true}
 
 // strictObserver fails the test if a folder is read-only or a node fails.
-type strictObserver struct{ t *testing.T }
+type strictObserver struct{ t testing.TB }
 
 func (strictObserver) Replaying(int, int)             {}
 func (o strictObserver) ReadOnly(why error)           { o.t.Errorf("read-only: %v", why) }
 func (o strictObserver) Failed(dir string, why error) { o.t.Errorf("%s failed: %v", dir, why) }
 
 // newHost returns a host whose files are all in a new directory.
-func newHost(t *testing.T) *Host {
+func newHost(t testing.TB) *Host {
 	t.Helper()
 	machine.ShortenTempDir()
 	dir, err := os.MkdirTemp("", "host") // the path of a Unix socket must be short
@@ -45,7 +45,7 @@ func newHost(t *testing.T) *Host {
 	}
 }
 
-func must(t *testing.T, err error) {
+func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

@@ -53,10 +53,10 @@ func TestDelegatesCoopStartsAndStopsItsNetwork(t *testing.T) {
 
 func TestSampleNetworkPaysAndReturns(t *testing.T) {
 	tier.Long(t)
-	b := newHost(t).buildSample(t.Context(), t.TempDir(), "network", "en")
-	defer (&sample{removed: make(chan struct{})}).remove(b)
-	must(t, b.err)
-	alex := b.people[0].client
+	c, err := newHost(t).buildSample(t.Context(), t.TempDir(), "network", "en")
+	defer c.close()
+	must(t, err)
+	alex := c.people[0].client
 	shared, err := api.Ask(t.Context(), alex, api.ListingsR, api.ListingsQ{Owner: "City Hours"})
 	if err != nil || len(shared.Listings) != 2 {
 		t.Fatalf("the other bank shares %v: %v", shared.Listings, err)

@@ -5,17 +5,15 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net"
 	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
 	"sync"
-	"time"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
 	"coop/node/keys"
-	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web"
 )
@@ -24,10 +22,12 @@ import (
 // [sampleNetwork]. They have no API socket, and lie outside [Host.Root]. So no command
 // can find the sample, it never becomes the default co-op, and it does not outlive its group.
 
-// A sample is the running sample co-op.
-type sample struct {
+// A runningSample is the sample co-op with its pages.
+type runningSample struct {
 	template string
+	coop     *sampleCoop
 	windows  [2]*webUI          // the pages of Alex, who is the visitor, and of Bo
+	origins  [2]string          // those of windows
 	stop     context.CancelFunc // starts to remove it, without waiting
 	lifetime context.Context    // ends when stop is called
 	removed  chan struct{}      // closed when its folder is gone
@@ -36,7 +36,7 @@ type sample struct {
 // A sampleSlot holds the one sample that a group may have.
 type sampleSlot struct {
 	mu      sync.Mutex
-	current *sample // nil if there is none; guarded by mu
+	current *runningSample // nil if there is none; guarded by mu
 }
 
 // close removes the sample, if there is one, and waits until it is gone.
@@ -63,75 +63,91 @@ func (c computer) OpenSample(ctx context.Context, language string) (address stri
 
 // OpenSampleOf implements [web.TemplateSampler].
 func (c computer) OpenSampleOf(ctx context.Context, template, language string) (address string, err error) {
+	s, err := c.openSample(ctx, template, language)
+	if err != nil {
+		return "", err
+	}
+	return s.windows[0].address(""), nil
+}
+
+// openSample returns the group's sample if it is of the given kind, and otherwise replaces it. "" accepts any kind.
+func (c computer) openSample(ctx context.Context, template, language string) (_ *runningSample, err error) {
 	if template != "" && sampleStories[template] == nil {
-		return "", reason.New("founding/no-template", template, slices.Sorted(maps.Keys(sampleStories)))
+		return nil, reason.New("founding/no-template", template, slices.Sorted(maps.Keys(sampleStories)))
 	}
 	slot := &c.group.sample
 	slot.mu.Lock()
 	defer slot.mu.Unlock()
 	if s := slot.current; s != nil {
 		if s.lifetime.Err() == nil && (template == "" || template == s.template) {
-			return s.windows[0].address(""), nil
+			return s, nil
 		}
 		s.stop()
 		<-s.removed
 	}
-	if slot.current, err = c.startSample(ctx, cmp.Or(template, defaultSample), language); err != nil {
-		return "", err
-	}
-	return slot.current.windows[0].address(""), nil
+	slot.current, err = c.startSample(ctx, cmp.Or(template, defaultSample), language)
+	return slot.current, err
 }
 
 // startSample builds the sample co-op and serves its two windows.
-func (c computer) startSample(ctx context.Context, template, language string) (_ *sample, err error) {
-	h := c.group.host
+func (c computer) startSample(ctx context.Context, template, language string) (_ *runningSample, err error) {
 	removeAbandonedSamples()
 	dir, err := os.MkdirTemp("", samplePrefix)
 	if err != nil {
 		return nil, err
 	}
 	lifetime, stop := context.WithCancel(c.group.ctx)
-	s := &sample{template: template, stop: stop, lifetime: lifetime, removed: make(chan struct{})}
-	b := h.buildSample(ctx, dir, template, language)
-	defer func() {
-		context.AfterFunc(lifetime, func() { s.remove(b) })
-		if err != nil {
-			stop()
-			<-s.removed
-		}
-	}()
-	if b.err != nil {
-		return nil, fmt.Errorf("creating the sample co-op: %w", b.err)
+	s := &runningSample{template: template, stop: stop, lifetime: lifetime, removed: make(chan struct{})}
+	s.coop, err = c.group.host.buildSample(ctx, dir, template, language)
+	if err == nil {
+		err = c.serveSample(s)
 	}
-	for i, p := range b.people[:len(s.windows)] {
-		l, err := web.Listen(anyLoopbackPort)
-		if err != nil {
-			return nil, err
-		}
-		server := web.NewChoice(h.Log) // its cookies end with the browser
-		server.AttachSample(p.node, api.Process{Down: stop, Remove: stop})
-		s.windows[i] = newWebUI(l, server, sampleComputer{
-			computer: computer{group: c.group, dir: p.home.Dir(), onOpen: c.onOpen},
-			origin:   c, sample: s, story: b, user: p, window: i,
-		})
+	context.AfterFunc(lifetime, s.remove)
+	if err != nil {
+		stop()
+		<-s.removed
+		return nil, fmt.Errorf("creating the sample co-op: %w", err)
 	}
 	return s, nil
 }
 
+// serveSample starts the windows. Each must know the origins of both, so they listen first.
+func (c computer) serveSample(s *runningSample) error {
+	var listeners []net.Listener
+	for i := range s.windows {
+		l, err := web.Listen(anyLoopbackPort)
+		if err != nil {
+			for _, l := range listeners {
+				l.Close()
+			}
+			return err
+		}
+		listeners = append(listeners, l)
+		s.origins[i] = "http://" + l.Addr().String()
+	}
+	for i, l := range listeners {
+		p := s.coop.people[i]
+		server := web.NewChoice(c.group.host.Log) // its cookies end with the browser
+		server.AttachSample(p.node, api.Process{Down: s.stop, Remove: s.stop})
+		s.windows[i] = newWebUI(l, server, sampleComputer{
+			computer: computer{group: c.group, dir: p.home.Dir(), onOpen: c.onOpen},
+			origin:   c, sample: s, window: i,
+		})
+	}
+	return nil
+}
+
 // remove stops whatever was started, and deletes the folder.
-func (s *sample) remove(b *sampleBuilder) {
+func (s *runningSample) remove() {
 	defer close(s.removed)
 	for _, ui := range s.windows {
 		if ui != nil {
 			ui.close()
 		}
 	}
-	if b.stopOthers != nil {
-		b.stopOthers()
-	}
-	b.keepPeople(0)
-	if err := os.RemoveAll(b.dir); err != nil {
-		b.host.Log.Warn("the sample co-op was not deleted", "error", err)
+	s.coop.close()
+	if err := os.RemoveAll(s.coop.dir); err != nil {
+		s.coop.host.Log.Warn("the sample co-op was not deleted", "error", err)
 	}
 }
 
@@ -154,43 +170,12 @@ func removeAbandonedSamples() {
 }
 
 // sampleComputer is the computer of the sample's own pages. It implements
-// [web.Sample] and the tour of syncing, and has no desktop integration.
+// [web.Sample] and the tour, and has no desktop integration.
 type sampleComputer struct {
 	computer
 	origin computer // of the pages from which the sample was opened
-	sample *sample
-	story  *sampleBuilder
-	user   *samplePerson
+	sample *runningSample
 	window int // the index of these pages among the sample's windows
-}
-
-func (c sampleComputer) Tour() (other, draft, poll string) {
-	return [...]string{boName, alexName}[c.window], c.story.draft, c.story.poll
-}
-
-func (c sampleComputer) OpenOther() string { return c.sample.windows[1-c.window].address("") }
-
-func (c sampleComputer) SetOnline(ctx context.Context, online bool) {
-	c.user.port.setOnline(online)
-	if online {
-		c.user.awaitPeers(ctx)
-	}
-}
-
-// maxSampleSync limits the wait for the sample's nodes to sync.
-const maxSampleSync = 3 * time.Second
-
-// awaitPeers waits until the node has synced, so that the next page shows the merged state.
-func (p *samplePerson) awaitPeers(ctx context.Context) {
-	for end := time.Now().Add(maxSampleSync); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
-		waiting := false
-		err := p.node.Read(ctx, func(d *desk.Desk) {
-			waiting = slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return !p.Live || !p.Equal })
-		})
-		if err != nil || !waiting {
-			return
-		}
-	}
 }
 
 func (c sampleComputer) RemoveSample(ctx context.Context) (address string, err error) {

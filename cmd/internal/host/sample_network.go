@@ -70,6 +70,12 @@ func (p *samplePort) setOnline(online bool) {
 	}
 }
 
+func (p *samplePort) isOnline() bool {
+	p.network.mu.Lock()
+	defer p.network.mu.Unlock()
+	return p.network.online[p]
+}
+
 // connectPorts starts a session, which the first port dials.
 func connectPorts(id replica.SessionID, ports [2]*samplePort) {
 	ctx, cut := context.WithCancel(context.Background())

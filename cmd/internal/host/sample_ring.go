@@ -1,107 +1,87 @@
 package host
 
 import (
-	"cmp"
 	"context"
-	"os"
 	"path/filepath"
 	"sync"
 	"time"
 
 	"coop/cmd/internal/delegate"
-	"coop/node/desk"
-	"coop/node/start"
-	"coop/node/wish"
+	"coop/cmd/internal/sample"
 	"coop/ui/api"
 )
 
 // A sampleRing is the network of the sample time bank and a second one. Its nodes run without windows.
 type sampleRing struct {
-	hub, hill *sampleBuilder
+	hub, hill *sampleCoop
 	carriers  []*delegate.Carrier
+	stop      context.CancelFunc // ends the delegates' work
+	running   sync.WaitGroup
 }
 
-// playNetwork is the time bank's week, after which it joins a network. Alex and Bo are its delegates.
-func (b *sampleBuilder) playNetwork() {
-	b.template = "time-bank"
-	b.playTimeBank()
-	own, other := b.text("Riverside", "Fluss", "Río"), b.text("Hill", "Berg", "Colina")
-	r := sampleRing{
-		hub:  b.foundBeside("network", b.text("City Hours", "Zeitring", "Red de Horas"), own),
-		hill: b.foundBeside("time-bank", other, "Edith"),
+// startInRing is like start for a time bank that first joins a network. Alex and Bo are its delegates.
+func (c *sampleCoop) startInRing(ctx context.Context, language string) error {
+	lifetime, stop := context.WithCancel(context.WithoutCancel(ctx))
+	r := &sampleRing{
+		hub:  &sampleCoop{host: c.host, dir: filepath.Join(c.dir, "hub")},
+		hill: &sampleCoop{host: c.host, dir: filepath.Join(c.dir, "hill")},
+		stop: stop,
 	}
-	ctx, stop := context.WithCancel(context.WithoutCancel(b.ctx))
-	var running sync.WaitGroup
-	b.stopOthers = func() {
-		stop()
-		running.Wait()
-		r.hub.keepPeople(0)
-		r.hill.keepPeople(0)
-	}
-	seat, femi := r.hub.admit(other), r.hill.admit("Femi")
-	if b.err = cmp.Or(b.err, r.hub.err, r.hill.err); b.err != nil {
-		return
-	}
-	r.hub.decideAlone(r.hub.people[0], wish.OpenProposal{Title: other, Effects: []string{"members:" + other}})
-	r.join(b, r.hub.people[0], b.people[:3], alexName, boName)
-	r.join(r.hill, seat, r.hill.people[:1], "Edith")
-	for _, title := range []string{
-		b.text("Piano tuning", "Klavier stimmen", "Afinar el piano"),
-		b.text("Bread-baking class", "Brotbackkurs", "Taller de pan"),
+	c.ring = r
+	for _, step := range []func() error{
+		func() error { return r.hub.play(ctx, sample.Network, language) },
+		func() error { return r.hub.start(ctx, 2) },
+		func() error { return c.join(ctx, r.hub.people[0]) },
+		func() error { return c.start(ctx, sampleNodes) },
+		func() error { return r.hill.play(ctx, sample.Hill, language) },
+		func() error { return r.hill.join(ctx, r.hub.people[1]) },
+		func() error { return r.hill.story.ShareOffers() },
+		func() error { return r.hill.start(ctx, 1) },
 	} {
-		offer := wish.Listing{Kind: new("offer"), Title: &title, Price: new("2 hour")}
-		r.hill.do(femi, wish.AddListing{Listing: offer, Shared: new(true)})
+		if err := step(); err != nil {
+			return err
+		}
 	}
-	r.hill.keepPeople(1)
-	r.hub.ctx = ctx
+	r.carriers = []*delegate.Carrier{
+		delegate.New(c.people[0].node, r.hub.people[0].node), delegate.New(r.hill.people[0].node, r.hub.people[1].node),
+	}
 	for range 4 { // the claim of the membership, and then the listings
-		r.carry()
+		r.carry(ctx)
 	}
-	b.err = cmp.Or(b.err, r.hub.err, r.hill.err)
-	r.carriers = append(r.carriers, delegate.New(b.people[1].node, r.hub.people[0].node))
-	b.copyRecords(b.people[0], b.people[1])
-	running.Go(func() {
+	r.carriers = append(r.carriers, delegate.New(c.people[1].node, r.hub.people[0].node))
+	r.running.Go(func() {
 		for {
 			select {
-			case <-ctx.Done():
+			case <-lifetime.Done():
 				return
 			case <-time.After(time.Second / 2):
-				r.carry()
+				r.carry(lifetime)
 			}
 		}
 	})
+	return nil
 }
 
-// foundBeside founds another co-op, on the same clock.
-func (b *sampleBuilder) foundBeside(template, name, founder string) *sampleBuilder {
-	other := &sampleBuilder{ctx: b.ctx, host: b.host, dir: filepath.Join(b.dir, template)}
-	other.err = os.Mkdir(other.dir, 0o700)
-	other.addPerson(b.host.founder(start.FoundAs{Name: name, As: founder, Device: sampleDevice, Template: template}))
-	return other
-}
-
-// join has a time bank vote for its membership, and puts its founder to work as a delegate.
-func (r *sampleRing) join(bank *sampleBuilder, seat *samplePerson, voters []*samplePerson, delegates ...string) {
-	membership, err := api.Ask(bank.ctx, seat.client, api.NetworkR, api.WhoQ{})
-	bank.err = cmp.Or(bank.err, err)
-	id := bank.do(voters[0], wish.ProposeNetwork{Code: membership.Code, Limit: "20", Delegates: delegates})
-	for _, p := range voters {
-		bank.do(p, wish.Vote{Proposal: id, Option: "yes"})
+// join has a co-op vote for the membership that the network has given to seat.
+func (c *sampleCoop) join(ctx context.Context, seat *samplePerson) error {
+	membership, err := api.Ask(ctx, seat.client, api.NetworkR, api.WhoQ{})
+	if err != nil {
+		return err
 	}
-	r.carriers = append(r.carriers, delegate.New(voters[0].node, seat.node))
+	return c.story.JoinNetwork(membership.Code)
 }
 
-// carry has each delegate work once, and then syncs the two nodes of the network.
-func (r *sampleRing) carry() {
+// carry has each delegate work once, and lets the two nodes of the network sync in between.
+func (r *sampleRing) carry(ctx context.Context) {
 	for _, c := range r.carriers {
-		_ = c.Sync(r.hub.ctx) // a payment that it cannot carry shows as on its way
+		_ = c.Sync(ctx) // a payment that it cannot carry shows as on its way
+		r.hub.awaitSameRecords(ctx)
 	}
-	var frontiers [2][32]byte
-	for i, p := range r.hub.people {
-		_ = p.node.Read(r.hub.ctx, func(d *desk.Desk) { frontiers[i] = d.State.Frontier }) // or else copying fails too
-	}
-	if frontiers[0] != frontiers[1] {
-		r.hub.copyRecords(r.hub.people[1], r.hub.people[0])
-		r.hub.copyRecords(r.hub.people[0], r.hub.people[1])
-	}
+}
+
+func (r *sampleRing) close() {
+	r.stop()
+	r.running.Wait()
+	r.hub.close()
+	r.hill.close()
 }

@@ -23,9 +23,8 @@ type Host struct {
 	OpenSample   func(ctx context.Context, language string) (address string, err error)
 	OpenSampleOf func(ctx context.Context, template, language string) (address string, err error)
 	RemoveSample func(context.Context) (address string, err error)
-	Tour         func() (other, draft, poll string)
-	OpenOther    func() (address string)
-	SetOnline    func(ctx context.Context, online bool)
+	StartTour    func(ctx context.Context, language string) (address string, err error)
+	Tour         Tour
 	Upgrade      func(ctx context.Context, home string, in start.UpgradeAs) (address string, err error)
 }
 

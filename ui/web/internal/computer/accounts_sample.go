@@ -1,48 +1,27 @@
 package computer
 
 import (
-	"net/url"
-	"path"
-
 	"coop/crdt/reason"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
-// sampleRoute is the page that describes, opens and removes the sample co-op.
+// sampleRoute is the page that opens and removes the sample co-op. Within the sample, it is the tour.
 var sampleRoute = kit.Route{
-	Path: "/sample", Show: showSample, Actions: kit.Actions{
-		"open": openSample, "remove": removeSample, "other": openOtherWindow,
-		"offline": switchConnection, "online": switchConnection,
+	Path: samplePath, Show: showSample, Actions: kit.Actions{
+		"open": openSample, "remove": removeSample,
+		"tour": startTour, "offline": switchPlug, "online": switchPlug, "other": openOtherWindow,
+		"create": createOwnCoop,
 	},
 }
 
-// samplePage is the data of the tour of syncing. It is zero outside the sample.
-type samplePage struct{ Other, Draft, Poll string }
+const samplePath = "/sample"
 
 func showSample(_ *api.View, r *kit.Visit) (kit.Page, error) {
-	var d samplePage
 	if c, _ := hostOf(r); c.Tour != nil {
-		d.Other, d.Draft, d.Poll = c.Tour()
+		return showTour(r, c.Tour), nil
 	}
-	return kit.Page{Template: "sample", Title: "Sample co-op", Style: "welcome", Data: d}, nil
-}
-
-func openOtherWindow(v *kit.Visit) (string, error) {
-	c, _ := hostOf(v)
-	if c.OpenOther == nil {
-		return "/", nil
-	}
-	return forwardTo(v, v.WithLanguage(c.OpenOther())), nil
-}
-
-// switchConnection takes a sample's node offline or online, and returns to the page that the form was on.
-func switchConnection(v *kit.Visit) (string, error) {
-	if c, _ := hostOf(v); c.SetOnline != nil {
-		c.SetOnline(v.Context(), v.Typed("do") == "online")
-	}
-	back := url.URL{Path: path.Clean("/" + v.Typed("back"))} // stays on this server
-	return back.EscapedPath(), nil
+	return kit.Page{Template: "sample", Title: "Sample co-op", Style: "welcome"}, nil
 }
 
 func openSample(v *kit.Visit) (address string, err error) {

@@ -160,6 +160,21 @@ func TestCameraReadsAnInvitation(t *testing.T) {
 		chromedp.WaitVisible(`//h1[contains(., "Join Willow Street")]`))
 }
 
+// fakeTour is a sample whose two windows are one server.
+type fakeTour struct {
+	fakeComputer
+	user   *webtest.User
+	online bool
+}
+
+func (*fakeTour) RemoveSample(context.Context) (string, error) { return "", nil }
+func (*fakeTour) OpenEmpty(context.Context) (string, error)    { return "", nil }
+func (*fakeTour) Tour() (draft, poll, request string)          { return "a", "b", "c" }
+func (s *fakeTour) Origins() [2]string                         { return [2]string{s.user.BaseURL, s.user.BaseURL} }
+func (s *fakeTour) OpenOther() string                          { return s.user.BaseURL + s.user.Server.Ticket() }
+func (s *fakeTour) IsOnline() bool                             { return s.online }
+func (s *fakeTour) SetOnline(_ context.Context, online bool)   { s.online = online }
+
 // accountPages visits the pages for accounts, security and removal.
 func accountPages(t *testing.T, ctx context.Context) {
 	bo := webtest.OpenAsNewcomer(t)
@@ -167,6 +182,10 @@ func accountPages(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, webtest.Navigate(bo.BaseURL+bo.Server.Ticket()))
 	webtest.CheckPages(t, ctx, bo, map[string]string{"welcome-another": "/welcome", "homes": "/homes", "sample": "/sample",
 		"homes-refused": "/homes with do=open&home=/old"})
+	alex := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	alex.Server.On(&fakeTour{user: alex})
+	webtest.Run(t, ctx, webtest.Navigate(alex.BaseURL+alex.Server.Ticket()))
+	webtest.CheckPages(t, ctx, alex, map[string]string{"tour-apart": "/sample", "tour-end": "/sample with do=online&step=3"})
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.Server.On(&fakeComputer{habits: web.Habits{Menu: true, May: true}})
 	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()))

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"net"
 	"net/http"
+	"net/url"
 	"strings"
 	"sync"
 	"time"
@@ -25,7 +26,7 @@ const (
 )
 
 // SecurityHeaders are sent with every response. Pages load resources only from this server, have no inline scripts or
-// styles, and cannot be framed.
+// styles, and cannot be framed. For the exception of the sample's tour, see [Server.allowTour].
 var SecurityHeaders = map[string]string{
 	"Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; " +
 		"font-src 'self'; connect-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; " +
@@ -56,6 +57,7 @@ func (s *Server) guard(pages http.Handler) http.Handler {
 	sameOrigin.SetDenyHandler(http.HandlerFunc(s.refuseForeignForm))
 	within := sameOrigin.Handler(pages)
 	return WithHeaders(SecurityHeaders, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		s.allowTour(w.Header())
 		switch {
 		case !isLocalHost(r):
 			http.Error(w, "Coop does not answer at this address. Open it from your applications menu.",
@@ -114,6 +116,25 @@ func (s *Server) Ticket(invite string) string {
 	return openPath + "?key=" + key
 }
 
+// LeadingTo makes the address of another server's [Server.Ticket] lead to one of its pages.
+func LeadingTo(address, page string) string { return address + "&to=" + url.QueryEscape(page) }
+
+// localAddress drops the host of an address, so that a redirect to it stays on this server.
+func localAddress(address string) string {
+	at, err := url.Parse(address)
+	if err != nil {
+		return "/"
+	}
+	local := "/" + strings.TrimLeft(at.EscapedPath(), "/")
+	if at.RawQuery != "" {
+		local += "?" + at.RawQuery
+	}
+	if at.Fragment != "" {
+		local += "#" + at.EscapedFragment()
+	}
+	return local
+}
+
 func randomBytes() []byte {
 	b := make([]byte, 16)
 	rand.Read(b) // never fails
@@ -131,7 +152,11 @@ func (s *Server) redeemTicket(w http.ResponseWriter, r *http.Request) {
 	case known && s.Now().Before(way.until):
 		http.SetCookie(w, s.NewCookie(s.CookieName(), hex.EncodeToString(s.key[:])))
 		s.adoptLanguage(w, r)
-		http.Redirect(w, r, s.Entry(way.invite), http.StatusSeeOther)
+		first := s.Entry(way.invite)
+		if to := r.URL.Query().Get("to"); to != "" {
+			first = localAddress(to)
+		}
+		http.Redirect(w, r, first, http.StatusSeeOther)
 		return
 	case !s.isAuthorized(r):
 		s.showUnauthorized(w, r)

@@ -3,8 +3,6 @@ package kit
 import (
 	"maps"
 	"net/http"
-	"net/url"
-	"strings"
 
 	"golang.org/x/text/language"
 
@@ -31,17 +29,7 @@ func (s *Server) TranslatorFor(r *http.Request) Translator {
 // chooseLanguage stores the chosen language and returns to the page that the form was on.
 func (s *Server) chooseLanguage(w http.ResponseWriter, r *http.Request) {
 	http.SetCookie(w, s.NewCookie(s.languageCookie(), r.PostFormValue("language")))
-	back := "/"
-	if at, err := url.Parse(r.PostFormValue("back")); err == nil {
-		back += strings.TrimLeft(at.EscapedPath(), "/") // drops any host, so the redirect stays on this server
-		if at.RawQuery != "" {
-			back += "?" + at.RawQuery
-		}
-		if at.Fragment != "" {
-			back += "#" + at.EscapedFragment()
-		}
-	}
-	http.Redirect(w, r, back, http.StatusSeeOther)
+	http.Redirect(w, r, localAddress(r.PostFormValue("back")), http.StatusSeeOther)
 }
 
 // WithLanguage adds the chosen language, if any, to the address of another server's [Server.Ticket].

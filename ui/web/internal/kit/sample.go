@@ -40,3 +40,27 @@ func restrictSample(next http.Handler, language *words.Language) http.Handler {
 		_ = json.NewEncoder(w).Encode(map[string]*api.Error{"error": refusal}) // fails only if the caller has gone
 	})
 }
+
+const policyHeader = "Content-Security-Policy"
+
+// policyFramedBy returns the usual content security policy, except that one source may frame the page.
+func policyFramedBy(source string) string {
+	return strings.Replace(SecurityHeaders[policyHeader], "frame-ancestors 'none'", "frame-ancestors "+source, 1)
+}
+
+// allowTour lets a sample's pages be framed from the origin of its tour. The other pages of that origin can frame
+// nothing, because only the tour calls [Visit.AllowFrames].
+func (s *Server) allowTour(h http.Header) {
+	if !s.Sample || s.TourOrigin == "" {
+		return
+	}
+	h.Set(policyHeader, policyFramedBy(s.TourOrigin))
+	h.Del("X-Frame-Options") // it cannot name an origin
+}
+
+// AllowFrames lets the page that is being built show frames from some origins. That page cannot be framed itself.
+func (v *Visit) AllowFrames(origins ...string) {
+	h := v.Writer.Header()
+	h.Set(policyHeader, SecurityHeaders[policyHeader]+"; frame-src "+strings.Join(origins, " "))
+	h.Set("X-Frame-Options", SecurityHeaders["X-Frame-Options"])
+}

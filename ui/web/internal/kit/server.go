@@ -61,6 +61,8 @@ type Server struct {
 	// Host gives package computer access to the machine. It may be nil, and the kit does not read it.
 	Host   any
 	Sample bool // whether it shows the sample co-op
+	// TourOrigin is the origin of a sample's tour, which may frame its pages. It is ignored for a real co-op.
+	TourOrigin string
 
 	phone          *bool    // see [NewServer]
 	key            [32]byte // the secret in the cookie of an authorized browser

@@ -4,8 +4,10 @@ import {Decoration, EditorView, ViewPlugin, highlightSpecialChars} from '../code
 
 const styles = EditorView.theme({
   '&.cm-focused': {outline: 'none'},
-  '.cm-scroller': {font: '400 1.0625rem/1.75 var(--serif)', overflow: 'visible'},
-  '.cm-content': {minHeight: '14rem', padding: 'var(--s5) var(--inset)', caretColor: 'var(--ink) !important'},
+  '.cm-scroller': {font: '400 var(--editor-size, 1.0625rem)/1.75 var(--serif)', overflow: 'visible'},
+  '.cm-content': {
+    minHeight: 'var(--editor-height, 14rem)', padding: 'var(--s5) var(--inset)', caretColor: 'var(--ink) !important',
+  },
   '.cm-line': {padding: '0', contain: 'layout', textRendering: 'optimizeSpeed'}, // a key lays out only its line
   '.cm-placeholder': {color: 'var(--ink-3)'},
   '.heading': {fontWeight: '600'},

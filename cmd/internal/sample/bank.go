@@ -1,0 +1,126 @@
+package sample
+
+import (
+	"fmt"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// A bankAccount is a co-op's only bank account. Alex enters what its statements say, and Carmen confirms that.
+type bankAccount struct {
+	*Coop
+	cents int64 // its balance
+}
+
+// openBankAccount adds a bank account. Its IBAN is a well-known example.
+func (c *Coop) openBankAccount() *bankAccount {
+	c.decide(Alex, wish.ProposeBankAccount{
+		Name: c.text("Current account", "Girokonto", "Cuenta corriente"), IBAN: "DE89 3704 0044 0532 0130 00",
+	})
+	return &bankAccount{Coop: c}
+}
+
+// bookkeepingFrom returns the bylaws by which monthly periods and the financial year begin with a month. A story that
+// counts from that month then works in any season.
+func bookkeepingFrom(month time.Time) []string {
+	return []string{"period-first=" + month.Format("200601"), "year-start=" + month.Format("1")}
+}
+
+// euros formats an amount that is not negative, as commands read it.
+func euros(cents int64) string { return fmt.Sprintf("%d.%02d", cents/100, cents%100) }
+
+// balanceOf returns the balance of a person, a supplier or a client in the co-op's books.
+func (c *Coop) balanceOf(name string) int64 {
+	if c.err != nil {
+		return 0
+	}
+	s := c.state.State()
+	id, err := desk.FindAccount(s, name)
+	if owner, ok := desk.FindOwner(s, name, ledger.OwnerSupplier); ok {
+		id, err = owner.ID, nil
+	}
+	c.err = err
+	return s.Ledger.Account(ledger.AccountKey{Owner: id, Unit: c.unit()}).Balance
+}
+
+// transfer enters money that came from someone or, if cents is negative, that went to them.
+func (b *bankAccount) transfer(other string, cents int64) { b.enter(other, cents, wish.EntryPurpose{}) }
+
+// book is like transfer for the treasury's own income and spending.
+func (b *bankAccount) book(category, description string, cents int64) {
+	purpose := wish.EntryPurpose{Categories: &[]string{category}}
+	purpose.Description = &description
+	b.enter("treasury", cents, purpose)
+}
+
+func (b *bankAccount) enter(other string, cents int64, purpose wish.EntryPurpose) {
+	if cents == 0 {
+		return
+	}
+	b.cents += cents
+	b.do(Alex, wish.EnterBankLine{
+		Other: other, Amount: euros(max(cents, -cents)), Out: cents < 0, EntryPurpose: purpose,
+	})
+}
+
+// reconcile states the balance at the end of yesterday, so it must precede today's entries.
+func (b *bankAccount) reconcile() {
+	b.do(Alex, wish.StateBankBalance{Balance: euros(b.cents), Day: b.inDays(-1)})
+}
+
+// confirmEntries gives the second signature to all that waits for it.
+func (b *bankAccount) confirmEntries() {
+	if b.err != nil {
+		return
+	}
+	var w wish.ConfirmBankEntries
+	d, _ := b.view(carmen)
+	for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+		w.Entries = append(w.Entries, s.ID.String())
+	}
+	if w.Entries != nil {
+		b.do(carmen, w)
+	}
+}
+
+// payRent enters the landlord's invoice for the month, and pays it.
+func (b *bankAccount) payRent(landlord string, cents int64) {
+	_, known := desk.FindOwner(b.state.State(), landlord, ledger.OwnerSupplier)
+	invoice := b.do(Alex, wish.BookInvoice{
+		Party: landlord, New: !known, Total: euros(cents), Number: new(b.now.Format("0601")), Category: new("rent"),
+	})
+	b.do(carmen, wish.ApproveCosts{Costs: []string{invoice}})
+	b.transfer(landlord, -cents)
+}
+
+// payClaimsAndWages transfers what the co-op owes its people.
+func (b *bankAccount) payClaimsAndWages() {
+	for _, debt := range desk.AllUnpaid(b.state.State()) {
+		if debt.Kind == "claim" || debt.Kind == "wage" {
+			b.transfer(debt.Party.String(), -max(debt.Left, -debt.Left))
+		}
+	}
+}
+
+// enterSmallInvoice enters an invoice that is within Alex's allowance, and so is booked before anyone reviews it.
+func (c *Coop) enterSmallInvoice(supplier, total, category string) {
+	c.do(Alex, wish.BookInvoice{Party: supplier, New: true, Total: total, Number: new("114"), Category: &category})
+}
+
+// bookBetween moves an amount from one category to another, with two signatures.
+func (c *Coop) bookBetween(from, to, amount, description string) {
+	w := wish.AddBookEntry{From: from, To: to, Amount: amount}
+	w.Description = &description
+	c.do(carmen, wish.ReviewBookEntry{ID: c.do(Alex, w)})
+}
+
+// claimExpense has someone claim an expense, which others approve.
+func (c *Coop) claimExpense(name, amount, category, note string, approvers ...string) {
+	claim := c.do(name, wish.ClaimExpense{Amount: amount, Note: note, Categories: []string{category}})
+	for _, approver := range approvers {
+		c.do(approver, wish.ApproveExpense{Expense: claim})
+	}
+}

@@ -1,0 +1,106 @@
+package sample
+
+import (
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// findProposal returns the present state of a proposal.
+func (c *Coop) findProposal(id string) (p proposal.Proposal) {
+	if c.err == nil {
+		p, c.err = desk.FindProposal(c.state.State(), id)
+	}
+	return p
+}
+
+// voters returns the people with a device who may vote on a proposal, in the order of their admission.
+func (c *Coop) voters(id string) (names []string) {
+	electorate := c.findProposal(id).Voters
+	for _, p := range c.people {
+		if slices.Contains(electorate, c.state.OwnerOf(p.device.Public())) {
+			names = append(names, p.name)
+		}
+	}
+	return names
+}
+
+// decide opens a proposal, has the members vote yes until it has passed, and returns its ID.
+func (c *Coop) decide(author string, w wish.Wish) string {
+	id := c.do(author, w)
+	for _, name := range c.voters(id) {
+		if c.findProposal(id).Status == proposal.StatusOpen {
+			c.do(name, wish.Vote{Proposal: id, Option: "yes"})
+		}
+	}
+	return id
+}
+
+// assignTask decides that someone does a task, and has them report how far it is.
+func (c *Coop) assignTask(owner, task, report string, percent int) {
+	id := c.decide(owner, wish.OpenProposal{Title: task, Effects: []string{"task:" + owner + "," + task}})
+	c.do(owner, wish.ReportOutcome{Proposal: id, Text: report, Progress: &percent})
+}
+
+// callMeeting gives notice of an evening meeting, which Alex chairs, and returns its ID.
+func (c *Coop) callMeeting(days int, title, place, agenda string) string {
+	return c.do(Alex, wish.CallMeeting{
+		Title: title, Start: c.at(days, "19:00"), Place: place, Agenda: agenda, Secretary: Bo,
+	})
+}
+
+// holdMeeting plays a meeting that was called for today. It carries the motions, and its minutes are signed.
+func (c *Coop) holdMeeting(meeting, minutes string, present []string, motions ...string) {
+	c.waitUntil(19)
+	for _, name := range present {
+		c.do(name, wish.AttendMeeting{Meeting: meeting})
+	}
+	for _, motion := range motions {
+		for _, name := range present {
+			if c.findProposal(motion).Status == proposal.StatusOpen {
+				c.do(name, wish.Vote{Proposal: motion, Option: "yes"})
+			}
+		}
+		for _, officer := range []string{Alex, Bo} {
+			if c.findProposal(motion).Status == proposal.StatusOpen {
+				c.do(officer, wish.ConcludeItem{Proposal: motion})
+			}
+		}
+		c.closeDue()
+	}
+	c.waitUntil(22)
+	c.do(Bo, wish.WriteMinutes{Meeting: meeting, Text: minutes})
+	c.do(Bo, wish.SignMinutes{Meeting: meeting})
+	c.do(Alex, wish.SignMinutes{Meeting: meeting})
+}
+
+// A debate is the open question of a sample.
+type debate struct {
+	title, text string
+	objection   string // Dilek's reason for voting no
+	answer      string // Carmen's comment on that
+}
+
+// prepareTour leaves Alex and Bo a vote to decide, a draft to write, and a payment for something.
+func (c *Coop) prepareTour(d debate, amount, reason string) {
+	poll := c.do(carmen, wish.OpenProposal{Title: d.title, Text: d.text, Closes: c.at(8, "18:00")})
+	c.do(dilek, wish.Vote{Proposal: poll, Option: "no", Reason: d.objection})
+	c.do(carmen, wish.Comment{About: poll, Text: d.answer})
+	others := slices.DeleteFunc(c.voters(poll), func(name string) bool {
+		return name == Alex || name == Bo || name == dilek
+	})
+	majority := len(c.findProposal(poll).Voters)/2 + 1
+	for _, name := range others[:max(majority-2, 0)] {
+		c.do(name, wish.Vote{Proposal: poll, Option: "yes"})
+	}
+	c.Tour.Poll = poll
+	c.Tour.Draft = c.do(carmen, wish.DraftProposal{
+		Title: c.text("Our anniversary party", "Unser Jubiläumsfest", "Nuestra fiesta de aniversario"),
+		Text: c.text("We meet on Saturday.\nBring bread.\nCarmen plays the music.\nChildren are welcome.",
+			"Wir feiern am Samstag.\nBringt Brot mit.\nCarmen macht Musik.\nKinder sind willkommen.",
+			"Nos vemos el sábado.\nTraed pan.\nCarmen pone la música.\nLos niños son bienvenidos."),
+	})
+	c.Tour.Request = c.do(Alex, wish.Request{Who: Bo, Amount: amount, Note: reason})
+}

@@ -1,0 +1,93 @@
+package sample
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/node/start"
+	"coop/node/wish"
+)
+
+// deviceName is the name of every device in a sample.
+const deviceName = "laptop"
+
+// found creates the co-op on a day. Its founder is Alex, unless in names another.
+func (c *Coop) found(day time.Time, in start.FoundAs) {
+	c.now = day
+	in.As = cmp.Or(in.As, Alex)
+	in.Device = deviceName
+	if _, c.err = start.Found(c.home, c.add, in, c.now); c.err == nil {
+		c.addPerson(in.As, c.home.Device())
+	}
+}
+
+// A statement is a command that signs one given record. The usual commands for invitations need a network.
+type statement wish.Statement
+
+func (s statement) Statements(*wish.Author) ([]wish.Statement, error) {
+	return []wish.Statement{wish.Statement(s)}, nil
+}
+
+// admit has the founder invite people and approve their join requests, which makes them guests.
+func (c *Coop) admit(names ...string) {
+	if c.err != nil {
+		return
+	}
+	founder, invite := c.people[0], newKey()
+	expires := c.now.AddDate(0, 0, 1).UnixMilli()
+	c.do(founder.name, statement{
+		Kind: member.KindInvite, Body: member.NewInvite(invite.Public(), uint32(len(names)), expires, false),
+	})
+	for _, name := range names {
+		device := newKey()
+		terms := member.CardTerms{Coop: c.state.History().Coop(), Name: name, DeviceName: deviceName}
+		card, err := member.NewCard(terms, invite, newKey(), device)
+		c.err = cmp.Or(c.err, err)
+		c.do(founder.name, statement{Kind: member.KindAdmit, Body: member.Admit(card, founder.device)})
+		c.addPerson(name, device)
+	}
+}
+
+// makeMembers promotes guests, and gives them roles such as "Bo,auditor". They accept payments automatically, because
+// nobody may be at their screens.
+func (c *Coop) makeMembers(names []string, roles ...string) {
+	effects := []string{"members:" + strings.Join(names, ",")}
+	for _, role := range roles {
+		effects = append(effects, "office:"+role)
+	}
+	c.decide(c.people[0].name, wish.OpenProposal{
+		Title:   c.text("Welcome our new members", "Neue Mitglieder aufnehmen", "Admitir a nuevos miembros"),
+		Effects: effects,
+	})
+	for _, name := range names {
+		c.do(name, wish.AcceptAlways{Max: "100", Unit: c.unit()})
+	}
+}
+
+// unit returns the co-op's currency.
+func (c *Coop) unit() string { return c.state.People().Units[0].Code }
+
+// describe publishes someone's profile.
+func (c *Coop) describe(name, bio, skills string) {
+	first, _, _ := strings.Cut(name, " ")
+	c.do(name, wish.SaveProfile{Bio: &bio, Skills: &skills, Contact: new(strings.ToLower(first) + "@example.org")})
+}
+
+// chat has someone send Alex a private message. Further texts are the answers, in turns.
+func (c *Coop) chat(with string, texts ...string) {
+	from, to := with, Alex
+	for _, text := range texts {
+		c.do(from, wish.SendMessage{To: to, Text: text})
+		from, to = to, from
+	}
+}
+
+// addHelped admits a member without a device, for whom Carmen and Dilek act.
+func (c *Coop) addHelped(name string) {
+	c.decide(Alex, wish.ProposeWithoutDevice{
+		Title: c.text("Welcome ", "Willkommen, ", "Damos la bienvenida a ") + name,
+		Names: []string{name}, Helpers: []string{carmen, dilek},
+	})
+}
