@@ -132,7 +132,7 @@ func (c *sampleCoop) startNode(ctx context.Context, i int, network *sampleNetwor
 
 // settleIn hides the checklist of first steps, and leaves only the notifications of the last records unread.
 func (p *samplePerson) settleIn(ctx context.Context, records int) error {
-	const unread = 20
+	const unread = 48
 	if _, err := api.Ask(ctx, p.client, api.SeeR, api.SeeQ{Place: max(records-unread, 0)}); err != nil {
 		return err
 	}

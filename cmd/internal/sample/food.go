@@ -8,7 +8,7 @@ import (
 	"coop/node/wish"
 )
 
-// The further households of the food co-op.
+// The further households of the food co-op. Some are in the other samples too.
 const (
 	emeka  = "Emeka Adeyemi"
 	farah  = "Farah Haddad"
@@ -152,7 +152,9 @@ func (f *foodCoop) playEvents(left int) {
 		})
 	case 15:
 		f.households = slices.DeleteFunc(f.households, func(name string) bool { return name == leon })
-		f.do(leon, wish.Leave{Coop: f.state.People().Name})
+		f.leave(leon)
+	case 12:
+		f.offerGift(ines, f.text("Kitchen", "Küche", "Cocina"), f.text("Sourdough starter", "Sauerteig", "Masa madre"))
 	case 9:
 		f.chat(greta,
 			f.text("I’m away next week. Could you collect my box?",

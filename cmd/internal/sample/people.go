@@ -69,6 +69,9 @@ func (c *Coop) makeMembers(names []string, roles ...string) {
 // unit returns the co-op's currency.
 func (c *Coop) unit() string { return c.state.People().Units[0].Code }
 
+// leave ends someone's membership. What they hold is left for the treasurer to settle.
+func (c *Coop) leave(name string) { c.do(name, wish.Leave{Coop: c.state.People().Name}) }
+
 // describe publishes someone's profile.
 func (c *Coop) describe(name, bio, skills string) {
 	first, _, _ := strings.Cut(name, " ")

@@ -1,17 +1,14 @@
 package sample
 
 import (
-	"cmp"
-	"embed"
 	"slices"
 
-	"coop/node/photos"
 	"coop/node/start"
 	"coop/node/wish"
 )
 
 // An offer is a listing that its owner is paid for now and then.
-type offer struct{ id, owner, title, price string }
+type offer struct{ id, owner, price string }
 
 // TimeBank is half a year of neighbours who exchange hours. It ends with a payment for Alex to accept, and a lesson
 // to go to.
@@ -26,8 +23,9 @@ func TimeBank(c *Coop) {
 		return
 	}
 	neighbours := []string{Alex, Bo, carmen, dilek, emeka, farah, greta, hugo}
-	c.admit(neighbours[1:]...)
-	c.makeMembers(neighbours[1:], carmen+",moderator")
+	newcomers := slices.Concat(neighbours[1:], []string{leon})
+	c.admit(newcomers...)
+	c.makeMembers(newcomers, carmen+",moderator")
 	offers := c.postOffers()
 	lesson, garden := offers[0], offers[1]
 	place := c.text("The library", "In der Bücherei", "La biblioteca")
@@ -54,6 +52,9 @@ func TimeBank(c *Coop) {
 		case 40:
 			c.assignTask(greta, c.text("Make a poster", "Ein Plakat machen", "Hacer un cartel"),
 				c.text("It is at the printer’s.", "Es ist in der Druckerei.", "Ya está en la imprenta."), 80)
+		case 25:
+			c.do(farah, wish.Pay{Who: leon, Amount: "2 hour", Note: c.text("Painting", "Streichen", "Pintar")})
+			c.leave(leon)
 		case 16:
 			deal = c.book(Alex, offers[2], 3)
 		case 12:
@@ -75,7 +76,7 @@ func TimeBank(c *Coop) {
 					"Trae una, por favor. A la mía le quedan cuatro cuerdas."))
 		}
 	}
-	c.do(dilek, wish.Pay{Who: Alex, Amount: "2 hour", For: garden.id, Note: garden.title})
+	c.do(dilek, wish.Pay{Who: Alex, Amount: "2 hour", For: garden.id})
 	c.prepareTour(debate{
 		title: c.text("Hold a repair café every first Saturday", "Reparaturcafé an jedem ersten Samstag",
 			"Un café de reparaciones el primer sábado de cada mes"),
@@ -93,7 +94,7 @@ func (c *Coop) trade(payer string, o offer) {
 	if payer == o.owner {
 		return
 	}
-	payment := c.do(payer, wish.Pay{Who: o.owner, Amount: o.price, For: o.id, Note: o.title})
+	payment := c.do(payer, wish.Pay{Who: o.owner, Amount: o.price, For: o.id})
 	if o.owner == Alex {
 		c.do(Alex, wish.Accept{Payment: payment})
 	}
@@ -114,7 +115,7 @@ func (c *Coop) categories() (help, learning string) {
 func (c *Coop) postOffers() (all []offer) {
 	help, learning := c.categories()
 	post := func(owner, picture, price, category, title string) {
-		all = slices.Insert(all, 0, offer{c.post(owner, picture, "offer", price, category, title), owner, title, price})
+		all = slices.Insert(all, 0, offer{c.post(owner, picture, "offer", price, category, title), owner, price})
 	}
 	post(hugo, "", "2 hour", help, c.text("Putting up shelves", "Regale anbringen", "Colgar estantes"))
 	post(greta, "", "1 hour", help, c.text("Walking your dog", "Mit dem Hund rausgehen", "Pasear a tu perro"))
@@ -145,31 +146,4 @@ func (c *Coop) describeNeighbours() {
 		c.text("Bicycles, plumbing", "Fahrräder, Klempnern", "Bicicletas, fontanería"))
 	c.describe(carmen, c.text("Retired music teacher.", "Musiklehrerin im Ruhestand.", "Profesora de música jubilada."),
 		c.text("Guitar, singing", "Gitarre, Gesang", "Guitarra, canto"))
-}
-
-// pictures has the pictures of listings. Each is an export of the SVG file beside it.
-//
-//go:embed pictures/*.png
-var pictures embed.FS
-
-// post publishes a listing, and returns its ID. The picture may be "".
-func (c *Coop) post(owner, picture, kind, price, category, title string) string {
-	fields := wish.Listing{Kind: &kind, Title: &title, Price: &price, Category: &category}
-	if picture != "" {
-		fields.Photos = &[]string{c.addPhoto(picture)}
-	}
-	return c.do(owner, wish.AddListing{Listing: fields})
-}
-
-// addPhoto stores one of the pictures in the founder's folder, from where other nodes fetch it. It returns its name.
-func (c *Coop) addPhoto(picture string) string {
-	store, err := photos.Open(c.home.PhotosDir(), 0)
-	if err != nil {
-		c.err = cmp.Or(c.err, err)
-		return ""
-	}
-	file, _ := pictures.ReadFile("pictures/" + picture + ".png") // Add refuses an empty file
-	photo, err := store.Add(file)
-	c.err = cmp.Or(c.err, err)
-	return photo.String()
 }

@@ -50,8 +50,8 @@ func (w *workerCoop) setUp() {
 	if w.err != nil {
 		return
 	}
-	members := []string{Alex, Bo, carmen, dilek}
-	w.admit(Bo, carmen, dilek, noor)
+	members := []string{Alex, Bo, carmen, dilek, leon}
+	w.admit(Bo, carmen, dilek, leon, noor)
 	w.bank = w.openBankAccount()
 	w.decide(Alex, wish.ProposeProbation{
 		Who: noor, Title: w.text("Probation for Noor", "Probezeit für Noor", "Periodo de prueba de Noor"),
@@ -176,6 +176,9 @@ func (w *workerCoop) playEvents(left int) {
 				"Repartir el primer excedente"),
 			Effects: []string{"dividend:300 euro,1,2,hours"},
 		})
+	case 12:
+		w.leave(leon)
+		w.offerGift(noor, w.text("Parts", "Teile", "Piezas"), w.text("Child seat", "Kindersitz", "Silla infantil"))
 	case 7:
 		w.rota = w.openRota(w.text("Open workshop", "Offene Werkstatt", "Taller abierto"), workshop, 5, 5,
 			[]string{Alex, dilek, Bo, noor})
