@@ -241,7 +241,7 @@ var layers = map[string][]string{
 	"internal/outside":          {"crdt/", "internal/parse"},
 	"cmd/internal/delegate":     {"crdt/", "internal/seal", "node", "node/desk", "node/wish"},
 	"cmd/coop/internal/network": commandArea(),
-	"ui/web/internal/network":   pageArea("node/sheet"),
+	"ui/web/internal/network":   pageArea("node", "node/sheet", "node/start"),
 
 	"internal/live":          {"crdt/document", "crdt/history", "crdt/reason", "crdt/record"},
 	"internal/thread":        {"crdt/coop", "crdt/listing", "crdt/proposal", "crdt/record"},

@@ -22,8 +22,8 @@ func NeedsHand(a *coop.Acts, m member.Member, p ledger.Payment, now time.Time) b
 }
 
 // CheckByHand returns an error if the network's books contradict returning a first step, or marking it as arrived.
-// seat is the payer's co-op there. cutOff says that this copy of the books will get no more records, so that only people
-// can find out how a payment that it shows as passed on has ended.
+// seat is the payer's co-op there. cutOff says that this copy of the books will get no more records, so that only
+// people can find out how a payment that it shows as passed on has ended.
 func CheckByHand(hub *coop.Acts, seat, first record.ID, returns, cutOff bool) error {
 	outcome, taken := hub.Network.Outcomes.Get(network.Key(seat, first))
 	second, _ := hub.Network.Steps.Get(outcome.Record)

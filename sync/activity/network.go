@@ -56,7 +56,8 @@ func networkRequest(a *Actor) any {
 	link, _ := a.Network.Link()
 	for p := range a.Network.Open(a.Ledger, a.Me.ID) {
 		if p.To == link.Account && a.chance(2) {
-			return network.RequestBody{Key: p.ID, To: p.From, Amount: a.Ledger.Unreturned(p), Refusal: network.NoAddress}
+			left := a.Ledger.Unreturned(p)
+			return network.RequestBody{Key: p.ID, To: p.From, Amount: left, Refusal: network.NoAddress}
 		}
 	}
 	return network.RequestBody{Key: record.ID{byte(a.IntN(80))}, To: oneOf(a, a.Me.ID, a.account()), Amount: a.amount()}

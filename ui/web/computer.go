@@ -107,6 +107,8 @@ func hostOf(c Computer) computer.Host {
 		Homes:  func() []computer.Home { return convertHomes(c.Homes()) },
 		Habits: func() computer.Habits { return computer.Habits(c.Habits()) },
 		Take:   func(ctx context.Context, h computer.Habits) error { return c.Take(ctx, Habits(h)) },
+
+		Machine: c,
 	}
 	if c, ok := c.(Sampler); ok {
 		host.OpenSample = c.OpenSample

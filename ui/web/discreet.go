@@ -35,5 +35,6 @@ var discreetPages = map[string][]string{
 		"/billing/reminder/{id}",
 
 		"/probation", "/items/{id}/end", "/people/details", "/order-file",
+		"/network/setup", "/network/terms", "/network/leave",
 	},
 }

@@ -29,6 +29,7 @@ var actionsWithoutInput = []string{
 	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",
 	"/books/opening edit", // it only shows the form again
 	"/sync/others sign", "/sync/connect ", "/messages/{id} mute",
+	"/network/setup invite", "/network/setup refuse",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
 
@@ -91,6 +92,8 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{member, "/words/check", "", "word=x", "word"},
 		{member, "/computer/guard", "", "guard=passphrase&new=one&again=two", "again"},
 		{member, "/computer/past", "", "", "evidence"},
+		{member, "/network/setup", "found", "unit=hour&name=" + long, "name"},
+		{member, "/network/setup", "join", "code=x", "code"},
 		{member, "/remove", "", "coop=Elm+Street", "coop"},
 		{member, "/sync", "", "peer=x", "peer"},
 		{member, "/sync", "folder", "folder=x", "folder"},

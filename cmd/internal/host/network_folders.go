@@ -53,7 +53,9 @@ func (h *Host) useNode(ctx context.Context, dir string, unlock Unlocker, use fun
 }
 
 // networkReader returns [api.Process.ReadNetwork] for an open folder.
-func (h *Host) networkReader(f folder, unlock Unlocker) func(context.Context, string, record.ID, func(*desk.Desk)) error {
+func (h *Host) networkReader(
+	f folder, unlock Unlocker,
+) func(context.Context, string, record.ID, func(*desk.Desk)) error {
 	return func(ctx context.Context, name string, seat record.ID, read func(*desk.Desk)) error {
 		readIfSame := func(hub *node.Node) error {
 			return hub.Read(ctx, func(d *desk.Desk) {
@@ -72,7 +74,8 @@ func (h *Host) networkReader(f folder, unlock Unlocker) func(context.Context, st
 	}
 }
 
-// Network implements the method of that name for the pages; see package web.
+// Network returns the folder of the network with a name, or "", and its node if the group runs that. Without a name it
+// returns the folder that the pages made last.
 func (c computer) Network(name string) (dir string, hub *node.Node) {
 	dir, _ = seatDirs(c.dir)
 	if name != "" {

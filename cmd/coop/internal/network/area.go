@@ -37,12 +37,12 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 				in.Required(&w.Payment)
 				in.BoolVar(&w.Return, "return", false, "return it to the payer instead")
 			}, "payment finished"),
-		answerCmd(t, &cobra.Command{
+		cli.SignCmd(t, &cobra.Command{
 			Use: "approve ID", Short: "Approve money from the network for a delegate, on their word",
-		}, false, "request approved"),
-		answerCmd(t, &cobra.Command{
+		}, bindAnswer(false), "request approved"),
+		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID", Short: "Decline money for a delegate, so that it goes back to its payer",
-		}, true, "request declined"),
+		}, bindAnswer(true), "request declined"),
 		&cobra.Command{
 			Use: "sync", Short: "Carry payments and listings now, as a delegate", Args: cli.Args(cobra.NoArgs),
 			Long: "Coop does this automatically while it runs. Use this command between two syncs by USB drive.",
@@ -89,11 +89,11 @@ func shareCmd(t *cli.Terminal, c *cobra.Command, shared bool) *cobra.Command {
 	}, "listing saved")
 }
 
-func answerCmd(t *cli.Terminal, c *cobra.Command, decline bool, done string) *cobra.Command {
-	return cli.SignCmd(t, c, func(w *wish.AnswerNetworkRequest, in *cli.Inputs) {
+func bindAnswer(decline bool) func(*wish.AnswerNetworkRequest, *cli.Inputs) {
+	return func(w *wish.AnswerNetworkRequest, in *cli.Inputs) {
 		w.Decline = decline
 		in.Required(&w.Request)
-	}, done)
+	}
 }
 
 func printNetwork(t *cli.Terminal, a api.NetworkA) {

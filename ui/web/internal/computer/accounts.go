@@ -26,7 +26,12 @@ type Host struct {
 	StartTour    func(ctx context.Context, language string) (address string, err error)
 	Tour         Tour
 	Upgrade      func(ctx context.Context, home string, in start.UpgradeAs) (address string, err error)
+
+	Machine any // the web.Computer itself; see [Host.Computer]
 }
+
+// Computer returns the web.Computer, for other areas that need methods of their own.
+func (h Host) Computer() any { return h.Machine }
 
 // Home describes a data folder. See web.Home for its fields.
 type Home struct {

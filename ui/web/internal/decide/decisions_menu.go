@@ -66,12 +66,26 @@ func (m *proposalMenu) addEffects(v *api.View, r *kit.Visit) {
 			continue
 		}
 		choice := menuChoice{k.Title.Text, k.Title.Hint, formPath(newProposalPath, r.URL.Query(), "what", k.Kind)}
+		if k.Kind == proposal.EffectNetwork {
+			choice.Path = networkPath(v, r, choice.Path)
+		}
 		if k.Kind == proposal.EffectBudget {
 			m.Common = append(m.Common, choice)
 		} else {
 			m.add(cmp.Or(titles[k.Group.Code], any(k.Group.Text)), choice)
 		}
 	}
+}
+
+// networkPath returns the page that guides the user through a vote on a network, or else form.
+func networkPath(v *api.View, r *kit.Visit, form string) string {
+	if link, linked := v.State.Network.Link(); linked && !link.Closed {
+		return "/network/terms"
+	}
+	if r.Server.OnPhone() || !v.State.People.IsOfficer(v.Me) {
+		return form
+	}
+	return "/network/setup"
 }
 
 func (m *proposalMenu) addPurposes(v *api.View, r *kit.Visit) {

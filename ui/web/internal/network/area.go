@@ -6,6 +6,7 @@ import (
 
 	"coop/node/desk"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -21,7 +22,16 @@ var subject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: "/network", Show: showNetwork, Actions: kit.Actions{
 			"pass": passOn, "arrived": finishPayment, "return": finishPayment,
+			"approve": answerNetworkRequest, "decline": answerNetworkRequest,
+			"vote-yes": voteOnAdmission, "vote-no": voteOnAdmission,
 		}},
+		{Path: setupPath, Show: showSetup, Actions: kit.Actions{
+			"found": foundNetwork, "join": joinNetwork, "propose": proposeTerms,
+			"invite": createCode, "device": createCode,
+			"admit": admitCoop, "refuse": refuseCoop, "vote-yes": voteOnAdmission, "vote-no": voteOnAdmission,
+		}},
+		{Path: "/network/terms", Show: showTerms, Actions: kit.Actions{"propose": proposeTerms}},
+		{Path: "/network/leave", Show: showLeaving, Actions: kit.Actions{"close": proposeLeaving}},
 		{Path: "/network/about/{id}", Show: redirectToNetwork},
 		{Path: "/network/pay", Show: showPayForm, Actions: kit.Actions{
 			"look": reviewAddress, "change": kit.Redisplay, "sign": payAddress,
@@ -36,12 +46,13 @@ var subject = kit.Subject{
 	OtherTabs:        map[string]string{"/shared": kit.OffersMenu, "/order-file": kit.OffersMenu},
 	ForHelpers:       []string{"/network", "/network/about/{id}", "/network/pay"},
 	PartlyForHelpers: map[string][]string{"/network": {}},
-	NeedsComputer:    []string{"/network pass"},
+	NeedsComputer:    []string{"/network pass", setupPath},
 	Things:           map[string]kit.ThingPages{"network": {Path: "/network/about/", Icon: "handshake"}},
 	ErrorFields: kit.ErrorFields{
 		"outside/address": {"to"}, "outside/no-coop": {"to"}, "outside/own-coop": {"to"}, "outside/code": {"code"},
 		"outside/decimals": {"amount"}, "outside/limit": {"amount"}, "outside/no-limit": {"amount"},
-		"outside/delegates": {"who"}, "sale/not-an-order": {"file"},
+		"outside/delegates": {"who", "delegate-1"}, "sale/not-an-order": {"file"}, "outside/name": {"name"},
+		"outside/other-code": {"code"}, "outside/device-code": {"code"},
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		if !f.Status.Setup.Network {
@@ -51,8 +62,18 @@ var subject = kit.Subject{
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{desk.TaskNetwork: {
-			Tab: kit.MoneyMenu, Heading: f.Say("Other co-ops"), Action: f.Say("View"), Path: kit.FixedPath("/network"),
+			Tab: kit.MoneyMenu, Heading: f.Say("Other co-ops"), Action: f.Say("View"), Path: pathOfTask,
 			FoldFrom: 8, // they are seldom alike
 		}}
 	},
+}
+
+func pathOfTask(t api.Task) string {
+	switch t.What.Code {
+	case "task/network-waits", "task/network-terms", "task/network-applicants", "task/network-add":
+		return setupPath
+	case "task/network-rate", "task/network-no-rate":
+		return "/network/terms"
+	}
+	return "/network"
 }

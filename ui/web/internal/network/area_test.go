@@ -25,6 +25,8 @@ type valley struct {
 
 const teacher = "Hill/7KQ2M"
 
+var teacherAt = outside.At(record.ID{2}, "7KQ2M")
+
 func newValley(t *testing.T) valley {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	own, hill := record.ID{1}, record.ID{2}
@@ -35,7 +37,7 @@ func newValley(t *testing.T) valley {
 	}})
 	l := webtest.ListingCalled("Guitar lesson")
 	l.Text, l.Price, l.Expires = new("For beginners"), new("1.5 hour"), new(time.Now().AddDate(0, 1, 0).UnixMilli())
-	l.Tags = new(outside.Copy{Address: outside.At(hill, "7KQ2M")}.Draft().Tags)
+	l.Tags = new(outside.Copy{Address: teacherAt}.Draft().Tags)
 	id := ana.Does(wish.AddListing{Listing: l})
 	nodetest.AwaitSame(ana, others[0])
 	return valley{ana, others[0], id.String()}
@@ -52,15 +54,21 @@ func TestPages(t *testing.T) {
 		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 		webtest.CheckPages(t, ctx, a, map[string]string{
 			"network": "/network", "network-pay": "/network/pay", "network-listing": "/shared/" + v.lesson,
-			"order-file": "/order-file",
+			"order-file": "/order-file", "network-terms": "/network/terms", "network-leave": "/network/leave",
 		})
 		webtest.CheckRedirect(t, a, "/network/about/"+v.lesson, "/network")
+	}, "network-setup": func(t *testing.T, ctx context.Context) {
+		vera := newOfficer(t, nodetest.NewStreet(), "Valley", "hour")
+		webtest.Run(t, ctx, webtest.Navigate(vera.BaseURL+vera.Server.Ticket()))
+		webtest.CheckPages(t, ctx, vera.User, map[string]string{"network-setup-start": setup})
+		vera.send(setup, "found", "name", "Ring")
+		webtest.CheckPages(t, ctx, vera.User, map[string]string{"network-setup": setup})
 	}})
 }
 
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
-	webtest.CheckEveryForm(t, network.Area, orderFileForm, func(t *testing.T, covered map[string]bool) {
+	webtest.CheckEveryForm(t, network.Area, orderFileForm, setupForms, termsForms, func(t *testing.T, covered map[string]bool) {
 		v := newValley(t)
 		a := webtest.FormTrial{User: webtest.OpenAsMember(t, v.ana), T: t, Covered: covered}
 		a.Send("/shared/"+v.lesson, "ask", "text", "Call me")

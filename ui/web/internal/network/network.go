@@ -2,9 +2,11 @@ package network
 
 import (
 	"net/url"
+	"slices"
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/network"
 	"coop/internal/outside"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -16,13 +18,24 @@ type networkPage struct {
 	MayPay     bool
 	Oversees   bool
 	Correction string // the form that books the difference to the network's books, or ""
+
+	HubDir     string      // the network's data folder on this computer, or ""
+	Admissions []admission // the votes that can be cast on this page
+	Unfinished bool        // whether the user has more to set up
+	AsksRate   bool        // whether a vote must settle that the currencies differ
 }
 
 func showNetwork(v *api.View, r *kit.Visit) (kit.Page, error) {
+	if !outside.InUse(&v.State.Acts) && v.Seat.Network != "" {
+		return kit.Page{Redirect: setupPath}, nil
+	}
 	a, err := api.NetworkR.Answer(v, api.WhoQ{})
 	d := networkPage{NetworkA: a, MayPay: !a.Closed && !v.State.Network.Homes.Has(v.Me.ID)}
 	d.Oversees = v.OverseesNetwork()
 	link, _ := v.State.Network.Link()
+	if d.Oversees {
+		d.fillDuties(v, r, link)
+	}
 	for _, f := range outside.Findings(&v.State.Acts) {
 		from, to := member.Treasury, link.Account.String()
 		if f.Unbooked < 0 {
@@ -40,6 +53,23 @@ func showNetwork(v *api.View, r *kit.Visit) (kit.Page, error) {
 		Style: "network"}, err
 }
 
+// fillDuties adds what a delegate or an officer can do through the network's node.
+func (d *networkPage) fillDuties(v *api.View, r *kit.Visit, link network.Link) {
+	d.HubDir = hubDir(r, link)
+	if link.Closed {
+		return
+	}
+	d.AsksRate = outside.UnagreedUnit(&v.State.Acts) != ""
+	setup := newSetupPage(v, r)
+	d.Admissions = setup.Hub.Admissions
+	d.Votes = slices.DeleteFunc(slices.Clone(d.Votes), func(title string) bool {
+		return slices.ContainsFunc(d.Admissions, func(a admission) bool { return a.Title == title })
+	})
+	_, noHost := hostOf(r)
+	lacksHub := noHost == nil && !setup.Hub.Joined() && link.IsDelegate(v.State.People, v.Me)
+	d.Unfinished = lacksHub || len(setup.Hub.Applicants) > 0 || setup.Next == stepComputers || setup.Next == stepInvite
+}
+
 // redirectToNetwork serves the links in notifications and payments, which end in an ID.
 func redirectToNetwork(*api.View, *kit.Visit) (kit.Page, error) {
 	return kit.Page{Redirect: "/network"}, nil
@@ -47,6 +77,10 @@ func redirectToNetwork(*api.View, *kit.Visit) (kit.Page, error) {
 
 func passOn(v *kit.Visit) (string, error) {
 	return v.SignAndConfirm(wish.PassOnQuestion{ID: v.Typed("id")}, v.Say("Question passed on."), "/network")
+}
+
+func answerNetworkRequest(v *kit.Visit) (string, error) {
+	return v.Sign(wish.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
 }
 
 func finishPayment(v *kit.Visit) (string, error) {

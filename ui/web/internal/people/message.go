@@ -49,6 +49,7 @@ type conversationPage struct {
 	Later   bool       // whether it will follow a member without a device
 	Refusal *api.Error // why none can be sent, or nil
 	Muted   bool
+	Warning *api.Error // why a reply may miss its aim, or nil
 }
 
 func showConversation(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -69,6 +70,9 @@ func showConversation(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Readers = v.People(readers)
 	if refusal != nil {
 		d.Refusal = v.Error(refusal)
+	}
+	if warning := v.ReplyWarning(with.ID); warning != nil {
+		d.Warning = v.Error(warning)
 	}
 	out = kit.Page{Template: "conversation", Title: "Messages with {0}", TitleArg: with.Name, Data: d,
 		Style: "messages", Live: "conversation"}

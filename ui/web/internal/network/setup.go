@@ -1,0 +1,274 @@
+package network
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/node"
+	"coop/node/desk"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const setupPath = "/network/setup"
+
+// The steps of the [setupPage] that the user takes, in order.
+const (
+	stepEnter     = "enter"     // create a network, or join one
+	stepTerms     = "terms"     // propose the limit and the delegates at home
+	stepApprove   = "approve"   // let other co-ops in, or vote on their membership
+	stepComputers = "computers" // add the other delegates' computers
+	stepInvite    = "invite"
+	stepPhrase    = "phrase"
+)
+
+// setupPage guides an officer through creating or joining a network, from within the co-op.
+type setupPage struct {
+	Hub      hubStatus
+	Next     string // the first step that waits for the user, or ""
+	Network  string // the name of the network in which the co-op trades, or ""
+	MayEnter bool   // whether the user may act in the co-op's name
+	FromHome bool   // whether the co-op syncs from home, which the network then does at first
+
+	Units     []string   // the currencies that a new network can have
+	Terms     termsForm  // for the first vote
+	Vote      *record.ID // that vote, while it is open
+	Absent    []api.Who  // the other delegates whose computers are not in the network
+	Delegates []api.Who
+	Code      *handedCode // the code that was just created, or nil
+}
+
+// A handedCode is an invitation to the network. It is a secret, so only the response to its form has it.
+type handedCode struct {
+	Text      string
+	ForDevice bool
+}
+
+func showSetup(v *api.View, r *kit.Visit) (kit.Page, error) {
+	if v.State.People.IsNetwork() {
+		return kit.Page{Redirect: "/network"}, nil
+	}
+	d := newSetupPage(v, r)
+	d.Code, _ = r.Result.(*handedCode)
+	return kit.Page{Template: "network-setup", Title: "Set up a network", Data: d, Live: "setup", Style: "network"},
+		v.State.People.Need(member.Networks)
+}
+
+func newSetupPage(v *api.View, r *kit.Visit) setupPage {
+	link, linked := v.State.Network.Link()
+	d := setupPage{Hub: readHub(r, link), MayEnter: mayEnter(v), FromHome: v.FromHome != nil && v.FromHome().On}
+	for _, u := range v.State.People.Units {
+		d.Units = append(d.Units, u.Code)
+	}
+	if linked && !link.Closed {
+		d.Network = link.Terms.Name
+		d.Delegates = v.People(link.Terms.Delegates)
+		present := map[record.ID]bool{v.Me.ID: true}
+		for by := range outside.Reports(&v.State.Acts) {
+			present[by] = true
+		}
+		d.Absent = slices.DeleteFunc(slices.Clone(d.Delegates), func(who api.Who) bool { return present[who.ID] })
+	} else if d.Hub.Joined() {
+		d.Terms = firstTerms(v, d.Hub)
+		d.Vote = openTermsVote(v)
+	}
+	d.Next = d.nextStep()
+	return d
+}
+
+func mayEnter(v *api.View) bool { return v.State.People.IsOfficer(v.Me) || v.OverseesNetwork() }
+
+func openTermsVote(v *api.View) *record.ID {
+	for _, p := range v.Open() {
+		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectNetwork }) {
+			return &p.ID
+		}
+	}
+	return nil
+}
+
+func (d setupPage) nextStep() string {
+	switch hub := d.Hub; {
+	case !hub.Joined():
+		return stepEnter
+	case d.Network == "" && d.Vote == nil:
+		return stepTerms
+	case len(hub.Applicants)+len(hub.Admissions) > 0:
+		return stepApprove
+	case len(d.Absent) > 0 && hub.HasPhrase:
+		return stepComputers
+	case hub.MayInvite && hub.Alone:
+		return stepInvite
+	case hub.HasPhrase:
+		return stepPhrase
+	}
+	return ""
+}
+
+// Button returns the classes of a step's button. Only that of the next step stands out.
+func (d setupPage) Button(step string) string {
+	if step == d.Next && d.Code == nil {
+		return "btn"
+	}
+	return "btn second"
+}
+
+// enterAs returns the co-op's name. It fails if the user may not act in it, or if this computer has done so already.
+func enterAs(v *kit.Visit, asDevice bool) (name string, err error) {
+	err = v.ReadView(func(home *api.View) error {
+		link, linked := home.State.Network.Link()
+		trades := linked && !link.Closed
+		name = home.State.People.Name
+		switch hub := readHub(v, link); {
+		case !mayEnter(home):
+			return reason.New("outside/not-officer")
+		case hub.Runs() && !hub.NoNetwork && hub.Refusal == nil:
+			return reason.New("outside/entered", hub.Name)
+		case trades && !asDevice:
+			return reason.New("outside/device-code", link.Terms.Name)
+		case asDevice: // other co-ops see it, and the officers can tell whose it is
+			name = v.Language.Say("computer") + " " + outside.Code(home.Me.ID)
+		}
+		return nil
+	})
+	return name, err
+}
+
+// usualCredit is the credit limit of the template for networks, which sets it only for hours.
+const usualCredit = 100
+
+func foundNetwork(v *kit.Visit) (string, error) {
+	as, err := enterAs(v, false)
+	if err != nil {
+		return "", err
+	}
+	name, err := member.TidyName(v.Typed("name")) // it must also be valid as the name of an account
+	if err != nil {
+		return "", reason.New("outside/name", member.MaxNameLen)
+	}
+	machine, err := hostOf(v)
+	if err != nil {
+		return "", err
+	}
+	unit := v.Typed("unit")
+	hub, err := machine.FoundNetwork(v.Context(), start.FoundAs{
+		Name: name, As: as, Template: "network", Units: []string{fmt.Sprint(unit, ":", member.MaxScale)},
+		Bylaws: []string{
+			member.JoinApproval + "=" + member.ApproveAlways,
+			fmt.Sprint(member.CreditLimit, "/", unit, "=", usualCredit),
+		},
+	})
+	if err != nil {
+		return "", err
+	}
+	return "", applyFromHome(v, hub)
+}
+
+func joinNetwork(v *kit.Visit) (string, error) {
+	code := start.FindCode(v.Typed("code"))
+	invite, err := member.ParseInvite(code)
+	if err != nil {
+		return "", err
+	}
+	as, err := enterAs(v, invite.ForDevice())
+	if err != nil {
+		return "", err
+	}
+	err = v.ReadView(func(home *api.View) error {
+		if invite.Coop == home.State.People.Coop || invite.ForRecovery() {
+			return reason.New("outside/other-code")
+		}
+		return nil
+	})
+	machine, noHost := hostOf(v)
+	if err := cmp.Or(err, noHost); err != nil {
+		return "", err
+	}
+	hub, err := machine.JoinNetwork(v.Context(), start.JoinAs{Code: code, As: as})
+	if err != nil {
+		return "", err
+	}
+	return "", applyFromHome(v, hub)
+}
+
+func applyFromHome(v *kit.Visit, hub *node.Node) error {
+	if v.Typed("from-home") == "" {
+		return nil
+	}
+	_, err := api.Ask(v.Context(), clientOf(v, hub), api.SetFromHomeR, api.SetFromHomeQ{On: true})
+	return err
+}
+
+// coopsPerInvitation is how many co-ops can ask to join with one code. Each still needs approval.
+const coopsPerInvitation = 10
+
+// createCode creates an invitation for other co-ops, or for a delegate's computer.
+func createCode(v *kit.Visit) (string, error) {
+	hub, err := joinedHub(v)
+	if err != nil {
+		return "", err
+	}
+	q := api.InviteQ{Uses: coopsPerInvitation, Asks: true}
+	if v.Typed("do") == "device" {
+		q = api.InviteQ{Uses: 1, Device: true}
+	}
+	made, err := api.Ask(v.IdempotentContext(), clientOf(v, hub.node), api.InviteR, q)
+	if err == nil {
+		v.Result = &handedCode{Text: made.Code, ForDevice: q.Device}
+	}
+	return kit.ShowAgain, err
+}
+
+// admitCoop lets a co-op in as a guest, proposes its membership, and votes for that.
+func admitCoop(v *kit.Visit) (string, error) {
+	hub, err := joinedHub(v)
+	if err != nil {
+		return "", err
+	}
+	made, err := signInHub(v, hub, wish.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""})
+	if err != nil || made.Admitted == nil {
+		return "", err
+	}
+	var w wish.OpenProposal
+	unread := hub.node.Read(v.Context(), func(d *desk.Desk) {
+		w, err = api.ViewOf(d, v.Speaker()).MembersProposal([]string{made.Admitted.ID.String()})
+	})
+	if err := cmp.Or(unread, err); err != nil {
+		return "", err
+	}
+	v.PostForm.Del(kit.TokenField) // the node accepts it for one command only
+	if made, err = signInHub(v, hub, w); err == nil {
+		_, err = signInHub(v, hub, wish.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
+	}
+	return "", err
+}
+
+func refuseCoop(v *kit.Visit) (string, error) {
+	hub, err := joinedHub(v)
+	if err == nil {
+		_, err = api.Ask(v.Context(), clientOf(v, hub.node), api.RefuseR, api.RefuseQ{Who: v.Typed("id")})
+	}
+	return "", err
+}
+
+// voteOnAdmission casts the co-op's vote in the network. The action's name ends in the option.
+func voteOnAdmission(v *kit.Visit) (string, error) {
+	hub, err := joinedHub(v)
+	if err != nil {
+		return "", err
+	}
+	_, err = signInHub(v, hub, wish.Vote{Proposal: v.Typed("id"), Option: strings.TrimPrefix(v.Typed("do"), "vote-")})
+	if err == nil {
+		v.SetConfirmation(v.Say("Your co-op’s vote was cast."))
+	}
+	return "", err
+}
