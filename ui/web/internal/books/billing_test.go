@@ -228,8 +228,7 @@ func TestTaxPageRemembersTheAmountThatItShowed(t *testing.T) {
 	shown := ana.Get(at)
 	house.Does(wish.BookInvoice{Party: "Skips", New: true, Total: "48", Day: "2024-12-20", Category: new("repairs"),
 		Tax: new("20")})
-	sendBillingForm(t, ana, at, shown, "filed")
-	webtest.WantText(t, ana.Get(at), "Return filed: €200.00", "€192.00")
+	webtest.WantText(t, sendBillingForm(t, ana, at, shown, "filed"), "Return filed: €200.00", "€192.00")
 	webtest.WantNoText(t, ana.Get(at), "Record as filed")
 	webtest.WantText(t, ana.Get(next), "Total with corrections−€8.00")
 	sendBillingForm(t, ana, at, ana.Get(at), "withdraw")

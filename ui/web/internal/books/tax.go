@@ -170,11 +170,12 @@ func recordTaxReturn(v *kit.Visit) (string, error) {
 		From: v.Typed("filed_from"), Until: v.Typed("filed_until"), Basis: v.Typed("basis"), Unit: v.Typed("unit"),
 		Amount: v.Typed("filed"),
 	}
-	return v.SignAndConfirm(w, v.Say("Return recorded."), "")
+	return v.SignAndConfirm(w, v.Say("Return recorded."), v.URL.RequestURI())
 }
 
 func withdrawTaxReturn(v *kit.Visit) (string, error) {
-	return v.SignAndConfirm(wish.WithdrawTaxReturn{Return: v.Typed("return")}, v.Say("Record withdrawn."), "")
+	w := wish.WithdrawTaxReturn{Return: v.Typed("return")}
+	return v.SignAndConfirm(w, v.Say("Record withdrawn."), v.URL.RequestURI())
 }
 
 func moveTax(v *kit.Visit) (string, error) {
