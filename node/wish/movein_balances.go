@@ -87,6 +87,9 @@ func (w MoveIn) moveBalances(
 		return nil, err
 	}
 	out.Proposals, out.Warnings = len(proposals), append(out.Warnings, movedBalanceWarnings(a.Desk, out.Unit, fresh)...)
+	if source == movein.Foodsoft && len(fresh) > 0 { // the other programs have mutual credit, which no bank holds
+		out.Warnings = append(out.Warnings, unopenedBanks(a.Desk, out.Unit, nil)...)
+	}
 	return a.proposeEach(cmp.Or(text.Line(w.Title), string(source)), proposals)
 }
 

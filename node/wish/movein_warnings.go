@@ -77,10 +77,8 @@ func (w *balanceWarnings) list() (all []*reason.Reason) {
 // movedBalanceWarnings returns the warnings about the rows that an import from another program proposes.
 func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.Reason {
 	w, sums := balanceWarnings{Desk: d, unit: unit}, map[record.ID]int64{}
-	var total int64
 	for _, r := range rows {
 		sums[r.Account] += r.Amount
-		total += r.Amount
 	}
 	for _, r := range rows {
 		sum := sums[r.Account]
@@ -92,11 +90,7 @@ func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.
 		}
 		delete(sums, r.Account)
 	}
-	all := append(w.list(), similarNames(d, rows)...)
-	if total > 0 { // the co-op holds its members' money
-		all = append(all, unopenedBanks(d, unit, nil)...)
-	}
-	return all
+	return append(w.list(), similarNames(d, rows)...)
 }
 
 // unopenedBanks asks for the money in each bank account that has no entries and is not among the stated items.
