@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/order"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
@@ -22,10 +21,10 @@ type supplyDayPage struct {
 	Due    bool // whether the day has come
 	HasTax bool
 
-	Sales, Cost, Margin string           // for the goods of these orders, with tax
-	ToCharge            string           // what settling the delivered orders takes from the members' accounts
-	Unconfirmed, Unpaid string           // customers' money without which settling would use the buyer's allowance
-	Held                []*reason.Reason // the costs that wait for approval, or would after settling
+	Sales, Cost, Margin string       // for the goods of these orders, with tax
+	ToCharge            string       // what settling the delivered orders takes from the members' accounts
+	Unconfirmed, Unpaid string       // customers' money without which settling would use the buyer's allowance
+	Held                []*api.Error // the costs that wait for approval, or would after settling
 }
 
 // dayOrder is one supplier's part of a day.
@@ -208,7 +207,7 @@ func (d *supplyDayPage) trySettling(v *api.View, orders []order.Order) {
 			}
 		}
 		if held := desk.HeldFromSupplier(trial.Acts(), o); held != nil {
-			d.Held = append(d.Held, held)
+			d.Held = append(d.Held, v.Error(held))
 		}
 	}
 	if people := v.State.People; d.Held == nil &&

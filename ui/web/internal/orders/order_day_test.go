@@ -295,6 +295,20 @@ func TestWeightsAreEnteredAndCorrectedAfterSettling(t *testing.T) {
 	c.bo.Refuses(again, "order/reweigh-refunded")
 }
 
+func TestDayPageStatesTheCostsThatWaitAsAmounts(t *testing.T) {
+	tier.Long(t)
+	c := newHub(t)
+	c.request("Zoë")
+	c.request("José")
+	c.awaitPickup()
+	b := c.atHome(c.bo)
+	b.page = b.Get(c.day)
+	b.acceptAll()
+	b.press("receive", nil)
+	b.press("settle", nil)
+	webtest.WantText(t, b.page, "€40.00 of this is booked only once")
+}
+
 func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
 	tier.Long(t)
 	c := newDairyDay(t)
