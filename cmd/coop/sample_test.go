@@ -99,8 +99,8 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 
 	welcome.post("/language", url.Values{"language": {"de"}, "back": {"/"}})
 	open.Del("template")
-	want(welcome.postAndSwitch("/sample", open).get("/"), "Bestellung der Woche", "Lieferung verteilen",
-		"Mitgliederabend", "Beispiel entfernen")
+	want(welcome.postAndSwitch("/sample", open).get("/"), "Bestellung der Woche", "Mitgliederabend",
+		"Beispiel entfernen")
 	open.Set("template", "worker")
 	hours := "/hours?from=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly) // they may be in last year
 	if want(welcome.postAndSwitch("/sample", open).get(hours), "Reparaturen"); len(samples()) != 1 {

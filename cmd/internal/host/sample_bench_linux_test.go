@@ -27,7 +27,7 @@ func BenchmarkTargetSampleOpens(b *testing.B) {
 			}
 			b.ReportMetric(used.Seconds()/float64(b.N), "cpu-s/op")
 			if each := b.Elapsed() / time.Duration(b.N); each > target {
-				b.Errorf("it opens in %v, want at most %v", each, target)
+				b.Errorf("it opens in %v, with %v of processor time, want at most %v", each, used/time.Duration(b.N), target)
 			}
 		})
 	}
