@@ -230,20 +230,16 @@ func slipPayee(v *View, s wish.PlannedSlip) Who {
 	return v.who(s.To)
 }
 
-// nameOtherSide names the payee's address or the payer's co-op in a payment between co-ops, in place of the network.
-func nameOtherSide(v *View, p ledger.Payment, out *Payment) {
-	link, linked := v.State.Network.Link()
-	if !linked || (p.To != link.Account && p.From != link.Account) || (!p.Asked && !v.State.Network.Steps.Has(p.ID)) {
-		return
+// payeeAddress returns the address of the payee of a payment to another co-op, or "".
+func payeeAddress(v *View, p ledger.Payment) string {
+	if link, linked := v.State.Network.Link(); !linked || p.To != link.Account {
+		return ""
 	}
 	peers, at := outside.Peers(&v.State.Acts), outside.Address(p.For)
-	switch _, known := peers.Find(at); {
-	case !known:
-	case p.To == link.Account:
-		out.To.Name = peers.Format(at)
-	default:
-		out.From.Name = peers.Name(at)
+	if _, known := peers.Find(at); !known {
+		return ""
 	}
+	return peers.Format(at)
 }
 
 // doubtSharedVote says that the vote just cast in a network has replaced another delegate's, or returns nil.

@@ -50,6 +50,8 @@ type (
 		Decided *record.ID `json:"decided,omitempty"`
 		// set if it is a waiting slip that may have been paid in another way
 		Doubt *Said `json:"doubt,omitempty"`
+		// the recipient's address if they are in another co-op; To is then the account with the network
+		Address string `json:"address,omitempty"`
 
 		Delivery Delivery `json:"delivery,omitzero"`
 	}
@@ -166,7 +168,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		Cause: v.cause(p), Levies: paymentLevies(v, p), Acted: v.acted(p.ID, p.From), Day: statedDay(v, p),
 		Doubt: v.localize(v.SlipDoubt(p)),
 	}
-	nameOtherSide(v, p, &out)
+	out.Address = payeeAddress(v, p)
 	final := p.Reverses != record.ID{} && edition.Of(v.State.People).Books.FinalRefunds
 	if left := v.State.Ledger.Unreturned(p); left > 0 && !final && desk.TakesRefunds(v.State, p.From) {
 		out.Left = v.amount(left, p.Unit)

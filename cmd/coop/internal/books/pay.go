@@ -82,6 +82,9 @@ func sendPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
 	}
 	// The treasury or an auto-accept rule accepted it at once.
 	return t.PrintSigned(m, describePayment(t, m, func(p api.Payment) string {
+		if p.Address != "" {
+			return t.Tr("paid %s to %s", p.Sum, cli.Line(p.Address))
+		}
 		return t.Tr("paid %s to %s", p.Sum, t.AccountName(p.To))
 	}))
 }

@@ -186,9 +186,10 @@ func TestApproverIsToldThatARequestRestsOnTheDelegatesWord(t *testing.T) {
 func TestReceiptNamesThePayeesAddress(t *testing.T) {
 	v := newValley(t)
 	id := v.bo.Does(wish.Pay{Who: teacher, Amount: "1"})
-	if got := query(t, v.bo, api.PaymentR, api.IDQ{ID: id.String()}).To.Name; got != teacher {
+	if got := query(t, v.bo, api.PaymentR, api.IDQ{ID: id.String()}).Address; got != teacher {
 		t.Errorf("the payee is %q", got)
 	}
+	webtest.WantNoText(t, webtest.OpenAsMember(t, v.bo).Get("/payments/"+id.String()), "Ring")
 }
 
 func TestSoleDelegateIsWarnedUnderRules6(t *testing.T) {

@@ -54,6 +54,9 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 	sum := f.FormatAmount(p.Amount, p.Unit)
 	payer := kit.PlainName(p.From)
 	payee := kit.PlainName(p.To)
+	if p.Address != "" {
+		payee = kit.PlainName(api.Who{Name: p.Address})
+	}
 	switch {
 	case p.Asked && isMe(p.To):
 		return f.Say("You requested {0} from {1}", sum, payer)
