@@ -3,6 +3,8 @@ package activity_test
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"coop/crdt/allowance"
 	"coop/crdt/bank"
@@ -184,8 +186,30 @@ func (j *judge) noteMeaning(c change) {
 func (j *judge) compareMeaning(c change) {
 	meant, known := j.meant[c.act.ID]
 	for _, f := range c.facts() {
-		if j.compared[c.act.Kind]++; known && !slices.Contains(meant, f) {
+		if j.compared[c.act.Kind]++; known && !slices.Contains(meant, f) && !c.approvesFallenCost(f, meant) {
 			j.report(f.fault, "a %s counts for %.120s", c.act.Kind, f.what)
 		}
 	}
+}
+
+// approvesFallenCost reports whether f approves a cost that was posted already, and has only fallen since its signer saw
+// it. From [member.SettledOrders] on, such an approval stands.
+func (c change) approvesFallenCost(f fact, meant []fact) bool {
+	if c.act.Kind != allowance.KindReview || !c.before.People.Has(member.SettledOrders) {
+		return false
+	}
+	for _, id := range fields[allowance.ReviewBody](c.act).Costs {
+		cost, _ := c.before.Allowances.Costs.Get(id)
+		parties := cost.By.Short() + cost.To.Short() + " gets "
+		wasHigher := func(seen fact) bool {
+			amount, same := strings.CutPrefix(seen.what, parties)
+			n, _ := strconv.ParseInt(amount, 10, 64)
+			return same && n > cost.Amount
+		}
+		posted := cost.Status == allowance.Spent || cost.Status == allowance.Approved
+		if posted && f.what == fmt.Sprint(parties, cost.Amount) && slices.ContainsFunc(meant, wasHigher) {
+			return true
+		}
+	}
+	return false
 }
