@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"html"
 	"net/http"
 	"net/url"
 	"os"
@@ -57,11 +58,10 @@ var formerMore = strings.Fields(`/messages /people /manage /settings /sync /orde
 	/suppliers /books/costs /books/bank /invoices /books/funds /entries /books/categories /books/leavers /books
 	/books/report /books/periods /books/year /manage/menus /books/move-in /books/opening /storefront /offers/import`)
 
-var localLink = regexp.MustCompile(`<a [^>]*href="(/[^"?#]*)`)
+var localLink = regexp.MustCompile(`<a [^>]*href="((/[^"?#]*)[^"#]*)`)
 
-// TestEveryPageCanBeReachedWithoutMore checks that what More listed is at most three links from Home in a new co-op
-// that shows all parts, and that the search finds it by its title. A template may hide parts, but the search still
-// finds them.
+// TestEveryPageCanBeReachedWithoutMore checks that the search finds each page by its title, also in a hidden part, and
+// that it is at most three links from Home in a new co-op.
 func TestEveryPageCanBeReachedWithoutMore(t *testing.T) {
 	tier.Long(t)
 	c := webtest.NewTemplateCoop(t, "food")
@@ -86,9 +86,9 @@ func TestEveryPageCanBeReachedWithoutMore(t *testing.T) {
 		for _, path := range level {
 			page, _ := p.Fetch(path)
 			for _, link := range localLink.FindAllStringSubmatch(page, -1) {
-				if !reached[link[1]] {
-					reached[link[1]] = true
-					next = append(next, link[1])
+				if address, path := html.UnescapeString(link[1]), link[2]; !reached[path] {
+					reached[path] = true
+					next = append(next, address)
 				}
 			}
 		}
@@ -105,7 +105,7 @@ func TestEveryPageCanBeReachedWithoutMore(t *testing.T) {
 func TestReleasedAddressesAnswer(t *testing.T) {
 	tier.Long(t)
 	p := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	explains := regexp.MustCompile(`<meta name="page" content="refused">`)
+	explains := regexp.MustCompile(`<meta name="page" content="refused"`)
 	for _, released := range releasedAddresses(t) {
 		if strings.Contains(released[0], "{") {
 			continue

@@ -120,7 +120,7 @@ func (y everyone) linkPhone() {
 	y.chi.Click("Confirm change")
 	nodetest.AwaitSame(y.houses...)
 	lind.Open("/money/hour")
-	lind.WantText("Payment to Roy Sam", "Bo, for Mrs Lind", "TimeOverflow")
+	lind.WantText("Roy Sam Bo, for Mrs Lind", "TimeOverflow")
 	lind.Review("Ana", "1", "hour")
 	y.submit(lind, "sign")
 	y.ana.Open("/")

@@ -157,7 +157,7 @@ func readingBalanceChart(t *testing.T, ctx context.Context) {
 	tab := webtest.OpenTab(t, ctx, ana)
 	webtest.Run(t, ctx, chromedp.EmulateViewport(1280, 800))
 	tab.Open("/money")
-	bottom := webtest.Evaluate[float64](t, ctx, `document.querySelector('.ledger tbody tr').getBoundingClientRect().bottom`)
+	bottom := webtest.Evaluate[float64](t, ctx, `document.querySelector('.transactions li').getBoundingClientRect().bottom`)
 	if bottom > 800 {
 		t.Errorf("the first transaction ends below the fold, at %.0f px", bottom)
 	}

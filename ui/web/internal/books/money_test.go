@@ -280,7 +280,7 @@ func TestInstalmentWarnsOfANegativeTreasury(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Get("/treasury?unit=euro"), "−€3.00", "instalment 2 of 2", "B Bo", "Approved expense: mill")
 	id := regexp.MustCompile(`/money/statement\?who=(\w+)`).FindStringSubmatch(a.Get("/treasury"))[1]
-	webtest.WantText(t, a.Get("/money/statement?unit=euro&who="+id), "treasury · Willow Street", "Payment to Bo", "−€3.00",
+	webtest.WantText(t, a.Get("/money/statement?unit=euro&who="+id), "Treasury · Willow Street", "Payment to Bo", "−€3.00",
 		"Approved expense: mill")
 	for format, want := range map[string]string{"csv": ",mill,\n", "journal": ") mill\n"} {
 		if file := a.Get("/money/statement?unit=euro&who=" + id + "&save=" + format); !strings.Contains(file, want) {
@@ -327,14 +327,14 @@ func TestLivePaymentsKeepTheSearch(t *testing.T) {
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "2", Note: "Wheel trued"})
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "Wheel trued")]`),
 		chromedp.Click(chromedp.CSS(`button[value="accept"]`)),
-		chromedp.WaitVisible(`//td//*[contains(text(), "Wheel trued")]`), webtest.Navigate(a.BaseURL+"/money?with=Bo"))
+		chromedp.WaitVisible(`//ul[@class="rows transactions"]//*[contains(text(), "Wheel trued")]`), webtest.Navigate(a.BaseURL+"/money?with=Bo"))
 	for _, h := range []*nodetest.House{others[1], others[0]} {
 		ask := ana.Does(wish.Request{Who: h.Name, Amount: "1", Note: "Soup for " + h.Name})
 		nodetest.AwaitSame(ana, others[0], others[1])
 		h.Does(wish.Accept{Payment: ask.String()})
 		nodetest.AwaitSame(ana, others[0], others[1])
 	}
-	webtest.Run(t, ctx, chromedp.WaitVisible(`//td//*[contains(text(), "Soup for Bo")]`))
+	webtest.Run(t, ctx, chromedp.WaitVisible(`//ul[@class="rows transactions"]//*[contains(text(), "Soup for Bo")]`))
 	if found, err := chromedp.Run(ctx, chromedp.OuterHTML(chromedp.CSS("#account"))); err != nil ||
 		strings.Contains(found, "Soup for Chi") {
 		t.Errorf("the search for Bo shows payments with Chi: %v\n%s", err, found)

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/web/internal/kit"
 )
 
 const (
@@ -96,7 +97,11 @@ func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.
 	for _, m := range movements {
 		p, _ := v.State.Ledger.Payments.Get(m.ID)
 		l := paymentListing{Faceless: !isPerson(v, m.Other.ID)}
-		l.WithCoop = l.Faceless && hasOwnCause(m.Cause) && (isPerson(v, p.From) || isPerson(v, p.To))
+		own := p.To
+		if kit.IsNegative(m.Change) {
+			own = p.From
+		}
+		l.WithCoop = l.Faceless && hasOwnCause(m.Cause) && isPerson(v, own)
 		if p.For != (record.ID{}) {
 			l.Title = visibleTitle(v, p.For)
 		}
