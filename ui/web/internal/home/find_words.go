@@ -26,6 +26,9 @@ func (f homeHelpers) actions() []destination {
 	if !f.Votes() {
 		return all
 	}
+	if f.maySetUpNetwork() {
+		all = append(all, destination{networkSetupPath, f.Say("Set up a network"), f.Say("Other co-ops")})
+	}
 	return append(all, []destination{
 		{"/decisions/new", f.Say("New proposal"), f.Say("propose, start a vote, motion")},
 		{"/decisions/ask", f.Say("New poll"), f.Say("election, survey, find a date")},

@@ -256,3 +256,12 @@ func TestSetupAddsAHiddenPartForEveryone(t *testing.T) {
 		t.Errorf("Bo is no officer, and his menu has %q", got)
 	}
 }
+
+func TestSetupAndSearchLeadToANewNetwork(t *testing.T) {
+	p := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, "time-bank").Ana)
+	for _, path := range []string{"/manage/menus", "/find?q=network"} {
+		if !strings.Contains(p.Get(path), `href="/network/setup"`) {
+			t.Errorf("%s does not lead to the setup of a network", path)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"slices"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -73,7 +74,7 @@ type unusedFeature struct {
 }
 
 // Features returns the rows of the page.
-func (d setupPage) Features(f kit.Frame) (rows featureRows) {
+func (f homeHelpers) Features(d setupPage) (rows featureRows) {
 	links := f.MenuLinks()
 	for _, one := range features(f.Translator) {
 		i := slices.IndexFunc(links, func(l kit.MenuLink) bool { return l.Path == one.path })
@@ -96,7 +97,19 @@ func (d setupPage) Features(f kit.Frame) (rows featureRows) {
 			rows.InUse = append(rows.InUse, row)
 		}
 	}
+	if f.maySetUpNetwork() && !f.Status.Setup.Network {
+		rows.Unused = append(rows.Unused, unusedFeature{Row: kit.Row{
+			Path: networkSetupPath, Icon: "handshake", Label: f.Say("Other co-ops"), Hint: f.Say("Set up a network"),
+		}})
+	}
 	return rows
+}
+
+// networkSetupPath starts a network, whose own page is in no menu until then.
+const networkSetupPath = "/network/setup"
+
+func (f homeHelpers) maySetUpNetwork() bool {
+	return f.Supports(member.Networks) && f.MayOpen(networkSetupPath)
 }
 
 // addFeature shows a hidden part in everyone's menus, and leads to the page of the feature that needs it.
