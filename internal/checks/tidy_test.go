@@ -137,7 +137,7 @@ var layers = map[string][]string{
 	"ui/api/internal/mdfile":          {"crdt/text"},
 	"ui/api/internal/zipfile":         {},
 	"ui/api":                          {"ui/api/internal/", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"ui/internal/markdown":            {},
+	"ui/internal/markdown":            {"crdt/lazy"},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/sheet", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
 	"ui/apiv1":                        {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},

@@ -25,8 +25,12 @@ var pageTerms = Table{
 	"sponsor":   {Text: "membership admin"},
 }
 
-// expectedMessages is a little more than the number of English messages. Growing the table would slow every start.
-const expectedMessages = 4500
+// These are a little more than the number of entries in English, and in a translation. Growing the tables would slow
+// every start.
+const (
+	expectedMessages     = 5000
+	expectedTranslations = 11_000
+)
 
 // readEnglish returns all messages, and the variants of those that differ on pages.
 func readEnglish() (messages, variants Table) {
@@ -70,8 +74,7 @@ func parseEnglish(lines []string) (code string, e, onPages Entry) {
 
 // mergeTables returns a new table with the entries of all tables. For a repeated code, the last entry wins.
 func mergeTables(first Table, more ...Table) Table {
-	all := make(Table, len(first)+len(pageTerms))
-	maps.Copy(all, first)
+	all := maps.Clone(first) // unlike maps.Copy, it hashes no key again
 	for _, t := range more {
 		maps.Copy(all, t)
 	}

@@ -1,6 +1,7 @@
 package words
 
 import (
+	"bytes"
 	"embed"
 	"iter"
 	"strings"
@@ -19,11 +20,14 @@ func entries(tag string) iter.Seq[[]string] {
 		all, _ := files.ReadDir(tag) // embedded, so reading cannot fail
 		for _, file := range all {
 			b, _ := files.ReadFile(tag + "/" + file.Name())
+			hasEscapes := bytes.IndexByte(b, '\\') >= 0 // few have, and searching each line slows a start
 			for line := range strings.Lines(string(b) + "\n\n") {
 				switch line = strings.TrimSpace(line); {
 				case strings.HasPrefix(line, "#"):
-				case line != "":
+				case line != "" && hasEscapes:
 					lines = append(lines, strings.ReplaceAll(line, `\n`, "\n"))
+				case line != "":
+					lines = append(lines, line)
 				case len(lines) == 1:
 					panic("words: " + tag + "/" + file.Name() + " has no text for " + lines[0])
 				case len(lines) > 1:

@@ -24,7 +24,7 @@ func LanguageByTag(tag string) *Language {
 // readTranslation merges the files in a language's folder. An entry is a reason code or an English sentence, its
 // translation, and optionally a hint.
 func readTranslation(tag string) Table {
-	all := Table{}
+	all := make(Table, expectedTranslations)
 	for lines := range entries(tag) {
 		switch len(lines) {
 		case 2:

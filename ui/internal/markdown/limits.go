@@ -1,8 +1,9 @@
 package markdown
 
 import (
-	"regexp"
 	"strings"
+
+	"coop/crdt/lazy"
 )
 
 // The Markdown parser needs quadratic time for each of the things that these limits bound.
@@ -20,7 +21,7 @@ const (
 const maxMarkup = 15_000
 
 // tableDelimiter matches the line below a table's header.
-var tableDelimiter = regexp.MustCompile(`^[-:|> \t\r]*\|[-:| \t\r]*$`)
+var tableDelimiter = lazy.Regexp(`^[-:|> \t\r]*\|[-:| \t\r]*$`)
 
 // isTooComplex reports whether rendering a text as Markdown could take long.
 func isTooComplex(source string) bool {
@@ -34,7 +35,7 @@ func isTooComplex(source string) bool {
 			if markup += 1 + depth; depth >= maxNesting || markup > maxMarkup {
 				return true
 			}
-			if strings.Contains(line, "|") && tableDelimiter.MatchString(line) {
+			if strings.Contains(line, "|") && tableDelimiter().MatchString(line) {
 				columns = max(columns, strings.Count(strings.Trim(line, "|> \t\r"), "|")+1)
 			}
 		}

@@ -22,37 +22,44 @@ import (
 	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
+
+	"coop/crdt/lazy"
 )
 
 // converter renders text as most people write it: line breaks are kept, and bare addresses become links. People vote
 // on what they read, so nothing may be left out. The parser therefore knows no HTML and no link definitions, and
 // shows them as typed.
-var converter = goldmark.New(
-	goldmark.WithExtensions(extension.Linkify,
-		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))),
-	goldmark.WithParser(parser.NewParser(
-		parser.WithBlockParsers(
-			util.Prioritized(parser.NewSetextHeadingParser(), 1), util.Prioritized(parser.NewThematicBreakParser(), 2),
-			util.Prioritized(unlessSign{parser.NewListParser(), plusSign}, 3),
-			util.Prioritized(parser.NewListItemParser(), 4), util.Prioritized(parser.NewCodeBlockParser(), 5),
-			util.Prioritized(unlessSign{parser.NewATXHeadingParser(), numberSign}, 6),
-			util.Prioritized(parser.NewFencedCodeBlockParser(), 7),
-			util.Prioritized(unlessSign{parser.NewBlockquoteParser(), greaterSign}, 8),
-			util.Prioritized(parser.NewParagraphParser(), 9)),
-		parser.WithInlineParsers(
-			util.Prioritized(parser.NewCodeSpanParser(), 1), util.Prioritized(links{parser.NewLinkParser()}, 2),
-			util.Prioritized(parser.NewAutoLinkParser(), 3),
-			util.Prioritized(outsideWords{parser.NewEmphasisParser()}, 4),
-			util.Prioritized(outsideWords{extension.NewStrikethroughParser()}, 5)),
-		parser.WithASTTransformers(util.Prioritized(keepMeaning{}, 1)))),
-	goldmark.WithRendererOptions(html.WithHardWraps(),
-		renderer.WithNodeRenderers(util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 500))))
+var converter = sync.OnceValue(newConverter)
+
+func newConverter() goldmark.Markdown {
+	return goldmark.New(
+		goldmark.WithExtensions(extension.Linkify,
+			extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))),
+		goldmark.WithParser(parser.NewParser(
+			parser.WithBlockParsers(
+				util.Prioritized(parser.NewSetextHeadingParser(), 1),
+				util.Prioritized(parser.NewThematicBreakParser(), 2),
+				util.Prioritized(unlessSign{parser.NewListParser(), plusSign()}, 3),
+				util.Prioritized(parser.NewListItemParser(), 4), util.Prioritized(parser.NewCodeBlockParser(), 5),
+				util.Prioritized(unlessSign{parser.NewATXHeadingParser(), numberSign()}, 6),
+				util.Prioritized(parser.NewFencedCodeBlockParser(), 7),
+				util.Prioritized(unlessSign{parser.NewBlockquoteParser(), greaterSign()}, 8),
+				util.Prioritized(parser.NewParagraphParser(), 9)),
+			parser.WithInlineParsers(
+				util.Prioritized(parser.NewCodeSpanParser(), 1), util.Prioritized(links{parser.NewLinkParser()}, 2),
+				util.Prioritized(parser.NewAutoLinkParser(), 3),
+				util.Prioritized(outsideWords{parser.NewEmphasisParser()}, 4),
+				util.Prioritized(outsideWords{extension.NewStrikethroughParser()}, 5)),
+			parser.WithASTTransformers(util.Prioritized(keepMeaning{}, 1)))),
+		goldmark.WithRendererOptions(html.WithHardWraps(),
+			renderer.WithNodeRenderers(util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 500))))
+}
 
 // These match a line whose first character is part of what it says, although Markdown would take it for markup.
 var (
-	plusSign    = regexp.MustCompile(`^ *\+`)                                      // "+ 20 euro for delivery"
-	numberSign  = regexp.MustCompile(`^ *#(\s*$| +\p{Ll}| +\d+(\s|$))`)            // "# of boxes", "# 4"
-	greaterSign = regexp.MustCompile(`^ *> *([=\p{Sc}]|[-−]?\d+([^\d.)]|\.\d|$))`) // "> 10 kg", but not "> 2. Ana"
+	plusSign    = lazy.Regexp(`^ *\+`)                                      // "+ 20 euro for delivery"
+	numberSign  = lazy.Regexp(`^ *#(\s*$| +\p{Ll}| +\d+(\s|$))`)            // "# of boxes", "# 4"
+	greaterSign = lazy.Regexp(`^ *> *([=\p{Sc}]|[-−]?\d+([^\d.)]|\.\d|$))`) // "> 10 kg", but not "> 2. Ana"
 )
 
 // unlessSign is a block parser that leaves lines which match sign as text.
@@ -144,7 +151,7 @@ func (keepMeaning) Transform(doc *ast.Document, in text.Reader, _ parser.Context
 				n.SetAttributeString("class", "bullets")
 			}
 		case *ast.ListItem:
-			if number := listNumber.Find(in.Source()[n.Pos():]); enters && number != nil {
+			if number := listNumber().Find(in.Source()[n.Pos():]); enters && number != nil {
 				prependToItem(n, ast.NewString([]byte(string(number)+" ")))
 			}
 		case *ast.FencedCodeBlock:
@@ -161,7 +168,7 @@ func (keepMeaning) Transform(doc *ast.Document, in text.Reader, _ parser.Context
 }
 
 // listNumber matches the marker of an item in a numbered list.
-var listNumber = regexp.MustCompile(`^[ \t]*\d+[.)]`)
+var listNumber = lazy.Regexp(`^[ \t]*\d+[.)]`)
 
 // prependToItem inserts words before the first line of a list item.
 func prependToItem(item, words ast.Node) {
@@ -204,7 +211,8 @@ func convert(source string) (page string, ok bool) {
 	}
 	defer func() { _ = recover() }() // a parser panic must not take down the page on which people vote
 	var out bytes.Buffer
-	err := converter.Convert([]byte(strings.ReplaceAll(source, "\t", "    ")), &out) // the parser miscounts after tabs
+	spaced := strings.ReplaceAll(source, "\t", "    ") // the parser miscounts after tabs
+	err := converter().Convert([]byte(spaced), &out)
 	return sanitizer().Sanitize(out.String()), err == nil
 }
 
