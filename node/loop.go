@@ -64,6 +64,7 @@ func (n *Node) runDueWork() time.Duration {
 		n.vigil.Alone()
 		n.commit() // write the automatic records that were held back
 	}
+	n.signOutbox()
 	n.repairStore()
 	n.rememberDelivery()
 	if n.eraser.Due() {

@@ -20,6 +20,7 @@ import (
 	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/eraser"
+	"coop/node/internal/outbox"
 	"coop/node/keys"
 	"coop/node/once"
 	"coop/node/oracle"
@@ -128,6 +129,8 @@ type Node struct {
 
 	Reminders *Reminders
 
+	Outbox *outbox.Box // the baskets and votes that wait until a phone may sign
+
 	Writing     *live.Hub // the texts that are being written live; safe for concurrent use
 	writingHost writingHost
 
@@ -154,6 +157,7 @@ func Open(cfg Config) (*Node, error) {
 	if n.Reminders, err = loadReminders(n); err != nil {
 		return nil, err
 	}
+	n.openOutbox()
 	n.requestsDue = make(chan struct{}, 1)
 	if n.Customers, err = customer.OpenBook(keys.CustomersDir(cfg.Home.Dir())); err != nil {
 		n.cfg.Log.Warn("some customers' requests were skipped", "error", err)

@@ -68,7 +68,7 @@ func (n *Node) stopWriting() {
 
 // takeSmalls returns the small values that must be stored in one transaction with the records of a batch.
 func (n *Node) takeSmalls() []store.Small {
-	all := n.wishes.Take()
+	all := append(n.wishes.Take(), n.Outbox.Take()...)
 	for _, r := range n.Writing.TakeReceipts() {
 		all = append(all, store.Small{Name: r.Name, Value: r.Value})
 	}

@@ -39,6 +39,7 @@ func serveSyncHeader(v *kit.Visit) {
 	r := v.Request
 	var status api.Status
 	read := func(view *api.View) (err error) {
+		v.ReadOutbox(view)
 		status, err = api.StatusR.Answer(view, api.StatusQ{})
 		return err
 	}

@@ -20,7 +20,7 @@ var decisionSubject = kit.Subject{
 		{Path: "/decisions/{id}", Show: showDecision, Actions: shared.WithComments(kit.Actions{
 			"vote": castBallot, "withdraw": kit.SignForm[wish.WithdrawProposal]("proposal"),
 			"close": kit.SignForm[wish.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
-			"support": kit.SignForm[wish.SupportProposal]("proposal"),
+			"support": kit.SignForm[wish.SupportProposal]("proposal"), "discard": kit.DiscardUnsent,
 		}), Consents: []string{"vote", "support"}},
 		{Path: "/decisions/{id}/proof", Show: downloadDecisionProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
 		{Path: "/drafts/new", Show: showNewDraft, Actions: kit.Actions{"": addDraft}},
@@ -47,6 +47,7 @@ var decisionSubject = kit.Subject{
 		"proposal/title": {"title"}, "proposal/title-length": {"title"}, "vote/needs-reason": {"reason"},
 		"vote/option": {"option"}, "vote/reason-length": {"reason"},
 	},
+	SkipsStartCheck: []string{"/decisions/{id} vote", "/decisions/{id} discard"},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskVote: {

@@ -133,7 +133,7 @@ func castBallot(v *kit.Visit) (string, error) {
 	if w.Revision, err = v.OptionalNumber("revision"); err != nil {
 		return "", err
 	}
-	_, err = v.Do(w)
+	_, err = v.DoOrKeep(w)
 	return "#tally", err
 }
 

@@ -94,6 +94,13 @@ func (s *sentForms) add(form sentForm) {
 	s.forms = append(s.forms[max(0, len(s.forms)-maxSentForms+1):], form)
 }
 
+// forget forgets the forms that were posted to a page.
+func (s *sentForms) forget(path string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.forms = slices.DeleteFunc(s.forms, func(f sentForm) bool { return f.path == path })
+}
+
 // find returns the latest form that matches.
 func (s *sentForms) find(matches func(sentForm) bool) (sentForm, bool) {
 	s.mu.Lock()

@@ -33,6 +33,9 @@ func (s *Server) forDevice(p Route) Route {
 		if listsAction(s.Site.merged.NeedsComputer, p.Path, name) {
 			action = func(*Visit) (string, error) { return "", refusal }
 		} else if !listsAction(s.Site.merged.SkipsStartCheck, p.Path, name) {
+			if slices.Contains(p.Consents, name) {
+				action = whileShown(action) // the check may bring an amendment
+			}
 			action = afterStartCheck(action)
 		}
 		adapted.Actions[name] = action

@@ -39,6 +39,7 @@ type Frame struct {
 	Site        *Site
 	token       formToken
 	limits      viewLimits
+	outbox      []outboxItem
 	unused      []string // see [Site.ListWhen]
 	alone       bool     // see [Frame.DecidesAlone]
 	Related     any      // see [Page]
@@ -97,7 +98,7 @@ func (v *Visit) NewFrame(title string, status api.Status) Frame {
 		Site: v.Server.Site, Translator: v.Translator, Form: v.PostForm, Time: v.Now, Keys: keys == nil ||
 			keys.Value != "off",
 		Theme: v.theme(), Sample: v.Server.Sample, token: v.formToken(), ShowsResult: v.usedToken && v.Err == nil,
-		limits: v.limits, unused: v.unused, alone: v.alone,
+		limits: v.limits, unused: v.unused, alone: v.alone, outbox: v.outbox,
 	}
 }
 

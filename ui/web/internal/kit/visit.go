@@ -43,6 +43,7 @@ type Visit struct {
 	limits  viewLimits    // those of the page's view
 	unused  []string      // see [Site.ListWhen]
 	alone   bool          // see [Frame.DecidesAlone]
+	outbox  []outboxItem  // see [Visit.ReadOutbox]
 
 	building *api.View // set while a page is being built in the event loop of the node
 }
@@ -69,6 +70,7 @@ func (v *Visit) Show(p Route) {
 			v.alone = decidesAlone(view)
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
 			view, status = v.useAccount(p, view, status)
+			v.ReadOutbox(view)
 			v.Tasks, v.unused = status.Tasks, v.Server.Site.unusedPages(view)
 			if !v.Server.Site.mayOpen(status, p.Path) {
 				out.Redirect = "/wait"

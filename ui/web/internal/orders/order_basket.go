@@ -59,8 +59,9 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	o, _ := v.State.Orders.Orders.Get(all.ID)
 	d.Debts = v.OpenDebts()
 	touched := unsavedLines(v, r, o)
+	waiting, hidden := readUnsentLines(v, r, o, touched)
 	saved, had := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID})
-	d.ArticlesQ = articleSelection(r, had || len(touched) > 0)
+	d.ArticlesQ = articleSelection(r, had || len(touched)+len(waiting) > 0)
 	d.OneMaximum = edition.Of(v.State.People).Orders.OneMaximum
 	stepped := applyStep(r, v, o, touched)
 	if r.Err != nil && r.Err.Code == codePricesChanged {
@@ -71,24 +72,31 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	}
 	keepUnsaved(v, r, o, touched)
 	d.Doubted, _ = r.Result.(string)
-	d.OrderA, d.Also = all, strings.Join(slices.Sorted(maps.Keys(touched)), "\n")
+	unsigned := waiting.with(touched)
+	d.OrderA, d.Also = all, strings.Join(slices.Sorted(maps.Keys(unsigned)), "\n")
 	_ = v.SelectArticles(&d.OrderA, d.ArticlesQ) // the selection is always valid
 	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(v, o)
 
 	unit, _ := v.State.People.Unit(o.Unit)
 	d.Available = ledger.FormatAmount(
 		max(0, v.State.Ledger.Available(v.State.People, o.Account(v.Me.ID)))+saved.Reserved, unit)
-	draft, err := touched.command(o.ID.String(), d.Renew != "").Draft(v.Desk)
+	draft, err := unsigned.command(o.ID.String(), d.Renew != "").Draft(v.Desk)
 	if err != nil {
 		d.Unsaved, d.Lines, r.Err = true, len(saved.Lines), cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
 	} else {
 		d.Unsaved, d.Lines = draft.Changed, len(draft.Estimates)
 		d.Estimate, d.Maximum = ledger.FormatAmount(draft.Estimate, unit), ledger.FormatAmount(draft.Maximum, unit)
 	}
+	if waiting != nil {
+		d.Unsaved = len(touched) > 0
+	}
 	d.MarginPercent = strconv.FormatInt(v.State.People.Bylaws.Number(member.OrderMargin), 10)
 
 	for i, a := range d.Articles {
 		row := basketRow{OrderArticle: a, lineFields: savedFields(r, a, d.OneMaximum)}
+		if line, ok := waiting[a.Code]; ok {
+			row.lineFields = line.lineFields
+		}
 		row.Was = row.was(offerDigest(a.Price, a.Weighed, a.Measure))
 		if line, ok := touched[a.Code]; ok {
 			row.lineFields = line.lineFields
@@ -106,7 +114,7 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 		}
 		d.Rows = append(d.Rows, row)
 	}
-	d.Carried = touched.fields()
+	d.Carried = append(touched.fields(), hidden...)
 	if d.StandingLeft != nil {
 		d.OrdersLeft = int(*d.StandingLeft)
 	}
@@ -195,6 +203,10 @@ func saveBasket(v *kit.Visit) (string, error) {
 		if err != nil || o.Status != order.Open {
 			return err
 		}
+		waiting, err := checkUnsentLines(at, v, o)
+		if err != nil {
+			return err
+		}
 		if now := renewalDigest(at, o); (w.Renew && now != "" && now != v.Typed("renew")) ||
 			touched.areOutdated(at, o) {
 			return reason.New(codePricesChanged)
@@ -202,20 +214,28 @@ func saveBasket(v *kit.Visit) (string, error) {
 			w.Renew = false
 		}
 		draft, err := w.Draft(at.Desk)
-		unchanged = err == nil && !draft.Changed && len(draft.Estimates) > 0
+		unchanged = err == nil && !waiting && !draft.Changed && len(draft.Estimates) > 0
 		if err != nil {
 			return err
 		}
 		return confirmDoubts(v, draft.Doubts())
 	})
-	if err == nil && !unchanged {
-		_, err = v.Do(w)
+	if err != nil {
+		return "", err
+	}
+	kept := false
+	if unchanged {
+		err = v.DiscardRefused()
+	} else {
+		kept, err = v.DoOrKeep(w)
 	}
 	if err != nil {
 		return "", err
 	}
 	v.Server.Unsaved.Delete(key)
-	v.SetConfirmation(v.Say("Your basket is saved. You can change it until the order closes."))
+	if !kept {
+		v.SetConfirmation(v.Say("Your basket is saved. You can change it until the order closes."))
+	}
 	return orderPath(v), nil
 }
 

@@ -19,4 +19,5 @@ var basketSubject = kit.Subject{
 		"amount": {"max", "m:*"}, "order/limit-low": {"m:*"}, "order/standing-orders": {"orders"},
 		"order/standing-max": {"max"},
 	},
+	SkipsStartCheck: []string{"/orders/{id} browse", "/orders/{id} save", "/orders/{id} discard"},
 }

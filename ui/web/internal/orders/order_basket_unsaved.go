@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"maps"
 
 	"coop/crdt/order"
@@ -44,7 +45,11 @@ func hasUnsaved(v *api.View, r *kit.Visit, o order.Order) bool {
 }
 
 func discardBasket(v *kit.Visit) (string, error) {
-	return orderPath(v), v.ReadView(func(at *api.View) error {
+	next, err := kit.DiscardUnsent(v)
+	if err != nil {
+		return "", err
+	}
+	return cmp.Or(next, orderPath(v)), v.ReadView(func(at *api.View) error {
 		o, err := desk.FindOrder(at.State, v.PathValue("id"))
 		v.Server.Unsaved.Delete(unsavedKey(at, o))
 		return err

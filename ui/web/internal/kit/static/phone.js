@@ -4,6 +4,7 @@
 
 const checkInterval = 1000 // milliseconds between checks while the node is connecting or sending
 const maxBusyTime = 20000 // milliseconds
+const usualAnswerTime = 1000 // milliseconds
 const maxPhotoSide = 2048 // pixels
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -36,7 +37,15 @@ addEventListener('submit', ({submitter}) => {
   submitter?.setAttribute('aria-busy', 'true')
   setTimeout(() => submitter?.removeAttribute('aria-busy'), maxBusyTime) // a download loads no page
 }, true)
-addEventListener('pageshow', () => document.querySelector('[aria-busy]')?.removeAttribute('aria-busy'))
+addEventListener('pageshow', () => {
+  document.querySelector('[aria-busy]')?.removeAttribute('aria-busy')
+  document.documentElement.classList.remove('form-waits')
+})
+
+// Just after a start, most forms wait for the node, and closing the app would lose them. The header has the notice.
+addEventListener('submit', event => setTimeout(() => {
+  if (!event.defaultPrevented) document.documentElement.classList.add('form-waits')
+}, usualAnswerTime))
 
 /**
  * Returns a photo as a JPEG of limited size. The node needs four bytes for each pixel, and cannot read every format

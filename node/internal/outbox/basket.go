@@ -1,0 +1,117 @@
+package outbox
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// keepBasket stores changes to a basket, together with those that already wait.
+func (b *Box) keepBasket(d *desk.Desk, w wish.FillBasket) (kept bool, err error) {
+	o, err := desk.FindOrder(d.State, w.Order)
+	if err != nil {
+		return false, err
+	}
+	w.Order = o.ID.String() // a prefix could become ambiguous
+	e := newEntry(d, o.ID)
+	e.Basket = &w
+	e.Terms = basketTerms(d)
+	e.Articles = map[string]string{}
+	e.Previous = savedBasket(d, o, d.Me.ID)
+	earlier, found := b.Find(o.ID, d.Me.ID)
+	continues := found && earlier.Waits() && w.Add
+	if continues {
+		e.extend(earlier)
+	}
+	draft, err := e.Basket.Draft(d)
+	if err != nil {
+		return false, err
+	}
+	if continues && !draft.Changed {
+		return true, b.save(b.without(e))
+	}
+	for code := range draft.Estimates {
+		if e.Articles[code] == "" {
+			e.Articles[code] = articleTerms(d, o, code)
+		}
+	}
+	return true, b.add(d, e)
+}
+
+// extend adds the lines of an earlier entry that e does not change. They keep the terms on which they were saved.
+func (e *Entry) extend(earlier Entry) {
+	e.Terms = earlier.Terms
+	e.Previous = earlier.Previous
+	changed := e.Basket.Lines
+	isChanged := func(code string) bool {
+		return slices.ContainsFunc(changed, func(l wish.BasketLine) bool { return l.Code == code })
+	}
+	for code, terms := range earlier.Articles {
+		if !isChanged(code) {
+			e.Articles[code] = terms
+		}
+	}
+	unchanged := slices.DeleteFunc(slices.Clone(earlier.Basket.Lines), func(l wish.BasketLine) bool {
+		return isChanged(l.Code)
+	})
+	e.Basket.Lines = append(unchanged, changed...)
+	e.Basket.Add = earlier.Basket.Add
+	e.Basket.Renew = e.Basket.Renew || earlier.Basket.Renew
+}
+
+// checkBasket returns the reason why a basket must not be signed without asking, or nil.
+func (e Entry) checkBasket(d *desk.Desk) error {
+	o, _ := d.State.Orders.Orders.Get(e.About)
+	switch {
+	case e.TooLate(d):
+		return reason.New("outbox/order-closed")
+	case savedBasket(d, o, e.Account) != e.Previous:
+		return reason.New("outbox/basket-changed")
+	}
+	holds := basketTerms(d) == e.Terms
+	for code, terms := range e.Articles {
+		holds = holds && articleTerms(d, o, code) == terms
+	}
+	if !holds {
+		return reason.New("outbox/prices")
+	}
+	return nil
+}
+
+// takesBasket reports whether an order is open, and its deadline is still ahead. It goes by the clock even if that is
+// in doubt, as it is on a phone that was not opened for days.
+func takesBasket(d *desk.Desk, id record.ID) bool {
+	o, found := d.State.Orders.Orders.Get(id)
+	overdue := o.ClosesAt != 0 && d.Now.UnixMilli() > o.ClosesAt
+	return found && o.Status == order.Open && !overdue
+}
+
+func basketTerms(d *desk.Desk) string { return fmt.Sprint(order.Margin(d.State.People)) }
+
+func articleTerms(d *desk.Desk, o order.Order, code string) string {
+	a, offered := desk.OfferedArticle(d.State, o, code)
+	if !offered {
+		return "not offered"
+	}
+	return fmt.Sprintf("%q %q %d for %d", a.Name, a.Measure, a.Price(o.Markup), a.Per)
+}
+
+// savedBasket describes the lines of a basket. It names articles by their codes, because their numbers depend on the
+// order of acts that may still be pending.
+func savedBasket(d *desk.Desk, o order.Order, account record.ID) string {
+	basket, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: account})
+	articles := d.State.Orders.Articles(o)
+	var lines []string
+	for _, l := range basket.Lines {
+		code := articles[l.Article].Article.Code
+		lines = append(lines, fmt.Sprintf("%q %d+%d at %d", code, l.Count, l.Tolerance, l.MaxPrice))
+	}
+	slices.Sort(lines)
+	return strings.Join(lines, ", ")
+}

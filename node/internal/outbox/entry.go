@@ -1,0 +1,77 @@
+package outbox
+
+import (
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// An Entry is a basket or a vote that has not been signed. Later versions of the program read its JSON.
+type Entry struct {
+	About   record.ID `json:"about"`            // the order or the proposal
+	Account record.ID `json:"account"`          // whose basket or vote it is
+	Helped  bool      `json:"helped,omitempty"` // whether that is someone whom the user helps
+
+	// Exactly one of the two commands is set.
+	Basket *wish.FillBasket `json:"basket,omitempty"`
+	Vote   *wish.CastBallot `json:"vote,omitempty"`
+
+	Form string `json:"form,omitempty"` // what a page needs to fill in the ballot again
+
+	// What the user saw. These texts are only compared.
+	Terms    string            `json:"terms"`              // the poll's question, or the margin of a basket's maximum
+	Articles map[string]string `json:"articles,omitempty"` // the name, measure and price of each article, by code
+	Previous string            `json:"previous"`           // the vote or the basket that the account had
+
+	Refusal *reason.Reason `json:"refusal,omitempty"` // why it will not be signed, or nil while it waits
+}
+
+// Waits reports whether the entry is still to be signed.
+func (e Entry) Waits() bool { return e.Refusal == nil }
+
+// Owner returns the ID of the person whom the user helps with the entry, or "" if it is the user's own.
+func (e Entry) Owner() string {
+	if e.Helped {
+		return e.Account.String()
+	}
+	return ""
+}
+
+// TooLate reports whether the order or the vote has ended, so that there is no point in sending the entry again.
+func (e Entry) TooLate(d *desk.Desk) bool {
+	if e.Basket != nil {
+		return !takesBasket(d, e.About)
+	}
+	return !takesVote(d, e.About, e.Account)
+}
+
+func (e Entry) concerns(about, account record.ID) bool {
+	return e.About == about && e.Account == account
+}
+
+func (e Entry) command() wish.Wish {
+	if e.Basket != nil {
+		return wish.OnBehalfOf(e.Owner(), *e.Basket)
+	}
+	return wish.OnBehalfOf(e.Owner(), *e.Vote)
+}
+
+// newEntry returns an entry for the account that d shows.
+func newEntry(d *desk.Desk, about record.ID) Entry {
+	return Entry{About: about, Account: d.Me.ID, Helped: d.Me.ID != d.Own().Me.ID}
+}
+
+// whileUnchanged is the command of an entry. It is refused if the user might not give it now.
+type whileUnchanged struct{ entry Entry }
+
+func (w whileUnchanged) Statements(a *wish.Author) ([]wish.Statement, error) {
+	check := w.entry.checkVote
+	if w.entry.Basket != nil {
+		check = w.entry.checkBasket
+	}
+	if err := check(a.Desk); err != nil {
+		return nil, err
+	}
+	return w.entry.command().Statements(a)
+}

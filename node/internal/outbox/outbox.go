@@ -1,0 +1,173 @@
+// Package outbox keeps baskets and open votes that the user sends while the node may not sign yet, because it is
+// still asking its peers whether its data was rolled back. A phone does that at every start, and is often closed
+// before it has the answer.
+//
+// [Box.Keep] stores a command with the terms on which the user gave it. Once the node may sign, it calls [Box.Sign],
+// and stores the result of [Box.Take] atomically with the new records. Each command is therefore signed at most once,
+// and none is lost, whenever the process ends. One whose terms no longer hold stays in the box with the reason.
+package outbox
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/store"
+	"coop/node/wish"
+)
+
+// smallName is the small value that holds the entries, as JSON.
+const smallName = "outbox"
+
+// startCheck is the code of [desk.Here.Broken] while commands are kept.
+const startCheck = "home/unasked"
+
+// A Loop runs a function with a view in the node's event loop, and returns when it has ended.
+type Loop func(context.Context, func(*desk.Desk) error) error
+
+// A Box holds at most one [Entry] for each proposal, and for each order and account. Methods without a context must
+// be called from the node's event loop.
+type Box struct {
+	store *store.Store
+	do    Loop
+	news  func()
+
+	entries  []Entry // oldest first; replaced, never modified
+	unstored bool    // whether entries must be stored with the next records
+}
+
+// Open loads the box from s. The function news is called when pages should refresh. If there is an error, the box is
+// empty and can still be used.
+func Open(s *store.Store, do Loop, news func()) (*Box, error) {
+	b := &Box{store: s, do: do, news: news}
+	stored, err := s.Small(smallName)
+	if len(stored) == 0 || err != nil {
+		return b, err
+	}
+	var entries []Entry
+	if err := json.Unmarshal(stored, &entries); err != nil {
+		return b, err
+	}
+	b.entries = entries
+	return b, nil
+}
+
+// Entries returns the entries, which the caller must not modify.
+func (b *Box) Entries() []Entry { return b.entries }
+
+// Find returns the entry for a proposal or an order, and an account.
+func (b *Box) Find(about, account record.ID) (Entry, bool) {
+	for _, e := range b.entries {
+		if e.concerns(about, account) {
+			return e, true
+		}
+	}
+	return Entry{}, false
+}
+
+// Keep stores a command for the account of owner, which is empty for the user's own, and reports whether it did. It
+// takes only baskets and open votes that are in time, and only during the node's check. It fails if the rules would
+// reject the command now. The argument form becomes [Entry.Form].
+//
+// A vote replaces a waiting one. The lines of a basket are added to those that wait, and if that undoes them all,
+// nothing is left to send.
+func (b *Box) Keep(ctx context.Context, owner string, w wish.Wish, form string) (kept bool, err error) {
+	err = b.do(ctx, func(own *desk.Desk) error {
+		if own.Broken == nil || own.Broken.Code != startCheck {
+			return nil
+		}
+		d, err := own.OnBehalfOf(owner)
+		if err != nil {
+			return err
+		}
+		switch w := w.(type) {
+		case wish.FillBasket:
+			kept, err = b.keepBasket(d, w)
+		case wish.CastBallot:
+			kept, err = b.keepVote(d, w, form)
+		}
+		return err
+	})
+	return kept && err == nil, err
+}
+
+// add stores an entry in place of an earlier one, if the rules allow its command.
+func (b *Box) add(d *desk.Desk, e Entry) error {
+	author := wish.Author{Desk: d.Own()} // these commands need no key until they are signed
+	if _, err := author.Permitted(e.command()); err != nil {
+		return err
+	}
+	return b.save(append(b.without(e), e))
+}
+
+// Discard removes the entry for a proposal or an order if it was refused. The argument owner is as for [Box.Keep].
+func (b *Box) Discard(ctx context.Context, owner string, about record.ID) error {
+	return b.do(ctx, func(d *desk.Desk) error {
+		account, err := d.FindPerson(owner) // the user may no longer be their helper
+		if err != nil {
+			return err
+		}
+		if e, ok := b.Find(about, account.ID); ok && !e.Waits() {
+			return b.save(b.without(e))
+		}
+		return nil
+	})
+}
+
+// Waits reports whether [Box.Sign] has anything to do.
+func (b *Box) Waits() bool { return slices.ContainsFunc(b.entries, Entry.Waits) }
+
+// Sign passes the waiting commands to execute. Each first checks that its terms still hold. The caller must then
+// commit the new records before it handles another input.
+func (b *Box) Sign(execute func(wish.Wish) ([]record.ID, error)) error {
+	var refused []Entry
+	for _, e := range b.entries {
+		if e.Waits() {
+			ids, err := execute(whileUnchanged{e})
+			b.unstored = b.unstored || len(ids) > 0
+			if err == nil {
+				continue
+			}
+			e.Refusal = reason.Of(err)
+		}
+		refused = append(refused, e)
+	}
+	b.entries = refused
+	if b.unstored {
+		return nil
+	}
+	return b.save(refused)
+}
+
+// Take returns what must be stored in the same transaction as the records of [Box.Sign].
+func (b *Box) Take() []store.Small {
+	if !b.unstored {
+		return nil
+	}
+	b.unstored = false
+	return []store.Small{{Name: smallName, Value: encode(b.entries)}}
+}
+
+// without returns a copy of the entries, without the one that has the place of e.
+func (b *Box) without(e Entry) []Entry {
+	return slices.DeleteFunc(slices.Clone(b.entries), func(other Entry) bool {
+		return other.concerns(e.About, e.Account)
+	})
+}
+
+func (b *Box) save(entries []Entry) error {
+	if err := b.store.SetSmall(smallName, encode(entries)); err != nil {
+		return err
+	}
+	b.entries = entries
+	b.news()
+	return nil
+}
+
+func encode(entries []Entry) []byte {
+	encoded, _ := json.Marshal(entries) // plain data cannot fail
+	return encoded
+}

@@ -1,0 +1,151 @@
+package kit
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"coop/crdt/record"
+	"coop/node"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// During a phone's [StartCheck], baskets and open votes go to the node's outbox, which signs them afterwards. Pages
+// say that they are not sent yet. If the node refuses one in the end, Home says why, and its form is filled in again.
+
+// DoOrKeep is like [Visit.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
+// to the outbox instead. Its action must be in [Subject.SkipsStartCheck].
+func (v *Visit) DoOrKeep(w wish.Wish) (kept bool, err error) {
+	if !v.Server.OnPhone() {
+		_, err = v.Do(w)
+		return false, err
+	}
+	if err := v.checkSynced(); err != nil {
+		return false, err
+	}
+	form := maps.Clone(v.PostForm)
+	delete(form, TokenField)
+	delete(form, shownField)
+	ctx := context.WithoutCancel(v.Context())
+	kept, err = v.Backend.Node.Outbox.Keep(ctx, node.Behalf(ctx), w, form.Encode())
+	if err != nil {
+		return false, v.ReadView(func(*api.View) error { return err }) // adds the co-op's names and units
+	}
+	if kept {
+		v.Signed = true // it will be, so the same form must not be sent again
+		return true, nil
+	}
+	v.Backend.awaitStartCheck(ctx) // for a vote that the outbox does not take
+	if _, err := v.CheckShown(v.PostForm[shownField]); err != nil {
+		clear(v.PostForm)
+		return false, err
+	}
+	if _, err := v.Do(w); err != nil {
+		return false, err
+	}
+	return false, v.DiscardRefused()
+}
+
+// DiscardRefused removes the basket or the vote of the posting page from the outbox, if the node has refused it.
+func (v *Visit) DiscardRefused() error {
+	id, err := record.ParseID(v.PathValue("id"))
+	if err != nil || !v.Server.OnPhone() { // the links to an entry have its whole ID
+		return nil
+	}
+	return v.Backend.Node.Outbox.Discard(context.WithoutCancel(v.Context()), node.Behalf(v.Context()), id)
+}
+
+// DiscardUnsent is the action "discard" of a page whose form can go to the outbox.
+func DiscardUnsent(v *Visit) (string, error) {
+	if v.Typed("back") == "/" {
+		return "/", v.DiscardRefused()
+	}
+	return "", v.DiscardRefused()
+}
+
+// outboxItem is an entry of the outbox, as a page shows it.
+type outboxItem struct {
+	node.OutboxEntry
+	Title   string
+	Path    string     // the page with its form
+	Link    string     // the same, for its account
+	Whose   api.Who    // the owner of its account
+	Why     *api.Error // why it was refused, or nil
+	CanSend bool       // whether there is time to send it again
+	IsHere  bool       // whether this is the page with its form
+}
+
+// ReadOutbox finds what the page must say about the outbox.
+func (v *Visit) ReadOutbox(view *api.View) {
+	if !v.Server.OnPhone() || view.State == nil {
+		return
+	}
+	for _, e := range v.Backend.Node.Outbox.Entries() {
+		item := v.describeEntry(view, e)
+		v.outbox = append(v.outbox, item)
+		if !e.Waits() {
+			v.Server.sent.forget(item.Path) // so sending it again is no repeat
+		}
+		if item.IsHere && e.Vote != nil && v.Method == http.MethodGet {
+			v.PostForm = item.ballot()
+		}
+	}
+}
+
+func (v *Visit) describeEntry(view *api.View, e node.OutboxEntry) outboxItem {
+	item := outboxItem{OutboxEntry: e, CanSend: !e.TooLate(view.Desk), Whose: view.People([]record.ID{e.Account})[0]}
+	kind := "proposal"
+	if e.Basket != nil {
+		kind = "order"
+		o, _ := view.State.Orders.Orders.Get(e.About)
+		item.Title = o.Title
+	} else {
+		p, _ := view.State.Proposals.Proposals.Get(e.About)
+		item.Title = view.DisplayTitle(p)
+	}
+	item.Path = v.Server.Site.merged.Things[kind].Path + e.About.String()
+	item.Link = item.Path
+	isShownAccount := e.Account == view.Me.ID
+	if e.Basket != nil && !isShownAccount {
+		item.Link += "?" + ActingField + "=" + e.Account.String()
+	}
+	item.IsHere = isShownAccount && v.PathValue("id") != "" && strings.HasPrefix(item.Path, v.URL.Path)
+	if !e.Waits() {
+		item.Why = view.Error(e.Refusal)
+	}
+	return item
+}
+
+// ballot returns the fields of a vote. After an amendment it has only the reason, because what was ticked may now
+// mean something else.
+func (item outboxItem) ballot() url.Values {
+	if item.Why != nil && item.Why.Code == "outbox/amended" {
+		return url.Values{"do": {"vote"}, "reason": {item.Vote.Reason}}
+	}
+	fields, _ := url.ParseQuery(item.Form) // it was encoded by DoOrKeep
+	return fields
+}
+
+// Outbox returns the entries that the page shows: its own if it has an {id}, and otherwise all.
+func (f Frame) Outbox() (items []outboxItem) {
+	for _, item := range f.outbox {
+		if item.IsHere || f.Path == "/" || f.Path == ConnectPath {
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
+// UnsentChanges returns the number of changes that have not left this phone, whether or not they are signed.
+func (f Frame) UnsentChanges() int {
+	n := f.Status.Kept
+	for _, item := range f.outbox {
+		if item.Waits() {
+			n++
+		}
+	}
+	return n
+}
