@@ -131,6 +131,7 @@ func (a *app) removeIfAsked() {
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	deleteLastHome()
 	a.home.RemoveOnClose()
 	a.network.Stop()
 	a.node.Close()

@@ -8,7 +8,7 @@
 //
 //   - The shell (shell.js) is the only top-level page. It starts the worker and holds its WebRTC connections.
 //   - The worker (node-worker.js) holds a Web Lock, so that only one tab has a node, and runs this program.
-//   - A frame in the shell shows the pages of package web.
+//   - A frame in the shell shows the pages of package web. Until the node runs, another shows a copy of the last Home.
 //   - The service worker (service-worker.js) keeps one verified version of all files. It refuses requests from other
 //     sites, and passes those of the frame through the shell to the worker.
 //

@@ -117,11 +117,18 @@ func (p *phone) kill() {
 // there only the page and its node end.
 func (p *phone) restart() {
 	p.t.Helper()
+	p.reopen()
+	p.awaitState("running")
+}
+
+// reopen is like [phone.restart], but does not wait for the app.
+func (p *phone) reopen() {
+	p.t.Helper()
 	if p.webKit == nil {
 		p.kill()
 		p.start()
 	}
-	p.launch("")
+	p.open(p.appURL)
 }
 
 // launch opens the app, with an invitation code unless that is "", and waits for its first page.
@@ -222,7 +229,8 @@ func try[T any](b *tab, expression string) (value T, err error) {
 }
 
 func inShell(expression string) string {
-	return `(async page => (` + expression + `))(document.querySelector('iframe')?.contentDocument ?? document)`
+	const page = `document.querySelector('iframe:not(#preview)')?.contentDocument ?? document`
+	return `(async page => (` + expression + `))(` + page + `)`
 }
 
 // evaluate is like [try], and ends the test if the expression fails.

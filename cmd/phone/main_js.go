@@ -3,12 +3,14 @@ package main
 import (
 	"log/slog"
 	"os"
+	"runtime/debug"
 	"syscall/js"
 	"time"
 	_ "time/tzdata"
 
 	"coop/node/kvfs"
 	"coop/ui/api"
+	"coop/ui/words"
 )
 
 // version is set by the linker.
@@ -18,7 +20,9 @@ var version = "unknown"
 var shell = js.Global().Get("shell")
 
 func main() {
+	startCollector()
 	useLocalZone()
+	kvfs.BeforeErasing = deleteLastHome
 	if err := kvfs.Mount(); err != nil {
 		fail(err)
 	}
@@ -34,6 +38,28 @@ func main() {
 		}),
 	})
 	select {}
+}
+
+// gcPercent keeps the heap from running far ahead of its contents, because WebAssembly never gives memory back.
+const gcPercent = 50
+
+// startCollector turns on the garbage collector, which node-worker.js has turned off. Nearly all that packages and
+// translations allocate at the start stays in use, so collecting before now would only take time.
+func startCollector() {
+	words.Languages()
+	debug.SetGCPercent(gcPercent)
+}
+
+// deleteLastHome returns once the copy of the last Home page is gone. It must not be called from a [js.Func].
+func deleteLastHome() {
+	deleted := make(chan struct{})
+	onDeleted := js.FuncOf(func(js.Value, []js.Value) any {
+		close(deleted)
+		return nil
+	})
+	defer onDeleted.Release()
+	shell.Call("erasing").Call("then", onDeleted)
+	<-deleted
 }
 
 // fail reports an error after which the app cannot go on, and waits for the shell to end the worker.

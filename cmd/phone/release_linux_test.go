@@ -22,7 +22,7 @@ func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
 	ana, host := newShopWithRules(t, 2), newAppHost(t)
-	old, current := releasedApp(t, "056cc02"), smallestApp.files(t)
+	old, current := releasedApp(t, "056cc02", site.Fastest), smallestApp.files(t)
 	host.change(func() { host.files = old })
 	bo := newPhone(t, host)
 	bo.join(ana, "Bo")
@@ -47,18 +47,28 @@ func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	bo.awaitSame(ana)
 }
 
-// releasedApp builds the app's files from the source of a commit.
-func releasedApp(t *testing.T, commit string) site.Files {
-	source, out := t.TempDir(), filepath.Join(t.TempDir(), "app")
-	err := release.Extract(commit, source)
-	if errors.Is(err, release.ErrNoHistory) {
-		machine.Lacks(t, "%v", err)
+// releasedApp returns the app's files for a commit. It builds them on first use and keeps them in bin/releases.
+func releasedApp(t testing.TB, commit string, effort site.Effort) site.Files {
+	name, arguments := "phone-"+commit, []string{"run", "./cmd/phone", "-version", commit}
+	if effort == site.Fastest {
+		name += "-quick"
+		arguments = append(arguments, "-quick")
 	}
+	out, err := filepath.Abs(filepath.Join(moduleRoot, "bin", "releases", name))
 	check(t, err)
-	build := exec.Command("go", "run", "./cmd/phone", "-version", commit, "-o", out, "-quick")
-	build.Dir = source
-	if printed, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, printed)
+	if _, err := os.Stat(out); err != nil {
+		source, partial := t.TempDir(), out+".partial" // an interrupted build must not leave an app
+		err := release.Extract(commit, source)
+		if errors.Is(err, release.ErrNoHistory) {
+			machine.Lacks(t, "%v", err)
+		}
+		check(t, err)
+		build := exec.Command("go", append(arguments, "-o", partial)...)
+		build.Dir = source
+		if printed, err := build.CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, printed)
+		}
+		check(t, os.Rename(partial, out))
 	}
 	entries, err := os.ReadDir(out)
 	check(t, err)

@@ -94,7 +94,14 @@ type appHost struct {
 func newAppHost(t testing.TB) *appHost {
 	t.Helper()
 	needNetwork(t)
-	h := &appHost{files: appFiles(t)}
+	return newAppHostWith(t, appFiles(t))
+}
+
+// newAppHostWith is like [newAppHost] for any version of the app.
+func newAppHostWith(t testing.TB, files site.Files) *appHost {
+	t.Helper()
+	needNetwork(t)
+	h := &appHost{files: files}
 	listener, err := net.Listen("tcp", hostIP+":0")
 	check(t, err)
 	h.server = &httptest.Server{Listener: listener, Config: &http.Server{

@@ -45,7 +45,8 @@ func TestPhoneShellKeepsAppUsable(t *testing.T) {
 		run  func(*testing.T, *phone, *shop)
 	}{
 		{"manifest", checkManifest}, {"history", checkHistory}, {"files", checkFiles}, {"foreign", checkForeignSite},
-		{"tabs", checkTwoTabs}, {"repair", checkRepair}, {"update", checkUpdate}, {"remove", checkRemoval},
+		{"tabs", checkTwoTabs}, {"erase", checkErasure}, {"repair", checkRepair}, {"update", checkUpdate},
+		{"remove", checkRemoval},
 	} {
 		passed := t.Run(step.name, func(sub *testing.T) {
 			bo.reportTo(sub)
@@ -237,6 +238,9 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	second.open(bo.host.url)
 	second.awaitState("elsewhere")
 	second.screenshot("second-tab")
+	if evaluate[bool](second, `!!document.querySelector('#preview')`) {
+		t.Error("the second tab keeps showing the copy of Home")
+	}
 	if _, err := api.Ask(t.Context(), second.client(), api.StatusR, api.StatusQ{}); err == nil {
 		t.Error("the second tab runs a node too")
 	}
@@ -262,15 +266,36 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	}
 }
 
-// checkRepair takes a piece of the program out of the cache. The next start downloads it again.
-func checkRepair(t *testing.T, bo *phone, _ *shop) {
-	deleted := evaluate[bool](bo.tab, `caches.open((await caches.keys())[0]).then(async cache =>
-		cache.delete((await cache.keys()).findLast(key => key.url.includes('/coop.pack/'))))`)
-	if !deleted {
-		t.Fatal("the cache has no piece of the program")
+// lastHome is an expression for the copy of the last Home page, which is "" if there is none.
+const lastHome = `(await (await caches.match('/last-home'))?.text() ?? '')`
+
+// checkErasure has Ana erase a listing that Bo's last Home has shown, while Bo is on another page.
+func checkErasure(t *testing.T, bo *phone, shop *shop) {
+	listing := shop.do(newOffer("Spare key", "It is under the mat.")).ID.String()
+	bo.awaitSame(shop)
+	bo.visit("/")
+	bo.awaitTrue("the listing in the copy", lastHome+`.includes('Spare key')`)
+	bo.visit("/people")
+	shop.do(wish.Erase{ID: listing})
+	bo.awaitTrue("the end of the copy", lastHome+` === ''`)
+	bo.visit("/")
+	bo.awaitTrue("a new copy", lastHome+` !== ''`)
+	if strings.Contains(evaluate[string](bo.tab, lastHome), "Spare key") {
+		t.Error("the new copy of Home shows the erased listing")
 	}
-	bo.launch("")
-	bo.await("Willow")
+}
+
+// checkRepair takes parts of the program out of the cache. The next start downloads them again.
+func checkRepair(t *testing.T, bo *phone, _ *shop) {
+	for _, part := range []string{"/coop.pack/", "/coop.wasm"} {
+		deleted := evaluate[bool](bo.tab, fmt.Sprintf(`caches.open((await caches.keys())[0]).then(async cache =>
+			cache.delete((await cache.keys()).findLast(key => key.url.includes(%q))))`, part))
+		if !deleted {
+			t.Fatalf("the cache has no %s", part)
+		}
+		bo.launch("")
+		bo.await("Willow")
+	}
 }
 
 // checkUpdate publishes a new version, whose first two downloads fail. It also checks that the language outlasts a restart.
@@ -350,11 +375,16 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 // checkRemoval removes the co-op from the phone, which can then join again.
 func checkRemoval(t *testing.T, bo *phone, shop *shop) {
 	bo.chooseLanguage("English", "Guardar idioma")
+	bo.visit("/")
+	bo.awaitTrue("the copy of Home", lastHome+` !== ''`)
 	bo.visit("/remove")
 	bo.fill("[name=coop]", "Willow")
 	bo.run(`page.querySelector('[name=sure]')?.click()`)
 	bo.press("Remove from this")
 	bo.await("Removed from this")
+	if evaluate[string](bo.tab, lastHome) != "" {
+		t.Error("the copy of Home outlasts the removal")
+	}
 	bo.restart()
 	if path := evaluate[string](bo.tab, `page.location.pathname`); path != "/welcome" {
 		t.Errorf("after the removal, the app opens %s", path)

@@ -16,7 +16,7 @@ Mill Farm,juice,Apple juice,1.00,1 l
 `
 
 // TestPhoneJoinsVotesAndPays follows Bo from the poster to a vote, a basket and a payment. The phone has internet only
-// while it installs the app, and Bo votes with no network at all.
+// while it installs the app, and Bo votes with no network at all. It ends with [orderAndVoteAtOnce].
 func TestPhoneJoinsVotesAndPays(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -109,6 +109,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	if len(payments) != 1 || payments[0].From.Name != "Bo" || payments[0].Amount != "4.40" {
 		t.Errorf("the shop has the payments %+v", payments)
 	}
+	orderAndVoteAtOnce(t, shop, bo)
 	if problems := shop.status().Full.Problems; len(problems) != 0 {
 		t.Errorf("the shop reports %+v", problems)
 	}

@@ -49,7 +49,7 @@ func BenchmarkTargetPhone(b *testing.B) {
 // this week's order.
 func BenchmarkTargetPhoneFoodCoop(b *testing.B) {
 	shop := newShop(b)
-	open, records := addWeeklyOrders(shop, 3*52)
+	open, records := addWeeklyOrders(shop, *weeks)
 	b.ReportMetric(float64(records), "records")
 	p := measureJoining(b, shop)
 	measureStarting(b, p, shop)

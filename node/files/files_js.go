@@ -38,7 +38,10 @@ func Free(string) (uint64, error) { return 0, errors.ErrUnsupported }
 func SyncDir(string) error { return nil }
 
 // Purge makes the contents of deleted and replaced files unrecoverable.
-func Purge() error { return kvfs.Mounted().Purge() }
+func Purge() error {
+	kvfs.BeforeErasing()
+	return kvfs.Mounted().Purge()
+}
 
 func rename(from, to string) error { return os.Rename(from, to) }
 

@@ -3,7 +3,9 @@ package store
 import (
 	"errors"
 	"io"
+	"slices"
 
+	"coop/crdt/record"
 	"coop/node/kv"
 	"coop/node/kvfs"
 )
@@ -35,6 +37,14 @@ func openOn(files *kvfs.FS, dir string) (*Store, error) {
 		return nil, err
 	}
 	return &Store{s}, nil
+}
+
+// Replace overwrites the records at positions, whose bodies have arrived or were erased.
+func (s *Store) Replace(positions []int, rs []*record.Record) error {
+	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.Hollow }) {
+		kvfs.BeforeErasing()
+	}
+	return s.kvStore.Replace(positions, rs)
 }
 
 // OpenFixed returns why. A browser needs no read-only view, because [Open] works

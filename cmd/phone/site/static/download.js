@@ -14,6 +14,7 @@ const version = JSON.parse('{{FILES}}')
 
 const cacheName = 'coop-' + version.id
 const programPath = '/coop.pack' // the host has NAME.gz, and NAME.br if version.br is set
+const modulePath = '/coop.wasm' // only the cache has it
 
 const appHeaders = {
   'Content-Security-Policy':
@@ -65,13 +66,30 @@ async function verify(path, content, sha256) {
 /** @param {Piece} piece */
 const pieceKey = piece => `${programPath}/${piece.sha256}`
 
-/** Tells the node's worker where the program is, after downloading it if the cache lacks any piece. */
+/** Tells the node's worker where the program is, after downloading it if the cache lacks any part. */
 async function describeProgram() {
   const cache = await caches.open(cacheName)
   const held = new Set((await cache.keys()).map(request => new URL(request.url).pathname))
-  if (!version.pieces.every(piece => held.has(pieceKey(piece)))) await downloadProgram(cache)
-  const pieces = version.pieces.map(piece => ({...piece, key: pieceKey(piece)}))
-  return new Response(JSON.stringify({cacheName, pieces}), {headers: appHeaders})
+  const pieces = version.pieces.map(piece => ({key: pieceKey(piece), address: piece.address}))
+  const code = pieces.filter(piece => piece.address === undefined).map(piece => piece.key)
+  const memory = pieces.filter(piece => piece.address !== undefined)
+  const isWhole = held.has(modulePath) && memory.every(piece => held.has(piece.key))
+  if (!isWhole) {
+    await downloadProgram(cache)
+    await joinModule(cache, code)
+  }
+  if (!isWhole || code.some(key => held.has(key))) await Promise.all(code.map(key => cache.delete(key)))
+  return new Response(JSON.stringify({cacheName, modulePath, memory}), {headers: appHeaders})
+}
+
+/**
+ * Stores the verified pieces of the module as one response. Chromium keeps compiled code only beside such a response.
+ * @param {Cache} cache
+ * @param {string[]} keys
+ */
+async function joinModule(cache, keys) {
+  const code = await Promise.all(keys.map(async key => /** @type {Response} */ (await cache.match(key)).blob()))
+  await cache.put(modulePath, new Response(new Blob(code), {headers: {'Content-Type': 'application/wasm'}}))
 }
 
 /**

@@ -1,6 +1,7 @@
 // @ts-check
 // Passes requests to the node and responses back, and does the rest of a browser's network layer: it adds the user's
 // languages, and turns attachments into downloads.
+import {watchHome} from './last-home.js'
 
 /**
  * @typedef {object} NodeRequest
@@ -37,7 +38,9 @@ export function answer(serve, request, port) {
   request.headers.push(['Accept-Language', navigator.languages.join(',')])
   /** @type {{name: string, chunks: BlobPart[]} | undefined} */
   let download
+  const copyHome = watchHome(request)
   const cancel = serve(request, part => {
+    copyHome?.(part)
     if (part.head?.filename) download = {name: part.head.filename, chunks: []}
     if (!download) return port.postMessage(part, part.chunk ? [part.chunk.buffer] : [])
     // Not every browser saves a response from a service worker, so the shell saves it, and only if it is complete.

@@ -1,5 +1,6 @@
 // @ts-check
 // Shows the node's pages in a frame, so that the shell and its node outlive each navigation.
+import {previewScroll, removePreview} from './preview.js'
 import {hideScreen} from './screen.js'
 
 /** @type {HTMLIFrameElement | undefined} */
@@ -21,6 +22,7 @@ export function showPage(path) {
 }
 
 export function removeFrame() {
+  removePreview()
   frame?.remove()
   frame = undefined
 }
@@ -29,8 +31,11 @@ export function removeFrame() {
 function adoptPage() {
   const page = frame?.contentDocument
   if (!frame || !page) return
+  const scrolled = page.location.pathname === '/' ? previewScroll() : 0
+  removePreview()
   frame.style.cssText = ''
   hideScreen()
+  if (scrolled > 0) page.defaultView?.scrollTo({top: scrolled, behavior: 'instant'})
   page.addEventListener('click', redirectLink)
   if (!page.querySelector('meta[name=page]')) return // a photo
   document.title = frame.title = page.title

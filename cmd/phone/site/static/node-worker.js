@@ -3,7 +3,8 @@
 // no longer write. Two nodes on one data directory would sign conflicting records.
 import './wasm_exec.js'
 import {answer} from './exchange.js'
-import {loadProgram} from './program.js'
+import {deleteCopy, keepCopyIn} from './last-home.js'
+import {findProgram, loadProgram} from './program.js'
 
 /**
  * @typedef {object} Node the functions that the Go program provides
@@ -12,6 +13,7 @@ import {loadProgram} from './program.js'
  */
 
 const scope = /** @type {any} */ (self)
+const maxDeletionWait = 5000 // milliseconds; the node must go on even if the browser's cache does not answer
 
 /** @type {(node: Node) => void} */
 let onReady
@@ -26,6 +28,10 @@ addEventListener('unhandledrejection', event => fail(event.reason))
 scope.shell = {
   progress: (/** @type {number} */ done, /** @type {number} */ all) => postMessage({type: 'progress', done, all}),
   opened: () => postMessage({type: 'opened'}),
+  erasing() {
+    postMessage({type: 'erasing'})
+    return Promise.race([deleteCopy(), new Promise(resolve => setTimeout(resolve, maxDeletionWait))])
+  },
   erased: () => postMessage({type: 'erased'}),
   ready(/** @type {Node} */ node) {
     onReady(node)
@@ -40,9 +46,11 @@ async function runProgram() {
     O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DIRECTORY: 65536,
   }
   const go = new scope.Go()
-  go.env = {GOGC: '50'} // WebAssembly never gives memory back, so the heap must not run far ahead of its contents
+  go.env = {GOGC: 'off'} // until the program has been initialized
   go.exit = (/** @type {number} */ status) => fail(`the node exited with status ${status}`)
-  await go.run(await loadProgram(go.importObject))
+  const program = await findProgram()
+  keepCopyIn(program.cacheName)
+  await go.run(await loadProgram(program, go.importObject))
 }
 
 onmessage = async ({data, ports}) => {

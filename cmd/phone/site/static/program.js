@@ -1,5 +1,5 @@
 // @ts-check
-// Loads the program from the pieces that the service worker has stored.
+// Loads the program that the service worker has stored.
 
 /**
  * @typedef {object} Piece see Piece in the Go package site/pack
@@ -7,29 +7,34 @@
  * @property {number} size
  * @property {number} packed
  * @property {number} [address]
+ *
+ * @typedef {object} Program
+ * @property {string} cacheName the cache of this version
+ * @property {string} modulePath
+ * @property {{key: string, address: number}[]} memory the pieces of the memory with which the program starts
  */
 
 /**
+ * Asks the service worker where the program is.
+ * @returns {Promise<Program>}
+ */
+export const findProgram = async () => (await fetch('/coop.pack')).json()
+
+/**
  * Compiles the module, and fills its memory.
+ * @param {Program} program
  * @param {WebAssembly.Imports} imports
  */
-export async function loadProgram(imports) {
-  /** @type {{cacheName: string, pieces: (Piece & {key: string})[]}} */
-  const {cacheName, pieces} = await (await fetch('/coop.pack')).json()
-  const cache = await caches.open(cacheName)
-  const stored = await Promise.all(pieces.map(async ({key, address}) => {
-    const response = await cache.match(key)
-    if (!response) throw new Error('a piece of the program is missing')
-    return {address, response}
-  }))
-  const code = stored.filter(piece => piece.address === undefined).map(piece => piece.response.blob())
-  const module = new Response(new Blob(await Promise.all(code)), {headers: {'Content-Type': 'application/wasm'}})
-  const {instance} = await WebAssembly.instantiateStreaming(module, imports)
+export async function loadProgram({cacheName, modulePath, memory: pieces}, imports) {
+  // Chromium reuses compiled code only if the response comes straight from fetch.
+  const {instance} = await WebAssembly.instantiateStreaming(fetch(modulePath), imports)
   const memory = new Uint8Array(/** @type {WebAssembly.Memory} */ (instance.exports.mem).buffer)
-  for (const {address, response} of stored) {
-    if (address === undefined) continue
+  const cache = await caches.open(cacheName)
+  const responses = await Promise.all(pieces.map(({key}) => cache.match(key)))
+  for (const [i, response] of responses.entries()) {
+    if (!response) throw new Error('a piece of the program is missing')
     const content = await response.arrayBuffer()
-    memory.set(new Uint8Array(content), address)
+    memory.set(new Uint8Array(content), pieces[i].address)
     content.transfer?.(0) // frees it without waiting for the garbage collector
   }
   return instance

@@ -14,11 +14,26 @@ const element = selector => /** @type {HTMLElement} */ (document.querySelector(s
  * Returns a sentence in the language of the latest page, or else in the phone's language.
  * @param {Sentence} key
  */
-function say(key) {
+export function say(key) {
   const wanted = [localStorage.getItem('language') ?? '', ...navigator.languages].map(tag => tag.split('-')[0])
   const language = wanted.find(tag => languages.includes(tag)) ?? languages[0]
   document.documentElement.lang = language
   return sentences[key][languages.indexOf(language)]
+}
+
+/** @type {[Intl.RelativeTimeFormatUnit, number][]} in milliseconds, the largest first */
+const timeUnits = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000]]
+
+/**
+ * Returns a sentence such as "Last updated 2 hours ago".
+ * @param {number} time in Unix milliseconds
+ */
+export function describeAge(time) {
+  const age = Date.now() - time, sentence = say('updatedText')
+  const [unit, length] = timeUnits.find(([, length]) => age >= length) ?? []
+  if (!unit || !length) return say('justUpdatedText')
+  const format = new Intl.RelativeTimeFormat(document.documentElement.lang)
+  return sentence.replace('{0}', format.format(-Math.floor(age / length), unit))
 }
 
 /** @param {Action} action */
@@ -43,6 +58,14 @@ export function showScreen(title, {text, busy, actions = [], details = ''} = {})
   element('details').hidden = !details
   element('summary').textContent = say('details')
   element('details p').textContent = details
+}
+
+/**
+ * Sets the text below the title while the node starts.
+ * @param {string} text
+ */
+export function explainStart(text) {
+  element('#explanation').textContent = text
 }
 
 export function hideScreen() {

@@ -18,6 +18,9 @@ export const sentences = {
     'Comprueba tu conexión a internet y el espacio libre del teléfono, y vuelve a intentarlo.',
   ],
   starting: ['Starting Coop', 'Coop wird gestartet', 'Iniciando Coop'],
+  updatedText: ['Last updated {0}', 'Zuletzt aktualisiert {0}', 'Última actualización: {0}'],
+  justUpdatedText: ['Last updated just now', 'Gerade eben aktualisiert', 'Última actualización: hace un momento'],
+  openingText: ['That page opens in a moment', 'Die Seite öffnet sich gleich', 'La página se abrirá en un momento'],
   elsewhere: [
     'Coop is open in another tab', 'Coop ist in einem anderen Tab geöffnet', 'Coop está abierto en otra pestaña',
   ],

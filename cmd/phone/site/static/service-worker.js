@@ -59,8 +59,17 @@ async function route(request) {
     return appFile(url.pathname)
   }
   if (request.mode !== 'navigate' && url.pathname === programPath) return describeProgram()
+  if (request.mode !== 'navigate' && url.pathname === modulePath) return stored(modulePath)
   if (!request.referrer.startsWith(location.origin + '/')) return refuse()
+  if (url.pathname === copyPath) return stored(copyPath)
   return url.pathname.startsWith('/static/') ? pageAsset(request) : askNode(request)
+}
+
+const copyPath = '/last-home' // see last-home.js
+
+/** @param {string} path */
+async function stored(path) {
+  return await caches.match(path, {cacheName}) ?? new Response('', {status: 404})
 }
 
 function refuse() {

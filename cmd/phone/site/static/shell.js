@@ -4,6 +4,7 @@
 import {lastPath, removeFrame, saveFile, showPage} from './frame.js'
 import {install, switchVersion, watchForUpdates} from './install.js'
 import {servePipes} from './pipe.js'
+import {removePreview, showPreview} from './preview.js'
 import {hideNotice, showNotice, showProgress, showScreen} from './screen.js'
 
 /**
@@ -19,6 +20,10 @@ const remember = (/** @type {string} */ choice) => () => localStorage.setItem(ch
 let worker
 /** Whether the worker has the lock. */
 let hasNode = false
+/** Whether the node answers requests. */
+let isReady = false
+/** The page that the user has chosen while the node was starting, or "". */
+let chosenPath = ''
 /** Whether the node has keys, and so something to lose. */
 let hasKeys = false
 /** @type {Event & {prompt?: () => void} | undefined} the browser's offer to install the app */
@@ -54,6 +59,7 @@ function showFailure(details) {
 
 /** @param {() => void} onUseHere */
 function showElsewhere(onUseHere) {
+  removePreview() // the other tab may erase what it shows
   showScreen('elsewhere', {text: 'elsewhereText', actions: [['useHere', onUseHere]]})
 }
 
@@ -71,7 +77,7 @@ const claimRequests = () => navigator.serviceWorker.controller?.postMessage({typ
 const workerEvents = {
   waiting: () => showElsewhere(askForNode),
   async locked() {
-    showScreen('starting', {busy: true})
+    if (document.body.dataset.state !== 'starting') showScreen('starting', {busy: true})
     await switchVersion()
     if (!worker) return
     hasNode = true
@@ -80,7 +86,11 @@ const workerEvents = {
     worker.postMessage({type: 'start', pipes}, [pipes])
   },
   progress: ({done, all}) => showProgress(done / all),
-  ready: () => location.hash ? enter() : showPage(lastPath()),
+  ready() {
+    isReady = true
+    if (location.hash) enter()
+    else showPage(chosenPath || lastPath())
+  },
   entered: ({path}) => showPage(path),
   download: ({file}) => saveFile(file),
   opened() {
@@ -88,6 +98,7 @@ const workerEvents = {
     offerInstallation()
     keepStorage()
   },
+  erasing: removePreview,
   erased() {
     hasKeys = false
     localStorage.clear()
@@ -95,6 +106,15 @@ const workerEvents = {
     hideNotice('evictableText')
   },
   failed: ({why}) => showFailure(why),
+}
+
+/**
+ * Opens a page as soon as the node is ready.
+ * @param {string} path
+ */
+function choosePage(path) {
+  chosenPath = path
+  if (isReady) showPage(path)
 }
 
 function enter() {
@@ -164,7 +184,10 @@ function run() {
   })
   addEventListener('appinstalled', () => { if (hasKeys) keepStorage() })
   watchForUpdates()
-  if (!sessionStorage.getItem('released')) return startWorker()
+  if (!sessionStorage.getItem('released')) {
+    if (!location.hash && lastPath() === '/') showPreview(choosePage)
+    return startWorker()
+  }
   sessionStorage.removeItem('released')
   showElsewhere(() => {
     startWorker()
