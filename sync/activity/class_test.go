@@ -34,5 +34,7 @@ func TestClassesSurviveCaches(t *testing.T) {
 func (w *world) demote(who record.ID) {
 	w.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Users"}),
 		proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Investors", NoVote: true}))
-	w.decide(proposal.Effect{Kind: proposal.EffectClassDemote, Member: who, Name: "Investors"})
+	// Nobody can propose their own demotion.
+	others := slices.DeleteFunc(slices.Clone(w.People().Voters()), func(id record.ID) bool { return id == who })
+	w.decideAs(oneOf(w, others...), proposal.Effect{Kind: proposal.EffectClassDemote, Member: who, Name: "Investors"})
 }

@@ -321,8 +321,13 @@ func motion(effects []proposal.Effect) proposal.Terms {
 
 // decide has a voter propose the effects, even if that will be rejected, and everyone vote for them.
 func (w *world) decide(effects ...proposal.Effect) {
+	w.decideAs(oneOf(w, w.State().People.Voters()...), effects...)
+}
+
+// decideAs is like decide with a given author.
+func (w *world) decideAs(author record.ID, effects ...proposal.Effect) {
 	s := w.State()
-	a := w.actorFor(s, oneOf(w, s.People.Voters()...))
+	a := w.actorFor(s, author)
 	if a == nil {
 		return
 	}
