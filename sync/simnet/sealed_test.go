@@ -1,6 +1,7 @@
 package simnet
 
 import (
+	"slices"
 	"testing"
 	"testing/cryptotest"
 	"time"
@@ -8,9 +9,11 @@ import (
 	"coop/internal/tier"
 )
 
+// runSealing runs the seeds, and up to ten more until each way of getting or lacking a key has occurred.
 func runSealing(t *testing.T, first, last uint64) {
 	var sum [4]int
-	for seed := first; seed <= last; seed++ {
+	isTame := func() bool { return slices.Contains(sum[:], 0) }
+	for seed := first; seed <= last || (isTame() && seed <= last+10); seed++ {
 		cryptotest.SetGlobalRandom(t, seed) // the IDs of records depend on their ciphertexts
 		w := New(Config{Seed: seed, Nodes: 6, Active: 2 * time.Minute, Days: 5, Sealing: true, Idle: seed%4 == 0})
 		if err := w.Run(); err != nil {
@@ -23,7 +26,7 @@ func runSealing(t *testing.T, first, last uint64) {
 			sum[i] += n
 		}
 	}
-	if min(sum[0], sum[1], sum[2], sum[3]) == 0 {
+	if isTame() {
 		t.Errorf("the simulation is too tame: %v", sum)
 	}
 }
