@@ -196,21 +196,24 @@ func addMinutesSentence(v *View, p *MinutesPart, label *reason.Reason, value *Sa
 }
 
 // dateAndTime formats a time for a document that is kept, where "today" would soon be wrong.
-func dateAndTime(at time.Time) string { return at.Local().Format("2006-01-02 15:04 MST") }
+func (v *View) dateAndTime(at time.Time) string {
+	at = at.Local()
+	return v.language.SpellDate(at.Format(time.DateOnly)) + at.Format(" 15:04 MST")
+}
 
 func minutesHead(v *View, m Meeting) (p MinutesPart) {
 	addMinutesFact(v, &p, reason.New("meeting/label-coop"), v.State.People.Name)
 	addMinutesFact(v, &p, reason.New("meeting/label-board"), m.Board)
-	addMinutesFact(v, &p, reason.New("meeting/label-date"), dateAndTime(m.Start))
+	addMinutesFact(v, &p, reason.New("meeting/label-date"), v.dateAndTime(m.Start))
 	if edition.Of(v.State.People).Decisions.MeetingVotes {
-		addMinutesFact(v, &p, reason.New("room/label-end"), dateAndTime(m.End))
+		addMinutesFact(v, &p, reason.New("room/label-end"), v.dateAndTime(m.End))
 	}
 	addMinutesFact(v, &p, reason.New("meeting/label-place"), m.Place)
-	addMinutesFact(v, &p, reason.New("meeting/label-called"), m.Caller.Name+", "+dateAndTime(m.Called))
+	addMinutesFact(v, &p, reason.New("meeting/label-called"), m.Caller.Name+", "+v.dateAndTime(m.Called))
 	for _, c := range m.Changes {
-		when := dateAndTime(c.Time)
+		when := v.dateAndTime(c.Time)
 		if c.MovedFrom != nil {
-			when = v.localize(reason.New("room/moved-from", when, dateAndTime(*c.MovedFrom))).Text
+			when = v.localize(reason.New("room/moved-from", when, v.dateAndTime(*c.MovedFrom))).Text
 		}
 		addMinutesFact(v, &p, reason.New("room/label-changed"), when)
 	}
@@ -486,7 +489,7 @@ func minutesSignatures(v *View, m Meeting) MinutesPart {
 	p := MinutesPart{Heading: v.label(reason.New("meeting/signatures"))}
 	for _, s := range m.Signatures {
 		if !s.Outdated {
-			signed := s.By.Name + ", " + dateAndTime(s.Time) + ", " + s.Record.Short()
+			signed := s.By.Name + ", " + v.dateAndTime(s.Time) + ", " + s.Record.Short()
 			addMinutesFact(v, &p, reason.New("meeting/label-signed"), signed)
 		}
 	}

@@ -28,7 +28,7 @@ type PaperForm struct {
 }
 
 func newPaperForm(v *View, m meeting.Meeting, heading *reason.Reason) PaperForm {
-	occasion := reason.New("paper/occasion", v.State.People.Name, m.Title, dateAndTime(time.UnixMilli(m.Start)))
+	occasion := reason.New("paper/occasion", v.State.People.Name, m.Title, v.dateAndTime(time.UnixMilli(m.Start)))
 	return PaperForm{Meeting: v.meetingSummary(m), Occasion: v.localize(occasion).Text, Heading: v.label(heading)}
 }
 

@@ -98,7 +98,7 @@ func (p *minutedPoll) dateStatus(then *View) {
 	if p.item.Stage == "counted" {
 		row, _ := then.State.Proposals.Proposals.Get(p.id)
 		_, closing, _ := then.ItemTimes(row)
-		addMinutesFact(then, &p.part, label, then.label(reason.New("room/was-provisional", dateAndTime(closing))))
+		addMinutesFact(then, &p.part, label, then.label(reason.New("room/was-provisional", then.dateAndTime(closing))))
 	}
 }
 
@@ -247,7 +247,7 @@ func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) 
 	}
 	slices.SortStableFunc(dated, func(a, b addendum) int { return a.time.Compare(b.time) })
 	for _, a := range dated {
-		a.part.Heading = v.label(reason.New("meeting/addendum", dateAndTime(a.time))) + ": " + a.part.Heading
+		a.part.Heading = v.label(reason.New("meeting/addendum", v.dateAndTime(a.time))) + ": " + a.part.Heading
 		all = append(all, a.part)
 	}
 	return all

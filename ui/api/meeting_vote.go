@@ -252,30 +252,30 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 	noticeEnd, closing, requested := i.ItemTimes(i.p)
 	switch s := i.State.Proposals; {
 	case i.poll.Procedure.InRoom && i.item.Demanded != record.ID{}:
-		return "counted", reason.New("room/next-refer", dateAndTime(closing), s.DemandsToRefer(i.p))
+		return "counted", reason.New("room/next-refer", i.dateAndTime(closing), s.DemandsToRefer(i.p))
 	case i.poll.Procedure.InRoom && s.Provisional(i.poll) && i.poll.Declared.Applies && !i.poll.Procedure.Secret:
-		return "counted", reason.New("room/next-absentees", dateAndTime(closing), i.item.DemandsNeeded)
+		return "counted", reason.New("room/next-absentees", i.dateAndTime(closing), i.item.DemandsNeeded)
 	case i.poll.Procedure.InRoom:
-		return "counted", reason.New("room/next-demands", dateAndTime(closing), i.item.DemandsNeeded)
+		return "counted", reason.New("room/next-demands", i.dateAndTime(closing), i.item.DemandsNeeded)
 	case i.isSealed(i.poll) && !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", nil // see [SecretPoll.Progress]
 	case i.VotingStopped(i.p) || !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", reason.New("room/next-tellers")
 	case i.unconfirmed():
 		signed := len(s.Supporters(i.State.People, i.p))
-		return "voting", reason.New("board/next-signatures", i.poll.Procedure.Bar.Least, dateAndTime(closing), signed)
+		return "voting", reason.New("board/next-signatures", i.poll.Procedure.Bar.Least, i.dateAndTime(closing), signed)
 	case s.Suspended(i.poll):
-		return "voting", reason.New("room/next-suspended", dateAndTime(closing))
+		return "voting", reason.New("room/next-suspended", i.dateAndTime(closing))
 	case requested && i.poll.Conduct.Applies:
-		return "voting", reason.New("room/next-provisional", dateAndTime(noticeEnd))
+		return "voting", reason.New("room/next-provisional", i.dateAndTime(noticeEnd))
 	case requested:
-		return "voting", reason.New("room/next-notice", dateAndTime(noticeEnd))
+		return "voting", reason.New("room/next-notice", i.dateAndTime(noticeEnd))
 	case i.item.Count.Agreed() || !i.State.Proposals.Meetings.Has(i.poll.Meeting):
-		return "voting", reason.New("room/next-ballots", dateAndTime(closing))
+		return "voting", reason.New("room/next-ballots", i.dateAndTime(closing))
 	case i.item.Close.Agreed():
 		return "waiting", reason.New("room/next-early")
 	case noticeEnd.UnixMilli() > i.p.ClosesAt && !i.poll.BoardItem(i.p):
-		return "waiting", reason.New("room/next-notice", dateAndTime(noticeEnd))
+		return "waiting", reason.New("room/next-notice", i.dateAndTime(noticeEnd))
 	}
 	return "waiting", nil
 }

@@ -116,7 +116,7 @@ func (g *generalMeeting) callAndMove() (start time.Time) {
 	g.press("Change the date or agenda")
 	g.fill("Date", start.Format(time.DateOnly))
 	g.press("Send new notice", "Moved from")
-	g.press("Print or email the notice", start.Format(time.DateOnly), "A new freezer", "Ana, Goran")
+	g.press("Print or email the notice", start.Format("2 January 2006"), "A new freezer", "Ana, Goran")
 	g.visit(g.farah, "/news")
 	webtest.AwaitMainText(g.t, g.ctx, "changed the notice")
 	return start

@@ -148,7 +148,7 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	next := c.do(c.bo, wish.CallMeeting{Title: "Again", Start: "2099-01-05 23:00", End: "01:00", Agenda: "Cook", Secretary: "Ana"})
 	dee.Post("/items/"+c.election, "do", "postpone", "meeting", next)
 	c.do(c.bo, wish.MoveMeeting{Meeting: next, Start: "2099-01-12 23:00", Agenda: "Cook and cake"})
-	webtest.CheckPageTexts(t, chi, "/meetings/"+next+"/notice", "Proposal: Cook", "Chi, Dee", "2099-01-13 01:00", "Cook and cake")
+	webtest.CheckPageTexts(t, chi, "/meetings/"+next+"/notice", "Proposal: Cook", "Chi, Dee", "13 January 2099 01:00", "Cook and cake")
 	c.bo.Refuses(wish.PostponeItem{Proposal: c.election, Meeting: next}, "room/postponed")
 }
 
