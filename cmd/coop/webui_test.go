@@ -351,6 +351,7 @@ func TestBrowserSwitchesBetweenAccounts(t *testing.T) {
 	s.visit(address.RequestURI())
 	s.wantText("You can close this window at any time")
 	s.visit("/computer")
+	s.press("Your co-ops")
 	s.press("Switch or add a co-op")
 	s.press("Add a co-op or person")
 	s.wantText("Create a co-op", "This computer is already used for a co-op")

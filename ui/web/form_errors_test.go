@@ -92,6 +92,7 @@ func TestErrorsTakeTheFocus(t *testing.T) {
 		}))
 		for _, at := range []string{"/computer", "/computer#leave-h"} {
 			webtest.Run(t, ctx, webtest.Navigate("about:blank"), webtest.Navigate(a.BaseURL+at),
+				chromedp.Focus(chromedp.CSS("details:has(#name) > summary")), chromedp.KeyEvent(" "),
 				chromedp.SendKeys(chromedp.CSS("#name"), ","), chromedp.Focus(chromedp.CSS(`button[value="rename"]`)),
 				chromedp.KeyEvent(" "), // a click would miss while the page scrolls
 				chromedp.WaitVisible(chromedp.CSS("#errors")), chromedp.WaitVisible(chromedp.CSS("#errors:focus")),
