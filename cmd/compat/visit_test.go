@@ -26,12 +26,21 @@ func TestPagesRemain(t *testing.T) {
 		}
 		for home, was := range released {
 			for path, status := range visitPages(l, home, slices.Collect(maps.Keys(was))) {
-				if status != was[path] {
+				if status != statusToday(home, path, was[path]) {
 					t.Errorf("%s: %s answered %d and now answers %d", home, path, was[path], status)
 				}
 			}
 		}
 	})
+}
+
+// statusToday returns the status that a released page must have now. The page of the menus needed rules 3, and now
+// also leads to what a co-op with rules 2 can set up. See docs/reference/releases.md.
+func statusToday(home, path string, released int) int {
+	if path == "/manage/menus" && slices.Contains(secondHomes, home) {
+		return http.StatusOK
+	}
+	return released
 }
 
 // liveRoutes answer from the network, the process or today's date, or with a compressed file. Only their statuses are
