@@ -405,6 +405,7 @@ func checkRemoval(t *testing.T, bo *phone, shop *shop) {
 // chooseLanguage changes the language in the settings. save is the button's label in the current language.
 func (p *phone) chooseLanguage(name, save string) {
 	p.t.Helper()
+	p.visit("/") // from the settings themselves, a fragment would load no page
 	p.visit("/settings#language")
 	p.tap(name)
 	p.press(save)
