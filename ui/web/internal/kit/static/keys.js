@@ -7,8 +7,8 @@ let sequenceStart = -sequenceTimeout
 const visible = element => element.checkVisibility?.() ?? element.offsetParent !== null
 
 const step = by => {
-  const items = [...document.querySelectorAll('main :is(li h2, li h3, li, td) > a, main li .name')]
-    .filter(visible)
+  const items = [...document.querySelectorAll('main :is(li h2, li h3, li, .rows li > div, td) > a, main li .name')]
+    .filter(link => visible(link) && !link.closest('nav'))
   const at = items.indexOf(document.activeElement)
   items[at < 0 ? (by > 0 ? 0 : items.length - 1) : at + by]?.focus()
 }
