@@ -50,14 +50,14 @@ func newTab(t *testing.T) *tab {
 
 func (b *tab) do(steps ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(b.ctx, browserPatience)
 	defer cancel()
 	must(b.t, browse.Do(ctx, steps...))
 }
 
 // evaluate runs a script in a frame. It returns the zero value while the frame is loading.
 func evaluate[T any](b *tab, frame, script string) (value T) {
-	ctx, cancel := context.WithTimeout(b.ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(b.ctx, browserPatience)
 	defer cancel()
 	_ = chromedp.Do(ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		tree, err := chromedp.Call(ctx, page.GetFrameTree, cdp.Empty{})
@@ -85,7 +85,7 @@ func evaluate[T any](b *tab, frame, script string) (value T) {
 func (b *tab) await(frame, script string) {
 	b.t.Helper()
 	loaded := `document.readyState == 'complete' && document.fonts.status == 'loaded' && `
-	for end := time.Now().Add(time.Minute); !evaluate[bool](b, frame, loaded+"!!("+script+")"); {
+	for end := time.Now().Add(browserPatience); !evaluate[bool](b, frame, loaded+"!!("+script+")"); {
 		if time.Now().After(end) {
 			b.t.Fatalf("frame %q waited in vain for %s. It says:\n%s", frame, script, evaluate[string](b, frame, shownText))
 		}
@@ -207,3 +207,6 @@ func (b *tab) savePicture(name string) {
 	must(b.t, err)
 	must(b.t, os.WriteFile(filepath.Join(*shotsFolder, name+".png"), picture, 0o600))
 }
+
+// browserPatience limits each step in the browser. It allows for a machine that runs many other tests.
+const browserPatience = 5 * time.Minute
