@@ -350,8 +350,7 @@ func TestBrowserSwitchesBetweenAccounts(t *testing.T) {
 	s := &browserTab{t: t, tab: startBrowser(t), host: address.Host}
 	s.visit(address.RequestURI())
 	s.wantText("You can close this window at any time")
-	s.visit("/computer")
-	s.press("Your co-ops")
+	s.visit("/computer#other-coops")
 	s.press("Switch or add a co-op")
 	s.press("Add a co-op or person")
 	s.wantText("Create a co-op", "This computer is already used for a co-op")
