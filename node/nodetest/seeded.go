@@ -15,7 +15,8 @@ var seededTime = time.Date(2027, 1, 12, 12, 0, 0, 0, time.UTC)
 
 // FoundSeeded is like [Found], but the keys follow from a seed and the time is fixed, so the co-op's ID is the same in
 // every run. Its node does not run until [House.Anything] or [House.Busy] has added records, which are then the same
-// too. It replaces the source of crypto/rand for the rest of the test, which must not be parallel.
+// too. It replaces the source of crypto/rand for the rest of the test, which must not be parallel. Close other houses
+// first: a running node draws from that source at unpredictable times.
 func FoundSeeded(t *testing.T, seed uint64, who string, units ...string) *House {
 	t.Helper()
 	return FoundSeededWith(t, seed, start.FoundAs{Name: "Willow Street", As: who, Device: "laptop", Units: units})

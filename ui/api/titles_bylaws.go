@@ -15,7 +15,7 @@ func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
 		return networkTitle(proposal.BodyOf[network.Terms](e))
 	}
 	if says.Code == "does/budget-open" {
-		return &reason.Reason{Code: "sets/budget", Args: says.Args}
+		return reason.New("sets/budget", reason.Amount{N: e.Amount, Unit: e.Unit}, e.Text)
 	}
 	if says.Code != "does/bylaw" {
 		return says

@@ -17,10 +17,12 @@ import (
 func TestSeededCoopsRepeat(t *testing.T) {
 	tier.Long(t)
 	generate := func(seed uint64) []record.ID {
-		return slices.Concat(
-			nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro").Busy(2, 120),
-			nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro").Anything(2, 40),
-		)
+		busy := nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro")
+		ids := busy.Busy(2, 120)
+		busy.Close()
+		random := nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro")
+		defer random.Close()
+		return append(ids, random.Anything(2, 40)...)
 	}
 	if !slices.Equal(generate(1), generate(1)) {
 		t.Error("one seed gave two different co-ops")
