@@ -9,6 +9,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/tier"
 )
 
 // signsAlone has an officer sign the minutes, and commits that without telling anyone.
@@ -188,5 +189,45 @@ func TestCommitteeCannotFillTheBoardsPost(t *testing.T) {
 		if !c.replaced {
 			equal(t, "the effect", b.ana.proposal(rival).Failed[0].Code, "board/others-post")
 		}
+	}
+}
+
+// TestChangedSecretVoteApprovesNoMoney has Fay change the third yes of three, and Dee vote for the first time. The
+// officers hear of neither.
+func TestChangedSecretVoteApprovesNoMoney(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		rules  int64
+		budget bool
+		want   proposal.Status
+		count  proposal.Count
+	}{
+		"budget":          {member.Rules, true, rejected, proposal.Count{Yes: 2, No: 2}},
+		"no money":        {member.Rules, false, passed, proposal.Count{Yes: 3, No: 1}},
+		"budget, rules 6": {6, true, passed, proposal.Count{Yes: 3, No: 1}},
+	} {
+		b := newBoardroomIn(t, c.rules)
+		work := b.withTrustees()
+		effects := []proposal.Effect{byBoard}
+		if c.budget {
+			effects = append(effects, proposal.Effect{Kind: proposal.EffectBudget, Unit: "euro", Amount: 400})
+		}
+		id := b.secretPoll(proposal.Terms{Type: tally.TypeSimple, Meeting: b.at}, effects...)
+		for _, d := range []*testDevice{b.bo, b.cy, b.fay} {
+			d.seals(id, d.id(), yes)
+		}
+		b.gus.seals(id, b.gus.id(), no)
+		b.settle()
+		b.fay.seals(id, b.fay.id(), no)
+		b.dee.seals(id, b.dee.id(), yes)
+		commitAll(b.ana.pull(b.fay, b.dee))
+		for _, officer := range []*testDevice{b.bo, b.cy} {
+			b.atHome(officer, proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: 1})
+		}
+		b.settle()
+		work()
+		equal(t, name, b.ana.proposal(id).Status, c.want)
+		equal(t, name+": the count", b.ana.proposal(id).Count, c.count)
 	}
 }

@@ -61,6 +61,22 @@ func (c sitting) fixSigners() {
 	c.boardSigners.Put(c.p.ID, signers)
 }
 
+// changedSecretBallots returns the encrypted ballots that count although the officers may have seen only an earlier one
+// by their director. On an item that needs signatures, its yes votes are those signatures, and no rule can tell which
+// was taken back. The officers have seen no result, and the turnout stays as they saw it.
+func (c sitting) changedSecretBallots(seen func(record.ID) bool) (ids []record.ID) {
+	if !c.people.Has(member.BoardConsents) || !c.poll.Procedure.Secret || !c.needsSignatures() {
+		return nil
+	}
+	for _, director := range c.p.Voters {
+		b, _ := c.Ballots.Get(BallotKey{Proposal: c.p.ID, Voter: director})
+		if slices.ContainsFunc(b.Votes, func(v Vote) bool { return seen(v.ID) }) {
+			ids = append(ids, b.Votes[len(b.Votes)-1].ID)
+		}
+	}
+	return ids
+}
+
 // addSigner counts a director's ballot on a concluded item as a signature, if it is in favour of the latest text.
 func (s *State) addSigner(poll Poll, director record.ID, v Vote) {
 	signers, fixed := s.boardSigners.Get(poll.ID)

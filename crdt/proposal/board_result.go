@@ -179,7 +179,12 @@ func (c *sitting) settle(seen func(record.ID) bool) {
 	if !c.poll.Board.Applies || c.poll.Declared.Fixed {
 		return
 	}
-	c.editBallots(func(v *Vote) { v.Late = v.Late || !seen(v.ID) })
+	changed := c.changedSecretBallots(seen)
+	c.editBallots(func(v *Vote) {
+		if !slices.Contains(changed, v.ID) {
+			v.Late = v.Late || !seen(v.ID)
+		}
+	})
 	c.fixSigners()
 	out := c.poll.Board.Declined(seen)
 	for _, option := range c.poll.departed(c.people) {
