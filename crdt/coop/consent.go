@@ -9,6 +9,7 @@ import (
 	"coop/crdt/hours"
 	"coop/crdt/internal/consent"
 	"coop/crdt/member"
+	"coop/crdt/network"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -36,6 +37,7 @@ var bindings = map[string]binding{
 	bank.KindReview:          bound[bank.AnswerBody]{terms: correctionTerms},
 	bank.KindConsent:         bound[bank.AnswerBody]{terms: correctionTerms},
 	fund.KindJournalAnswer:   bound[fund.AnswerBody]{terms: journalTerms},
+	network.KindRequest:      bound[network.RequestBody]{terms: outsideAccountTerms},
 }
 
 // bound is the [binding] of a body B, which has a field Shown.

@@ -18,7 +18,7 @@ var unbound = map[string]string{
 		ledger/instalment ledger/transfer meeting/sign member/admit member/change order/answer order/basket order/lines
 		order/settle wage/enter
 		order/standing outside/book outside/payout period/sign poll/amend proxy/set room/amend room/roll
-		order/collect ledger/once network/request
+		order/collect ledger/once
 		seat/reseat share/buy shelf/take shift/confirm shift/join year/sign meeting/addendum room/witness ledger/dated`,
 	"it is signed only on committed state, or wraps a kind of this table": `secret/cast helper/act`,
 	"it refuses or withdraws, which counts whatever has changed": `

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/fund"
 	"coop/crdt/hours"
 	"coop/crdt/internal/consent"
+	"coop/crdt/network"
 	"coop/crdt/reason"
 )
 
@@ -66,4 +67,14 @@ func journalTerms(a *Acts, b fund.AnswerBody) (terms []consent.Term) {
 		terms = append(terms, consent.NewTerm(j.ID, reason.Amount{N: l.Amount + j.Charges[i].Total(), Unit: l.Unit}))
 	}
 	return terms
+}
+
+// outsideAccountTerms has the account that would pay a delegate's request, and the unit of its amount.
+func outsideAccountTerms(a *Acts, b network.RequestBody) []consent.Term {
+	link, linked := a.Network.Link()
+	if !linked {
+		return nil
+	}
+	amount := reason.Amount{N: b.Amount, Unit: link.Terms.Unit}
+	return []consent.Term{consent.NewTerm(link.Decision, amount, link.Account)}
 }

@@ -201,3 +201,30 @@ func TestNetworkVoteStatesTheUnit(t *testing.T) {
 	m.do(m.bo, network.KindFinish, returning(sent))
 	m.effectFails(inEuros, "outside/unit")
 }
+
+// TestNetworkRequestCountsOnlyForTheAccountItWasSignedFor has Bo request 500 without knowing of a vote on the link.
+func TestNetworkRequestCountsOnlyForTheAccountItWasSignedFor(t *testing.T) {
+	for name, c := range map[string]struct {
+		votes    func(bo *testDevice) []proposal.Effect
+		requests int
+	}{
+		"another limit": {func(bo *testDevice) []proposal.Effect {
+			return []proposal.Effect{ringTerms(1, 900, bo)}
+		}, 1},
+		"another unit": {func(bo *testDevice) []proposal.Effect {
+			return []proposal.Effect{changedTerms(ringTerms(1, 1000, bo), func(t *network.Terms) { t.Unit = "euro" })}
+		}, 0},
+		"another network": {func(bo *testDevice) []proposal.Effect {
+			return []proposal.Effect{ringTerms(1, 0, bo), ringTerms(2, 1000, bo)}
+		}, 0},
+	} {
+		m := newLinkedMill(t)
+		kind, body := m.bo.c.Bind(network.KindRequest, encodeBody(asking(1, m.bo.id(), 500)))
+		for _, e := range c.votes(m.bo) {
+			m.decide(e)
+		}
+		m.bo.add(m.bo.sign(kind, body))
+		m.settle()
+		equal(t, "requests after a vote for "+name, m.waitingRequests(), c.requests)
+	}
+}

@@ -3,6 +3,7 @@ package network
 import (
 	"slices"
 
+	"coop/crdt/internal/consent"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -30,6 +31,9 @@ type RequestBody struct {
 	Day     int64     `field:"4"` // as in [OnceBody]; 0 for a refund
 	For     record.ID `field:"5"` // likewise
 	Refusal Refusal   `field:"6"` // why the step is refunded
+
+	// Shown binds the request to the outside account and its unit. A [Request] does not store it.
+	Shown consent.Shown `field:"7" cbor:"-"`
 }
 
 // AnswerBody approves a request, or declines it. Declining gives the payment up, so that it goes back to its payer.

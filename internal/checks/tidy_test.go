@@ -238,7 +238,7 @@ var layers = map[string][]string{
 
 	"tools/release/launcher": {},
 
-	"crdt/network":              {"crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/network":              {"crdt/internal/consent", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"internal/outside":          {"crdt/", "internal/parse"},
 	"cmd/internal/delegate":     {"crdt/", "internal/seal", "node", "node/desk", "node/wish"},
 	"cmd/coop/internal/network": commandArea(),
