@@ -8,6 +8,7 @@ package dht
 import (
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"net/netip"
 	"sync"
 	"sync/atomic"
@@ -47,10 +48,10 @@ type Config struct {
 
 // A Client sends queries. Its methods are safe for concurrent use.
 type Client struct {
-	cfg   Config
-	id    ID
-	pace  *rate.Limiter
-	bytes atomic.Int64
+	cfg      Config
+	idSecret [32]byte // see [Client.idFor]
+	pace     *rate.Limiter
+	bytes    atomic.Int64
 
 	mu       sync.Mutex
 	waiting  map[transaction]chan<- received
@@ -68,14 +69,21 @@ type received struct {
 	bytes int
 }
 
-// NewClient returns a client with a random identity. The caller must pass it the DHT's packets; see [IsPacket].
+// NewClient returns a client. The caller must pass it the DHT's packets; see [IsPacket].
 func NewClient(cfg Config) *Client {
 	c := &Client{
 		cfg: cfg, pace: rate.NewLimiter(rate.Every(queryGap), queryBurst),
 		waiting: map[transaction]chan<- received{}, nodePace: map[netip.AddrPort]*rate.Limiter{},
 	}
-	rand.Read(c.id[:]) // never fails
+	rand.Read(c.idSecret[:]) // never fails
 	return c
+}
+
+// idFor returns the node ID for the queries about one item. With a single ID, whoever knew an old item could recognize
+// this computer at later ones, and at any address.
+func (c *Client) idFor(target ID) ID {
+	sum := sha256.Sum256(append(c.idSecret[:], target[:]...))
+	return ID(sum[:idLen])
 }
 
 // Bytes returns the size of all queries and their replies, with IP and UDP headers.
@@ -102,6 +110,7 @@ func (c *Client) Deliver(packet []byte, from netip.AddrPort) {
 type round struct {
 	send   func(packet []byte, to netip.AddrPort)
 	method string
+	target ID // of the item that it is about
 	nodes  []netip.AddrPort
 	args   func(netip.AddrPort) bencode.Dict
 	enough int           // replies after which the others get only as long again as those took
@@ -114,11 +123,12 @@ func (c *Client) ask(ctx context.Context, r round) (replies []reply) {
 		return nil
 	}
 	arrivals := make(chan received, len(r.nodes))
+	id := c.idFor(r.target)
 	for _, node := range r.nodes {
 		t := c.expect(node, arrivals)
 		defer c.stopExpecting(t)
 		args := r.args(node)
-		args["id"] = string(c.id[:])
+		args["id"] = string(id[:])
 		packet := bencode.Append(nil, bencode.Dict{"t": t.id, "y": "q", "ro": int64(1), "q": r.method, "a": args})
 		c.bytes.Add(int64(len(packet) + headerBytes))
 		r.meter.Add(int64(len(packet) + headerBytes))

@@ -233,6 +233,46 @@ func TestOnlyTheAskedNodeCanAnswerAndNobodyIsAnswered(t *testing.T) {
 	})
 }
 
+// TestNoIDLinksTwoItems checks that whoever has seen the queries for one item cannot recognize those for another.
+func TestNoIDLinksTwoItems(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := newDHT(64)
+		var ids []string
+		c := clientOf(func(query []byte, from, to netip.AddrPort) []byte {
+			m, _ := bencode.Parse(query)
+			ids = append(ids, m.Dict("a").Text("id"))
+			return d.Handle(query, from, to)
+		})
+		write(t, c.Item([32]byte{1}), "yesterday's")
+		write(t, c.Item([32]byte{2}), "today's")
+		// Some nodes accept a token only with the ID that it was given to.
+		if used := slices.Compact(ids); len(used) != 2 {
+			t.Errorf("the queries for two items had %d IDs in turn, want one for each", len(used))
+		}
+	})
+}
+
+func TestPublicNodeCannotPlaceTheClientInAHome(t *testing.T) {
+	for _, c := range []struct {
+		node, claim string
+		believed    bool
+	}{
+		{"12.0.0.1:6881", "11.0.0.1:4001", true},
+		{"12.0.0.1:6881", "11.0.0.1:500", true},
+		{"12.0.0.1:6881", "192.168.1.5:4001", false},
+		{"12.0.0.1:6881", "127.0.0.1:4001", false},
+		{"192.168.1.2:6881", "192.168.1.5:4001", true},
+		{"127.0.0.1:6881", "127.0.0.1:4001", true},
+	} {
+		body := bencode.Dict{"id": strings.Repeat("n", idLen)}
+		packet := bencode.Append(nil, bencode.Dict{"y": "r", "r": body, "ip": compactNode(0, c.claim)[idLen:]})
+		r, _ := parseReply(packet, netip.MustParseAddrPort(c.node))
+		if r.seenAs.IsValid() != c.believed {
+			t.Errorf("%s claims %s: got %v", c.node, c.claim, r.seenAs)
+		}
+	}
+}
+
 func TestNoTestGetsTheBuiltInNodes(t *testing.T) {
 	if names := FirstNames(nil, self.Addr()); names != nil {
 		t.Errorf("a test got %q", names)

@@ -146,7 +146,7 @@ func (it *Item) get(ctx context.Context, nodes []netip.AddrPort, since func(neti
 		return bencode.Dict{"target": string(it.target[:]), "seq": since(node)}
 	}
 	enough := max(it.majority()+1, pollWidth)
-	replies := it.client.ask(ctx, round{it.client.cfg.Send, "get", nodes, args, enough, &it.bytes})
+	replies := it.client.ask(ctx, round{it.client.cfg.Send, "get", it.target, nodes, args, enough, &it.bytes})
 	return slices.DeleteFunc(replies, func(r reply) bool { return r.refused })
 }
 
@@ -183,7 +183,8 @@ func (it *Item) Write(ctx context.Context, value []byte) error {
 	it.top = seq // the number is spent, even if no acknowledgement arrives
 	var stored []netip.AddrPort
 	failure := ErrSilent
-	for _, r := range it.client.ask(ctx, round{it.client.cfg.Send, "put", nodes, args, len(nodes) - 1, &it.bytes}) {
+	put := round{it.client.cfg.Send, "put", it.target, nodes, args, len(nodes) - 1, &it.bytes}
+	for _, r := range it.client.ask(ctx, put) {
 		if r.outdated {
 			failure = ErrOutdated
 		}

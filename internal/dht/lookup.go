@@ -76,7 +76,8 @@ func (l *lookup) enterAt(ctx context.Context, nodes []netip.AddrPort) {
 // ask sends the same query to several addresses, and waits for about half of them.
 func (l *lookup) ask(ctx context.Context, method string, nodes []netip.AddrPort, args bencode.Dict) []reply {
 	same := func(netip.AddrPort) bencode.Dict { return args }
-	replies := l.client.ask(ctx, round{l.client.cfg.SendLookup, method, nodes, same, (len(nodes) + 1) / 2, l.meter})
+	half := (len(nodes) + 1) / 2
+	replies := l.client.ask(ctx, round{l.client.cfg.SendLookup, method, l.target, nodes, same, half, l.meter})
 	if !l.online && len(replies) > 0 {
 		l.online = true
 		for _, c := range l.candidates {

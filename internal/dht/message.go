@@ -74,7 +74,10 @@ func parseReply(packet []byte, from netip.AddrPort) (r reply, ok bool) {
 		return r, false
 	}
 	copy(r.id[:], body.Text("id"))
-	r.seenAs = parseAddr(m.Text("ip"))
+	// The client's own address decides where notes may send it, so the internet must not be able to make that private.
+	if claim := parseAddr(m.Text("ip")); IsPublic(claim.Addr()) || !IsPublic(from.Addr()) {
+		r.seenAs = claim
+	}
 	r.nodes = parseNodes(body.Text("nodes"), from.Addr())
 	r.token = body.Text("token")
 	r.seq = body.Int("seq")
