@@ -20,7 +20,6 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"coop/crdt/record"
-	"coop/internal/dht"
 	"coop/internal/reach"
 	"coop/internal/rendezvous"
 	"coop/sync/replica"
@@ -110,7 +109,7 @@ func (h *fromHome) hides(a ma.Multiaddr) bool {
 		return false
 	}
 	at, ok := quicAddrPort(a)
-	return ok && (dht.IsPublic(at.Addr()) || h.noted.Contains(at))
+	return ok && (reach.IsPublicIP(at.Addr()) || h.noted.Contains(at))
 }
 
 // quicAddrPort returns the IP address and port of a plain QUIC address.
@@ -157,7 +156,7 @@ func (h *fromHome) Local() (local rendezvous.Addrs) {
 			}
 		}
 	}
-	if !dht.IsPublic(local.V6.Addr()) {
+	if !reach.IsPublicIP(local.V6.Addr()) {
 		local.V6 = netip.AddrPort{}
 	}
 	return local

@@ -65,6 +65,7 @@ func TestPrivateAddressesAreNotCalledPublic(t *testing.T) {
 		"/ip4/11.0.0.2/tcp/1": true, "/ip6/2a00::1/udp/1/quic-v1": true, "/dns/coop.test/tcp/443/wss": true,
 		"/ip4/192.168.1.5/tcp/1": false, "/ip4/100.64.0.1/tcp/1": false, "/ip4/127.0.0.1/tcp/1": false,
 		"/ip6/fd00::1/tcp/1": false, "/ip6zone/eth0/ip6/fe80::1/tcp/1": false, "/ip4": false, "": false,
+		"/ip4/0.1.2.3/tcp/1": false, "/ip4/240.0.0.1/tcp/1": false, "/ip6/::ffff:100.64.0.1/tcp/1": false,
 	} {
 		if reach.IsPublic(address) != want {
 			t.Errorf("%q is public: %t", address, !want)

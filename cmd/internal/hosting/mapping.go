@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/internal/portmap"
+	"coop/internal/reach"
 )
 
 const renewEvery = time.Minute // a router that restarts forgets its mappings
@@ -19,7 +20,7 @@ func (s *Server) CheckRouter() *reason.Reason {
 		return p == tcpPort(s.settings.httpsPort()) && s.sawOutside.Load() // it was forwarded by hand
 	})
 	switch {
-	case m.Outside.IsValid() && !m.Outside.IsUnspecified() && !isPublic(m.Outside):
+	case m.Outside.IsValid() && !m.Outside.IsUnspecified() && !reach.IsPublicIP(m.Outside):
 		return reason.New("host/shared-address", m.Outside.String())
 	case len(refused) > 0:
 		return reason.New("host/forward", describePorts(refused))

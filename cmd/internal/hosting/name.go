@@ -9,16 +9,10 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/internal/reach"
 )
 
 const selfCallTimeout = 3 * time.Second
-
-// carrierGrade is the range that providers use between their own NAT and their customers (RFC 6598).
-var carrierGrade = netip.MustParsePrefix("100.64.0.0/10")
-
-func isPublic(ip netip.Addr) bool {
-	return ip.IsGlobalUnicast() && !ip.IsPrivate() && !carrierGrade.Contains(ip)
-}
 
 // CheckName returns an error if the server's name is known not to lead to this computer. That spares the authority a
 // request, of which only a few may fail each hour. Behind a router that neither tells its address nor forwards calls
@@ -42,7 +36,7 @@ func (s *Server) checkDomain(ctx context.Context, domain string) error {
 			continue
 		}
 		for _, other := range own {
-			if isPublic(other) && other.Is4() == ip.Is4() {
+			if reach.IsPublicIP(other) && other.Is4() == ip.Is4() {
 				return reason.New("host/elsewhere", domain, ip.String(), other.String())
 			}
 		}

@@ -19,6 +19,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/internal/portmap"
+	"coop/internal/reach"
 )
 
 // Server is the HTTPS listener of an always-on node.
@@ -101,7 +102,7 @@ func (s *Server) getCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, e
 		s.sawOwn.Store(true)
 		return nil, nil // fails the handshake
 	}
-	if from, err := netip.ParseAddrPort(hello.Conn.RemoteAddr().String()); err == nil && isPublic(from.Addr().Unmap()) {
+	if from, err := netip.ParseAddrPort(hello.Conn.RemoteAddr().String()); err == nil && reach.IsPublicIP(from.Addr()) {
 		s.sawOutside.Store(true)
 	}
 	return s.certificate(hello)
