@@ -8,24 +8,22 @@ import (
 	"os"
 	"slices"
 	"sync"
-	"time"
 
 	"golang.org/x/sys/unix"
 )
 
 // A Packet is a TCP or UDP packet that a machine has sent or received.
 type Packet struct {
-	Time     time.Time
 	Sent     bool
-	UDP      bool
 	From, To netip.AddrPort
-	TTL      int
 	Size     int    // in bytes, with the IP header
 	Payload  []byte // of a UDP packet
+
+	isUDP bool
 }
 
 func (p Packet) String() string {
-	return fmt.Sprintf("%s > %s, %d bytes, UDP %t", p.From, p.To, p.Size, p.UDP)
+	return fmt.Sprintf("%s > %s, %d bytes, UDP %t", p.From, p.To, p.Size, p.isUDP)
 }
 
 // A Capture records the packets on all interfaces of a machine except loopback.
@@ -67,7 +65,6 @@ func (c *Capture) drain(fd uintptr) (failed bool) {
 		if !ok || link.Hatype == unix.ARPHRD_LOOPBACK {
 			continue
 		}
-		p.Time = time.Now()
 		p.Sent = link.Pkttype == unix.PACKET_OUTGOING
 		c.mu.Lock()
 		c.packets = append(c.packets, p)
@@ -91,17 +88,15 @@ func parsePacket(b []byte) (p Packet, ok bool) {
 	switch {
 	case len(b) >= minIPv4Header && b[0]>>4 == 4:
 		header = 4 * int(b[0]&0xf)
-		p.TTL = int(b[8])
 		protocol = b[9]
 		addresses = b[12:minIPv4Header]
 	case len(b) >= ipv6Header && b[0]>>4 == 6:
 		header = ipv6Header
 		protocol = b[6]
-		p.TTL = int(b[7])
 		addresses = b[8:ipv6Header]
 	}
-	p.UDP = protocol == unix.IPPROTO_UDP
-	if (!p.UDP && protocol != unix.IPPROTO_TCP) || len(b) < header+udpHeader {
+	p.isUDP = protocol == unix.IPPROTO_UDP
+	if (!p.isUDP && protocol != unix.IPPROTO_TCP) || len(b) < header+udpHeader {
 		return p, false
 	}
 	from, _ := netip.AddrFromSlice(addresses[:len(addresses)/2])
@@ -109,7 +104,7 @@ func parsePacket(b []byte) (p Packet, ok bool) {
 	p.From = netip.AddrPortFrom(from, binary.BigEndian.Uint16(b[header:]))
 	p.To = netip.AddrPortFrom(to, binary.BigEndian.Uint16(b[header+2:]))
 	p.Size = len(b)
-	if p.UDP {
+	if p.isUDP {
 		p.Payload = slices.Clone(b[header+udpHeader:])
 	}
 	return p, true

@@ -81,8 +81,8 @@ func TestRoutersChoosePortsByTheirTraits(t *testing.T) {
 		}
 		return slices.Compact(ports)
 	}
-	if got := publicPorts(in.Router(internet.Distant).Router()); !slices.Equal(got, []uint16{port}) {
-		t.Errorf("two plain routers use the ports %d", got)
+	if got := publicPorts(in.Router()); !slices.Equal(got, []uint16{port}) {
+		t.Errorf("a plain router uses the ports %d", got)
 	}
 	if got := publicPorts(in.Router(internet.ChangesPort)); len(got) != 1 || got[0] == port {
 		t.Errorf("a router that changes the port uses %d", got)

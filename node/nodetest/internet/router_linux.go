@@ -24,7 +24,6 @@ const (
 	ChangesPort // maps each UDP port to another one, which is the same for all destinations
 	Symmetric   // picks a random port for each destination
 	IPv6        // gives its computers public IPv6 addresses, behind a stateful firewall
-	Distant     // is several hops away from its own customers, like a provider's NAT; see [Router.Router]
 )
 
 // firewall does NAT and drops unsolicited packets. miniupnpd fills the empty chains.
@@ -54,7 +53,6 @@ var firewallChanges = map[Trait]string{
 	Tracking:    "flush chain inet filter input",
 	ChangesPort: prependNAT + "meta l4proto udp masquerade to :20000-29999", // below the ports that Linux hands out
 	Symmetric:   prependNAT + "masquerade fully-random",
-	Distant:     "add rule inet filter distance jump expire",
 }
 
 const miniupnpdConfig = `ext_ifname=eth0
@@ -79,19 +77,9 @@ type Router struct {
 // Router returns a new router with a public address.
 func (in *Internet) Router(traits ...Trait) *Router {
 	in.t.Helper()
-	return newRouter(in.Server(), traits)
-}
-
-// Router returns a new router on r's network. Its computers are behind two NATs, and have no IPv6.
-func (r *Router) Router(traits ...Trait) *Router {
-	r.in.t.Helper()
-	return newRouter(r.Computer(), traits)
-}
-
-func newRouter(m *Machine, traits []Trait) *Router {
-	m.in.t.Helper()
-	m.in.routers++
-	number := 1 + m.in.routers
+	m := in.Server()
+	in.routers++
+	number := 1 + in.routers
 	r := &Router{Machine: m, subnet: fmt.Sprintf("192.168.%d.", number)}
 	r.addSwitch(r.subnet+"1", number)
 	commands := []string{firewall}
@@ -106,7 +94,7 @@ func newRouter(m *Machine, traits []Trait) *Router {
 	if has(UPnP) || has(NATPMP) {
 		word := map[bool]string{true: "yes", false: "no"}
 		settings := fmt.Sprintf(miniupnpdConfig, word[has(UPnP)], word[has(NATPMP)])
-		config := m.in.write("miniupnpd"+r.host.PID, settings)
+		config := in.write("miniupnpd"+r.host.PID, settings)
 		r.Start(r.Command("miniupnpd", "-d", "-f", config, "-P", config+".pid"))
 		r.Shell(`timeout 60 sh -c "until ss -uln | grep -Eq ':(1900|5351) '; do sleep 0.05; done"`)
 	}
