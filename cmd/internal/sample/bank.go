@@ -17,7 +17,7 @@ type bankAccount struct {
 
 // openBankAccount adds a bank account. Its IBAN is a well-known example.
 func (c *Coop) openBankAccount() *bankAccount {
-	c.decide(Alex, wish.ProposeBankAccount{
+	c.decide(alex, wish.ProposeBankAccount{
 		Name: c.text("Current account", "Girokonto", "Cuenta corriente"), IBAN: "DE89 3704 0044 0532 0130 00",
 	})
 	return &bankAccount{Coop: c}
@@ -61,14 +61,14 @@ func (b *bankAccount) enter(other string, cents int64, purpose wish.EntryPurpose
 		return
 	}
 	b.cents += cents
-	b.do(Alex, wish.EnterBankLine{
+	b.do(alex, wish.EnterBankLine{
 		Other: other, Amount: euros(max(cents, -cents)), Out: cents < 0, EntryPurpose: purpose,
 	})
 }
 
 // reconcile states the balance at the end of yesterday, so it must precede today's entries.
 func (b *bankAccount) reconcile() {
-	b.do(Alex, wish.StateBankBalance{Balance: euros(b.cents), Day: b.inDays(-1)})
+	b.do(alex, wish.StateBankBalance{Balance: euros(b.cents), Day: b.inDays(-1)})
 }
 
 // confirmEntries gives the second signature to all that waits for it.
@@ -89,7 +89,7 @@ func (b *bankAccount) confirmEntries() {
 // payRent enters the landlord's invoice for the month, and pays it.
 func (b *bankAccount) payRent(landlord string, cents int64) {
 	_, known := desk.FindOwner(b.state.State(), landlord, ledger.OwnerSupplier)
-	invoice := b.do(Alex, wish.BookInvoice{
+	invoice := b.do(alex, wish.BookInvoice{
 		Party: landlord, New: !known, Total: euros(cents), Number: new(b.now.Format("0601")), Category: new("rent"),
 	})
 	b.do(carmen, wish.ApproveCosts{Costs: []string{invoice}})
@@ -107,14 +107,14 @@ func (b *bankAccount) payClaimsAndWages() {
 
 // enterSmallInvoice enters an invoice that is within Alex's allowance, and so is booked before anyone reviews it.
 func (c *Coop) enterSmallInvoice(supplier, total, category string) {
-	c.do(Alex, wish.BookInvoice{Party: supplier, New: true, Total: total, Number: new("114"), Category: &category})
+	c.do(alex, wish.BookInvoice{Party: supplier, New: true, Total: total, Number: new("114"), Category: &category})
 }
 
 // bookBetween moves an amount from one category to another, with two signatures.
 func (c *Coop) bookBetween(from, to, amount, description string) {
 	w := wish.AddBookEntry{From: from, To: to, Amount: amount}
 	w.Description = &description
-	c.do(carmen, wish.ReviewBookEntry{ID: c.do(Alex, w)})
+	c.do(carmen, wish.ReviewBookEntry{ID: c.do(alex, w)})
 }
 
 // claimExpense has someone claim an expense, which others approve.

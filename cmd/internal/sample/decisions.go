@@ -46,8 +46,8 @@ func (c *Coop) assignTask(owner, task, report string, percent int) {
 
 // callMeeting gives notice of an evening meeting, which Alex chairs, and returns its ID.
 func (c *Coop) callMeeting(days int, title, place, agenda string) string {
-	return c.do(Alex, wish.CallMeeting{
-		Title: title, Start: c.at(days, "19:00"), Place: place, Agenda: agenda, Secretary: Bo,
+	return c.do(alex, wish.CallMeeting{
+		Title: title, Start: c.at(days, "19:00"), Place: place, Agenda: agenda, Secretary: bo,
 	})
 }
 
@@ -63,7 +63,7 @@ func (c *Coop) holdMeeting(meeting, minutes string, present []string, motions ..
 				c.do(name, wish.Vote{Proposal: motion, Option: "yes"})
 			}
 		}
-		for _, officer := range []string{Alex, Bo} {
+		for _, officer := range []string{alex, bo} {
 			if c.findProposal(motion).Status == proposal.StatusOpen {
 				c.do(officer, wish.ConcludeItem{Proposal: motion})
 			}
@@ -71,9 +71,9 @@ func (c *Coop) holdMeeting(meeting, minutes string, present []string, motions ..
 		c.closeDue()
 	}
 	c.waitUntil(22)
-	c.do(Bo, wish.WriteMinutes{Meeting: meeting, Text: minutes})
-	c.do(Bo, wish.SignMinutes{Meeting: meeting})
-	c.do(Alex, wish.SignMinutes{Meeting: meeting})
+	c.do(bo, wish.WriteMinutes{Meeting: meeting, Text: minutes})
+	c.do(bo, wish.SignMinutes{Meeting: meeting})
+	c.do(alex, wish.SignMinutes{Meeting: meeting})
 }
 
 // A debate is the open question of a sample.
@@ -89,7 +89,7 @@ func (c *Coop) prepareTour(d debate, amount, reason string) {
 	c.do(dilek, wish.Vote{Proposal: poll, Option: "no", Reason: d.objection})
 	c.do(carmen, wish.Comment{About: poll, Text: d.answer})
 	others := slices.DeleteFunc(c.voters(poll), func(name string) bool {
-		return name == Alex || name == Bo || name == dilek
+		return name == alex || name == bo || name == dilek
 	})
 	majority := len(c.findProposal(poll).Voters)/2 + 1
 	for _, name := range others[:max(majority-2, 0)] {
@@ -102,5 +102,5 @@ func (c *Coop) prepareTour(d debate, amount, reason string) {
 			"Wir feiern am Samstag.\nBringt Brot mit.\nCarmen macht Musik.\nKinder sind willkommen.",
 			"Nos vemos el sábado.\nTraed pan.\nCarmen pone la música.\nLos niños son bienvenidos."),
 	})
-	c.Tour.Request = c.do(Alex, wish.Request{Who: Bo, Amount: amount, Note: reason})
+	c.Tour.Request = c.do(alex, wish.Request{Who: bo, Amount: amount, Note: reason})
 }

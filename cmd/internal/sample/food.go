@@ -62,18 +62,18 @@ func (f *foodCoop) setUp() {
 		return
 	}
 	f.bank = f.openBankAccount()
-	f.decide(Alex, wish.OpenProposal{
+	f.decide(alex, wish.OpenProposal{
 		Title: f.text("Shares and monthly dues", "Anteile und Monatsbeitrag", "Participaciones y cuota mensual"),
 		Effects: []string{
 			"capital:" + f.text("Share", "Anteil", "Capital") + ",25 euro",
 			"levy:" + f.text("Monthly dues", "Monatsbeitrag", "Cuota mensual") + ",dues,5 euro",
 		},
 	})
-	f.households = []string{Alex}
-	f.welcome([]string{Bo, carmen, dilek, emeka, farah, greta, hugo, leon}, Alex+",buyer", carmen+",buyer",
+	f.households = []string{alex}
+	f.welcome([]string{bo, carmen, dilek, emeka, farah, greta, hugo, leon}, alex+",buyer", carmen+",buyer",
 		dilek+",auditor")
-	f.buyShare(Alex)
-	f.do(Alex, wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: f.farm, File: f.priceList()}})
+	f.buyShare(alex)
+	f.do(alex, wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: f.farm, File: f.priceList()}})
 	f.stockShelf()
 }
 
@@ -121,14 +121,14 @@ func (f *foodCoop) playEvents(left int) {
 		f.welcome([]string{ines, jun})
 		f.writeProfiles()
 	case 290:
-		f.claimExpense(emeka, "42.80", "packaging", f.text("Twelve crates", "Zwölf Kisten", "Doce cajas"), Alex, carmen)
+		f.claimExpense(emeka, "42.80", "packaging", f.text("Twelve crates", "Zwölf Kisten", "Doce cajas"), alex, carmen)
 	case 240:
 		f.assignTask(hugo, f.text("Build shelves for the depot", "Regale fürs Lager bauen",
 			"Montar estantes en el almacén"),
 			f.text("All three are up.", "Alle drei stehen.", "Ya están los tres."), 100)
 		f.claimExpense(hugo, "87.40", "repairs",
 			f.text("Timber and screws", "Holz und Schrauben", "Madera y tornillos"),
-			Alex, carmen)
+			alex, carmen)
 	case 200:
 		f.welcome([]string{kasia})
 	case 130:
@@ -175,7 +175,7 @@ func (f *foodCoop) playEvents(left int) {
 func (f *foodCoop) depot() string { return f.text("The depot", "Im Lager", "El almacén") }
 
 func (f *foodCoop) writeProfiles() {
-	f.describe(Alex, f.text("I keep the books.", "Ich führe die Bücher.", "Llevo las cuentas."),
+	f.describe(alex, f.text("I keep the books.", "Ich führe die Bücher.", "Llevo las cuentas."),
 		f.text("Bookkeeping, sourdough", "Buchhaltung, Sauerteig", "Contabilidad, masa madre"))
 	f.describe(carmen, f.text("Ask me about shifts.", "Fragt mich nach Schichten.", "Preguntadme por los turnos."),
 		f.text("Organizing, guitar", "Organisieren, Gitarre", "Organización, guitarra"))
@@ -196,7 +196,7 @@ func (f *foodCoop) callGeneralMeeting() {
 	f.meeting = f.callMeeting(21, f.text("Annual general meeting", "Jahreshauptversammlung", "Asamblea general anual"),
 		f.depot(), f.text("1. Our first year\n2. The accounts", "1. Unser erstes Jahr\n2. Der Jahresabschluss",
 			"1. Nuestro primer año\n2. Las cuentas"))
-	f.motion = f.do(Alex, wish.OpenProposal{
+	f.motion = f.do(alex, wish.OpenProposal{
 		Title: f.text("Adopt the first year’s accounts", "Den Jahresabschluss feststellen",
 			"Aprobar las cuentas del año"),
 		Effects: []string{"accounts:" + year}, Meeting: f.meeting,

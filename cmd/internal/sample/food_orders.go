@@ -15,7 +15,7 @@ func (f *foodCoop) playOrderWeek(left int) {
 		f.openOrder(left == 0)
 		if left == 7*rotaWeeks {
 			f.rota = f.openRota(f.text("Sort the delivery", "Lieferung verteilen", "Repartir la entrega"), f.depot(),
-				6, rotaWeeks+4, []string{Bo, emeka, Alex, farah, greta, hugo, ines, jun, kasia, dilek})
+				6, rotaWeeks+4, []string{bo, emeka, alex, farah, greta, hugo, ines, jun, kasia, dilek})
 		} else if f.rota != nil {
 			f.rota.confirmAttendance()
 		}
@@ -28,7 +28,7 @@ func (f *foodCoop) playOrderWeek(left int) {
 	}
 	switch left % 7 {
 	case 3:
-		f.do(Alex, wish.CloseOrder{Order: f.order})
+		f.do(alex, wish.CloseOrder{Order: f.order})
 	case 1:
 		f.deliver(left == 1)
 	}
@@ -40,12 +40,12 @@ func (f *foodCoop) openOrder(isLast bool) {
 	if isLast {
 		title = f.text("This week’s order", "Bestellung der Woche", "Pedido de esta semana")
 	}
-	f.order = f.do(Alex, wish.OpenOrder{
+	f.order = f.do(alex, wish.OpenOrder{
 		SupplierFile: wish.SupplierFile{Supplier: f.farm}, Title: title, Markup: "8",
 		Closes: f.at(4, "20:00"), Pickup: f.at(6, "17:00"),
 	})
 	for _, name := range f.households {
-		inTour := name == Alex || name == Bo
+		inTour := name == alex || name == bo
 		if (inTour && !isLast) || (!inTour && f.random.IntN(3) > 0) {
 			f.fillBasket(name)
 		}
@@ -66,20 +66,20 @@ func (f *foodCoop) fillBasket(name string) {
 // deliver settles the week's order. Someone also buys from the shelf.
 func (f *foodCoop) deliver(isLast bool) {
 	f.waitUntil(17)
-	f.do(Alex, wish.DeliverOrder{Order: f.order})
-	f.do(Alex, wish.SettleOrder{Order: f.order})
+	f.do(alex, wish.DeliverOrder{Order: f.order})
+	f.do(alex, wish.SettleOrder{Order: f.order})
 	items := []wish.TakenItem{
 		{Code: "oil", Quantity: "1"}, {Code: "rice", Quantity: "1 kg"}, {Code: "honey", Quantity: "1"},
 	}
 	buyer := f.households[f.random.IntN(len(f.households))]
 	if isLast {
-		buyer = Alex
+		buyer = alex
 	}
 	f.do(buyer, wish.TakeFromShelf{Items: []wish.TakenItem{items[f.random.IntN(len(items))]}})
 }
 
 func (f *foodCoop) stockShelf() {
-	f.do(Alex, wish.StockShelf{Items: []wish.ShelfItem{
+	f.do(alex, wish.StockShelf{Items: []wish.ShelfItem{
 		{Code: "oil", Name: f.text("Olive oil", "Olivenöl", "Aceite de oliva"), Price: "9.80", Add: "36"},
 		{Code: "rice", Name: f.text("Rice", "Reis", "Arroz"), Weighed: true, Price: "3.40", Add: "50 kg"},
 		{Code: "honey", Name: f.text("Honey", "Honig", "Miel"), Price: "6.50", Add: "36"},

@@ -37,6 +37,6 @@ func (c *Coop) addPhoto(picture string) string {
 
 // offerGift has Alex give away a thing that someone else is looking for, and propose that to them.
 func (c *Coop) offerGift(seeker, category, thing string) {
-	c.post(Alex, "", "offer", "gift", category, thing)
-	c.do(Alex, wish.RequestDeal{Listing: c.post(seeker, "", "need", "gift", category, thing)})
+	c.post(alex, "", "offer", "gift", category, thing)
+	c.do(alex, wish.RequestDeal{Listing: c.post(seeker, "", "need", "gift", category, thing)})
 }

@@ -16,7 +16,7 @@ const deviceName = "laptop"
 // found creates the co-op on a day. Its founder is Alex, unless in names another.
 func (c *Coop) found(day time.Time, in start.FoundAs) {
 	c.now = day
-	in.As = cmp.Or(in.As, Alex)
+	in.As = cmp.Or(in.As, alex)
 	in.Device = deviceName
 	if _, c.err = start.Found(c.home, c.add, in, c.now); c.err == nil {
 		c.addPerson(in.As, c.home.Device())
@@ -35,7 +35,8 @@ func (c *Coop) admit(names ...string) {
 	if c.err != nil {
 		return
 	}
-	founder, invite := c.people[0], newKey()
+	founder := c.people[0]
+	invite := newKey()
 	expires := c.now.AddDate(0, 0, 1).UnixMilli()
 	c.do(founder.name, statement{
 		Kind: member.KindInvite, Body: member.NewInvite(invite.Public(), uint32(len(names)), expires, false),
@@ -80,7 +81,7 @@ func (c *Coop) describe(name, bio, skills string) {
 
 // chat has someone send Alex a private message. Further texts are the answers, in turns.
 func (c *Coop) chat(with string, texts ...string) {
-	from, to := with, Alex
+	from, to := with, alex
 	for _, text := range texts {
 		c.do(from, wish.SendMessage{To: to, Text: text})
 		from, to = to, from
@@ -89,7 +90,7 @@ func (c *Coop) chat(with string, texts ...string) {
 
 // addHelped admits a member without a device, for whom Carmen and Dilek act.
 func (c *Coop) addHelped(name string) {
-	c.decide(Alex, wish.ProposeWithoutDevice{
+	c.decide(alex, wish.ProposeWithoutDevice{
 		Title: c.text("Welcome ", "Willkommen, ", "Damos la bienvenida a ") + name,
 		Names: []string{name}, Helpers: []string{carmen, dilek},
 	})

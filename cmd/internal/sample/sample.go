@@ -22,8 +22,8 @@ type Story func(*Coop)
 
 // The people in every sample. Like real names, theirs have spaces, accents and an apostrophe.
 const (
-	Alex   = "Alex Okafor" // the founder and only teller, whom the visitor plays
-	Bo     = "Bo O'Brien"  // the other member of the tour
+	alex   = "Alex Okafor" // the founder and only teller, whom the visitor plays
+	bo     = "Bo O'Brien"  // the other member of the tour
 	carmen = "Carmen Núñez"
 	dilek  = "Dilek Meier-Weiß"
 )

@@ -22,7 +22,7 @@ func TimeBank(c *Coop) {
 	if c.err != nil {
 		return
 	}
-	neighbours := []string{Alex, Bo, carmen, dilek, emeka, farah, greta, hugo}
+	neighbours := []string{alex, bo, carmen, dilek, emeka, farah, greta, hugo}
 	newcomers := slices.Concat(neighbours[1:], []string{leon})
 	c.admit(newcomers...)
 	c.makeMembers(newcomers, carmen+",moderator")
@@ -56,17 +56,17 @@ func TimeBank(c *Coop) {
 			c.do(farah, wish.Pay{Who: leon, Amount: "2 hour", Note: c.text("Painting", "Streichen", "Pintar")})
 			c.leave(leon)
 		case 16:
-			deal = c.book(Alex, offers[2], 3)
+			deal = c.book(alex, offers[2], 3)
 		case 12:
 			c.do(offers[2].owner, wish.DeliverDeal{Deal: deal})
-			c.do(Alex, wish.ReceiveDeal{Deal: deal})
+			c.do(alex, wish.ReceiveDeal{Deal: deal})
 		case 4:
 			c.postNeeds()
 			c.do(hugo, wish.SetProxy{Holder: greta})
 			c.callMeeting(20, c.text("Shared supper", "Gemeinsames Abendessen", "Cena compartida"), place,
 				c.text("Welcoming newcomers", "Neue willkommen heißen", "Dar la bienvenida a la gente nueva"))
 		case 1:
-			c.book(Alex, lesson, 4)
+			c.book(alex, lesson, 4)
 			c.chat(carmen,
 				c.text("Do you have a guitar, or shall I bring one?",
 					"Hast du eine Gitarre, oder soll ich eine mitbringen?",
@@ -76,7 +76,7 @@ func TimeBank(c *Coop) {
 					"Trae una, por favor. A la mía le quedan cuatro cuerdas."))
 		}
 	}
-	c.do(dilek, wish.Pay{Who: Alex, Amount: "2 hour", For: garden.id})
+	c.do(dilek, wish.Pay{Who: alex, Amount: "2 hour", For: garden.id})
 	c.prepareTour(debate{
 		title: c.text("Hold a repair café every first Saturday", "Reparaturcafé an jedem ersten Samstag",
 			"Un café de reparaciones el primer sábado de cada mes"),
@@ -95,8 +95,8 @@ func (c *Coop) trade(payer string, o offer) {
 		return
 	}
 	payment := c.do(payer, wish.Pay{Who: o.owner, Amount: o.price, For: o.id})
-	if o.owner == Alex {
-		c.do(Alex, wish.Accept{Payment: payment})
+	if o.owner == alex {
+		c.do(alex, wish.Accept{Payment: payment})
 	}
 }
 
@@ -122,8 +122,8 @@ func (c *Coop) postOffers() (all []offer) {
 	post(farah, "", "1 hour", help, c.text("Mending clothes", "Kleidung flicken", "Arreglos de ropa"))
 	post(emeka, "", "1 hour", learning, c.text("Maths homework", "Mathe-Nachhilfe", "Deberes de matemáticas"))
 	post(dilek, "car", "1 hour", help, c.text("A lift to the doctor", "Fahrt zum Arzt", "Te llevo al médico"))
-	post(Bo, "bicycle", "1 hour", help, c.text("Bicycle repair", "Fahrradreparatur", "Reparación de bicicletas"))
-	post(Alex, "garden", "2 hour", help, c.text("Help in the garden", "Hilfe im Garten", "Ayuda en el jardín"))
+	post(bo, "bicycle", "1 hour", help, c.text("Bicycle repair", "Fahrradreparatur", "Reparación de bicicletas"))
+	post(alex, "garden", "2 hour", help, c.text("Help in the garden", "Hilfe im Garten", "Ayuda en el jardín"))
 	post(carmen, "guitar", "1 hour", learning, c.text("Guitar lesson", "Gitarrenstunde", "Clase de guitarra"))
 	return all
 }
@@ -139,9 +139,9 @@ func (c *Coop) postNeeds() {
 }
 
 func (c *Coop) describeNeighbours() {
-	c.describe(Alex, c.text("Happiest outdoors.", "Am liebsten draußen.", "Feliz al aire libre."),
+	c.describe(alex, c.text("Happiest outdoors.", "Am liebsten draußen.", "Feliz al aire libre."),
 		c.text("Gardening, pruning", "Gärtnern, Baumschnitt", "Jardinería, poda"))
-	c.describe(Bo, c.text("I have a shed full of tools.", "Mein Schuppen ist voller Werkzeug.",
+	c.describe(bo, c.text("I have a shed full of tools.", "Mein Schuppen ist voller Werkzeug.",
 		"Tengo muchas herramientas."),
 		c.text("Bicycles, plumbing", "Fahrräder, Klempnern", "Bicicletas, fontanería"))
 	c.describe(carmen, c.text("Retired music teacher.", "Musiklehrerin im Ruhestand.", "Profesora de música jubilada."),

@@ -50,18 +50,18 @@ func (w *workerCoop) setUp() {
 	if w.err != nil {
 		return
 	}
-	members := []string{Alex, Bo, carmen, dilek, leon}
-	w.admit(Bo, carmen, dilek, leon, noor)
+	members := []string{alex, bo, carmen, dilek, leon}
+	w.admit(bo, carmen, dilek, leon, noor)
 	w.bank = w.openBankAccount()
-	w.decide(Alex, wish.ProposeProbation{
+	w.decide(alex, wish.ProposeProbation{
 		Who: noor, Title: w.text("Probation for Noor", "Probezeit für Noor", "Periodo de prueba de Noor"),
 	})
-	w.decide(Alex, wish.ProposePayRate{Title: w.text("Our pay", "Unser Lohn", "Nuestro salario"), Amount: "16.50"})
-	w.decide(Alex, wish.OpenProposal{
+	w.decide(alex, wish.ProposePayRate{Title: w.text("Our pay", "Unser Lohn", "Nuestro salario"), Amount: "16.50"})
+	w.decide(alex, wish.OpenProposal{
 		Title:   w.text("Members’ shares", "Genossenschaftsanteile", "Participaciones"),
 		Effects: []string{"capital:" + w.text("Share", "Anteil", "Capital") + ",50 euro"},
 	})
-	w.makeMembers(members[1:], Bo+",auditor")
+	w.makeMembers(members[1:], bo+",auditor")
 	for _, name := range members {
 		w.bank.transfer(name, 200_00)
 	}
@@ -75,23 +75,23 @@ func (w *workerCoop) setUp() {
 
 // addClients sets up invoices with tax, a client with a job on every weekday, and one with a weekly job.
 func (w *workerCoop) addClients() {
-	w.do(Alex, wish.SetTax{
+	w.do(alex, wish.SetTax{
 		Name: w.text("VAT", "USt.", "IVA"), Rates: []string{w.text("23", "19", "21")}, From: w.inDays(0),
 	})
-	w.do(Alex, wish.SetUpBilling{
+	w.do(alex, wish.SetUpBilling{
 		Address:   new(w.text("12 Mill Lane\nCork", "Mühlenweg 12\n04109 Leipzig", "Calle Mayor 12\n46001 Valencia")),
 		TaxNumber: new(w.text("IE1234567X", "DE123456789", "F12345678")),
 	})
-	w.do(Alex, wish.SaveClient{New: true, Client: w.couriers, Rate: "48", Address: new(w.text(
+	w.do(alex, wish.SaveClient{New: true, Client: w.couriers, Rate: "48", Address: new(w.text(
 		"12 Dock Road\nDublin 1", "Hafenstraße 12\n28217 Bremen", "Calle del Puerto 12\n46011 Valencia"))})
-	w.do(Alex, wish.SaveClient{New: true, Client: w.school, Rate: "42", Days: new(30), Address: new(w.text(
+	w.do(alex, wish.SaveClient{New: true, Client: w.school, Rate: "42", Days: new(30), Address: new(w.text(
 		"1 Elm Road\nDublin 9", "Ulmenweg 1\n28199 Bremen", "Calle de los Olmos 1\n46020 Valencia"))})
-	w.do(Alex, wish.SetClientNotes{
+	w.do(alex, wish.SetClientNotes{
 		Client: w.couriers, Text: w.text("Gate code 4711", "Torcode 4711", "Código del portón: 4711"),
 	})
-	w.do(Alex, wish.PlanJob{
+	w.do(alex, wish.PlanJob{
 		Client: w.couriers, Title: w.text("Fleet check", "Flottenwartung", "Revisión de la flota"),
-		From: w.at(1, "06:00"), Until: "09:00", Workers: &[]string{Bo, noor},
+		From: w.at(1, "06:00"), Until: "09:00", Workers: &[]string{bo, noor},
 		Weekdays: []string{"mon", "tue", "wed", "thu", "fri"},
 	})
 }
@@ -101,12 +101,12 @@ func (w *workerCoop) work(left int) {
 	repairs := w.text("Repairs", "Reparaturen", "Reparaciones")
 	isWeekend := w.now.Weekday() == time.Saturday || w.now.Weekday() == time.Sunday
 	if !isWeekend {
-		w.do(Bo, wish.RecordVisit{JobVisit: wish.JobVisit{Job: w.couriers}})
+		w.do(bo, wish.RecordVisit{JobVisit: wish.JobVisit{Job: w.couriers}})
 		w.do(noor, wish.RecordVisit{JobVisit: wish.JobVisit{Job: w.couriers}})
 	}
 	if !isWeekend || left == 0 {
 		lengths := []string{"5:30", "6:00", "6:15", "7:30"}
-		w.do(Alex, wish.AddHours{Hours: lengths[left%len(lengths)], Note: repairs})
+		w.do(alex, wish.AddHours{Hours: lengths[left%len(lengths)], Note: repairs})
 		w.do(carmen, wish.AddHours{Hours: "6:00", Note: w.text("Counter", "Verkauf", "Mostrador")})
 		w.hoursWait = true
 	}
@@ -122,7 +122,7 @@ func (w *workerCoop) work(left int) {
 func (w *workerCoop) confirmHours() {
 	if w.hoursWait {
 		w.do(carmen, wish.ReviewHours{All: true})
-		w.do(Alex, wish.ReviewHours{All: true})
+		w.do(alex, wish.ReviewHours{All: true})
 	}
 	w.hoursWait = false
 }
@@ -133,8 +133,8 @@ func (w *workerCoop) closeMonth() {
 	w.bank.reconcile()
 	w.confirmHours()
 	w.bank.transfer(w.couriers, -w.balanceOf(w.couriers))
-	w.do(Alex, wish.IssueInvoice{Client: w.couriers, Through: month})
-	w.do(Alex, wish.EnterWages{Month: month})
+	w.do(alex, wish.IssueInvoice{Client: w.couriers, Through: month})
+	w.do(alex, wish.EnterWages{Month: month})
 	w.do(dilek, wish.ReviewWages{Month: month}) // only someone who is not on the list may
 	w.bank.payClaimsAndWages()
 	w.bank.payRent(w.text("Dockside Properties", "Hafen-Immobilien", "Inmuebles del Puerto"), 850_00)
@@ -147,9 +147,9 @@ func (w *workerCoop) playEvents(left int) {
 	workshop := w.text("The workshop", "In der Werkstatt", "El taller")
 	switch left {
 	case 80:
-		w.describe(Alex, w.text("I do the invoices.", "Ich schreibe die Rechnungen.", "Hago las facturas."),
+		w.describe(alex, w.text("I do the invoices.", "Ich schreibe die Rechnungen.", "Hago las facturas."),
 			w.text("Wheel building", "Laufradbau", "Montaje de ruedas"))
-		w.describe(Bo, w.text("Ten years as a courier.", "Zehn Jahre als Kurier.", "Diez años de mensajero."),
+		w.describe(bo, w.text("Ten years as a courier.", "Zehn Jahre als Kurier.", "Diez años de mensajero."),
 			w.text("Cargo bikes, brakes", "Lastenräder, Bremsen", "Bicis de carga, frenos"))
 	case 70:
 		w.bank.book("equipment", w.text("Workshop tools", "Werkzeug", "Herramientas"), -2400_00)
@@ -158,20 +158,20 @@ func (w *workerCoop) playEvents(left int) {
 		w.meeting = w.callMeeting(16, w.text("Team meeting", "Teamsitzung", "Reunión del equipo"), workshop,
 			w.text("Our first weeks", "Unsere ersten Wochen", "Nuestras primeras semanas"))
 		w.claimExpense(carmen, "64.00", "repairs",
-			w.text("A lock for the yard", "Ein Schloss für den Hof", "Un candado"), Alex, Bo)
+			w.text("A lock for the yard", "Ein Schloss für den Hof", "Un candado"), alex, bo)
 	case 45:
-		w.do(Alex, wish.IssueInvoice{Client: w.school, Extra: true, Lines: []wish.InvoiceLine{
+		w.do(alex, wish.IssueInvoice{Client: w.school, Extra: true, Lines: []wish.InvoiceLine{
 			{Text: w.text("Safety check", "Sicherheitsprüfung", "Revisión de seguridad"), Quantity: "8", Price: "35"},
 		}})
 	case 34:
 		w.holdMeeting(w.meeting, w.text("The couriers are satisfied. We need a second repair stand.",
 			"Der Kurierdienst ist zufrieden. Wir brauchen einen zweiten Montageständer.",
-			"La mensajería está contenta. Necesitamos otro caballete."), []string{Alex, Bo, carmen, dilek})
+			"La mensajería está contenta. Necesitamos otro caballete."), []string{alex, bo, carmen, dilek})
 	case 21:
-		w.assignTask(Bo, w.text("Buy a repair stand", "Einen Montageständer kaufen", "Comprar un caballete"),
+		w.assignTask(bo, w.text("Buy a repair stand", "Einen Montageständer kaufen", "Comprar un caballete"),
 			w.text("It is ordered.", "Er ist bestellt.", "Ya está pedido."), 50)
-		w.do(Bo, wish.SignPeriod{Period: "2"})
-		w.decide(Alex, wish.OpenProposal{
+		w.do(bo, wish.SignPeriod{Period: "2"})
+		w.decide(alex, wish.OpenProposal{
 			Title: w.text("Share our first surplus", "Unseren ersten Überschuss teilen",
 				"Repartir el primer excedente"),
 			Effects: []string{"dividend:300 euro,1,2,hours"},
@@ -181,7 +181,7 @@ func (w *workerCoop) playEvents(left int) {
 		w.offerGift(noor, w.text("Parts", "Teile", "Piezas"), w.text("Child seat", "Kindersitz", "Silla infantil"))
 	case 7:
 		w.rota = w.openRota(w.text("Open workshop", "Offene Werkstatt", "Taller abierto"), workshop, 5, 5,
-			[]string{Alex, dilek, Bo, noor})
+			[]string{alex, dilek, bo, noor})
 		w.rota.signUp()
 	case 0:
 		w.playLastDay(workshop)
@@ -193,11 +193,11 @@ func (w *workerCoop) playLastDay(workshop string) {
 	w.rota.signUp()
 	w.bookBetween("equipment", "depreciation", "120", w.text("Wear of the tools", "Abnutzung", "Desgaste"))
 	w.enterSmallInvoice(w.text("Clean Rags", "Putztuch-Service", "Trapos Limpios"), "18.60", "other-spending")
-	w.do(Alex, wish.PlanJob{
+	w.do(alex, wish.PlanJob{
 		Client: w.school, Title: w.text("Repair class", "Schrauberkurs", "Taller de mecánica"),
-		From: w.at(1, "16:00"), Until: "18:00", Every: new(1), Workers: &[]string{Alex},
+		From: w.at(1, "16:00"), Until: "18:00", Every: new(1), Workers: &[]string{alex},
 	})
-	w.claimExpense(Bo, "38.90", "goods", w.text("Brake cables", "Bremszüge", "Cables de freno"))
+	w.claimExpense(bo, "38.90", "goods", w.text("Brake cables", "Bremszüge", "Cables de freno"))
 	w.callMeeting(16, w.text("Quarterly meeting", "Quartalsversammlung", "Reunión trimestral"), workshop,
 		w.text("Prices for next season", "Preise für die nächste Saison", "Precios de la próxima temporada"))
 	w.chat(noor, w.text("Could you show me how to true a wheel?", "Zeigst du mir, wie man ein Laufrad zentriert?",
