@@ -31,7 +31,8 @@ type fromHome struct {
 type rendezvousNetwork interface{ Rendezvous() rendezvous.Network }
 
 func newFromHome(n *Node) *fromHome {
-	f, home := &fromHome{n: n}, n.cfg.Home
+	f := &fromHome{n: n}
+	home := n.cfg.Home
 	f.service = rendezvous.New(rendezvous.Config{
 		Device: home.Device(), Transport: record.NewPrivate(home.Secrets().Transport),
 		Unlisted: n.cfg.Unlisted, Phone: n.cfg.Phone, Saved: home.FromHome(), Save: home.SetFromHome,
@@ -89,7 +90,8 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 	if n.replica == nil || n.coop.History().Len() == 0 {
 		return c
 	}
-	own, committed := n.cfg.Home.Device().Public(), n.coop.State().Minuted.People
+	own := n.cfg.Home.Device().Public()
+	committed := n.coop.State().Minuted.People
 	c.Joined = n.replica.Joined() && n.coop.Stands(own)
 	c.Admitted = c.Joined && n.coop.StandsByMinutes(own)
 	c.Out = n.replica.Joined() && n.replica.IsOut(own)
@@ -117,7 +119,8 @@ func (f *fromHome) describeInvitations(c *rendezvous.Coop, committed *member.Sta
 			c.Exposed[m.Invite] = true
 		}
 	}
-	c.Revoked, c.UsedUp = map[record.Key]bool{}, map[record.Key]bool{}
+	c.Revoked = map[record.Key]bool{}
+	c.UsedUp = map[record.Key]bool{}
 	for _, i := range all {
 		latest, _ := f.n.coop.People().Invites.Get(i.Key)
 		settled, isCommitted := committed.Invites.Get(i.Key)

@@ -24,7 +24,7 @@ import (
 // field is the field of a document that a session edits.
 const field = "text"
 
-// Codes of the errors from which a writer recovers by itself.
+// Codes of the errors from which a writer recovers automatically.
 const (
 	Stale  = "writing/stale"  // the text has changed: handle the next update, and push again
 	Closed = "writing/closed" // the writer is unknown: open the document again

@@ -74,7 +74,8 @@ func (h *Hub) Tick(records int) {
 
 // NextTick returns how long the host may wait before it calls [Hub.SignDue] and [Hub.Tick] again.
 func (h *Hub) NextTick() time.Duration {
-	now, wait := h.host.Now(), surveyEvery
+	now := h.host.Now()
+	wait := surveyEvery
 	for _, s := range h.sessions {
 		if len(s.unsigned) > 0 {
 			wait = min(wait, s.dueAt().Sub(now))

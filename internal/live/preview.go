@@ -45,7 +45,8 @@ func decodePreview(b []byte) (p preview, err error) {
 	if len(b) > maxPreviewBytes || record.Unmarshal(b, &p) != nil {
 		return p, errBadPreview
 	}
-	end, chars := 0, 0
+	end := 0
+	chars := 0
 	for _, h := range p.Hunks {
 		if h.From < end || h.To < h.From || h.To > maxPosition {
 			return p, errBadPreview

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// A Membership is what a co-op needs to know of its place in a network before it votes to trade there.
+// A Membership identifies a co-op as a member of a network. The co-op needs it for its vote to trade there.
 type Membership struct {
 	Network string    // the network's name
 	ID      record.ID // the co-op's ID as a member

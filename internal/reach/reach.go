@@ -29,7 +29,7 @@ type Choice struct {
 	FirstNodes []string
 }
 
-// Status is what a node knows about reaching others, and about being reached.
+// Status describes how a node reaches others, and how it is reached.
 type Status struct {
 	On         bool // the remembered switch
 	State      State
@@ -122,11 +122,11 @@ const (
 	InvitationSilent    Invitation = "silent"     // see [Silent]
 	InvitationTooLong   Invitation = "too-long"   // it lasts longer than [MaxInvitationLife]
 	InvitationExpired   Invitation = "expired"    // or, for the inviter, was revoked or used up
-	InvitationNoNote    Invitation = "no-note"    // see below
 	InvitationPortsVary Invitation = "ports-vary" // see [PortsVary]; for the inviter, only its own router is known
 	InvitationNoAnswer  Invitation = "unanswered" // for the newcomer; see [Unanswered]
-)
 
-// For the inviter, InvitationNoNote means that the invitation is on a poster, was made on another computer, is
-// known to a former member, or was displaced by newer ones. For the newcomer it also means that the inviter's computer
-// is off or has the switch off.
+	// InvitationNoNote tells the inviter that the invitation is on a poster, was made on another computer, is known to
+	// a former member, or was displaced by newer ones. For the newcomer it may also mean that the inviter's computer is
+	// off or has the switch off.
+	InvitationNoNote Invitation = "no-note"
+)

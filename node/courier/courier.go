@@ -40,7 +40,7 @@ type Courier struct {
 	Home    *keys.Home
 	Now     func() time.Time
 
-	// Unattended is set if the program reads and writes files by itself. See [replica.Import.Unattended].
+	// Unattended is set if the program reads and writes files automatically. See [replica.Import.Unattended].
 	Unattended bool
 
 	// After a reboot the device does not sign until it has heard from the others. FileRead tells the

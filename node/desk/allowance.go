@@ -118,7 +118,8 @@ func (d *Desk) approveCostTasks() (list TaskList) {
 
 // reviewCostsTasks asks for a review once half of an allowance is used, so that small refunds trouble nobody.
 func (d *Desk) reviewCostsTasks() (list TaskList) {
-	seen, takenBack := map[ledger.AccountKey]bool{}, map[ledger.AccountKey]int64{}
+	seen := map[ledger.AccountKey]bool{}
+	takenBack := map[ledger.AccountKey]int64{}
 	costs := d.CostsToReview(allowance.Spent)
 	for _, c := range costs {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}

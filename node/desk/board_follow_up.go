@@ -29,7 +29,8 @@ func (d *Desk) fillPostTasks() (list TaskList) {
 		if !sits(d.Me.ID) || d.hasOpenMeeting(b) {
 			continue
 		}
-		id, posts := member.NameID(b.Name), d.postsOf(b)
+		id := member.NameID(b.Name)
+		posts := d.postsOf(b)
 		filledSince := func(p post) bool { return slices.Equal(p.poll.Board.Elections, elections) }
 		if elections != nil && !slices.ContainsFunc(posts, filledSince) {
 			key := dismissKey(TaskFillPosts, id, elections)
@@ -64,7 +65,8 @@ type post struct {
 }
 
 func (d *Desk) postsOf(b member.Board) (all []post) {
-	s, people := d.State.Proposals, d.State.People
+	s := d.State.Proposals
+	people := d.State.People
 	for name := range s.Terms.All() {
 		role := string(name)
 		for _, holder := range people.Appointed(role) {

@@ -122,7 +122,8 @@ func (d *Desk) LeavingWarning() *reason.Reason {
 	}
 }
 
-// A Seat is what the node of a network, which runs beside this one, knows of the co-op's place there.
+// A Seat describes the co-op's membership of a network, according to the network's node on this computer. Pages are
+// refreshed whenever a field changes.
 type Seat struct {
 	Network    string    // the network's name, or "" if no such node runs
 	ID         record.ID // the co-op's ID there, or zero while it has no access
@@ -196,7 +197,8 @@ func (d *Desk) networkChores() (all []*reason.Reason) {
 // deliveredToSelf reports whether m is a question from another co-op that the user must answer. Their own computer
 // wrote it, so it does not count as unread.
 func (d *Desk) deliveredToSelf(m *Message) bool {
-	people, me := d.State.People, d.Me.ID
+	people := d.State.People
+	me := d.Me.ID
 	return m.From == me && (m.To == me || (people.WithoutDevice(m.To) && people.ActsFor(me, m.To))) && d.isRelayed(m)
 }
 

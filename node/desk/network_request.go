@@ -57,14 +57,14 @@ func (r *newsReader) readRequestAnswer(n News, ref history.Ref) {
 		return
 	}
 	if p, paid := r.State.Ledger.Payments.Get(n.ID); paid {
-		if p.To != r.Me.ID { // who is told that it has arrived
+		if p.To != r.Me.ID { // the payee is notified by readArrival
 			sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 			r.notify(n, WhyAll, outside.Topic, reason.New("news/network-approved", n.by, sum, p.To))
 		}
 		return
 	}
-	var b network.AnswerBody
-	if record.UnmarshalFields(r.Load(ref).Body, &b, member.Rules) != nil || !b.Decline {
+	b, ok := decodeFields[network.AnswerBody](r.Load(ref))
+	if !ok || !b.Decline {
 		return
 	}
 	if request, held := r.Coop.History().Find(b.Request); held && r.isMe(r.Coop.History().At(request).Owner) {

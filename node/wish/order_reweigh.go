@@ -112,7 +112,8 @@ func reweigh(orders *order.State, o order.Order, sold order.Sold, who record.ID,
 		return p, reason.New("order/reweigh-zero")
 	}
 
-	price, deposit := a.Price(o.Markup), orders.DepositOf(o, a)
+	price := a.Price(o.Markup)
+	deposit := orders.DepositOf(o, a)
 	cost := func(grams int64) int64 {
 		if a.Weighed() {
 			return a.Cost(grams, price)

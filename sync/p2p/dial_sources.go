@@ -18,7 +18,8 @@ import (
 // PassedOn sets the addresses that other nodes have forwarded, replacing the previous set. The
 // network dials these peers too.
 func (n *Net) PassedOn(all []wire.AddrTerms) {
-	said, devices := map[peer.ID][]ma.Multiaddr{}, map[peer.ID]record.Key{}
+	said := map[peer.ID][]ma.Multiaddr{}
+	devices := map[peer.ID]record.Key{}
 	for _, t := range all {
 		p, err := peer.IDFromBytes(t.Transport)
 		if err != nil || p == n.host.ID() {
@@ -35,13 +36,15 @@ func (n *Net) PassedOn(all []wire.AddrTerms) {
 	defer n.mu.Unlock()
 	known := n.known()
 	for p, addrs := range said {
-		c, was := n.dialTargets[p], slices.Concat(n.forwarded[p], known[p])
+		c := n.dialTargets[p]
+		was := slices.Concat(n.forwarded[p], known[p])
 		fresh := slices.ContainsFunc(addrs, func(a ma.Multiaddr) bool { return !ma.Contains(was, a) })
 		if c != nil && c.priority() == knownPeer && fresh && n.byPeer[p] == nil {
 			c.moved()
 		}
 	}
-	n.forwarded, n.devices = said, devices
+	n.forwarded = said
+	n.devices = devices
 	n.wakeDialling()
 }
 
@@ -53,7 +56,8 @@ func (c *dialTarget) moved() {
 		return
 	}
 	c.distant = false
-	c.pause, c.next = 0, c.begun.Add(dialFirst)
+	c.pause = 0
+	c.next = c.begun.Add(dialFirst)
 	if c.busy {
 		c.stop()
 	}
@@ -112,7 +116,8 @@ func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Add
 		c = &dialTarget{source: source, next: n.staggeredDialTime(p)}
 		n.dialTargets[p] = c
 	case c.priority() != announcedPeer:
-		c.pause, c.next = 0, laterOf(n.staggeredDialTime(p), c.begun.Add(dialFirst))
+		c.pause = 0
+		c.next = laterOf(n.staggeredDialTime(p), c.begun.Add(dialFirst))
 	}
 	for _, old := range c.found {
 		if !slices.ContainsFunc(addrs, old.Equal) {

@@ -80,8 +80,8 @@ func (s *sharedSocket) divert(packet []byte, from net.Addr) bool {
 	return true
 }
 
-// ReadBatch is what quic-go calls on Linux and macOS. It skips an empty packet. The messages must stay in place,
-// because it pairs them with its buffers by index.
+// ReadBatch reads packets for quic-go on Linux and macOS, and empties those of the DHT. quic-go skips an empty packet.
+// The messages must stay in place, because it pairs them with its buffers by index.
 func (s *sharedSocket) ReadBatch(messages []ipv4.Message, flags int) (int, error) {
 	n, err := s.batch.ReadBatch(messages, flags)
 	for i := range max(n, 0) {
@@ -92,7 +92,7 @@ func (s *sharedSocket) ReadBatch(messages []ipv4.Message, flags int) (int, error
 	return n, err
 }
 
-// ReadFrom is what quic-go calls on Windows.
+// ReadFrom reads packets for quic-go on Windows, and skips those of the DHT.
 func (s *sharedSocket) ReadFrom(p []byte) (int, net.Addr, error) {
 	for {
 		n, from, err := s.UDPConn.ReadFrom(p)

@@ -84,7 +84,8 @@ func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
 			continue
 		}
 		if at := info.Addrs[0]; isPlain(at) && isOn(at, l) {
-			p, addrs = info.ID, append(addrs, l.withZone(at))
+			p = info.ID
+			addrs = append(addrs, l.withZone(at))
 		}
 	}
 	return p, addrs

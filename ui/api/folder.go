@@ -15,7 +15,7 @@ type Letterbox interface {
 	Status() (FolderA, error)
 }
 
-// SetFolderQ chooses the shared folder through which this computer syncs by itself.
+// SetFolderQ chooses the shared folder through which this computer syncs automatically.
 type SetFolderQ struct {
 	Path string `json:"path"` // an existing folder; empty to stop
 }

@@ -235,7 +235,8 @@ func payeeAddress(v *View, p ledger.Payment) string {
 	if link, linked := v.State.Network.Link(); !linked || p.To != link.Account {
 		return ""
 	}
-	peers, at := outside.Peers(&v.State.Acts), outside.Address(p.For)
+	peers := outside.Peers(&v.State.Acts)
+	at := outside.Address(p.For)
 	if _, known := peers.Find(at); !known {
 		return ""
 	}

@@ -14,7 +14,8 @@ func (w yearWriter) taxByQuarter() (sheet.Tab, bool) {
 	if from := w.v.State.Invoices.Tax().From; from == 0 || from > w.year.LastDay() {
 		return sheet.Tab{}, false
 	}
-	t, books := tablesIn(w.v.speaker.Language), w.v.TaxBooks(w.unit)
+	t := tablesIn(w.v.speaker.Language)
+	books := w.v.TaxBooks(w.unit)
 	days := invoice.ReturnDays{Unit: w.unit, ByPayment: books.UsesPaymentDays()}
 	tab := t.table(reason.New("tax/quarters"), reason.New("tax/quarter"), describeTaxBasis(taxBasis(days)),
 		reason.New("report/tax-rate"), reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))
@@ -31,7 +32,8 @@ func (w yearWriter) taxByQuarter() (sheet.Tab, bool) {
 	for days.First = w.year.FirstDay(); days.First <= w.year.LastDay(); days.First = days.Last + 1 {
 		next := year.MonthOf(days.First)/3*3 + 3
 		days.Last = min(bank.DayOf(next.Start())-1, w.year.LastDay())
-		quarter, figures := days.First.String()+" – "+days.Last.String(), books.Figures(days)
+		quarter := days.First.String() + " – " + days.Last.String()
+		figures := books.Figures(days)
 		addRates(quarter, reason.New("tax/issued"), figures.Sales)
 		addRates(quarter, reason.New("tax/received"), figures.Purchases)
 		addSum(quarter, reason.New("tax/due"), figures.Due)

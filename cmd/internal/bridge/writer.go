@@ -26,7 +26,7 @@ const (
 // refusals lists the codes of typing that the session will never accept. With any other, the typing waits.
 var refusals = []string{"writing/paste-too-long", "writing/full", "writing/device-limit", "writing/bad-splice"}
 
-// writing is what a copy keeps in memory about its writer, which is in the journal.
+// writing holds the state of a copy's writer that is not stored. The writer itself is in the journal.
 type writing struct {
 	arrived []engine.Splice // what others have changed in the writer's text, and the engine has not been told
 	isOwn   bool            // whether the user wrote some of that

@@ -11,8 +11,8 @@ import (
 )
 
 // request asks for a step at home that the user may not sign, because they could spend its money. cause is the payment
-// that waits for it. Another delegate's computer checks the network's books, which an approver cannot, so that
-// one is left a week to sign.
+// that waits for it. Another delegate first gets a week to sign the step, because their computer can check the
+// network's books and an approver's cannot.
 func (p *pass) request(cause ledger.Payment, b network.RequestBody) {
 	people := p.home.State.People
 	canSign := func(id record.ID) bool {
@@ -26,7 +26,7 @@ func (p *pass) request(cause ledger.Payment, b network.RequestBody) {
 		p.unsigned = append(p.unsigned, b.To)
 	case hasApprover || b.IsRefund():
 		_ = p.sign(p.home, network.KindRequest, b)
-	default: // it would wait for ever
+	default: // nobody could approve it
 		_ = p.sign(p.home, network.KindOnce, network.OnceBody{
 			Key: b.Key, From: p.link.Account, Unit: p.link.Terms.Unit, Refusal: network.Closed,
 		})

@@ -22,7 +22,8 @@ func ReduceColours(b []byte) ([]byte, error) {
 	for c := range slices.Chunk(pixels.Pix, 4) {
 		often[[4]byte(c)]++
 	}
-	out, nearest := image.NewPaletted(pixels.Rect, nil), map[[4]byte]uint8{}
+	out := image.NewPaletted(pixels.Rect, nil)
+	nearest := map[[4]byte]uint8{}
 	for _, c := range slices.SortedFunc(maps.Keys(often),
 		func(a, b [4]byte) int { return cmp.Compare(often[b], often[a]) }) {
 		colour := color.RGBA{c[0], c[1], c[2], c[3]}

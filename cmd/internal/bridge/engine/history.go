@@ -95,8 +95,10 @@ func (d *doc) index() (encoded []byte, anyCheckpoint bool) {
 		if c.hasFields {
 			d.shown = nil
 		}
-		d.byHash[c.hash], d.changes = len(d.changes), append(d.changes, c)
-		encoded, anyCheckpoint = append(encoded, raw...), anyCheckpoint || c.checkpoint
+		d.byHash[c.hash] = len(d.changes)
+		d.changes = append(d.changes, c)
+		encoded = append(encoded, raw...)
+		anyCheckpoint = anyCheckpoint || c.checkpoint
 	}
 	d.indexed = heads
 	return encoded, anyCheckpoint
@@ -169,7 +171,8 @@ func (d *doc) versionOf(in []bool) (version []record.ID) {
 	for i := len(in) - 1; i >= 0; i-- {
 		c := &d.changes[i]
 		if in[i] && !covered[i] && c.label.Version != nil {
-			version, covered[i] = append(version, c.label.Version...), true
+			version = append(version, c.label.Version...)
+			covered[i] = true
 		}
 		for _, parent := range c.parents {
 			covered[parent] = covered[parent] || covered[i]
@@ -236,7 +239,8 @@ func (d *doc) runs(settled []string) (runs []Run, more bool) {
 
 // describe returns the run that consists of the given changes.
 func (d *doc) describe(span []int) Run {
-	first, last := d.changes[span[0]], span[len(span)-1]
+	first := d.changes[span[0]]
+	last := span[len(span)-1]
 	seen := d.ancestors(first.parents...)
 	made := d.ancestors(last)
 	r := Run{Span: Span{First: first.hash.String(), Head: d.changes[last].hash.String()}, Version: d.versionOf(seen)}
