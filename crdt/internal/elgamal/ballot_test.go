@@ -135,8 +135,8 @@ func BenchmarkTargetMakeBallot(b *testing.B) {
 	}
 }
 
-// The target for decoding and verifying 1,000 ballots with ten options on two cores is 10 s. Nothing is cached, so
-// repeating 50 ballots shortens only the setup.
+// BenchmarkTargetVerify1000Ballots decodes and verifies 1,000 ballots with ten options on two cores. Nothing is
+// cached, so repeating 50 ballots shortens only the setup.
 func BenchmarkTargetVerify1000Ballots(b *testing.B) {
 	var bodies [][]byte
 	for voter := range 50 {
