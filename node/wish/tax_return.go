@@ -2,6 +2,7 @@ package wish
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coop/crdt/bank"
@@ -60,9 +61,17 @@ func (w WithdrawTaxReturn) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	r, err := a.TaxBooks(unit).Find(w.Return)
+	books := a.TaxBooks(unit)
+	r, err := books.Find(w.Return)
 	if err != nil {
 		return nil, err
+	}
+	// A new record of these days would have another ID, so their correction would be offered again.
+	correctsIt := func(c invoice.Correction) bool { return c.Return == r.ID }
+	for _, later := range slices.Backward(books.Returns) {
+		if days := later.Filed.Days; slices.ContainsFunc(later.Filed.Corrections, correctsIt) {
+			return nil, reason.New("tax/corrected-later", days.First.String(), days.Last.String())
+		}
 	}
 	return fieldStatement(invoice.KindWithdrawReturn, invoice.WithdrawReturnBody{Return: r.ID}), nil
 }
