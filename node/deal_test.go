@@ -11,6 +11,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/internal/outside"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -262,6 +263,23 @@ func TestMatchesAndSavedSearchesFindListings(t *testing.T) {
 	}
 	if len(titles) != 3 || titles[0] != "Bicycles lent" || !strings.Contains(titles[2], "repair") {
 		t.Errorf("the matches are %q, want the rare word first", titles)
+	}
+}
+
+func TestListingsDoNotMatchByTheTagsThatCoopAdds(t *testing.T) {
+	_, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	post := func(h *nodetest.House, kind, title string, tags ...string) {
+		tags = append(tags, outside.SharedTag, listing.CopyTag(record.ID{0xab, 0xcd}), desk.TagFor(ana.See().Me.ID))
+		h.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title, Tags: &tags}})
+	}
+	post(ana, "need", "Window cleaning", "household")
+	post(bo, "offer", "Spanish lessons")
+	post(bo, "offer", "Ironing", "household")
+	nodetest.AwaitSame(ana, bo)
+	found := nodetest.Ask(ana, func(d *desk.Desk) []desk.Match { return d.Matches(record.ID{}) })
+	if len(found) != 1 || len(found[0].Others) != 1 || found[0].Others[0].Title != "Ironing" {
+		t.Errorf("the matches are %+v, want only the ironing", found)
 	}
 }
 

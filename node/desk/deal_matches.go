@@ -85,7 +85,8 @@ func bestMatches(l listing.Listing, others []listing.Listing, having map[string]
 
 // termsOf returns the distinct word stems of a listing's title, category and tags.
 func termsOf(l listing.Listing) (terms []string) {
-	all := listing.Fold(l.Title + " " + l.Category + " " + strings.Join(l.Tags, " "))
+	tags := slices.DeleteFunc(slices.Clone(l.Tags), isProgramTag)
+	all := listing.Fold(l.Title + " " + l.Category + " " + strings.Join(tags, " "))
 	for word := range strings.FieldsFuncSeq(all, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M) }) {
 		stem := []rune(strings.TrimSuffix(word, "s"))
 		short := len(word) < minTermLen // in bytes, because one ideograph can be a word
@@ -95,4 +96,9 @@ func termsOf(l listing.Listing) (terms []string) {
 	}
 	slices.Sort(terms)
 	return slices.Compact(terms)
+}
+
+// isProgramTag reports whether a tag is one that Coop adds, which says nothing about a listing's subject.
+func isProgramTag(tag string) bool {
+	return listing.IsCopyTag(tag) || outside.IsTag(tag) || strings.HasPrefix(tag, forPrefix)
 }
