@@ -21,6 +21,9 @@ func netting(a *coop.Acts, unit string) func(account) account {
 		for gift := range a.Ledger.Gifts() {
 			irregular[gift.From] = true
 		}
+		for _, gift := range giftsToOtherCoops(a, unit) {
+			irregular[gift.From] = true
+		}
 		for id, label := range table.Scan(a.Ledger.Labels) {
 			if label == books.LabelAdjustment {
 				p, _ := a.Ledger.Payments.Get(id)
@@ -76,7 +79,7 @@ func (x account) netPaid(
 		if label == books.LabelOpening || label == books.LabelEstate || (corrects && p.From != was.From) {
 			left = 0
 		}
-		given := a.People.Members.Has(p.To) && isGift(a, p)
+		given := (a.People.Members.Has(p.To) || goesToOtherCoop(a, p)) && isGift(a, p)
 		if counts(p) {
 			sum += left
 			if given {
@@ -173,11 +176,31 @@ func importsIn(a *coop.Acts, unit string) map[record.ID]int {
 	return counts
 }
 
-// isGift is [ledger.State.IsGift], and includes a payment from a decision or a budget whose note says so.
+// isGift is [ledger.State.IsGift], and includes some payments that only their note can mark: those from a decision or
+// a budget, and hours for another co-op.
 func isGift(a *coop.Acts, p ledger.Payment) bool {
 	label, _ := a.Ledger.Labels.Get(p.ID)
 	decided := label == books.LabelAdjustment || p.From == a.People.Coop
-	return a.Ledger.IsGift(p) || (decided && parse.IsGiftNote(p.Note))
+	goesByNote := decided || (amount.IsHour(p.Unit) && goesToOtherCoop(a, p))
+	return a.Ledger.IsGift(p) || (goesByNote && parse.IsGiftNote(p.Note))
+}
+
+func goesToOtherCoop(a *coop.Acts, p ledger.Payment) bool {
+	return a.Ledger.KindOf(p.To) == ledger.OwnerNetwork
+}
+
+func giftsToOtherCoops(a *coop.Acts, unit string) (gifts []ledger.Payment) {
+	for id, owner := range a.Ledger.Owners.All() {
+		if owner.Kind != ledger.OwnerNetwork {
+			continue
+		}
+		for _, p := range a.Ledger.Statement(ledger.AccountKey{Unit: unit, Owner: id}, 0) {
+			if p.To == id && isGift(a, p) {
+				gifts = append(gifts, p)
+			}
+		}
+	}
+	return gifts
 }
 
 // withoutImported takes an account's imported balances, of which it has count in all, out of its movements.

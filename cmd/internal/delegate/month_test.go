@@ -243,3 +243,14 @@ func (r *ring) checkWithHledger() {
 		}
 	}
 }
+
+func TestGiftToAnotherBankIsNoExchangeForItsPayer(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	valley, hill := r.banks[0], r.banks[1]
+	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "1", Note: "A lesson"})
+	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2", Note: "Gift: for her birthday"})
+	r.settle()
+	r.wantBalance(hill, "Pia", 300)
+	r.wantExchanges(valley, "1.00 1 1")
+}
