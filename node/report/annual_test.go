@@ -13,6 +13,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
 	"coop/internal/tier"
 	"coop/node/report"
@@ -232,8 +233,15 @@ func TestUnusualEntriesAreFlagged(t *testing.T) {
 	h.post("2026-04-03", books.LabelDividend, treasury, anaID, 3)
 	h.post("2026-05-01", bank.LabelLine, treasury, bankID, 200, part(category.Equipment, 200))
 	h.post("2026-05-02", bank.LabelLine, treasury, bankID, 200, part(category.Loans, 200))
+	h.post("2026-05-03", wage.Label, treasury, bankID, 200, part("wages", 200))
 	h.mistake("2026-06-01", bankID, boID, 5)
+	opening := ledger.Derived{Label: bank.LabelLine, By: treasury, From: bankID, To: treasury, Unit: "hour", Amount: 9,
+		Overdraw: true, Day: int64(dayOf("2026-07-01"))}
+	if err := h.Ledger.PostDerived(h.People, opening); err != nil {
+		t.Fatal(err)
+	}
 	h.enter("2025-12-31", "2026-01-01", category.Stock, category.Goods, 25)
+	h.YearEnv().File()
 	var got strings.Builder
 	for _, f := range report.Unusual(h.State, "hour", year2026) {
 		fmt.Fprintln(&got, f.Day, f.Flags)

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
 )
 
@@ -101,7 +102,7 @@ func (r review) check(e Entry) (flags []Flag) {
 		return flags
 	}
 	flag(OwnBenefit, r.signedByPayee(e, booking.Line))
-	flag(NoReceipt, e.isPurchase() && !r.hasReceipt(e))
+	flag(NoReceipt, e.isPurchase() && e.Label != wage.Label && !r.hasReceipt(e))
 	if e.Label == "" || e.isPurchase() || e.kind().debit.Class == Suppliers {
 		same, ok := r.justBefore(e, p.From, p.To)
 		flag(Repeated, ok && same.Payment.Note == p.Note && same.kind() == e.kind() && !r.areOthersWages(same, e))
@@ -126,11 +127,12 @@ var automaticLabels = []string{
 
 // signedByPayee reports whether a payment from one of the co-op's accounts, or its line, was signed by its payee.
 func (r review) signedByPayee(e Entry, line bank.Key) bool {
-	if e.kind().debit.Class == Members || slices.Contains(automaticLabels, e.Label) {
+	payee := e.Payment.To
+	paysTreasury := payee == r.state.People.Coop // which is also the author of what the members decide
+	if paysTreasury || e.kind().debit.Class == Members || slices.Contains(automaticLabels, e.Label) {
 		return false
 	}
 	versions, _ := r.state.Minuted.Bank.Posted.Get(line)
-	payee := e.Payment.To
 	return e.Payment.By == payee || slices.ContainsFunc(versions, func(v bank.Version) bool { return v.By == payee })
 }
 
