@@ -505,6 +505,9 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 		v.fillSecrecy(&out, p, poll)
 	}
 	explainEnding(v, &out.Result, p, poll)
+	if poll.Conduct.Applies && poll.Type.Motion() && !poll.Procedure.InRoom {
+		out.Result.OwnVotesNeeded = poll.Conduct.Least
+	}
 	out.Decider = describeDecider(v, p)
 	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
 	out.Turnout = out.Result.Turnout.Needed

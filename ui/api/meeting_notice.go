@@ -3,6 +3,7 @@ package api
 import (
 	"strings"
 
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/ui/api/internal/mdfile"
 )
@@ -32,10 +33,7 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 			continue
 		}
 		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		part := minutesMotion(v, v.proposalWithoutVotes(p))
-		options := optionLabels(v, v.State.Proposals.PollOf(p.ID))
-		addMinutesFact(v, &part, reason.New("meeting/option"), strings.Join(options, ", "))
-		out.Parts = append(out.Parts, part)
+		out.Parts = append(out.Parts, noticeOfItem(v, p, m.Status != "upcoming"))
 	}
 	out.Text = out.Heading + "\n"
 	for _, p := range out.Parts {
@@ -46,4 +44,24 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 		out.Text += "\n" + mdfile.Visible(strings.TrimSpace(strings.Join(lines, "\n"))) + "\n"
 	}
 	return out, nil
+}
+
+// noticeOfItem announces a proposal, and never gives its result. Once the meeting has begun, it adds the wording that
+// was first announced for it.
+func noticeOfItem(v *View, p proposal.Proposal, begun bool) MinutesPart {
+	shown := v.proposalWithoutVotes(p)
+	shown.Status = string(proposal.StatusOpen)
+	for i := range shown.Effects {
+		shown.Effects[i].Failed = nil
+	}
+	part := minutesMotion(v, shown)
+	poll := v.State.Proposals.PollOf(p.ID)
+	addMinutesFact(v, &part, reason.New("meeting/option"), strings.Join(optionLabels(v, poll), ", "))
+	if least := poll.Conduct.Least; least > 1 {
+		addMinutesSentence(v, &part, reason.New("room/label-in-app"), v.localize(reason.New("room/least", least)))
+	}
+	if item, _ := v.State.Proposals.Items.Get(p.ID); begun && item.Noticed == p.ID {
+		addMinutesFact(v, &part, reason.New("room/label-original"), v.originalWording(p))
+	}
+	return part
 }

@@ -28,6 +28,8 @@ type (
 		Support Threshold `json:"support"` // votes in favour
 		Turnout Threshold `json:"turnout"` // votes of any kind
 		Carried bool      `json:"carried"` // whether this count passes if nobody else votes
+		// for a meeting's motion that is decided in the app, how many people must vote in favour without a proxy
+		OwnVotesNeeded int `json:"own_votes_needed,omitempty"`
 
 		// the second count, which must pass too: among the current members, or those at the time of the
 		// decision. It is absent if it is the same as this count
@@ -99,6 +101,9 @@ func (r Result) Option(name string) OptionTotal {
 	}
 	return OptionTotal{Name: name}
 }
+
+// YesNeeded returns how many yes votes a motion needs at least, or 0 if no number is required.
+func (r Result) YesNeeded() int { return max(r.Support.Needed, r.OwnVotesNeeded) }
 
 // Confirmed returns how many of the option's votes are confirmed.
 func (o OptionTotal) Confirmed() int { return o.Votes - o.Pending }

@@ -52,7 +52,7 @@ func threshold(r api.Result) int {
 	if !isSimple(r) {
 		return r.Turnout.Needed
 	}
-	return max(r.Support.Needed, r.Turnout.Needed)
+	return max(r.YesNeeded(), r.Turnout.Needed)
 }
 
 // IsTie reports whether a poll was rejected although enough members voted, because yes and no had equal votes.
@@ -71,8 +71,8 @@ func describeResult(v kit.Translator, r api.Result) template.HTML {
 	}
 	said := v.Say("Yes: {0}. No: {1}. Abstained: {2}. Not voted: {3}.",
 		r.Option("yes").Votes, r.Option("no").Votes, r.Option("abstain").Votes, r.Outstanding)
-	if r.Support.Needed > 0 {
-		said += " " + v.Say("Yes votes needed: {0}.", r.Support.Needed)
+	if needed := r.YesNeeded(); needed > 0 {
+		said += " " + v.Say("Yes votes needed: {0}.", needed)
 	}
 	if r.Turnout.Needed > 0 {
 		said += " " + v.SayCount("At least 1 member must vote.", "At least {0} members must vote.", r.Turnout.Needed)

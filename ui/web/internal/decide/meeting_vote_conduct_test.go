@@ -102,6 +102,20 @@ func TestEndOfVoteIsPreviewed(t *testing.T) {
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+c.motion+"/end", "Not voted:", "too few members voted for it themselves",
 		"unable to vote in the app: Pat", "show of hands")
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting, "It lapses when the minutes are final", "Its 2 votes so far")
+	webtest.CheckPageTexts(t, c.people[0], "/decisions/"+c.motion, "Yes votes needed 3")
+}
+
+func TestNoticeKeepsWhatWasAnnounced(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	c := newRoomCoop(t)
+	c.do(c.ana, wish.AmendItem{Proposal: c.motion, Amounts: []string{"700 euro"}})
+	c.both(c.roll())
+	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=4"}})
+	c.signMinutes()
+	at := "/meetings/" + c.meeting
+	webtest.CheckPageTexts(t, c.people[2], at+"/notice", "900.00", "!Resolved", "At least 3 people must vote in favour")
+	webtest.WantText(t, c.people[2].Get(at), "Print or email the notice")
 }
 
 func TestBallotOffersNoneOfThese(t *testing.T) {
