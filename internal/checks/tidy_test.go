@@ -248,7 +248,7 @@ var layers = map[string][]string{
 	"internal/thread":        {"crdt/coop", "crdt/listing", "crdt/proposal", "crdt/record"},
 	"internal/reach":         {"crdt/record"},
 	"internal/portmap":       {},
-	"internal/dht":           {"internal/dht/bencode"},
+	"internal/dht":           {"internal/dht/bencode", "internal/reach"},
 	"internal/dht/bencode":   {},
 	"internal/dht/dhttest":   {"internal/dht/bencode"},
 	"internal/rendezvous":    {"internal/dht", "internal/reach", "crdt/member", "crdt/reason", "crdt/record"},

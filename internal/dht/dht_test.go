@@ -18,6 +18,7 @@ import (
 
 	"coop/internal/dht/bencode"
 	"coop/internal/dht/dhttest"
+	"coop/internal/reach"
 )
 
 var (
@@ -76,7 +77,7 @@ func TestSignatureIsThatOfBEP44(t *testing.T) {
 func TestReaderGetsWhatAnotherWroteInALargeDHT(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newDHT(5000)
-		longest := strings.Repeat("x", MaxValueLen)
+		longest := strings.Repeat("x", maxValueLen)
 		write(t, clientOf(d.Handle).Item([32]byte{1}), longest)
 		reader := clientOf(d.Handle).Item([32]byte{1})
 		if read(t, reader) != longest {
@@ -195,7 +196,7 @@ func TestLyingNodesCannotAimManyPackets(t *testing.T) {
 		sent, toVictim := 0, 0
 		c := clientOf(func(query []byte, _, to netip.AddrPort) []byte {
 			sent++
-			if !IsPublic(to.Addr()) || to.Port() < minPort {
+			if !reach.IsPublicIP(to.Addr()) || to.Port() < minPort {
 				t.Errorf("a query went to %v", to)
 			}
 			if to.Addr() == victim {
@@ -277,7 +278,7 @@ func TestNoTestGetsTheBuiltInNodes(t *testing.T) {
 	if names := FirstNames(nil, self.Addr()); names != nil {
 		t.Errorf("a test got %q", names)
 	}
-	if os.Getenv(NoPublicEnv) == "" {
+	if os.Getenv(noPublicEnv) == "" {
 		t.Error("a program that a test starts would use them")
 	}
 	for local, want := range map[string]bool{"192.168.1.5": true, "127.0.0.1": false, "0.0.0.0": false} {
@@ -310,7 +311,7 @@ func FuzzReply(f *testing.F) {
 			t.Errorf("%d nodes, and a token of %d bytes", len(r.nodes), len(r.token))
 		}
 		for _, node := range r.nodes {
-			if !IsPublic(node.addr.Addr()) {
+			if !reach.IsPublicIP(node.addr.Addr()) {
 				t.Errorf("it names %v", node.addr)
 			}
 		}

@@ -12,8 +12,8 @@ import (
 	"time"
 )
 
-// NoPublicEnv is an environment variable. While it is set, the built-in first nodes are neither used nor looked up.
-const NoPublicEnv = "COOP_NO_PUBLIC_DHT"
+// noPublicEnv is an environment variable. While it is set, the built-in first nodes are neither used nor looked up.
+const noPublicEnv = "COOP_NO_PUBLIC_DHT"
 
 const resolveTimeout = 5 * time.Second
 
@@ -25,9 +25,9 @@ var builtIn = []string{
 // noPublic keeps tests off the public DHT. A test binary passes it on to every program that it starts.
 var noPublic = func() bool {
 	if testing.Testing() {
-		_ = os.Setenv(NoPublicEnv, "1")
+		_ = os.Setenv(noPublicEnv, "1")
 	}
-	return testing.Testing() || os.Getenv(NoPublicEnv) != ""
+	return testing.Testing() || os.Getenv(noPublicEnv) != ""
 }()
 
 // FirstNames returns chosen, or if that is empty the built-in first nodes for a socket whose source address is

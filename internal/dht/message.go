@@ -8,6 +8,7 @@ import (
 	"net/netip"
 
 	"coop/internal/dht/bencode"
+	"coop/internal/reach"
 )
 
 const (
@@ -16,8 +17,8 @@ const (
 	maxTokenLen    = 64 // a node's token is sent back to it, so it must not be able to inflate a put
 	maxNamedNodes  = 16 // taken from one reply
 
-	// MaxValueLen is the longest value that nodes store: 1000 bytes with its length.
-	MaxValueLen = 996
+	// maxValueLen is the longest value that nodes store: 1000 bytes with its length.
+	maxValueLen = 996
 )
 
 // An ID is a place in the DHT, of a node or an item.
@@ -75,7 +76,7 @@ func parseReply(packet []byte, from netip.AddrPort) (r reply, ok bool) {
 	}
 	copy(r.id[:], body.Text("id"))
 	// The client's own address decides where notes may send it, so the internet must not be able to make that private.
-	if claim := parseAddr(m.Text("ip")); IsPublic(claim.Addr()) || !IsPublic(from.Addr()) {
+	if claim := parseAddr(m.Text("ip")); reach.IsPublicIP(claim.Addr()) || !reach.IsPublicIP(from.Addr()) {
 		r.seenAs = claim
 	}
 	r.nodes = parseNodes(body.Text("nodes"), from.Addr())
@@ -109,22 +110,6 @@ func parseAddr(s string) netip.AddrPort {
 // minPort keeps packets away from well-known services.
 const minPort = 1024
 
-var notPublic = []netip.Prefix{
-	netip.MustParsePrefix("0.0.0.0/8"),
-	netip.MustParsePrefix("100.64.0.0/10"), // behind a provider's NAT
-	netip.MustParsePrefix("240.0.0.0/4"),
-}
-
-// IsPublic reports whether ip can be an address on the internet.
-func IsPublic(ip netip.Addr) bool {
-	for _, p := range notPublic {
-		if p.Contains(ip.Unmap()) {
-			return false
-		}
-	}
-	return ip.IsGlobalUnicast() && !ip.IsPrivate()
-}
-
 // MayRefer reports whether a source at the address by may direct packets to an address. The internet cannot point into
 // a home, and loopback cannot point out of the computer.
 func MayRefer(by netip.Addr, to netip.AddrPort) bool {
@@ -136,7 +121,7 @@ func MayRefer(by netip.Addr, to netip.AddrPort) bool {
 	case by.IsPrivate() && to.Addr().IsPrivate():
 		return true
 	}
-	return IsPublic(to.Addr())
+	return reach.IsPublicIP(to.Addr())
 }
 
 // signedBytes returns what the signature of a mutable item covers.
@@ -146,5 +131,5 @@ func signedBytes(seq int64, value string) []byte {
 
 // isSignedBy reports whether the reply holds a version of the item with the given key.
 func (r reply) isSignedBy(key ed25519.PublicKey) bool {
-	return len(r.value) <= MaxValueLen && ed25519.Verify(key, signedBytes(r.seq, r.value), []byte(r.sig))
+	return len(r.value) <= maxValueLen && ed25519.Verify(key, signedBytes(r.seq, r.value), []byte(r.sig))
 }

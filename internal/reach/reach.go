@@ -31,9 +31,8 @@ type Choice struct {
 
 // Status describes how a node reaches others, and how it is reached.
 type Status struct {
-	On         bool // the remembered switch
-	State      State
-	FirstNodes []string // nil if the built-in ones are used
+	On    bool // the remembered switch
+	State State
 
 	// ChangesPorts reports a symmetric NAT: the router uses another port for each destination. Unless it opens a
 	// port or there is IPv6, this computer reaches only those whose port is open.
@@ -88,7 +87,6 @@ const (
 type Peer struct {
 	Device record.Key
 	Way    Way
-	Noted  time.Time // when it last left a note, by its own clock, or zero if none was seen
 }
 
 // Way says how a device is connected, or why it is not.

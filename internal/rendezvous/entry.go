@@ -24,7 +24,7 @@ const (
 	flagVisitor               // the writer has followed a letter, and has not adopted the note's key
 )
 
-// An entry is what one computer has written into a note.
+// An entry is one computer's part of a note.
 type entry struct {
 	peer   record.Key // its transport key
 	turn   uint32     // the item's sequence number at that write

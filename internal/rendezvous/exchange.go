@@ -35,7 +35,8 @@ func (r *run) offerKey(ctx context.Context) {
 		if r.offers[peer] == nil {
 			r.offers[peer] = &offer{session: link.Session, key: r.memory.Key}
 		}
-		o, device := r.offers[peer], r.coop.Owners[peer]
+		o := r.offers[peer]
+		device := r.coop.Owners[peer]
 		if !o.settled && !time.Now().Before(o.next) {
 			o.settled = true
 			r.running.Go(func() { r.call(ctx, peer, device, o) })

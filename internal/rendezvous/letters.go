@@ -89,7 +89,8 @@ func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *corres
 		return nil, key, false
 	}
 	r.reviewCorrespondents(all)
-	connected, alone := map[record.Key]bool{}, true
+	connected := map[record.Key]bool{}
+	alone := true
 	for peer, link := range r.links {
 		connected[r.coop.Owners[peer]] = true
 		alone = alone && !link.SwitchOn

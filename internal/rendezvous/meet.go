@@ -44,7 +44,8 @@ type sighting struct {
 // knock must die on the way. It must also pass the provider's NAT, so every second write knocks all the way.
 func (n *note) startKnocking(ctx context.Context) {
 	short := n.writes%2 == 0
-	others, own := n.counterparts(), n.own
+	others := n.counterparts()
+	own := n.own
 	knock := func() {
 		for _, e := range others {
 			for _, to := range own.targets(e.place) {

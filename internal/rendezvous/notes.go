@@ -9,7 +9,7 @@ import (
 	"coop/internal/dht"
 )
 
-// A role is what a computer does in a note.
+// A role says why a computer is in a note.
 type role int
 
 const (
@@ -149,7 +149,7 @@ func (n *note) merge(values [][]byte) (fresh []entry) {
 	for _, sealed := range values {
 		plain, _ := n.secret.open(sealed) // only a holder of the key can have signed a bad one
 		for _, e := range parseEntries(plain) {
-			// A turn from the future would hold its place for ever, and keep its writer from being heard.
+			// A turn from the future would hold its place permanently, and keep its writer from being heard.
 			if e.turn > n.entries[e.peer].turn && e.turn < n.item.NextSeq() {
 				n.entries[e.peer] = e
 			}

@@ -5,7 +5,6 @@ import (
 	"net/netip"
 	"time"
 
-	"coop/internal/dht"
 	"coop/internal/reach"
 )
 
@@ -14,7 +13,7 @@ const (
 	askAgainEvery  = 10 * time.Minute // after a refusal
 )
 
-// portState is what decides whether and how the router is asked.
+// portState holds the facts that decide whether and how the router is asked.
 type portState struct {
 	local   netip.AddrPort
 	seenIP  netip.Addr
@@ -95,7 +94,7 @@ func (r *run) askRouter(ctx context.Context, s portState, held *lease) (result r
 	switch {
 	case s.seenIP.IsValid() && s.seenIP == s.local.Addr():
 		result = reach.PortNotNeeded
-	case !dht.IsPublic(s.seenIP):
+	case !reach.IsPublicIP(s.seenIP):
 		result = reach.PortNotAsked
 	case s.home == "":
 		result = reach.PortNoHome

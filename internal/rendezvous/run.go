@@ -111,7 +111,8 @@ func (r *run) step(ctx context.Context) {
 	if err != nil {
 		return // the node is stopping
 	}
-	links, local := r.network.Links(), r.network.Local()
+	links := r.network.Links()
+	local := r.network.Local()
 	r.mu.Lock()
 	r.coop = coop
 	r.links = links

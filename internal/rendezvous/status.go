@@ -30,9 +30,7 @@ func (s *Service) Status(coop Coop) reach.Status {
 func (s *Service) status(coop Coop, links map[record.Key]Link) reach.Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	status := reach.Status{
-		On: s.memory.On, State: s.state(), FirstNodes: slices.Clone(s.memory.FirstNodes), Peers: s.peers(coop, links),
-	}
+	status := reach.Status{On: s.memory.On, State: s.state(), Peers: s.peers(coop, links)}
 	status.ReachedNearby, status.ReachedFromAfar = s.reached()
 	if coop.JoiningWith != nil && !coop.Joined {
 		status.Joining = s.joining(*coop.JoiningWith, links)
@@ -90,7 +88,6 @@ func (s *Service) peers(coop Coop, links map[record.Key]Link) (peers []reach.Pee
 		}
 		if s.run != nil {
 			if seen, ok := s.run.sighted[transports[device]]; ok {
-				p.Noted = seen.written(s.cfg.Now())
 				p.Way = s.run.wayTo(seen.entry, links)
 			}
 		}

@@ -37,7 +37,7 @@ func showMeetingForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.Title = board.Name
 		d.Agenda = r.Language.Say("Election of the board’s officers")
 		d.FirstDay = v.Now.Local().Format(time.DateOnly)
-		d.StartTime = v.Now.Local().Format("15:04")
+		d.StartTime = v.Now.Local().Format(clockLayout)
 	}
 	if poll := r.Query("poll"); poll != "" && err == nil {
 		err = d.fillFromPoll(v, poll, r.Query("time"))

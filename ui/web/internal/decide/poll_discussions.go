@@ -21,7 +21,8 @@ type discussionPage struct {
 
 // CurrentRounds returns the open votes, or else the last one.
 func (d discussionPage) CurrentRounds() []*round {
-	open, last := d.Thread.Open(), d.Thread.Latest()
+	open := d.Thread.Open()
+	last := d.Thread.Latest()
 	if open == nil && last != nil {
 		return []*round{last}
 	}

@@ -20,7 +20,7 @@ const (
 	SettingsMenu  = "/settings"
 	MessagesTab   = "/messages"
 	ManageTab     = "/manage" // the officers' tools
-	MoreTab       = "/more"   // stands in for the tabs that a narrow screen has no room for
+	MoreTab       = "/more"   // lists the tabs that a narrow screen has no room for
 )
 
 // SetupPath is the page on which officers add what the co-op does not use yet.

@@ -37,7 +37,7 @@ func hostOf(v *kit.Visit) (host, error) {
 	return nil, reason.New("window/none")
 }
 
-// hubStatus is what this computer knows of the co-op's place in a network.
+// hubStatus describes the co-op's membership of a network, according to the hub on this computer.
 type hubStatus struct {
 	Dir  string     // the network's data folder, or "" if this computer has none
 	node *node.Node // nil unless it runs

@@ -104,7 +104,8 @@ func showTerms(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	unit, networkUnit := link.Terms.Unit, outside.UnagreedUnit(&v.State.Acts)
+	unit := link.Terms.Unit
+	networkUnit := outside.UnagreedUnit(&v.State.Acts)
 	if v.State.Network.MayChangeUnit(v.State.People, v.State.Ledger) {
 		unit = cmp.Or(desk.MatchingUnit(v.State, networkUnit), unit)
 	}

@@ -73,7 +73,8 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	keepUnsaved(v, r, o, touched)
 	d.Doubted, _ = r.Result.(string)
 	unsigned := waiting.with(touched)
-	d.OrderA, d.Also = all, strings.Join(slices.Sorted(maps.Keys(unsigned)), "\n")
+	d.OrderA = all
+	d.Also = strings.Join(slices.Sorted(maps.Keys(unsigned)), "\n")
 	_ = v.SelectArticles(&d.OrderA, d.ArticlesQ) // the selection is always valid
 	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(v, o)
 

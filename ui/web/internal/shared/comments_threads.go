@@ -28,7 +28,8 @@ func GroupComments(comments []api.Comment) (threads []CommentThread) {
 	for _, c := range comments {
 		if c.Links != nil && c.Links.ReplyTo != nil {
 			if i, ok := threadOf[*c.Links.ReplyTo]; ok {
-				threads[i].Replies, threadOf[c.ID] = append(threads[i].Replies, CommentThread{Comment: c}), i
+				threads[i].Replies = append(threads[i].Replies, CommentThread{Comment: c})
+				threadOf[c.ID] = i
 				continue
 			}
 		}
