@@ -39,9 +39,9 @@ var sidePages = map[string][]kit.SidePage{
 	},
 	"/invoices": {{Path: "/books/costs", Icon: "receipt"}},
 	"/books": {
-		{Path: "/books/report", Icon: "file-text"},
+		{Path: "/books/report", IsView: true},
 		{Path: "/books/periods", Icon: "calendar"},
-		{Path: "/books/year", Icon: "stamp"},
+		{Path: "/books/year", IsView: true},
 	},
 	kit.SetupPath: {{Path: "/books/move-in", Icon: "upload"}, {Path: "/books/opening", Icon: "scale"}},
 	"/settings":   {{Path: "/settings/reminders", Icon: "bell"}},
@@ -59,7 +59,7 @@ var pagesInUse = map[string]func(*api.View) bool{
 	"/top-up":       hasBank,
 	"/owed":         func(v *api.View) bool { return v.State.Orders.Debts.Len() > 0 },
 	"/bills":        func(v *api.View) bool { return v.State.Funds.Bills.Len() > 0 },
-	"/money/levies": func(v *api.View) bool { return v.State.Ledger.Levies.Len() > 0 },
+	"/money/levies": chargesLevies,
 	"/shares":       func(v *api.View) bool { return v.State.Books.Classes.Len() > 0 },
 	"/dividends":    func(v *api.View) bool { return v.State.Books.Dividends.Len() > 0 },
 	"/hours":        func(v *api.View) bool { return v.State.Hours.Entries.Len() > 0 },
@@ -77,3 +77,7 @@ var pagesInUse = map[string]func(*api.View) bool{
 func buysInBulk(v *api.View) bool { return v.State.Orders.Suppliers.Len() > 0 }
 func hasBank(v *api.View) bool    { return len(v.TopUpUnits()) > 0 }
 func hasClasses(v *api.View) bool { return v.State.People.Classes.Len() > 0 }
+
+func chargesLevies(v *api.View) bool {
+	return v.State.Ledger.Levies.Len() > 0 || v.State.People.ClassOf(v.Me.ID).Dues > 0
+}

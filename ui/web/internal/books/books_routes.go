@@ -7,11 +7,13 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
+const leviesPath = "/money/levies"
+
 // booksSubject has the pages for levies, periods and shares.
 var booksSubject = kit.Subject{
 	Name: "books",
 	Routes: []kit.Route{
-		{Path: "/money/levies", Show: showLevies},
+		{Path: leviesPath, Show: showLevies},
 		{Path: "/shares", Show: showShares, Actions: kit.Actions{
 			"look": reviewShares, "change": kit.Redisplay, "sign": signShares,
 			"transfer": recordShares, "return": recordShares, "withdraw": recordShares,
@@ -30,10 +32,10 @@ var booksSubject = kit.Subject{
 		"period/long-ago": {"first"}, "period/month": {"first"}, "share/count": {"count"}, "share/not-member": {"to"},
 		"share/to-oneself": {"to"}, "share/too-few": {"count"},
 	},
-	Parts: map[string]menu.Part{"/money/levies": menu.Dues, "/shares": menu.Shares, "/dividends": menu.Dividends},
+	Parts: map[string]menu.Part{leviesPath: menu.Dues, "/shares": menu.Shares, "/dividends": menu.Dividends},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{
-			{Menu: kit.MoneyMenu, Path: "/money/levies", Label: f.Say("Dues")},
+			{Menu: kit.MoneyMenu, Path: leviesPath, Label: f.Say("Dues")},
 			{Menu: kit.MoneyMenu, Path: "/shares", Label: f.Say("Shares")},
 			{Menu: kit.MoneyMenu, Path: "/dividends", Label: f.Say("Dividends")},
 			{Menu: kit.ManageTab, Path: "/books/periods", Label: f.Say("Periods")},

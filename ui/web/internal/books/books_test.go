@@ -84,7 +84,8 @@ func TestBooksPagesShowAYearsFigures(t *testing.T) {
 	webtest.WantText(t, bo.Get("/dividends/"+dividend), "€20.00 × €20.00 ÷ €30.00 = €13.33", "New shares3", "As credit€7.33")
 	webtest.WantText(t, bo.Get("/shares"), "Your shares: 8, worth €16.00", "Being returned: 1", "after 31 January 2200")
 	webtest.WantText(t, bo.Get("/money/levies"), "You will pay €5.00")
-	webtest.WantText(t, bo.Get("/money"), "Levy for period 2", "Dividend", "Purchase of shares")
+	webtest.WantText(t, bo.Get("/money"), "Levy for period 2", "Dividend", "Purchase of shares",
+		"€5.00 a month")
 	webtest.WantText(t, bo.Get("/"), "Check and sign the books of period 2")
 	webtest.WantText(t, bo.Get("/news"), "received a dividend of €13.33", "charged €5.00 in dues and levies for period 2")
 	webtest.WantText(t, bo.Get("/books/leavers"), "Propose to write off €16.00")

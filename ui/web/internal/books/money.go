@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/member"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -30,6 +31,7 @@ type moneyPage struct {
 	OlderURL       string // the next page, or empty on the last one
 
 	sideAmounts map[string][]api.Amount // see [sideAmounts]
+	duesMonths  int64                   // the length of the period for which dues are charged
 }
 
 // paymentFilter holds the fields of the search form: the other party, and the first and last day.
@@ -79,6 +81,7 @@ func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.OlderURL = "?" + q.Encode()
 	}
 	d.sideAmounts = sideAmounts(v, d.Unit)
+	d.duesMonths = v.State.People.Bylaws.Number(member.PeriodMonths)
 	d.Unaccepted = shared.FindUnaccepted(v, v.Me.ID)[d.Unit]
 	listings, err := shared.FindPaymentListings(v, d.Movements, slices.Concat(d.ToAnswer, d.Unanswered)...)
 	if err != nil {

@@ -1,9 +1,11 @@
 package books
 
 import (
+	"html/template"
 	"slices"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -23,7 +25,23 @@ func sideAmounts(v *api.View, code string) map[string][]api.Amount {
 	if shares > 0 {
 		all["/shares"] = figure(shares)
 	}
+	if dues := duesPerPeriod(v, code); dues > 0 {
+		all[leviesPath] = figure(dues)
+	}
 	return all
+}
+
+// duesPerPeriod returns the fixed dues that the user pays in a currency. Without periods, none are charged.
+func duesPerPeriod(v *api.View, code string) (sum int64) {
+	if v.State.People.Bylaws.Number(member.PeriodFirst) == 0 {
+		return 0
+	}
+	for _, l := range v.State.BooksEnv().LeviesOf(v.Me.ID) {
+		if l.Kind == ledger.LevyDues && l.Unit == code {
+			sum += l.Amount
+		}
+	}
+	return sum
 }
 
 // OffersTopUp reports whether the balance in a currency has a button to top it up.
@@ -38,7 +56,21 @@ func (f booksHelpers) MoneyPages(d moneyPage) (rows []kit.Row) {
 			continue
 		}
 		row.Value = f.Amounts(d.sideAmounts[row.Path])
+		if row.Path == leviesPath && row.Value != "" {
+			row.Value = f.perPeriod(row.Value, d.duesMonths)
+		}
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// perPeriod words an amount that is due again after some months.
+func (f booksHelpers) perPeriod(amount template.HTML, months int64) template.HTML {
+	switch months {
+	case 1:
+		return f.Say("{0} a month", amount)
+	case 12:
+		return f.Say("{0} a year", amount)
+	}
+	return f.Say("{0} every {1} months", amount, months)
 }

@@ -6,12 +6,13 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/year"
 	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
+
+const reportsPath = "/books"
 
 // maxDebtRows limits each list of debts on the report page, unless the user asks for all.
 const maxDebtRows = 20
@@ -24,7 +25,7 @@ type financialReportPage struct {
 	Title   string
 	Units   []string
 	Periods []api.Period
-	Years   []year.Year
+	Views   reportViews
 }
 
 func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -49,24 +50,18 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if asked.Get("all") == "" {
 		q.Limit = maxDebtRows
 	}
-	d := financialReportPage{Query: q, Units: desk.Units(v.State), Years: latestYears(v)}
+	d := financialReportPage{Query: q, Units: desk.Units(v.State)}
 	if d.ReportA, err = api.ReportR.Answer(v, q); err != nil {
 		return out, err
 	}
+	d.Views = financialReportViews(v, d.ReportA, isDefault)
 	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
 	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.Language)
-	d.URL = "/books?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
+	d.URL = reportsPath + "?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
 	if d.FirstDay != "" || d.LastDay != "" {
-		d.URL = "/books" + daysQuery(d.Unit, d.FirstDay, d.LastDay)
+		d.URL = reportsPath + daysQuery(d.Unit, d.FirstDay, d.LastDay)
 	}
 	return kit.Page{Template: "report", Title: "Financial report", Data: d, Style: "report"}, err
-}
-
-// latestYears returns the financial years that a report links to, the current one first.
-func latestYears(v *api.View) []year.Year {
-	const maxYears = 3
-	all := v.State.YearEnv().UpTo(v.Today())
-	return all[:min(len(all), maxYears)]
 }
 
 // TradingURL returns the address of the list of who has traded in the report's days.

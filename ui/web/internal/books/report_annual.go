@@ -21,6 +21,7 @@ type annualPage struct {
 	Report any
 	Years  []string
 	Units  []string
+	Views  reportViews // only in the annual accounts themselves
 }
 
 func newAnnualPage(v *api.View, scope api.ReportScope, report any) annualPage {
@@ -41,6 +42,7 @@ func yearReportQuery(v *kit.Visit) api.YearReportQ {
 func showAnnualAccounts(v *api.View, r *kit.Visit) (kit.Page, error) {
 	a, err := api.YearReportR.Answer(v, yearReportQuery(r))
 	d := newAnnualPage(v, a.ReportScope, a)
+	d.Views = newReportViews(v, annualPath, a.Year.Name, a.Unit)
 	return kit.Page{Template: "report-annual", Title: "Annual accounts", Data: d, Style: "report"}, err
 }
 

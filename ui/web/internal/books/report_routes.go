@@ -10,7 +10,7 @@ var reportSubject = kit.Subject{
 	Name: "report",
 	Routes: []kit.Route{
 		{Path: kit.ManageTab, Show: showOverview},
-		{Path: "/books", Show: showFinancialReport, Actions: kit.Actions{"export": downloadLedger}},
+		{Path: reportsPath, Show: showFinancialReport, Actions: kit.Actions{"export": downloadLedger}},
 		{Path: tradingPath, Show: showTrading},
 		{Path: annualPath, Show: showAnnualAccounts, Actions: kit.Actions{"export": downloadAccounts}},
 		{Path: annualPath + "/entries", Show: showReportEntries},
@@ -21,7 +21,7 @@ var reportSubject = kit.Subject{
 	Parts: map[string]menu.Part{annualPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{
-			{Menu: kit.ManageTab, Path: "/books", Label: f.Say("Reports")},
+			{Menu: kit.ManageTab, Path: reportsPath, Label: f.Say("Reports")},
 			{Menu: kit.ManageTab, Path: annualPath, Label: f.Say("Annual accounts")},
 		}
 	},

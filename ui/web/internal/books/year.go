@@ -17,6 +17,7 @@ type yearPage struct {
 	api.YearA
 	api.YearsA
 	Auditors []api.Who
+	Views    reportViews
 }
 
 func showYear(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -30,8 +31,9 @@ func showYear(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
 	d.Auditors = periods.Auditors
+	d.Views = newReportViews(v, yearsPath, d.Name, r.Query("unit"))
 	// The page is not live, so that nobody signs figures that changed while they read.
-	return kit.Page{Template: "year", Title: "Year end", Data: d, Style: "books"}, err
+	return kit.Page{Template: "year", Title: "Year end", Data: d, Style: "report"}, err
 }
 
 func signYear(v *kit.Visit) (string, error) {

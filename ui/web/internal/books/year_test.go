@@ -3,8 +3,10 @@ package books_test
 import (
 	"context"
 	"encoding/json"
+	"html"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -61,6 +63,29 @@ func TestYearPageListsWhatIsMissing(t *testing.T) {
 	form, _ := webtest.FillForm(t, "/books/year", page, "sign")
 	webtest.CheckMarked(t, "signing an incomplete year", bo.Submit(form), "incomplete")
 	webtest.WantText(t, bo.Get("/books/year?year=2019"), "found nothing missing")
+}
+
+func TestViewsOfReportsKeepTheChosenYear(t *testing.T) {
+	tier.Long(t)
+	c := newYearCoop(t, 0)
+	leaveGaps(c)
+	bo := webtest.OpenAsMember(t, c.Bo)
+	follow := func(page, label string) string {
+		link := regexp.MustCompile(`href="([^"]+)"[^>]*>` + label + `</a>`).FindStringSubmatch(page)
+		if link == nil {
+			t.Fatalf("no link is labelled %q:\n%s", label, webtest.MainText(page))
+		}
+		return bo.Get(html.UnescapeString(link[1]))
+	}
+	webtest.WantText(t, follow(bo.Get("/books"), "Year end"), "Financial year 2020") // it awaits its audit
+
+	page := bo.Get("/books/year?year=2020")
+	for _, view := range []string{"Financial report", "Annual accounts", "Year end"} {
+		page = follow(page, view)
+		webtest.WantText(t, page, "Reports", "31 December 2020")
+	}
+	thisYear := time.Now().UTC().Format("2006")
+	webtest.WantText(t, follow(follow(bo.Get("/books/report"), thisYear), "Year end"), "Financial year "+thisYear)
 }
 
 func TestYearPageListsUnfinishedBusiness(t *testing.T) {

@@ -183,8 +183,10 @@ func (f Frame) Navigation() navigation {
 	}
 	if open := nearestLink(all, f.Path); open.Path == f.Path {
 		parent, isSide := f.parentOf(all, open)
-		n.Listed = !isSide
-		n.Back = n.tabOrPage(parent)
+		n.Listed = !isSide || f.Site.isView(open.Path)
+		if !n.Listed {
+			n.Back = n.tabOrPage(parent)
+		}
 	}
 	return n
 }

@@ -7,7 +7,10 @@ import (
 )
 
 // SidePage is a menu entry that another page of its tab lists as a row, so that the menu stays short.
-type SidePage struct{ Path, Icon string }
+type SidePage struct {
+	Path, Icon string
+	IsView     bool // whether it has no row, because it shares that page's heading and is chosen below it
+}
 
 // ListBeside names the side pages of each page, in display order, and returns s.
 func (s *Site) ListBeside(pages map[string][]SidePage) *Site {
@@ -29,6 +32,11 @@ func (f Frame) parentOf(all []MenuLink, l MenuLink) (parent MenuLink, ok bool) {
 		return MenuLink{}, false
 	}
 	return parent, true
+}
+
+// isView reports whether a menu entry is a side page with [SidePage.IsView].
+func (s *Site) isView(path string) bool {
+	return slices.Contains(s.sidePages[s.parents[path]], SidePage{Path: path, IsView: true})
 }
 
 func findLink(all []MenuLink, path string) (MenuLink, bool) {
@@ -55,7 +63,7 @@ func (f Frame) SidePages(of string) (rows []Row) {
 	for _, side := range f.Site.sidePages[of] {
 		l, ok := findLink(all, side.Path)
 		hiddenTogether := f.PartOf(side.Path) == f.PartOf(of) && !slices.Contains(f.unused, side.Path)
-		if ok && l.Menu == parent.Menu && (f.InUse(l.Path) || hiddenTogether) {
+		if ok && !side.IsView && l.Menu == parent.Menu && (f.InUse(l.Path) || hiddenTogether) {
 			rows = append(rows, Row{Path: l.Path, Icon: side.Icon, Label: l.Label, Count: f.tasksBelow(l.Path)})
 		}
 	}
