@@ -15,6 +15,7 @@ import (
 
 const (
 	spareSlipRows  = 8   // the empty rows that the form offers
+	shownSlipRows  = 3   // how many of those are not folded away
 	maxSlipRows    = 100 // in the form
 	maxListedSlips = 60  // in each list
 	maxSlipScan    = 500 // how many of the co-op's latest payments are searched for slips
@@ -68,9 +69,19 @@ func acceptSlips(v *kit.Visit) (string, error) {
 type slipForm struct {
 	People  []api.Who
 	Rows    []int // their numbers
+	Folded  []int // further rows, which are all empty
 	Today   string
 	Private bool // whether the notes are private unless the user says otherwise
 }
+
+// slipRow is a row of a [slipForm].
+type slipRow struct {
+	Number int
+	Today  string
+}
+
+// Row returns the data for the template of one row.
+func (f slipForm) Row(number int) slipRow { return slipRow{number, f.Today} }
 
 // slipReview shows what a sheet of slips would do.
 type slipReview struct {
@@ -100,8 +111,13 @@ func showSlipForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if r.Err != nil {
 		rows = max(len(typedSlips(r))+1, spareSlipRows)
 	}
+	shown := max(len(typedSlips(r))+1, shownSlipRows)
 	for i := range min(rows, maxSlipRows) {
-		form.Rows = append(form.Rows, i+1)
+		if i < shown {
+			form.Rows = append(form.Rows, i+1)
+		} else {
+			form.Folded = append(form.Folded, i+1)
+		}
 	}
 	return kit.Page{Template: "slip-new", Title: "Enter slips", Style: "slips", Data: form}, nil
 }

@@ -172,6 +172,16 @@ func slipForms(t *testing.T, covered map[string]bool) {
 	bo.Send("/slips", "accept")
 }
 
+func TestSlipFormFoldsItsSpareRows(t *testing.T) {
+	c := newPaperBank(t)
+	webtest.CheckFolded(t, c.bo.Get("/slips/new"), "!day-3", "day-4", "day-8", "!private-notes", "again")
+	addRows, _ := webtest.FillForm(t, "/slips/new", c.bo.Get("/slips/new"), "change")
+	webtest.CheckFolded(t, c.bo.Submit(addRows), "!day-8", "!day-16")
+	refused := c.bo.PostExpecting("/slips/new", http.StatusBadRequest, "do", "look", "again", "1",
+		"day-5", c.daysAgo(1), "payer-5", jose, "payee-5", maeve, "amount-5", "much")
+	webtest.CheckFolded(t, refused, "!amount-5", "!day-6", "day-7", "!again")
+}
+
 func TestPrivateNoteOfASlipReachesOnlyItsPeople(t *testing.T) {
 	c := newPaperBank(t)
 	for _, payee := range []string{maeve, "Ana"} {

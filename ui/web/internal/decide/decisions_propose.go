@@ -56,9 +56,6 @@ type control struct {
 	Frame kit.Frame
 }
 
-// Control returns the data for the template of one field.
-func (p proposePage) Control(f kit.Frame, field api.FormField) control { return control{field, p, f} }
-
 // Chosen reports whether a choice is selected: as it was submitted, or else by default.
 func (c control) Chosen(choice api.FormChoice) bool {
 	if c.Frame.Form != nil && !c.Page.unfilled {
@@ -111,6 +108,7 @@ func (p *proposePage) fillEffects(v *api.View) {
 			p.Kind, p.Title, p.Fields = k.Kind, k.Title, v.EffectForm(k.Kind, wish.Values(p.query))
 		}
 	}
+	p.hideStorefrontSwitch(v)
 }
 
 func (p *proposePage) fillBylaws(v *api.View, r *kit.Visit, chosen string) error {

@@ -168,3 +168,24 @@ func TestOpenStorefrontFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
 	webtest.CheckConcurrentEdits(t, ana, "/storefront/edit", "save",
 		"colour", "#112233", "language", "de", "name", "Elm")
 }
+
+func TestStorefrontFormsFoldWhatHasADefault(t *testing.T) {
+	const propose = "/decisions/new?what=storefront"
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	page := ana.Get(propose)
+	webtest.CheckFolded(t, page, "!address", "!host", "!show", "name", "legal", "licence")
+	if strings.Contains(page, "Close the storefront") {
+		t.Error("the form offers to close a storefront that does not exist")
+	}
+	webtest.CheckFolded(t, ana.Post(propose, "do", "change", "legal", "Registered in Leeds"), "!legal", "licence")
+	form, _ := webtest.FillForm(t, propose, page, "look", "address", "shop.example.org")
+	webtest.WantText(t, ana.Submit(form), "https://shop.example.org")
+
+	shop := webtest.NewPublicShop(t)
+	ana = webtest.OpenAsMember(t, shop.Ana)
+	webtest.WantText(t, ana.Get(propose), "Close the storefront")
+	shop.Ana.Does(wish.EditStorefront{Name: new(""), Tagline: new(""), Pickup: new("Fridays")})
+	webtest.CheckFolded(t, ana.Get("/storefront/edit"), "!contact", "!legal", "tagline", "logo")
+	shop.Ana.Does(wish.EditStorefront{Tagline: new("Baked today")})
+	webtest.CheckFolded(t, ana.Get("/storefront/edit"), "!tagline")
+}
