@@ -1,6 +1,8 @@
 package books
 
 import (
+	"cmp"
+	"html/template"
 	"strings"
 
 	"coop/crdt/ledger"
@@ -108,4 +110,29 @@ func reviewBookEntry(v *kit.Visit) (string, error) {
 
 func answerEntryCorrection(v *kit.Visit) (string, error) {
 	return v.Sign(wish.AnswerEntryCorrection{ID: v.Typed("id"), Object: v.Typed("do") == "object"})
+}
+
+// entryCorrection is a correction on a [bookEntryPage].
+type entryCorrection struct {
+	api.EntryCorrection
+	names bankBase
+}
+
+// Correction returns the data for the template of one correction.
+func (d bookEntryPage) Correction(c api.EntryCorrection) entryCorrection {
+	return entryCorrection{c, d.bankBase}
+}
+
+// entrySide is an entry before or after a correction.
+type entrySide struct {
+	api.EntrySide
+	Account template.HTML // the name of its counter-account, if it has one
+}
+
+// Side returns the data for the template of one side.
+func (c entryCorrection) Side(side api.EntrySide) entrySide {
+	if side.Other == nil && side.PayoutTo == nil {
+		return entrySide{EntrySide: side}
+	}
+	return entrySide{side, c.names.Other(*cmp.Or(side.Other, side.PayoutTo), side.PayoutTo)}
 }
