@@ -28,7 +28,10 @@ func TestPeriodOmitsRedundantParts(t *testing.T) {
 
 func TestPagesSpellDatesAndCurrencies(t *testing.T) {
 	german := words.Languages()[1]
+	expired := *reason.New("supplier/expired", "2030-05-17")
 	for _, test := range []struct{ got, want string }{
+		{words.Speaker{Language: words.Window}.Text(expired), "this price list was valid only until 17 May 2030"},
+		{words.Speaker{Language: words.English}.Text(expired), "this price list was valid only until 2030-05-17"},
 		{words.Window.SpellDate("2026-12"), "December 2026"},
 		{german.SpellDate("2030-05-17"), "17. Mai 2030"},
 		{words.Window.SpellDate("2026-0001"), "2026-0001"},
