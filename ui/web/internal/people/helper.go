@@ -72,6 +72,7 @@ type helpersPage struct {
 	Mine, Left bool
 	Oversees   bool // whether the user is an officer and the person has no device
 	MayAdd     bool
+	Unsignable bool // whether a change waits for a second officer, and there is none
 	Prints     bool // whether the user helps anyone without a device
 	Choices    helperChoices
 	Guests     []api.Who // those whose device could become the person's
@@ -94,10 +95,20 @@ func showHelpers(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.Guests = append(d.Guests, who)
 		}
 	}
+	d.Unsignable = d.Change != nil && !hasOtherOfficer(people, d.Change.By.ID)
 	query := listing.NewQuery(d.Search, "")
 	d.Accounts = slices.DeleteFunc(d.Accounts, func(a api.Authorization) bool { return !query.Finds(a.Owner.Name) })
 	d.Accounts = d.Accounts[:min(len(d.Accounts), kit.MaxSwitchAccounts)]
 	return kit.Page{Template: "helpers", Title: "Helpers", Data: d}, nil
+}
+
+func hasOtherOfficer(people *member.State, than record.ID) bool {
+	for id, m := range people.Members.All() {
+		if id != than && people.IsOfficer(m) {
+			return true
+		}
+	}
+	return false
 }
 
 // Scopes returns the keywords of what a helper can be allowed to do, in the parts that the co-op uses.

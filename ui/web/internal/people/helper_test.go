@@ -131,6 +131,16 @@ func TestAnyMemberIsAskedToRenewWhatCoversEveryOfficer(t *testing.T) {
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/"), "nearly used up")
 }
 
+func TestSoleOfficerIsLedToAppointASecond(t *testing.T) {
+	t.Parallel()
+	ana, bo, lind := helpedCoop(t)
+	ana.Does(wish.ChangeMember{Who: "Mrs Lind", What: "resigned"})
+	p := webtest.OpenAsMember(t, ana)
+	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "Propose an auditor")
+	nodetest.Decide([]string{"office:Bo,auditor"}, ana, bo)
+	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "!Propose an auditor")
+}
+
 func TestHelperIsNotToldToRequestWhatADealPays(t *testing.T) {
 	t.Parallel()
 	ana, bo, lind := helpedCoop(t)
