@@ -207,7 +207,8 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 		"Income €29.90 Sales from orders €9.90 Dues €20.00",
 		"Spending €30.90 Goods from suppliers €9.00 Expense claims €12.00 Debts written off €5.00",
 		"Bank and cash entries €4.90 Surplus or deficit −€1.00", "balances €500.00 Dividends −€6.00",
-		"Owed to the co-op €5.00 Ana €5.00", "Owed by the co-op €118.10 Bo €84.40 Chi €33.70")
+		"Owed to the co-op €5.00 Ana €5.00", "Owed by the co-op €118.10 Bo €84.40 Chi €33.70",
+		"Pay, tax and loans are not in these lists")
 	if printed := webtest.Evaluate[string](t, ctx, `document.body.innerText`); strings.Contains(printed, "Download") ||
 		strings.Contains(printed, "Annual accounts") {
 		t.Errorf("the printed report has buttons or a menu:\n%s", printed)
