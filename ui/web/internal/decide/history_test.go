@@ -72,11 +72,11 @@ func TestOnlyTheOwnerRestoresAListing(t *testing.T) {
 	a.Post(at+"/edit", "kind", "offer", "title", "Rye bread", "price", "4 euro", "text", "Every Monday.")
 	nodetest.AwaitSame(ana, others[0])
 	page := b.Get(at + "/history")
-	webtest.WantText(t, page, "price: €3.00 €4.00", "title: Bread Rye bread", "Every FridayMonday.")
+	webtest.WantText(t, page, "Price: €3.00 €4.00", "Title: Bread Rye bread", "Every FridayMonday.", "Type: Offer")
 	all := versionsOf(page)
 	first := all[len(all)-1]
 	page = b.Get(first)
-	webtest.WantText(t, page, "price €3.00", "Every Friday.")
+	webtest.WantText(t, page, "Price €3.00", "Every Friday.")
 	if strings.Contains(webtest.MainText(page), "Restore this version") {
 		t.Error("anybody can change an offer")
 	}

@@ -27,6 +27,7 @@ func templateFuncs(v kit.Translator) template.FuncMap {
 		"tables":     func(f kit.Frame) tableHelpers { return tableHelpers{f} },
 		"price":      func(stored string) string { return displayPrice(v, stored) },
 		"field":      func(name, value string) string { return FormatListingField(v, name, value) },
+		"fieldLabel": func(name string) string { return listingFieldLabel(v, name) },
 		"clause":     func(name string) template.HTML { return clauseLabel(v, name) },
 		"worth":      func(name, value string) template.HTML { return clauseValue(v, name, value) },
 		"office":     func(name string) template.HTML { return roleName(v, name) },

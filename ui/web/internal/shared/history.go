@@ -261,10 +261,28 @@ func ChangesOf(all []document.Difference) (out []api.Change) {
 	return out
 }
 
+// listingFieldLabel returns the label of a listing's field, in the words of the listing's form.
+func listingFieldLabel(v kit.Translator, name string) string {
+	switch name {
+	case "kind":
+		return v.Language.Say("Type")
+	case "place":
+		return v.Language.Say("Location")
+	case "expires":
+		return v.Language.Say("Last day")
+	}
+	return v.Heading(v.Term(name))
+}
+
 // FormatListingField formats the value of a listing's field, as the API gives it in histories and conflicts.
 func FormatListingField(v kit.Translator, name, value string) string {
 	switch name {
-	case "kind", "status":
+	case "kind":
+		if value == "need" {
+			return v.Language.Say("Request")
+		}
+		return v.Heading(v.Term(value))
+	case "status":
 		return v.Term(value)
 	case "price":
 		return displayPrice(v, value)
