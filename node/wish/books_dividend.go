@@ -98,7 +98,8 @@ func dividendStarts(d *desk.Desk) []Choice {
 // dividendEnds offers the audited periods by their last months.
 func dividendEnds(d *desk.Desk) (choices []Choice) {
 	for n, p := range d.State.Books.Periods.Down(d.State.BooksEnv().LastAudited()) {
-		choices = append(choices, Choice{Value: strconv.Itoa(int(n)), Name: desk.MonthName(p.Until - 1)})
+		month := reason.New("form/month", desk.MonthName(p.Until-1))
+		choices = append(choices, Choice{Value: strconv.Itoa(int(n)), Label: month})
 	}
 	return choices
 }
