@@ -82,7 +82,10 @@ func TestBooksPagesShowAYearsFigures(t *testing.T) {
 	webtest.WantText(t, bo.Get("/money/levies"), "Only payment fees are charged", "Each member pays €5.00 per period")
 	dividend := playYear(c)
 	webtest.WantText(t, bo.Get("/dividends/"+dividend), "€20.00 × €20.00 ÷ €30.00 = €13.33", "New shares3", "As credit€7.33")
-	webtest.WantText(t, bo.Get("/shares"), "Your shares: 8, worth €16.00", "Being returned: 1", "after 31 January 2200")
+	dividendForm := bo.Get("/decisions/new?what=dividend")
+	webtest.WantText(t, dividendForm, "January 2199")
+	webtest.WantNoText(t, dividendForm, "2199-01")
+	webtest.WantText(t, bo.Get("/shares"), "€16.00 Your shares: 8 · €2.00 each", "Being returned: 1", "after 31 January 2200")
 	webtest.WantText(t, bo.Get("/money/levies"), "You will pay €5.00")
 	webtest.WantText(t, bo.Get("/money"), "Levy for period 2", "Dividend", "Purchase of shares",
 		"€5.00 a month")

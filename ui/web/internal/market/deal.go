@@ -101,7 +101,7 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		p.BalanceThen = ledger.FormatAmount(v.State.Ledger.Account(d.Account()).Balance-cost, unit)
 	}
 	return kit.Page{Template: "deal", Title: "{0}", TitleArg: p.Title, Data: p,
-		Live: "head deal next more steps reviews"}, nil
+		Live: "head status next follow-up deal more reviews steps"}, nil
 }
 
 // Status words the stage of a deal.
