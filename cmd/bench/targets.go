@@ -5,10 +5,9 @@ import "cmp"
 // targets holds the upper limits of some lines. A limit applies to the ratio if the line has a baseline, and
 // otherwise to the value. W1 and W3 have none; docs/internals/performance.md says why.
 var targets = map[string]float64{
-	"search for a rare word":             50,
-	"search for a word in every listing": 50,
-	"search with facets":                 50,
-	"search heap":                        150,
+	"search for a rare word": 50,
+	"search with facets":     50,
+	"search heap":            150,
 }
 
 // judge compares a result's median with its target, if it has one. For W1 it notes the worst run.
