@@ -39,7 +39,8 @@ import (
 	"coop/sync/wire"
 )
 
-const patience = 30 * time.Second
+// patience bounds each wait. A busy machine looks like a slow link, on which a stranger may stay for 75 seconds.
+const patience = 90 * time.Second
 
 func seedOf(what string) [32]byte { return sha256.Sum256([]byte(what)) }
 
@@ -561,7 +562,7 @@ func TestBadStreamsAreClosed(t *testing.T) {
 					t.Errorf("closed at once: %v", err)
 				default:
 				}
-				ana.ahead.Store(int64(11 * time.Second))
+				ana.ahead.Store(int64(time.Minute + time.Second)) // past the time for a handshake
 			}
 			select {
 			case <-closed:
