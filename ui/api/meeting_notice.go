@@ -16,7 +16,19 @@ type MeetingNotice struct {
 	Text    string         `json:"text"` // all of the above as plain text, for an email
 }
 
-func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
+func getMeetingNotice(v *View, q IDQ) (MeetingNotice, error) {
+	return v.meetingNotice(q, func(p proposal.Proposal, _ Meeting) MinutesPart {
+		return noticeOfItem(v, p, v.proposalWithoutVotes(p))
+	})
+}
+
+// AnnouncedNotice is like [MeetingNoticeR], but gives no results, and says how many must vote in the app. Once the
+// meeting has begun, it adds the first wording of each amended proposal.
+func (v *View) AnnouncedNotice(q IDQ) (MeetingNotice, error) {
+	return v.meetingNotice(q, v.announcedItem)
+}
+
+func (v *View) meetingNotice(q IDQ, item func(proposal.Proposal, Meeting) MinutesPart) (out MeetingNotice, err error) {
 	m, err := v.MeetingOutline(q)
 	if err != nil {
 		return out, err
@@ -33,7 +45,7 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 			continue
 		}
 		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		out.Parts = append(out.Parts, noticeOfItem(v, p, m.Status != "upcoming"))
+		out.Parts = append(out.Parts, item(p, m))
 	}
 	out.Text = out.Heading + "\n"
 	for _, p := range out.Parts {
@@ -46,21 +58,24 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 	return out, nil
 }
 
-// noticeOfItem announces a proposal, and never gives its result. Once the meeting has begun, it adds the wording that
-// was first announced for it.
-func noticeOfItem(v *View, p proposal.Proposal, begun bool) MinutesPart {
+func noticeOfItem(v *View, p proposal.Proposal, shown Proposal) MinutesPart {
+	part := minutesMotion(v, shown)
+	options := optionLabels(v, v.State.Proposals.PollOf(p.ID))
+	addMinutesFact(v, &part, reason.New("meeting/option"), strings.Join(options, ", "))
+	return part
+}
+
+func (v *View) announcedItem(p proposal.Proposal, m Meeting) MinutesPart {
 	shown := v.proposalWithoutVotes(p)
 	shown.Status = string(proposal.StatusOpen)
 	for i := range shown.Effects {
 		shown.Effects[i].Failed = nil
 	}
-	part := minutesMotion(v, shown)
-	poll := v.State.Proposals.PollOf(p.ID)
-	addMinutesFact(v, &part, reason.New("meeting/option"), strings.Join(optionLabels(v, poll), ", "))
-	if least := poll.Conduct.Least; least > 1 {
+	part := noticeOfItem(v, p, shown)
+	if least := v.State.Proposals.PollOf(p.ID).Conduct.Least; least > 1 {
 		addMinutesSentence(v, &part, reason.New("room/label-in-app"), v.localize(reason.New("room/least", least)))
 	}
-	if item, _ := v.State.Proposals.Items.Get(p.ID); begun && item.Noticed == p.ID {
+	if item, _ := v.State.Proposals.Items.Get(p.ID); m.Status != "upcoming" && item.Noticed == p.ID {
 		addMinutesFact(v, &part, reason.New("room/label-original"), v.originalWording(p))
 	}
 	return part
