@@ -69,7 +69,8 @@ func (w WithdrawTaxReturn) Statements(a *Author) ([]Statement, error) {
 	// A new record of these days would have another ID, so their correction would be offered again.
 	correctsIt := func(c invoice.Correction) bool { return c.Return == r.ID }
 	for _, later := range slices.Backward(books.Returns) {
-		if days := later.Filed.Days; slices.ContainsFunc(later.Filed.Corrections, correctsIt) {
+		if slices.ContainsFunc(later.Filed.Corrections, correctsIt) {
+			days := later.Filed.Days
 			return nil, reason.New("tax/corrected-later", days.First.String(), days.Last.String())
 		}
 	}
