@@ -87,8 +87,11 @@ func showHelpers(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	people := v.State.People
 	m, _ := people.Members.Get(d.Who.ID)
-	d.Mine, d.Left, d.Oversees = m.ID == v.Me.ID, m.Gone(), d.WithoutDevice && people.IsOfficer(v.Me)
-	d.MayAdd, d.Prints = (d.Mine || d.Oversees) && !d.Left, d.Mine && len(v.HelpedWithoutDevice()) > 0
+	d.Mine = m.ID == v.Me.ID
+	d.Left = m.Gone()
+	d.Oversees = d.WithoutDevice && people.IsOfficer(v.Me)
+	d.MayAdd = (d.Mine || d.Oversees) && !d.Left
+	d.Prints = d.Mine && len(v.HelpedWithoutDevice()) > 0
 	d.Choices, d.Searches = findHelperChoices(v, d.WithoutDevice, v.Me.ID), len(d.Accounts) > kit.MaxSwitchAccounts
 	for _, who := range d.Choices.People {
 		if guest, _ := people.Members.Get(who.ID); people.CheckLinkable(guest) == nil {
