@@ -252,6 +252,7 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	second.awaitState("running")
 	bo.awaitState("elsewhere")
 	post(second, "From the second tab")
+	checkSlowReload(t, second, bo.tab)
 	second.close()
 
 	bo.bringToFront()
@@ -264,6 +265,26 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	if problems := shop.status().Full.Problems; len(problems) != 0 {
 		t.Errorf("the shop reports %+v", problems)
 	}
+}
+
+// checkSlowReload reloads the tab that has the node. An idle tab holds the lock meanwhile, as the previous worker does
+// in a busy browser.
+func checkSlowReload(t *testing.T, active, idle *tab) {
+	const lockIsAwaited = `(await navigator.locks.query()).pending.some(lock => lock.name === 'node')`
+	active.visit("/")
+	active.awaitTrue("the copy of Home", lastHome+` !== ''`)
+	idle.run(`navigator.locks.request('node', () => new Promise(release => { globalThis.release = release }))`)
+	idle.awaitTrue("the idle tab's request", lockIsAwaited)
+	reloaded := time.Now()
+	active.open(evaluate[string](active, `location.href`))
+	idle.awaitTrue("the new worker's request", `!!globalThis.release && `+lockIsAwaited)
+	time.Sleep(2 * time.Second) // the worker reports the wait after half a second
+	state := evaluate[string](active, `document.body.dataset.state`)
+	if state != "starting" && time.Since(reloaded) < 30*time.Second {
+		t.Errorf("a reloaded tab shows:\n%s", active.text())
+	}
+	idle.run(`release()`)
+	active.awaitState("running")
 }
 
 // lastHome is an expression for the copy of the last Home page, which is "" if there is none.

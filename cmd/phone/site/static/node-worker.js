@@ -65,10 +65,18 @@ onmessage = async ({data, ports}) => {
   }
 }
 
-// After a reload, the previous worker holds the lock for a moment longer. That is not worth a message.
-const waiting = setTimeout(() => postMessage({type: 'waiting'}), 500)
-navigator.locks.request('node', () => {
+/** The timer that tells the shell about a lock that stays taken. */
+let waiting = 0
+
+function holdLock() {
   clearTimeout(waiting)
   postMessage({type: 'locked'})
   return new Promise(() => {})
+}
+
+// A busy browser is slow to grant even a free lock, so time alone does not show that another worker has it.
+navigator.locks.request('node', {ifAvailable: true}, lock => {
+  if (lock) return holdLock()
+  waiting = setTimeout(() => postMessage({type: 'waiting'}), 500) // a tab that is closing is not worth a message
+  return navigator.locks.request('node', holdLock)
 })

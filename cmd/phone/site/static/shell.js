@@ -12,6 +12,8 @@ import {hideNotice, showNotice, showProgress, showScreen} from './screen.js'
  * @typedef {import('./screen.js').Action} Action
  */
 
+const maxWorkerExit = 30_000 // milliseconds that a busy browser may take to end a page's worker
+
 const otherTabs = new BroadcastChannel('shell')
 const reload = () => location.reload()
 const remember = (/** @type {string} */ choice) => () => localStorage.setItem(choice, 'yes')
@@ -20,6 +22,8 @@ const remember = (/** @type {string} */ choice) => () => localStorage.setItem(ch
 let worker
 /** Whether the worker has the lock. */
 let hasNode = false
+/** The timer that reports another tab, unless the worker gets the lock first. */
+let elsewhereTimer = 0
 /** Whether the node answers requests. */
 let isReady = false
 /** The page that the user has chosen while the node was starting, or "". */
@@ -45,6 +49,7 @@ function startWorker() {
 
 /** Ends the node at once. That loses nothing, because it stores each record before it acknowledges it. */
 function stopWorker() {
+  clearTimeout(elsewhereTimer)
   worker?.terminate()
   removeFrame()
   worker = undefined
@@ -75,8 +80,15 @@ const claimRequests = () => navigator.serviceWorker.controller?.postMessage({typ
 
 /** @type {Record<string, (message: any) => unknown>} */
 const workerEvents = {
-  waiting: () => showElsewhere(askForNode),
+  waiting() {
+    // Just after a reload, it is this tab's previous worker that holds the lock.
+    const sinceUnload = Date.now() - Number(sessionStorage.getItem('unloaded'))
+    const delay = Math.max(0, maxWorkerExit - Math.abs(sinceUnload))
+    elsewhereTimer = setTimeout(() => showElsewhere(askForNode), delay)
+  },
   async locked() {
+    clearTimeout(elsewhereTimer)
+    sessionStorage.removeItem('unloaded')
     if (document.body.dataset.state !== 'starting') showScreen('starting', {busy: true})
     await switchVersion()
     if (!worker) return
@@ -176,6 +188,7 @@ function run() {
     if (data.type === 'request') worker?.postMessage(data, [...ports, data.request.body.buffer])
   }
   otherTabs.onmessage = () => { if (hasNode) releaseNode() }
+  addEventListener('pagehide', () => { if (hasNode) sessionStorage.setItem('unloaded', String(Date.now())) })
   addEventListener('hashchange', () => { if (hasNode && location.hash) enter() })
   addEventListener('beforeinstallprompt', event => {
     event.preventDefault()
