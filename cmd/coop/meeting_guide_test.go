@@ -48,4 +48,8 @@ func TestMeetingGuideWorks(t *testing.T) {
 			t.Errorf("want %q in:\n%s", want, out)
 		}
 	}
+	notice := s.enter("Ana", "$ coop meeting notice $MEETING")
+	if !strings.Contains(notice, "900.00") || strings.Contains(notice, "Carried") {
+		t.Errorf("the notice must have the announced amount, and no result:\n%s", notice)
+	}
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"slices"
 	"strings"
 
 	"coop/crdt/proposal"
@@ -14,21 +15,14 @@ type MeetingNotice struct {
 	Heading string         `json:"heading"`
 	Parts   []MinutesPart  `json:"parts"`
 	Text    string         `json:"text"` // all of the above as plain text, for an email
+
+	// Announced is like Parts, but gives no results, and says how many must vote in the app. Once the meeting has
+	// begun, it adds the first wording of each amended proposal.
+	Announced     []MinutesPart `json:"announced"`
+	AnnouncedText string        `json:"announced_text"` // like Text, for Announced
 }
 
-func getMeetingNotice(v *View, q IDQ) (MeetingNotice, error) {
-	return v.meetingNotice(q, func(p proposal.Proposal, _ Meeting) MinutesPart {
-		return noticeOfItem(v, p, v.proposalWithoutVotes(p))
-	})
-}
-
-// AnnouncedNotice is like [MeetingNoticeR], but gives no results, and says how many must vote in the app. Once the
-// meeting has begun, it adds the first wording of each amended proposal.
-func (v *View) AnnouncedNotice(q IDQ) (MeetingNotice, error) {
-	return v.meetingNotice(q, v.announcedItem)
-}
-
-func (v *View) meetingNotice(q IDQ, item func(proposal.Proposal, Meeting) MinutesPart) (out MeetingNotice, err error) {
+func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 	m, err := v.MeetingOutline(q)
 	if err != nil {
 		return out, err
@@ -40,22 +34,30 @@ func (v *View) meetingNotice(q IDQ, item func(proposal.Proposal, Meeting) Minute
 		Meeting: m.MeetingSummary, Heading: v.label(reason.New("room/notice")) + ": " + m.Title,
 		Parts: []MinutesPart{minutesHead(v, m), {Heading: v.label(reason.New("meeting/agenda")), Text: m.Agenda}},
 	}
+	out.Announced = slices.Clone(out.Parts)
 	for _, poll := range m.Polls {
 		if poll.Status == "withdrawn" || (m.Status == "upcoming" && poll.Status != "open") {
 			continue
 		}
 		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		out.Parts = append(out.Parts, item(p, m))
+		out.Parts = append(out.Parts, noticeOfItem(v, p, v.proposalWithoutVotes(p)))
+		out.Announced = append(out.Announced, v.announcedItem(p, m))
 	}
-	out.Text = out.Heading + "\n"
-	for _, p := range out.Parts {
+	out.Text = noticeText(out.Heading, out.Parts)
+	out.AnnouncedText = noticeText(out.Heading, out.Announced)
+	return out, nil
+}
+
+func noticeText(heading string, parts []MinutesPart) string {
+	text := heading + "\n"
+	for _, p := range parts {
 		lines := []string{p.Heading, strings.TrimSpace(p.Text)}
 		for _, f := range p.Facts {
 			lines = append(lines, f.Label+": "+f.Value)
 		}
-		out.Text += "\n" + mdfile.Visible(strings.TrimSpace(strings.Join(lines, "\n"))) + "\n"
+		text += "\n" + mdfile.Visible(strings.TrimSpace(strings.Join(lines, "\n"))) + "\n"
 	}
-	return out, nil
+	return text
 }
 
 func noticeOfItem(v *View, p proposal.Proposal, shown Proposal) MinutesPart {

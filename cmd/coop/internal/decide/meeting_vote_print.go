@@ -156,7 +156,7 @@ func PrintMinutes(t *cli.Terminal, m api.MeetingMinutes) {
 
 func printNotice(t *cli.Terminal, n api.MeetingNotice) {
 	fmt.Fprintln(t.Out, cli.Line(n.Heading))
-	printMinutesParts(t, n.Parts)
+	printMinutesParts(t, n.Announced)
 }
 
 // printMinutesParts quotes what members wrote, so that it cannot pass for a result.

@@ -24,10 +24,10 @@ type noticePage struct {
 }
 
 func showMeetingNotice(v *api.View, r *kit.Visit) (kit.Page, error) {
-	n, err := v.AnnouncedNotice(api.IDQ{ID: r.PathValue("id")})
+	n, err := api.MeetingNoticeR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
 	d := noticePage{MeetingNotice: n, Mail: "mailto:?subject=" + escape(n.Heading)}
-	body := "&body=" + escape(strings.ReplaceAll(n.Text, "\n", "\r\n"))
+	body := "&body=" + escape(strings.ReplaceAll(n.AnnouncedText, "\n", "\r\n"))
 	if d.TooLong = len(d.Mail+body) > maxMailLink; !d.TooLong {
 		d.Mail += body
 	}
