@@ -50,7 +50,7 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 		for i, s := range p.Slips {
 			k := ledger.AccountKey{Unit: s.Unit, Owner: s.From}
 			equal := func(o paymentOnDay) bool {
-				if !o.isLike(s) || !o.isOf(l, s.Day) || (o.For != s.For && l.KindOf(s.To) == ledger.OwnerNetwork) {
+				if !o.isLike(s) || !o.isOf(l, s.Day) || !o.hasPayee(l, s) {
 					return false
 				}
 				reworded := !byNote && o.changesPurpose(d, s)
@@ -166,6 +166,20 @@ func (o paymentOnDay) isOf(l *ledger.State, day int64) bool {
 		(asked && l.StatedDay(request) == 0 && int64(bank.DayOf(time.UnixMilli(request.Time))) == day)
 }
 
+// hasPayee reports whether o went to the slip's payee. People in other co-ops share the network's account, so only
+// [ledger.Payment.For] tells them apart.
+func (o paymentOnDay) hasPayee(l *ledger.State, s PlannedSlip) bool {
+	return o.To == s.To && (o.For == s.For || l.KindOf(s.To) != ledger.OwnerNetwork)
+}
+
+// refundAdvice returns advice, which says to refund o, unless o went to another co-op.
+func (o paymentOnDay) refundAdvice(l *ledger.State, advice *reason.Reason) *reason.Reason {
+	if l.KindOf(o.To) == ledger.OwnerNetwork {
+		return reason.New("slip/sent-outside", reason.Amount{N: o.net, Unit: o.Unit}, o.ID.Short())
+	}
+	return advice
+}
+
 func (o paymentOnDay) isLike(s PlannedSlip) bool {
 	near := func(n int64) bool { return max(n-s.Amount, s.Amount-n) <= s.drift }
 	return o.To == s.To && (near(o.Amount) || near(o.net))
@@ -174,20 +188,22 @@ func (o paymentOnDay) isLike(s PlannedSlip) bool {
 // doubtSlip compares a new slip with its payer's payments that no row accounts for. A file's row that differs from one
 // only in its amount was probably corrected in the file, and is skipped. One with another payee gets a warning.
 func (p *SlipPlan) doubtSlip(s *PlannedSlip, d *desk.Desk, others []paymentOnDay, fromFile bool) {
+	l := d.State.Ledger
 	for _, o := range others {
-		isSlip := d.State.Ledger.StatedDay(o.Payment) != 0 || d.State.Deferred.Has(o.ID)
+		samePayee := o.hasPayee(l, *s)
+		isSlip := l.StatedDay(o.Payment) != 0 || d.State.Deferred.Has(o.ID)
 		sum := reason.Amount{N: o.net, Unit: o.Unit}
 		sameNote := o.day == s.Day || o.isLike(*s) // which spares opening the others
 		sameNote = sameNote && o.mayHaveNote(d, s.Note)
 		switch sameRow := isSlip && o.net > 0 && o.day == s.Day && sameNote; {
-		case sameRow && o.To == s.To && fromFile:
+		case sameRow && samePayee && fromFile:
 			s.Earlier, s.Corrects = o.ID, true
-			p.warn(s.Row, reason.New("slip/corrected", sum, o.ID.Short()))
+			p.warn(s.Row, o.refundAdvice(l, reason.New("slip/corrected", sum, o.ID.Short())))
 		case isSlip && o.net <= 0 && o.day == s.Day && o.isLike(*s):
 			p.warn(s.Row, reason.New("slip/replaces", o.ID.Short()))
-		case sameRow && (o.To == s.To || (o.net == s.Amount && s.From != d.State.People.Coop)),
-			fromFile && isSlip && o.net > 0 && o.day == s.Day && o.To == s.To:
-			p.warn(s.Row, reason.New("slip/resembles", sum, o.To, o.ID.Short()))
+		case sameRow && (samePayee || (o.net == s.Amount && s.From != d.State.People.Coop)),
+			fromFile && isSlip && o.net > 0 && o.day == s.Day && samePayee:
+			p.warn(s.Row, o.refundAdvice(l, reason.New("slip/resembles", sum, o.To, o.ID.Short())))
 		case !isSlip && o.isLike(*s) && (o.day > s.Day || o.Asked),
 			fromFile && isSlip && sameNote && o.net > 0 && o.isLike(*s): // its date may have been corrected
 			p.warn(s.Row, reason.New("slip/similar", bank.Day(o.day).String()))
