@@ -32,7 +32,7 @@ func BenchmarkTargetDevicelessPages(b *testing.B) {
 		c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
 	})
 	ana := webtest.OpenAsMember(b, c.House)
-	webtest.WantText(b, ana.Get("/people"), "000 members")
+	webtest.WantText(b, ana.Get("/people"), "Members 1,000")
 	for b.Loop() {
 		webtest.ReportMilliseconds(b, "home", 21, func() { ana.Get("/") })
 		webtest.ReportMilliseconds(b, "people", 21, func() { ana.Get("/people") })
