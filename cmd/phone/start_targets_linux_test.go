@@ -21,7 +21,7 @@ import (
 
 var (
 	weeks  = flag.Int("weeks", 3*52, "the age of the benchmarks' food co-op")
-	starts = flag.Int("starts", 5, "how often the benchmark beside release 0.7 starts each app")
+	starts = flag.Int("starts", 15, "how often the benchmark beside release 0.7 starts each app")
 	quick  = flag.Bool("quick", false, "let the benchmark beside release 0.7 use the builds that compile fastest")
 )
 
