@@ -21,8 +21,8 @@ const (
 	basketsSettle = 3 * time.Second // lets the nodes compare digests after the last record
 )
 
-// BenchmarkTargetBaskets measures the processor time that one basket costs a member's node (target 2 ms) and a
-// teller's, while 40 households save their baskets at once. Each runs the real program.
+// BenchmarkTargetBaskets measures the processor time that one basket costs a member's node and a teller's, while
+// 40 households save their baskets at once. Each runs the real program.
 func BenchmarkTargetBaskets(b *testing.B) {
 	program := currentProgram(b)
 	for b.Loop() {

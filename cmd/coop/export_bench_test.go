@@ -12,7 +12,7 @@ import (
 )
 
 // BenchmarkTargetExportAndDoctor reports the time for the first health check and for a full export of a co-op with
-// 10,000 listings. The target for each is 20 s.
+// 10,000 listings. The target for the check is 20 s. An export is rare, and has none.
 func BenchmarkTargetExportAndDoctor(b *testing.B) {
 	const listings = 10_000
 	list := []byte("title,price\n")

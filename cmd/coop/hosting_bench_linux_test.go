@@ -67,17 +67,19 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 	if peers := orPanic(api.Ask(b.Context(), client, api.StatusR, api.StatusQ{})).Peers; len(peers) != devices {
 		b.Errorf("%d devices are connected", len(peers))
 	}
-	checkPeakMemory(b, pid, targetMB)
+	if mb := reportPeakMemory(b, pid); mb > targetMB {
+		b.Errorf("the node took %.0f MB, and the target is %d", mb, targetMB)
+	}
 }
 
-func checkPeakMemory(b *testing.B, pid int, targetMB float64) {
+// reportPeakMemory reports and returns the peak resident memory of a process, in megabytes.
+func reportPeakMemory(b *testing.B, pid int) float64 {
 	var kib float64
 	_, peak, _ := strings.Cut(string(orPanic(os.ReadFile(fmt.Sprintf("/proc/%d/status", pid)))), "VmHWM:")
 	orPanic(fmt.Sscan(peak, &kib))
 	mb := kib * 1024 / 1e6
-	if b.ReportMetric(mb, "peak-MB"); mb > targetMB {
-		b.Errorf("the node took %.0f MB, and the target is %.0f", mb, targetMB)
-	}
+	b.ReportMetric(mb, "peak-MB")
+	return mb
 }
 
 func orPanic[T any](v T, err error) T {

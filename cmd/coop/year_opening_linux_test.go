@@ -90,7 +90,8 @@ func BenchmarkTargetOpeningSheet(b *testing.B) {
 	}
 	took, mb := time.Since(start), float64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)*1024/1e6
 	b.ReportMetric(took.Seconds(), "s")
-	if b.ReportMetric(mb, "peak-MB"); took > target || mb > targetMB {
+	b.ReportMetric(mb, "peak-MB")
+	if took > target || mb > targetMB {
 		b.Errorf("it took %v and %.0f MB, and the target is %v and %d MB", took, mb, target, targetMB)
 	}
 }

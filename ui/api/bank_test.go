@@ -214,7 +214,7 @@ func TestStatementPaysSupplier(t *testing.T) {
 	}
 }
 
-// BenchmarkTargetStatement reads, matches, signs and stores a camt.053 file of 10,000 entries. The target is 2 s.
+// BenchmarkTargetStatement reads, matches, signs and stores a camt.053 file of 10,000 entries.
 func BenchmarkTargetStatement(b *testing.B) {
 	for range b.N {
 		b.StopTimer()

@@ -11,7 +11,7 @@ import (
 )
 
 // BenchmarkTargetEverydayPages measures pages after three years of weekly orders, for someone whose only payment is
-// not confirmed yet. With 400 households, each should take at most twice as long as with 40.
+// not confirmed yet. The target for each page is 50 ms, also with 400 households.
 func BenchmarkTargetEverydayPages(b *testing.B) {
 	const weeks = 156
 	for _, households := range []int{40, 400} {

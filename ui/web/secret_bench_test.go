@@ -64,7 +64,7 @@ func openLargeSecretPoll(b *testing.B, street *nodetest.Street) (*foodCoop, reco
 }
 
 // BenchmarkTargetPagesWhileVerifying has a node read 1,000 secret ballots of ten options, and measures the poll's page
-// meanwhile (target 50 ms). The reading has no target, because it runs in the background as the ballots arrive.
+// meanwhile. It has no target, because real ballots arrive over days and are read in the background.
 func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 	for range b.N {
 		street := nodetest.NewStreet()

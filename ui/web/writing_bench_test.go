@@ -35,7 +35,7 @@ const timeKeys = `(window.took = []), addEventListener('keydown', key => {
 }, true)`
 
 // BenchmarkTargetKeystroke measures how soon a key shows in a text of 20,000 characters and 3,000 records (target
-// 16 ms), while the editor stores, sends and has the node sign the typing.
+// 16 ms for the median), while the editor stores, sends and has the node sign the typing.
 func BenchmarkTargetKeystroke(b *testing.B) {
 	const records, characters = 3000, 20_000
 	h := nodetest.Found(b, nodetest.NewStreet(), "Ana")

@@ -158,7 +158,8 @@ func BenchmarkTargetSharedRadio(b *testing.B) {
 	for _, each := range []int{4, 1} {
 		b.Run(fmt.Sprint("each=", each), func(b *testing.B) {
 			figure := func(unit string, got, target float64) {
-				if b.ReportMetric(got, unit); got > target {
+				b.ReportMetric(got, unit)
+				if got > target {
 					b.Errorf("%s is %.1f, and the target %.0f", unit, got, target)
 				}
 			}
