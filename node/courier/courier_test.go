@@ -188,7 +188,8 @@ func TestPhotosAreIncludedOnRequest(t *testing.T) {
 	street.Part(bo)
 	known := bo.See().State.Heads
 	_, photos := ana.Offers("Bread", nodetest.Picture(color.White))
-	without, _ := writes(t, ana, courier.Order{Readers: [][]record.ID{known}})
+	knownAndWanted := append([]record.ID{photos[0].Small}, known...) // the writer's choice comes before a reader's wish
+	without, _ := writes(t, ana, courier.Order{Readers: [][]record.ID{knownAndWanted}})
 	with, _ := writes(t, ana, courier.Order{Readers: [][]record.ID{known}, Photos: true})
 	if came := reads(t, bo, without); came.Photos != 0 || came.Records == 0 {
 		t.Errorf("without photos: %+v", came)
