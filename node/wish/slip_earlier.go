@@ -50,7 +50,7 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 		for i, s := range p.Slips {
 			k := ledger.AccountKey{Unit: s.Unit, Owner: s.From}
 			equal := func(o paymentOnDay) bool {
-				if !o.isLike(s) || !o.isOf(l, s.Day) || !o.hasPayee(l, s) {
+				if !o.isLike(l, s) || !o.isOf(l, s.Day) {
 					return false
 				}
 				reworded := !byNote && o.changesPurpose(d, s)
@@ -115,7 +115,7 @@ func (p *SlipPlan) doubtPayers(d *desk.Desk) {
 			if o.From == s.To && o.To == s.From { // the two were swapped
 				was.To = s.To
 			}
-			if !known[o.ID] && o.From != s.From && o.Unit == s.Unit && was.day == s.Day && was.isLike(s) &&
+			if !known[o.ID] && o.From != s.From && o.Unit == s.Unit && was.day == s.Day && was.isLike(l, s) &&
 				was.mayHaveNote(d, s.Note) {
 				p.warn(s.Row, reason.New("slip/other-payer", o.From, o.ID.Short()))
 				break
@@ -180,9 +180,9 @@ func (o paymentOnDay) refundAdvice(l *ledger.State, advice *reason.Reason) *reas
 	return advice
 }
 
-func (o paymentOnDay) isLike(s PlannedSlip) bool {
+func (o paymentOnDay) isLike(l *ledger.State, s PlannedSlip) bool {
 	near := func(n int64) bool { return max(n-s.Amount, s.Amount-n) <= s.drift }
-	return o.To == s.To && (near(o.Amount) || near(o.net))
+	return o.hasPayee(l, s) && (near(o.Amount) || near(o.net))
 }
 
 // doubtSlip compares a new slip with its payer's payments that no row accounts for. A file's row that differs from one
@@ -193,19 +193,19 @@ func (p *SlipPlan) doubtSlip(s *PlannedSlip, d *desk.Desk, others []paymentOnDay
 		samePayee := o.hasPayee(l, *s)
 		isSlip := l.StatedDay(o.Payment) != 0 || d.State.Deferred.Has(o.ID)
 		sum := reason.Amount{N: o.net, Unit: o.Unit}
-		sameNote := o.day == s.Day || o.isLike(*s) // which spares opening the others
+		sameNote := o.day == s.Day || o.isLike(l, *s) // which spares opening the others
 		sameNote = sameNote && o.mayHaveNote(d, s.Note)
 		switch sameRow := isSlip && o.net > 0 && o.day == s.Day && sameNote; {
 		case sameRow && samePayee && fromFile:
 			s.Earlier, s.Corrects = o.ID, true
 			p.warn(s.Row, o.refundAdvice(l, reason.New("slip/corrected", sum, o.ID.Short())))
-		case isSlip && o.net <= 0 && o.day == s.Day && o.isLike(*s):
+		case isSlip && o.net <= 0 && o.day == s.Day && o.isLike(l, *s):
 			p.warn(s.Row, reason.New("slip/replaces", o.ID.Short()))
 		case sameRow && (samePayee || (o.net == s.Amount && s.From != d.State.People.Coop)),
 			fromFile && isSlip && o.net > 0 && o.day == s.Day && samePayee:
 			p.warn(s.Row, o.refundAdvice(l, reason.New("slip/resembles", sum, o.To, o.ID.Short())))
-		case !isSlip && o.isLike(*s) && (o.day > s.Day || o.Asked),
-			fromFile && isSlip && sameNote && o.net > 0 && o.isLike(*s): // its date may have been corrected
+		case !isSlip && o.isLike(l, *s) && (o.day > s.Day || o.Asked),
+			fromFile && isSlip && sameNote && o.net > 0 && o.isLike(l, *s): // its date may have been corrected
 			p.warn(s.Row, reason.New("slip/similar", bank.Day(o.day).String()))
 		default:
 			continue
