@@ -1,6 +1,6 @@
 # The steps of "make check", which is what CI runs. The Makefile includes this file.
 
-.PHONY: check foreground background small
+.PHONY: check foreground background raced small
 
 check: export CHECK_TIMES = $(abspath bin/check-times.txt)
 check: ## what CI runs; ends with the time of each step; "make -k check" goes on after a failure
@@ -12,8 +12,11 @@ foreground:
 	$(STEP) $(MAKE) test
 	if command -v npm >/dev/null; then $(STEP) $(MAKE) example; fi
 	$(STEP) $(MAKE) sweep PART=check
+	$(MAKE) raced small
+
+# This and "small" each keep about one core busy, so they run side by side once the background is done.
+raced:
 	$(STEP) $(MAKE) race RACY_REST=
-	$(MAKE) small
 
 # The tests often wait, so work that only computes runs beside them at the lowest priority.
 background:
