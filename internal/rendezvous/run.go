@@ -88,7 +88,6 @@ func (r *run) keepStepping(ctx context.Context) {
 	r.network.Open(r.client.Deliver, func(peer record.Key, offer []byte) ([]byte, error) {
 		return r.answerOffer(ctx, peer, offer)
 	})
-	defer r.network.Close()
 	r.running.Go(func() { r.keepCorresponding(ctx) })
 	r.running.Go(func() { r.keepPortOpen(ctx) })
 	for ctx.Err() == nil {

@@ -159,6 +159,7 @@ func (s *Service) stop() {
 	if r != nil {
 		r.cancel()
 		r.running.Wait()
+		r.network.Close() // only now, because a dial that was still running could leave a connection behind
 		s.saveOrWarn()
 	}
 }

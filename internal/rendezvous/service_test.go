@@ -50,6 +50,20 @@ func TestNothingIsSentWhileTheSwitchIsOff(t *testing.T) {
 	})
 }
 
+// A connection that came about after the network's Close would stay, although its address is from a note.
+func TestDialEndsBeforeTheNetworkIsClosed(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		ana := w.member("Ana", strict).start().turnOn()
+		r := ana.run
+		r.mu.Lock()
+		r.startDialling(entry{}, []netip.AddrPort{netip.MustParseAddrPort("203.0.113.250:4000")})
+		r.mu.Unlock()
+		time.Sleep(time.Second / 2)
+		want(t, "dials", len(w.sent), 1)
+		ana.choose(reach.Choice{})
+	})
+}
+
 func TestSwitchPublishesNobodyElse(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		ana, off := w.member("Ana", strict).start().turnOn(), w.member("Bo", strict).start()

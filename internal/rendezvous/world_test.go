@@ -360,10 +360,21 @@ func (n simulatedNetwork) Local() (local Addrs) {
 	return local
 }
 
+// checkIsOpen fails the test if the service uses the network after closing it. The caller holds the world's lock.
+func (n simulatedNetwork) checkIsOpen(use string) bool {
+	if n.c.deliver == nil {
+		n.c.world.t.Errorf("the network was closed before the end of a %s", use)
+	}
+	return n.c.deliver != nil
+}
+
 func (n simulatedNetwork) Send(query []byte, to netip.AddrPort) {
 	w := n.c.world
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if !n.checkIsOpen("query") {
+		return
+	}
 	from, deliver := w.translate(n.c.router, to), n.c.deliver
 	oneWay := time.Duration(25+w.random.IntN(125)) * time.Millisecond
 	if n.c.offline || (!w.lossless && w.random.IntN(10) == 0) {
@@ -382,6 +393,7 @@ func (n simulatedNetwork) Knock(to netip.AddrPort, short bool) {
 	w := n.c.world
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	n.checkIsOpen("knock")
 	w.sent = append(w.sent, packet{n.c, to, false})
 	if short && n.c.router.kind&behindProvider != 0 {
 		return
@@ -405,6 +417,8 @@ func (n simulatedNetwork) Dial(ctx context.Context, peer record.Key, addrs []net
 		}
 		sleep(ctx, time.Second, nil)
 	}
+	time.Sleep(time.Millisecond) // a real dial takes a moment to stop, and may still succeed then
+	w.change(func() { n.checkIsOpen("dial") })
 	return errors.New("no answer")
 }
 
