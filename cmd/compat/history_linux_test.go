@@ -8,11 +8,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"coop/crdt/member"
+	"coop/internal/lab/resident"
 )
 
 var historyDir = flag.String("history", "", "keep the data folders of BenchmarkTargetHistory here, and use them again")
@@ -49,8 +49,8 @@ func BenchmarkTargetHistory(b *testing.B) {
 				idle, afterPayment := l.homeTimes("ana")
 				b.ReportMetric(idle.Seconds()*1000, "home-ms")
 				b.ReportMetric(afterPayment.Seconds()*1000, "home-after-payment-ms")
-				resident, anonymous := l.joiningMemory("ana")
-				b.ReportMetric(resident/1e6, "join-MB")
+				peak, anonymous := l.joiningMemory("ana")
+				b.ReportMetric(peak/1e6, "join-MB")
 				b.ReportMetric(anonymous/1e6, "join-without-files-MB")
 				b.Log("records:", l.field("records", "ana", "status"))
 			}
@@ -100,23 +100,18 @@ func (l *lab) homeTimes(home string) (idle, afterPayment time.Duration) {
 
 // joiningMemory returns the peak resident memory, in bytes, of a newcomer's join, and that without mapped files. The
 // figure that the system reports at the exit would include this process's memory.
-func (l *lab) joiningMemory(inviter string) (resident, anonymous float64) {
+func (l *lab) joiningMemory(inviter string) (peak, anonymous float64) {
 	args := append([]string{"join", l.do(inviter, "invite", "--quiet"), "--as", "Cy", "--wait", "80s"}, loopback...)
 	c := l.command(l.t.Context(), "cy", args...)
 	check(l.t, c.Start())
-	var kB float64
 	for ; ; time.Sleep(5 * time.Millisecond) {
-		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.Process.Pid))
-		_, peak, running := strings.Cut(string(status), "VmHWM:")
-		if _, err := fmt.Sscan(peak, &kB); !running || err != nil {
-			break
+		memory, err := resident.Of(c.Process.Pid)
+		if err != nil {
+			break // it has ended
 		}
-		var now float64
-		_, rest, _ := strings.Cut(string(status), "RssAnon:")
-		if _, err := fmt.Sscan(rest, &now); err == nil {
-			anonymous = max(anonymous, now*1024)
-		}
+		peak = memory.Peak
+		anonymous = max(anonymous, memory.Anonymous)
 	}
 	check(l.t, c.Wait())
-	return kB * 1024, anonymous
+	return peak, anonymous
 }

@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -22,6 +21,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/lab/resident"
 	"coop/node/keys"
 	"coop/node/nodetest/internet"
 	"coop/sync/p2p"
@@ -74,10 +74,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 
 // reportPeakMemory reports and returns the peak resident memory of a process, in megabytes.
 func reportPeakMemory(b *testing.B, pid int) float64 {
-	var kib float64
-	_, peak, _ := strings.Cut(string(orPanic(os.ReadFile(fmt.Sprintf("/proc/%d/status", pid)))), "VmHWM:")
-	orPanic(fmt.Sscan(peak, &kib))
-	mb := kib * 1024 / 1e6
+	mb := orPanic(resident.Of(pid)).Peak / 1e6
 	b.ReportMetric(mb, "peak-MB")
 	return mb
 }

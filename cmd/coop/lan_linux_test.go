@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"coop/crdt/record"
+	"coop/internal/lab/resident"
 	"coop/internal/tier"
 	"coop/sync/wire"
 )
@@ -85,12 +86,7 @@ func mdnsAnnouncement(t *testing.T, i uint64, addr string) []byte {
 // processUsage returns a process's resident memory in KiB, and its CPU time in hundredths of a second.
 func processUsage(t *testing.T, pid int) (rss, ticks int) {
 	t.Helper()
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, after, _ := strings.Cut(string(status), "VmRSS:")
-	rss, err = strconv.Atoi(strings.Fields(after)[0])
+	memory, err := resident.Of(pid)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +97,7 @@ func processUsage(t *testing.T, pid int) (rss, ticks int) {
 	fields := strings.Fields(string(stat[strings.LastIndex(string(stat), ")")+1:]))
 	user, _ := strconv.Atoi(fields[11])
 	system, _ := strconv.Atoi(fields[12])
-	return rss, user + system
+	return int(memory.Now) >> 10, user + system
 }
 
 // TestFakeAnnouncementsBlockNoNewcomer has a stranger announce thousands of fake nodes: on the local link, at an

@@ -256,7 +256,8 @@ var layers = map[string][]string{
 	"cmd/internal/homes":     {},
 	"cmd/internal/letterbox": {"node", "node/courier", "node/desk", "node/files", "sync/bundle", "sync/replica", "sync/wire", "ui/api", "crdt/"},
 
-	"internal/lab/coopbin": {},
+	"internal/lab/coopbin":  {},
+	"internal/lab/resident": {},
 
 	"internal/checks": {},
 	"internal/tier":   {},

@@ -19,6 +19,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/coopbin"
 	"coop/internal/lab/netlab"
+	"coop/internal/lab/resident"
 	"coop/internal/tier"
 	"coop/sync/wire"
 )
@@ -62,9 +63,8 @@ func (p program) run(home string, args ...string) string {
 
 // uses returns a process's number of open files and its peak memory in MiB.
 func uses(pid int) (files, mib int) {
-	_, most, _ := strings.Cut(string(must(os.ReadFile(fmt.Sprint("/proc/", pid, "/status")))), "VmHWM:")
-	must(fmt.Sscan(most, &mib))
-	return len(must(os.ReadDir(fmt.Sprint("/proc/", pid, "/fd")))), mib >> 10
+	files = len(must(os.ReadDir(fmt.Sprint("/proc/", pid, "/fd"))))
+	return files, int(must(resident.Of(pid)).Peak) >> 20
 }
 
 // throw sends data on new streams of a protocol, until the connection ends or the count is reached.

@@ -4,11 +4,9 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"regexp"
 	"runtime"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -17,6 +15,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/lab/resident"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -249,10 +248,8 @@ func BenchmarkTargetOrderYear(b *testing.B) {
 		runtime.ReadMemStats(&stats)
 		b.ReportMetric(float64(stats.HeapAlloc)/1e6, "heap-MB")
 		b.ReportMetric(float64(stats.NextGC)/1e6, "heap-goal-MB")
-		status, _ := os.ReadFile("/proc/self/status") // only Linux has it
-		if m := regexp.MustCompile(`RssAnon:\s*(\d+)`).FindSubmatch(status); m != nil {
-			kB, _ := strconv.ParseFloat(string(m[1]), 64)
-			b.ReportMetric(kB*1024/1e6, "resident-MB")
+		if memory, err := resident.Of(os.Getpid()); err == nil {
+			b.ReportMetric(memory.Anonymous/1e6, "resident-MB")
 		}
 		runtime.KeepAlive(ana)
 	}

@@ -7,11 +7,13 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"coop/cmd/internal/bridge/engine"
+	"coop/internal/lab/resident"
 	"coop/node/nodetest"
 	"coop/node/wish"
 )
@@ -95,25 +97,21 @@ func BenchmarkTargetIndex(b *testing.B) {
 	r.restart(func() { r.Close(); r.Reopen() })
 	js := r.stockClient()
 	debug.FreeOSMemory()
-	before, began := megabytes("self", "VmRSS:"), time.Now()
+	before := must(resident.Of(os.Getpid())).Now
+	began := time.Now()
 	if n := len(js.do("read", r.at.Index).(engine.Fields)[listings].(engine.Fields)); n != sized(10_000) {
 		b.Fatalf("the index has %d listings", n)
 	}
 	b.ReportMetric(time.Since(began).Seconds(), "open-s")
-	b.ReportMetric(megabytes("self", "VmRSS:")-before, "node-growth-MB")
+	b.ReportMetric((must(resident.Of(os.Getpid())).Now-before)/1e6, "node-growth-MB")
 	for _, list := range must(filepath.Glob("/proc/self/task/*/children")) {
 		for pid := range strings.FieldsSeq(string(must(os.ReadFile(list)))) {
 			unit := "client-MB"
 			if strings.HasSuffix(string(must(os.ReadFile("/proc/"+pid+"/cmdline"))), "engine\x00") {
 				unit = "engine-MB"
 			}
-			b.ReportMetric(megabytes(pid, "VmHWM:"), unit)
+			child := must(resident.Of(must(strconv.Atoi(pid))))
+			b.ReportMetric(child.Peak/1e6, unit)
 		}
 	}
-}
-
-func megabytes(pid, counter string) (n float64) {
-	_, rest, _ := strings.Cut(string(must(os.ReadFile("/proc/"+pid+"/status"))), counter)
-	must(fmt.Sscan(rest, &n))
-	return n / 1024
 }
