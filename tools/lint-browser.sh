@@ -3,7 +3,6 @@
 # repository's root. After "make phone EXACT=false" only the analysis takes time, because the flags are the same.
 set -euo pipefail
 
-staticcheck=$($GO tool -modfile=tools/go.mod -n staticcheck)
 variables=$($GO run ./cmd/phone -quick -env)
 while read -r variable; do export "$variable"; done <<<"$variables"
 packages=$(find . -name '*_js.go' | sed 's|/[^/]*$||' | sort -u)
@@ -13,8 +12,8 @@ status=0
 sources=$($GO list -f '{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}' $packages | sed -E 's,(^| )coop/,\1,g')
 while read -r files; do $GO vet $files || status=1; done <<<"$sources"
 
-"$staticcheck" -tests=false -checks inherit,-U1000 $packages || status=1
+bin/staticcheck -tests=false -checks inherit,-U1000 $packages || status=1
 
 # A shared file may hold code that only other systems use, so unused code counts only in the browser's own files.
-if grep '_js\.go:' <<<"$("$staticcheck" -tests=false -checks U1000 $packages)"; then status=1; fi
+if grep '_js\.go:' <<<"$(bin/staticcheck -tests=false -checks U1000 $packages)"; then status=1; fi
 exit $status
