@@ -136,9 +136,9 @@ func TestSoleOfficerIsLedToAppointASecond(t *testing.T) {
 	ana, bo, lind := helpedCoop(t)
 	ana.Does(wish.ChangeMember{Who: "Mrs Lind", What: "resigned"})
 	p := webtest.OpenAsMember(t, ana)
-	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "Propose an auditor")
-	nodetest.Decide([]string{"office:Bo,auditor"}, ana, bo)
-	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "!Propose an auditor")
+	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "Propose a membership admin")
+	nodetest.Decide([]string{"office:Bo,sponsor"}, ana, bo)
+	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "!Propose a membership admin")
 }
 
 func TestHelperIsNotToldToRequestWhatADealPays(t *testing.T) {
