@@ -51,6 +51,9 @@ func (a *Author) readAddressed(address, typed, code string) (p payment, err erro
 
 // toAddress is [Pay.Statements] for a payee in another co-op.
 func (w Pay) toAddress(a *Author) ([]Statement, error) {
+	if w.For == desk.Gift { // the payment's subject holds the address
+		w.Note = parse.MarkGiftNote("Gift", w.Note)
+	}
 	p, err := a.readAddressed(w.Who, w.Amount, w.Unit)
 	if err == nil {
 		err = a.Offline(p.unit, a.costOf(ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))

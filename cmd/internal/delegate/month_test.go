@@ -250,7 +250,8 @@ func TestGiftToAnotherBankIsNoExchangeForItsPayer(t *testing.T) {
 	valley, hill := r.banks[0], r.banks[1]
 	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "1", Note: "A lesson"})
 	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2", Note: "Gift: for her birthday"})
+	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "0.5", For: "gift", Note: "for the baby"})
 	r.settle()
-	r.wantBalance(hill, "Pia", 300)
+	r.wantBalance(hill, "Pia", 350)
 	r.wantExchanges(valley, "1.00 1 1")
 }

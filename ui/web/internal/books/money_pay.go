@@ -12,6 +12,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/edition"
 	"coop/internal/outside"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -73,8 +74,8 @@ func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.prefill(v, r)
 	}
 	other, unknown := findAccount(v, strings.TrimSpace(d.To))
-	if !d.IsRequest && outside.InUse(&v.State.Acts) && unknown != nil && strings.Contains(d.To, "/") {
-		return kit.Page{Redirect: "/network/pay?" + url.Values{"to": {d.To}, "amount": {d.Amount}}.Encode()}, nil
+	if !d.IsRequest && isAddress(v, d.To) && r.Typed("message") == "" { // a private note has been refused
+		return kit.Page{Redirect: d.addressFormURL(r)}, nil
 	} else if !d.IsRequest && v.State.Ledger.KindOf(other.ID) == ledger.OwnerNetwork {
 		return kit.Page{Redirect: "/network/pay"}, nil
 	}
@@ -100,6 +101,21 @@ func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	err = d.loadReview(v, other)
 	return kit.Page{Template: "pay-look", Title: title, Data: d, Related: listings}, err
+}
+
+// isAddress reports whether the user typed an address in another co-op instead of a name.
+func isAddress(v *api.View, typed string) bool {
+	_, unknown := findAccount(v, strings.TrimSpace(typed))
+	return unknown != nil && outside.InUse(&v.State.Acts) && strings.Contains(typed, "/")
+}
+
+// addressFormURL hands what was typed to the form for a payment to another co-op, where only a note can mark a gift.
+func (d payPage) addressFormURL(r *kit.Visit) string {
+	note := d.Note
+	if d.Gift {
+		note = parse.MarkGiftNote(r.Language.Say("Gift"), note)
+	}
+	return "/network/pay?" + url.Values{"to": {d.To}, "amount": {d.Amount}, "note": {note}, "day": {d.Day}}.Encode()
 }
 
 // parties says which of the user and the other party would pay.
@@ -254,6 +270,9 @@ func paymentCommand(v *kit.Visit) (wish.Wish, error) {
 		w.For = desk.Gift
 	}
 	err := v.ReadView(func(view *api.View) error {
+		if v.URL.Path != requestPaymentPath && isAddress(view, w.Who) {
+			return nil
+		}
 		who, err := findAccount(view, w.Who)
 		w.Who = who.ID.String()
 		return err

@@ -53,6 +53,7 @@ var subject = kit.Subject{
 		"outside/decimals": {"amount"}, "outside/limit": {"amount"}, "outside/no-limit": {"amount"},
 		"outside/delegates": {"who", "delegate-1"}, "sale/not-an-order": {"file"}, "outside/name": {"name"},
 		"outside/other-code": {"code"}, "outside/device-code": {"code"},
+		"slip/day": {"day"}, "slip/old": {"day"}, "payment/day": {"day"}, "note": {"note"},
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		if !f.Status.Setup.Network {

@@ -111,6 +111,30 @@ func TestMemberPaysForASharedOffer(t *testing.T) {
 	webtest.WantNoText(t, bo.Get("/network"), hidden.Short())
 }
 
+func TestPaymentToAnAddressKeepsWhatWasTyped(t *testing.T) {
+	v := newValley(t)
+	bo := webtest.OpenAsMember(t, v.bo)
+	day := time.Now().AddDate(0, 0, -2).Format(time.DateOnly)
+	page := bo.Post("/money/pay", "do", "look", "to", teacher, "amount", "2", "note", "birthday", "gift", "1", "day", day)
+	for _, step := range []string{"look", "change", "look", "sign"} {
+		form, _ := webtest.FillForm(t, "/network/pay", page, step)
+		page = bo.Submit(form)
+	}
+	sent := query(t, v.bo, api.StatementR, api.StatementQ{Latest: true}).Movements[0]
+	if sent.Note != "Gift: birthday" || sent.Day != day {
+		t.Errorf("the payment has the note %q and the day %q", sent.Note, sent.Day)
+	}
+
+	nodetest.Decide([]string{"bylaw:privacy=trades"}, v.ana, v.bo)
+	private := []string{"to", teacher, "amount", "1", "message", "for the clinic"}
+	form, _ := webtest.FillForm(t, "/money/pay", bo.Get("/money/pay"), "look", private...)
+	page = bo.Submit(form)
+	webtest.WantText(t, page, "does not reach another co-op")
+	if form, _ = webtest.FillForm(t, "/money/pay", page, "look"); form.Values.Get("message") != "for the clinic" {
+		t.Errorf("the private note is not kept: %v", form.Values)
+	}
+}
+
 func TestSharingIsOfferedOnlyInANetwork(t *testing.T) {
 	alone := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Cy"))
 	for _, path := range []string{"/offers/new", "/more", "/money"} {

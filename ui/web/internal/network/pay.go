@@ -2,9 +2,11 @@ package network
 
 import (
 	"cmp"
+	"time"
 
 	"coop/crdt/record"
 	"coop/internal/outside"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -14,6 +16,8 @@ import (
 // payPage is the form for a payment to an address, and its review.
 type payPage struct {
 	To, Amount, Unit string
+	Note, Day        string        // as typed
+	TakesNote        bool          // a payment in the network itself has none
 	Preview          *api.PreviewA // nil for the form
 	Echo             *shared.HoursEcho
 	Repeated         bool // whether the user has just paid the same amount to the same address
@@ -22,11 +26,20 @@ type payPage struct {
 
 func showPayForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	a, err := api.NetworkR.Answer(v, api.WhoQ{})
-	d := payPage{To: r.FormValue("to"), Amount: r.FormValue("amount"), Unit: a.Unit, Caution: a.Caution}
+	d := payPage{
+		To: r.FormValue("to"), Amount: r.FormValue("amount"), Unit: a.Unit, Caution: a.Caution,
+		Note: r.FormValue("note"), Day: r.FormValue("day"), TakesNote: !v.State.People.IsNetwork(),
+	}
 	if err == nil && r.Err == nil && r.PostFormValue("do") == "look" {
 		err = d.loadReview(v)
 	}
 	return kit.Page{Template: "network-pay", Title: "Pay someone in another co-op", Data: d}, err
+}
+
+// Date returns the day that the user gave, once the review has accepted it.
+func (d payPage) Date() time.Time {
+	at, _ := parse.Day(d.Day)
+	return at
 }
 
 func (d *payPage) loadReview(v *api.View) error {
@@ -45,7 +58,8 @@ func (d *payPage) loadReview(v *api.View) error {
 
 // addressedPayment returns the payment that the form describes. A member's name is no address.
 func addressedPayment(v *kit.Visit) (wish.Wish, error) {
-	return wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount")}, v.ReadView(func(view *api.View) error {
+	w := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Note: v.Typed("note"), Day: v.Typed("day")}
+	return w, v.ReadView(func(view *api.View) error {
 		_, err := outside.Peers(&view.State.Acts).Parse(v.Typed("to"))
 		return err
 	})
