@@ -73,7 +73,7 @@ func importSaleCmd(t *cli.Terminal) *cobra.Command {
 func proposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose [CODE]", Short: "Propose joining a network, or other delegates or another limit",
-		Long:    "`coop network show` prints the full membership code when you run it in the network.",
+		Long:    "`coop network show` prints the code and the unit when you run it in the network. Give both, as CODE/UNIT.",
 		Example: "coop network propose CODE --max 50 --delegate Ana --delegate Bo",
 	}, func(w *wish.ProposeNetwork, in *cli.Inputs) {
 		in.Optional(&w.Code)
@@ -99,7 +99,9 @@ func bindAnswer(decline bool) func(*wish.AnswerNetworkRequest, *cli.Inputs) {
 func printNetwork(t *cli.Terminal, a api.NetworkA) {
 	t.PrintFields("name", a.Name, "code", a.Code, "address", a.Address, "balance", t.Sum(a.Balance, a.Unit),
 		"limit", t.Sum(a.Limit, a.Unit), "delegates", cli.JoinNames(a.Delegates), "co-ops", strings.Join(a.Coops, ", "))
-	t.PrintFields("full code", a.FullCode)
+	if a.Code != "" { // scripts search this text for the code, and would find it twice if it had the full code too
+		t.PrintFields("unit", a.Unit)
+	}
 	for _, r := range a.Requests {
 		t.PrintFields("request", t.ID(r.ID.String())+"  "+r.What.Text)
 	}
