@@ -204,7 +204,11 @@ func link(a *activity.Actor) (string, any) {
 		if m.Status == member.StatusAssociate {
 			owner, claims := a.People.Claims(m)
 			if !claims {
-				owner = a.People.VotersWithoutDevice()[0]
+				others := a.People.VotersWithoutDevice()
+				if len(others) == 0 {
+					continue
+				}
+				owner = others[0]
 			}
 			c := member.DevicelessChange{Member: owner, What: member.ChangeLink, Guest: id}
 			return member.KindDevicelessChange, record.MarshalFields(c)
