@@ -34,10 +34,10 @@ func newEmptyHomeLab(t *testing.T) *homeLab {
 	return l
 }
 
-func newHomeLab(t *testing.T) *homeLab {
+func newHomeLab(t *testing.T, createFlags ...string) *homeLab {
 	l := newEmptyHomeLab(t)
 	l.ana = l.computerAt(l.hall)
-	l.ana.run("create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
+	l.ana.run(append([]string{"create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro"}, createFlags...)...)
 	l.ana.up(l.withDHT()...)
 	return l
 }
@@ -308,7 +308,7 @@ func TestRelease07SyncsWithMembersAtHome(t *testing.T) {
 	} else if err != nil {
 		t.Fatal(err)
 	}
-	l := newHomeLab(t)
+	l := newHomeLab(t, "--rules", "6") // the newest that 0.7 knows
 	ana, bo, old := l.ana, l.joinInHall("Bo"), l.computerAt(l.hall)
 	ana.run("up", "--from-home")
 	atOld := old.Capture()
