@@ -59,7 +59,7 @@ func TestDialEndsBeforeTheNetworkIsClosed(t *testing.T) {
 		r.startDialling(entry{}, []netip.AddrPort{netip.MustParseAddrPort("203.0.113.250:4000")})
 		r.mu.Unlock()
 		time.Sleep(time.Second / 2)
-		want(t, "dials", len(w.sent), 1)
+		want(t, "dials", len(w.packets(func(p packet) bool { return p.isDial })), 1)
 		ana.choose(reach.Choice{})
 	})
 }
