@@ -51,7 +51,9 @@ func (d *payPage) loadReview(v *api.View) error {
 	link, _ := v.State.Network.Link()
 	payee := cmp.Or(link.Account, v.State.People.Coop) // in the network itself, it bears no levy
 	p, err := api.PreviewR.Answer(v, api.PreviewQ{Who: payee.String(), Amount: d.Amount, Unit: d.Unit})
-	d.To, d.Preview, d.Echo = peers.Format(at), &p, shared.EchoHours(v, d.Amount, d.Unit)
+	d.To = peers.Format(at)
+	d.Preview = &p
+	d.Echo = shared.EchoHours(v, d.Amount, d.Unit)
 	d.Repeated = p.Duplicate != nil && p.Duplicate.For != nil && *p.Duplicate.For == record.ID(at)
 	return err
 }
