@@ -73,7 +73,7 @@ func importSaleCmd(t *cli.Terminal) *cobra.Command {
 func proposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose [CODE]", Short: "Propose joining a network, or other delegates or another limit",
-		Long:    "`coop network show` prints the code and the unit when you run it in the network. Give both, as CODE/UNIT.",
+		Long:    "`coop network show` in the network prints the code and the unit. Give both, as CODE/UNIT.",
 		Example: "coop network propose CODE --max 50 --delegate Ana --delegate Bo",
 	}, func(w *wish.ProposeNetwork, in *cli.Inputs) {
 		in.Optional(&w.Code)
