@@ -43,6 +43,10 @@ func (c *Coop) AnnouncedRules(device record.Key) int64 {
 			ref = n.Prev
 			continue
 		}
+		if _, closes := c.earlyCloseAt(ref); closes {
+			ref = n.Prev
+			continue
+		}
 		var b ackBody
 		if n.BodyLen == 0 || record.UnmarshalFields(c.load(ref).Body, &b, member.Rules) != nil {
 			return 0

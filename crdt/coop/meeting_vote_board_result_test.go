@@ -107,7 +107,7 @@ func (b boardroom) disturbances(id record.ID) (all []disturbance) {
 func TestBoardsResultStandsInEveryOrder(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	for _, rules := range []int64{6, member.Rules} {
+	for _, rules := range []int64{6, 7, member.Rules} {
 		checkBoardsResultInEveryOrder(t, rules)
 	}
 }

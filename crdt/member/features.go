@@ -102,6 +102,11 @@ const (
 	FiledReturns    Feature = "filed-returns"    // a treasurer records a filed VAT return
 )
 
+// The features of rules version 8.
+const (
+	SeenSignatures Feature = "seen-signatures" // a board's ballot signs only if it and the conclusion are not concurrent
+)
+
 // features has the version of the rules that introduced each feature.
 var features = map[Feature]int64{
 	Trading: 2, Polls: 2, Meetings: 2, Profiles: 2, Bookkeeping: 2, OwnRoles: 2, Discussions: 2, PhoneApp: 2,
@@ -124,6 +129,8 @@ var features = map[Feature]int64{
 	SettledBoards: 6, Networks: 6,
 
 	BoardConsents: 7, OwnPosts: 7, NetworkRequests: 7, NetworkUnits: 7, NetworkChanges: 7, FiledReturns: 7,
+
+	SeenSignatures: 8,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

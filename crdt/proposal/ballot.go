@@ -173,7 +173,7 @@ func (s *State) cast(descends ancestry, people *member.State, by member.Member, 
 	}
 	m := Marking{Marks: []int{slices.Index(simpleOptions, b.Option)}, Revision: 1, Position: people.Acts}
 	p = s.asVoterSaw(descends, p, r.ID)
-	judge, err := s.addVote(p, poll, by, Vote{ID: r.ID, Option: b.Option, Reason: b.Reason, Time: r.Time}, m)
+	judge, err := s.addVote(descends, p, poll, by, Vote{ID: r.ID, Option: b.Option, Reason: b.Reason, Time: r.Time}, m)
 	if err == nil {
 		s.noteBallot(people, p.ID, r.ID, nil)
 		s.noteComplete(descends, people, p.ID, by.ID, r.ID)
@@ -208,7 +208,7 @@ func (s *State) castBallot(
 		return nil, err
 	}
 	p = s.asVoterSaw(descends, p, r.ID)
-	judge, err := s.addVote(p, poll, by, poll.newVote(r, m.Marks, b.Reason), m)
+	judge, err := s.addVote(descends, p, poll, by, poll.newVote(r, m.Marks, b.Reason), m)
 	if err == nil {
 		s.noteBallot(people, p.ID, r.ID, b.Unseen)
 		s.noteComplete(descends, people, p.ID, by.ID, r.ID)
@@ -217,7 +217,9 @@ func (s *State) castBallot(
 }
 
 // addVote stores a valid ballot, and counts it in place of the voter's earlier one.
-func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marking) ([]record.ID, error) {
+func (s *State) addVote(
+	descends ancestry, p Proposal, poll Poll, by member.Member, v Vote, m Marking,
+) ([]record.ID, error) {
 	key := BallotKey{Proposal: p.ID, Voter: by.ID}
 	ballot, _ := s.Ballots.Get(key)
 	if err := cmp.Or(p.checkVoter(by, ballot), s.checkNewest(ballot, m)); err != nil {
@@ -240,7 +242,7 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 		s.markings.Put(v.ID, m)
 	}
 	if v.Late && poll.BoardItem(p) {
-		s.addSigner(poll, by.ID, v)
+		s.addSigner(descends, poll, by.ID, v)
 		return []record.ID{p.ID}, nil // see [State.Supporters]
 	} else if v.Late {
 		return nil, nil

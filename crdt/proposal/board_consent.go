@@ -16,6 +16,9 @@ func (s *State) ConsentTables() []table.Any {
 	return []table.Any{table.Of(&s.undone), table.Of(&s.boardSigners)}
 }
 
+// ConclusionTables is like [State.AddedTables] for rules version 8.
+func (s *State) ConclusionTables() []table.Any { return []table.Any{table.Of(&s.conclusions)} }
+
 // noteUndone remembers a record whose effect [roomAct.restore] has undone.
 func (c sitting) noteUndone(id record.ID) {
 	if c.people.Has(member.BoardConsents) {
@@ -43,10 +46,16 @@ func (c sitting) acceptUndoing(seen func(record.ID) bool) {
 }
 
 // fixSigners stores whose ballots are signatures when an item is first concluded. A yes is none if its director's
-// latest ballot in the log is not in favour, whether or not the officers had seen that.
-func (c sitting) fixSigners() {
+// latest ballot in the log is not in favour, whether or not the officers had seen that. From
+// [member.SeenSignatures] on, neither is a yes that they had not seen.
+func (c sitting) fixSigners(by conclusion) {
 	if !c.people.Has(member.BoardConsents) {
 		return
+	}
+	maySign := anyRecord
+	if c.people.Has(member.SeenSignatures) {
+		maySign = by.saw
+		c.conclusions.Put(c.p.ID, by.signatures)
 	}
 	var signers []record.ID
 	for key, b := range c.Ballots.From(BallotKey{Proposal: c.p.ID}) {
@@ -54,7 +63,7 @@ func (c sitting) fixSigners() {
 			break
 		}
 		latest := b.Votes[len(b.Votes)-1]
-		if c.votedInFavour(c.p, c.poll, key.Voter) && c.inFavour(c.poll, latest, true) {
+		if c.votedInFavour(c.p, c.poll, key.Voter, maySign) && c.inFavour(c.poll, latest, true) {
 			signers = append(signers, key.Voter)
 		}
 	}
@@ -77,10 +86,19 @@ func (c sitting) changedSecretBallots(seen func(record.ID) bool) (ids []record.I
 	return ids
 }
 
-// addSigner counts a director's ballot on a concluded item as a signature, if it is in favour of the latest text.
-func (s *State) addSigner(poll Poll, director record.ID, v Vote) {
+// sawConclusion reports whether a ballot has seen both signatures that first concluded an item. Its director may have
+// replaced any other ballot before hearing of the result. Before [member.SeenSignatures], no signatures are kept, and
+// every ballot will do.
+func (s *State) sawConclusion(descends ancestry, item, ballot record.ID) bool {
+	signatures, _ := s.conclusions.Get(item)
+	return !slices.ContainsFunc(signatures, func(signature record.ID) bool { return !descends(ballot, signature) })
+}
+
+// addSigner counts a director's ballot on a concluded item as a signature, if it is in favour of the latest text and
+// has seen the conclusion.
+func (s *State) addSigner(descends ancestry, poll Poll, director record.ID, v Vote) {
 	signers, fixed := s.boardSigners.Get(poll.ID)
-	if fixed && s.inFavour(poll, v, true) && !s.MarkingOf(v).Lapsed {
+	if fixed && s.inFavour(poll, v, true) && !s.MarkingOf(v).Lapsed && s.sawConclusion(descends, poll.ID, v.ID) {
 		s.boardSigners.Put(poll.ID, record.SortIDs(append(slices.Clone(signers), director)))
 	}
 }
@@ -90,14 +108,17 @@ func (s *State) signedByBallot(p Proposal, poll Poll, voter record.ID) bool {
 	if signers, fixed := s.boardSigners.Get(p.ID); fixed {
 		return contains(signers, voter)
 	}
-	return s.votedInFavour(p, poll, voter)
+	return s.votedInFavour(p, poll, voter, anyRecord)
 }
 
-// votedInFavour reports whether a voter's ballot is in favour of p. For a board's item, their last late one will do.
-func (s *State) votedInFavour(p Proposal, poll Poll, voter record.ID) bool {
+func anyRecord(record.ID) bool { return true }
+
+// votedInFavour reports whether a voter's ballot is in favour of p. For a board's item, their last late one will do,
+// if maySign accepts it.
+func (s *State) votedInFavour(p Proposal, poll Poll, voter record.ID, maySign func(record.ID) bool) bool {
 	if v, cast := s.Voted(p.ID, voter); s.inFavour(poll, v, cast) {
 		return true
 	}
 	late, cast := s.lateVote(p.ID, voter)
-	return poll.BoardItem(p) && s.inFavour(poll, late, cast)
+	return poll.BoardItem(p) && s.inFavour(poll, late, cast) && maySign(late.ID)
 }

@@ -25,6 +25,17 @@ func seenBy(descends ancestry, signatures ...record.ID) func(record.ID) bool {
 	}
 }
 
+// A conclusion is the pair of signatures that first concludes a board's item, on a [KindConclude] record or on the
+// minutes.
+type conclusion struct {
+	signatures []record.ID
+	saw        func(record.ID) bool // whether at least one of them has seen a record
+}
+
+func concludedBy(descends ancestry, first, second record.ID) conclusion {
+	return conclusion{[]record.ID{first, second}, seenBy(descends, first, second)}
+}
+
 // BoardTables is like [State.AddedTables] for rules version 6.
 func (s *State) BoardTables() []table.Any { return []table.Any{table.Of(&s.boardItems)} }
 
@@ -175,17 +186,18 @@ func (c *sitting) seatAsSeen(seen func(record.ID) bool) {
 
 // settle runs when a board's item is first concluded. The ballots that its signers had not seen become late, and
 // candidates whose withdrawal they had not seen stay in the count. The caller must store the poll.
-func (c *sitting) settle(seen func(record.ID) bool) {
+func (c *sitting) settle(by conclusion) {
 	if !c.poll.Board.Applies || c.poll.Declared.Fixed {
 		return
 	}
+	seen := by.saw
 	changed := c.changedSecretBallots(seen)
 	c.editBallots(func(v *Vote) {
 		if !slices.Contains(changed, v.ID) {
 			v.Late = v.Late || !seen(v.ID)
 		}
 	})
-	c.fixSigners()
+	c.fixSigners(by)
 	out := c.poll.Board.Declined(seen)
 	for _, option := range c.poll.departed(c.people) {
 		if sawLeave(c.people, c.poll.Choices[option].Person, seen) {
@@ -216,7 +228,8 @@ func (s *State) SignMinutes(
 	if err != nil || !m.Final {
 		return m, err
 	}
-	seen := seenBy(descends, m.Signatures[0].Record, r.ID)
+	signed := concludedBy(descends, m.Signatures[0].Record, r.ID)
+	seen := signed.saw
 	for _, id := range items {
 		if jointly && a.mayRewind(id) {
 			a.restore(seen)
@@ -224,7 +237,7 @@ func (s *State) SignMinutes(
 		}
 		if s.boardItems.Has(id) && a.load(id) == nil {
 			a.seatAsSeen(seen)
-			a.settle(seen)
+			a.settle(signed)
 			s.putCounted(a.p, a.poll)
 		}
 	}

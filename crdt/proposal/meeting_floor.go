@@ -34,8 +34,8 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 		return reason.New("room/concluded")
 	}
 	_, first := a.item.Close.cosigners(a.by.ID, a.r.Body)
-	seen := seenBy(a.descends, cmp.Or(first, a.r.ID), a.r.ID)
-	a.seatAsSeen(seen)
+	signed := concludedBy(a.descends, cmp.Or(first, a.r.ID), a.r.ID)
+	a.seatAsSeen(signed.saw)
 	if err := a.checkBoardCasting(b.Casting); err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 		return err
 	}
 	if a.item.Close.sign(a.by.ID, a.r, a.isOfficer) {
-		a.settle(seen)
+		a.settle(signed)
 		if state := &a.poll.Declared; state.Applies {
 			state.Out = state.LeftOut(a.poll.departed(a.people))
 			state.Fixed = true

@@ -145,6 +145,7 @@ type Decisions struct {
 	BoardPurchases  bool // a board's budget needs no payee
 	JointMinutes    bool // a board's minutes undo nothing that a signer saw, and a changed vote signs nothing
 	OwnPosts        bool // a board cannot fill another board's post
+	SeenSignatures  bool // a director's yes signs only if an officer had seen it, or it had seen the conclusion
 }
 
 func decisionsIn(rules int64) Decisions {
@@ -163,6 +164,7 @@ func decisionsIn(rules int64) Decisions {
 		BoardPurchases:  member.SettledBoards.In(rules),
 		JointMinutes:    member.BoardConsents.In(rules),
 		OwnPosts:        member.OwnPosts.In(rules),
+		SeenSignatures:  member.SeenSignatures.In(rules),
 	}
 }
 

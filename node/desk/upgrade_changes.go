@@ -32,6 +32,7 @@ var upgradeSummaries = []struct {
 	{member.DeclaredResults, reason.New("adopt/declared-results")},
 	{member.SettledBoards, reason.New("adopt/settled-boards")},
 	{member.BoardConsents, reason.New("adopt/board-consents")},
+	{member.SeenSignatures, reason.New("adopt/seen-signatures")},
 	{member.SealedTexts, reason.New("adopt/sealed-texts")},
 	{member.DatedPayments, reason.New("adopt/dated-payments")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
