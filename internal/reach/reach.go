@@ -39,6 +39,10 @@ type Status struct {
 	ChangesPorts bool
 	Port         Port
 
+	// RouterDeclined reports, with [PortRefused], that the router answered and said no. Some need a permission for each
+	// device. Otherwise it did not answer.
+	RouterDeclined bool
+
 	// ReachedNearby and ReachedFromAfar are when a member last connected to this computer of their own accord, from
 	// a local network and from beyond it. They are zero if nobody has since the start, or since the address changed.
 	// They are also kept while the switch is off, and are the only evidence that a port or a relay can be reached.
@@ -61,7 +65,7 @@ const (
 	Off       State = "off"
 	Phone     State = "phone"    // a phone cannot sync from home
 	Unlisted  State = "unlisted" // the switch is on, but the node was started as unlisted
-	Stopped   State = "stopped"  // the switch is on, but the node has no network, or the device was removed
+	Stopped   State = "stopped"  // the switch is on, but the node has no network, or its user or device is out
 	NoUDP     State = "no-udp"   // the node does not listen for QUIC over IPv4
 	Searching State = "searching"
 	Silent    State = "silent" // the DHT does not answer or stores nothing: no internet, or a network that blocks it
@@ -87,6 +91,10 @@ const (
 type Peer struct {
 	Device record.Key
 	Way    Way
+
+	// SameAddress reports that it is not connected, and that its recent note has this computer's public address. The
+	// two are behind one router, or one provider's NAT, and have not found each other on the local network.
+	SameAddress bool
 }
 
 // Way says how a device is connected, or why it is not.
@@ -101,7 +109,7 @@ const (
 
 	NoNote     Way = "no-note"       // it is off, has the switch off or is a phone; or this node is not looking
 	Trying     Way = "trying"        // its note is new
-	PortsVary  Way = "changes-ports" // one of the two routers is a symmetric NAT, and no port is open
+	PortsVary  Way = "changes-ports" // it has lately tried again, but a router is a symmetric NAT and no port is open
 	Unanswered Way = "unanswered"    // it has been turned off since its note, or a router is in the way
 )
 
