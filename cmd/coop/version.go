@@ -6,10 +6,10 @@ import "runtime/debug"
 var version string
 
 // releaseName is the release that this source belongs to. The changelog's first section has the same name.
-const releaseName = "0.8"
+const releaseName = "0.9"
 
-// lastRelease is the commit of the latest release that this source includes, which is 0.7.
-const lastRelease = "1453f42"
+// lastRelease is the commit of the latest release that this source includes, which is 0.8.
+const lastRelease = "97b918f"
 
 // resolveVersion returns the version that was linked in, or else the one that
 // the Go tool recorded, which is all that "go install" provides. A build without
