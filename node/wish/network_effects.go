@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/amount"
 	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/proposal"
@@ -103,21 +102,16 @@ func readNetworkLimit(a *Author, typed string, v Values, t *network.Terms) error
 }
 
 // fitTerms leaves out of t what the co-op's rules cannot state, and marks the terms that it does not change.
-func fitTerms(a *Author, t *network.Terms) error {
+func fitTerms(a *Author, t *network.Terms) {
 	people := a.State.People
 	present, _ := presentTerms(a)
 	if t.ID == present.ID && people.Has(member.NetworkChanges) {
 		t.KeepsLimit = t.Limit == present.Limit && t.Unit == present.Unit
 		t.KeepsDelegates = slices.Equal(t.Delegates, present.Delegates)
 	}
-	if people.Has(member.NetworkUnits) {
-		return nil
+	if !people.Has(member.NetworkUnits) {
+		t.NetworkUnit = ""
 	}
-	if t.ID != present.ID && t.NetworkUnit != "" && !amount.Same(t.Unit, t.NetworkUnit) {
-		return reason.New("outside/rate-needs-rules", t.Unit, t.NetworkUnit)
-	}
-	t.NetworkUnit = ""
-	return nil
 }
 
 func delegatesField() field {
@@ -137,7 +131,8 @@ func delegatesField() field {
 			if len(v["who"]) > 0 {
 				t.Delegates, err = a.findMembers(v["who"])
 			}
-			err = cmp.Or(err, t.Check(), fitTerms(a, t))
+			err = cmp.Or(err, t.Check())
+			fitTerms(a, t)
 		})
 		return err
 	}
