@@ -36,6 +36,7 @@ small: ## run every other target once, on a small workload
 	$(STEP) timeout 600 sh -c '$(MAKE) vuln VULNDB=file:///no-such-database 2>&1 | grep "Nothing was checked"'
 	$(STEP) timeout 600 sh -c '$(MAKE) pin RELEASE=056cc02 2>&1 | grep "never replaced"'
 	$(STEP) timeout 60 sh -c '$(MAKE) windows PATH=/no-such-folder 2>&1 | grep "needs Wine"'
+	$(STEP) timeout 60 sh -c '$(MAKE) prove COQC=no-such-coq 2>&1 | grep "The proof needs"'
 	$(STEP) timeout 600 $(MAKE) sim SEEDS=3
 	$(STEP) timeout 600 $(MAKE) bench BENCH='-small -runs 2'
 	$(STEP) timeout 600 $(MAKE) mutate RULES='^crdt/blob '
