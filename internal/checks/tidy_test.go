@@ -261,6 +261,7 @@ var layers = map[string][]string{
 
 	"internal/checks": {},
 	"internal/tier":   {},
+	"internal/target": {},
 	"internal/usage":  {},
 
 	// The rules of format 0 are frozen, so they must not use the live rules.
