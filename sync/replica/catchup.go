@@ -26,9 +26,7 @@ type catchUp struct {
 	pulled   bool      // whether such a pull has completed
 	fileRead time.Time // when part of a sync file was last read, or zero
 	byHand   bool      // whether the user has imported a sync file
-
-	pulledAt map[record.Key]time.Time // when a pull from each device was last complete
-	withheld int                      // the number of due closes that wait for other voters
+	withheld int       // the number of due closes that wait for voters
 }
 
 // noteWakeUp starts catching up on the first pass, and after a sleep or a jump of the clock. It
@@ -37,7 +35,7 @@ func (r *Replica) noteWakeUp(now time.Time) {
 	c := &r.duty.catchUp
 	asleep := now.Round(0).Sub(c.lastPass).Abs() > sleepGap
 	if asleep && r.cfg.CatchUp {
-		*c = catchUp{until: now.Add(maxCatchUp), pulledAt: map[record.Key]time.Time{}}
+		*c = catchUp{until: now.Add(maxCatchUp)}
 		r.duty.planned = 0 // the timers may have stood still too
 		r.duty.clockAt = time.Time{}
 		r.sendTime(now)
@@ -52,12 +50,7 @@ func (r *Replica) noteWakeUp(now time.Time) {
 // co-op with one, only that counts. Otherwise any other person's device does.
 func (r *Replica) notePulled(device record.Key, now time.Time) {
 	c := &r.duty.catchUp
-	if c.pulledAt != nil && r.coop.Introduced(device) {
-		c.pulledAt[device] = now
-	}
-	if c.withheld > 0 {
-		r.duty.planned = 0
-	}
+	r.rememberPull(device, now)
 	if c.until.IsZero() || c.pulled || r.coop.History().Len() == 0 {
 		return
 	}
@@ -79,7 +72,6 @@ func (r *Replica) noteFileRead(now time.Time, byHand bool) {
 	r.duty.planned = 0
 	if byHand {
 		r.duty.catchUp.byHand = true
-		r.cfg.FileRead = now
 	}
 }
 

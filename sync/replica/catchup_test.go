@@ -1,7 +1,6 @@
 package replica_test
 
 import (
-	"fmt"
 	"testing"
 	"time"
 
@@ -86,10 +85,11 @@ func TestTellerWaitsForTheArchive(t *testing.T) {
 
 func TestSoleTellerGivesUpAfterAWeek(t *testing.T) {
 	w, ana, _, _, _, _ := missedDeadline(t, false, true)
-	w.now = w.now.Add(5 * 24 * time.Hour)
+	w.now = w.now.Add(7*24*time.Hour - time.Hour) // it first ran a day after the deadline
+	ana.startWith(catchesUp)
 	w.pass(5 * time.Minute)
 	wantCloses(t, ana, "within the week", 0)
-	w.now = w.now.Add(2 * 24 * time.Hour)
+	w.now = w.now.Add(time.Hour)
 	ana.commit()
 	w.pass(59 * time.Second)
 	wantCloses(t, ana, "within a minute of waking up", 0)
@@ -139,26 +139,29 @@ func votedAtHome(t *testing.T) (w *world, ana *node, others []*node, status func
 	}
 }
 
-func TestSoleTellerWaitsForMostVoters(t *testing.T) {
+func TestSoleTellerWaitsForAllVoters(t *testing.T) {
 	w, ana, others, status := votedAtHome(t)
 	w.dial(ana, others[0])
-	w.pass(20 * time.Minute)
-	wantCloses(t, ana, "with two of four voters", 0)
 	w.dial(ana, others[1])
+	w.pass(20 * time.Minute)
+	wantCloses(t, ana, "with three of four voters", 0)
+	w.dial(ana, others[2])
 	w.pass(5 * time.Second)
-	wantCloses(t, ana, "with three of four voters", 1)
 	if got := status(); got != proposal.StatusPassed {
 		t.Errorf("the proposal is %v, want passed", got)
 	}
 }
 
-func TestOnlyAFileReadByHandEndsTheWait(t *testing.T) {
-	for unattended, want := range map[bool]int{true: 0, false: 1} {
+func TestOnlyAFileReadByACommandEndsTheWait(t *testing.T) {
+	for reader, want := range map[string]int{"the program": 0, "a page": 0, "a command": 1} {
 		w, ana, others, _ := votedAtHome(t)
 		e := others[0].r.Export()
 		i := must(ana.r.Import(must(e.Next()).(wire.Bundle)))
-		if unattended {
+		switch reader {
+		case "the program":
 			i.Unattended()
+		case "a page":
+			i.KeepWaiting()
 		}
 		for m := must(e.Next()); m != nil; m = must(e.Next()) {
 			if err := i.Message(ana.now(), m); err != nil {
@@ -166,8 +169,9 @@ func TestOnlyAFileReadByHandEndsTheWait(t *testing.T) {
 			}
 			ana.commit()
 		}
+		ana.startWith(catchesUp)
 		w.pass(5 * time.Minute)
-		wantCloses(t, ana, fmt.Sprint("unattended: ", unattended), want)
+		wantCloses(t, ana, "read by "+reader, want)
 	}
 }
 
@@ -181,11 +185,12 @@ func TestOnlyADriveReadAfterTheDeadlineEndsTheWait(t *testing.T) {
 }
 
 func TestConnectedSoleTellerClosesOnTime(t *testing.T) {
-	w, ana, bo, _, _, _ := missedDeadline(t, false, true)
+	w, ana, bo, chi, _, _ := missedDeadline(t, false, true)
 	p := ana.coop.OpenProposals()[0]
 	w.now = time.UnixMilli(p.Over(ana.coop.People(), p.Opened)).Add(-2 * time.Minute)
 	ana.startWith(func(cfg *replica.Config) { cfg.CatchUp = true })
 	w.dial(ana, bo)
+	w.dial(ana, chi)
 	w.pass(119 * time.Second)
 	wantCloses(t, ana, "before the deadline", 0)
 	w.pass(6 * time.Second)

@@ -35,6 +35,8 @@ type world struct {
 
 // node is a replica with an in-memory store.
 type node struct {
+	heard []byte // the latest [replica.Output.Heard], encoded
+
 	w         *world
 	name      string
 	root, key *record.Private
@@ -162,6 +164,11 @@ func (n *node) startWith(change func(*replica.Config)) {
 		}
 	}
 	cfg := n.config()
+	if n.heard != nil {
+		if err := record.Unmarshal(n.heard, &cfg.Heard); err != nil {
+			n.w.t.Fatal(err)
+		}
+	}
 	change(&cfg)
 	n.r = replica.New(cfg)
 	n.r.Tick(n.now()) // with no peers yet, so the periodic pull comes a minute later
@@ -175,6 +182,9 @@ func (n *node) commit() {
 		n.doubts = out.Doubts
 	}
 	n.disk = append(n.disk, out.Store...)
+	if out.Heard != nil {
+		n.heard = record.Marshal(out.Heard)
+	}
 	n.joined = n.joined || n.r.Joined()
 	n.published = append(n.published, out.Gossip...)
 	n.events = append(n.events, out.Events...)

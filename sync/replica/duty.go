@@ -239,6 +239,7 @@ func (r *Replica) closeOver(now time.Time) {
 	}
 	prompt := r.duePrompt()
 	over, next := r.coop.DueWithKey(r.cfg.Key, now)
+	r.beginWaits(over, now)
 	again := r.duty.closed.Add(duePause)
 	paused := !due(again, now, duePause)
 	if len(over) > 0 && paused && !r.coop.RoomAwaitsClose(r.cfg.Device, now) {

@@ -14,7 +14,7 @@ const maxFinishPasses = 100
 // Only a teller whose waves keep failing holds its acknowledgement back; see [LeaderWait].
 //
 // A node that has just started may lack votes that were cast in time. It acts on deadlines only if it has caught up,
-// was given a file, or syncs byFile and so has nobody else to ask. A sole teller still waits for [AwaitedVoters].
+// was given a file, or syncs byFile and so has nobody else to ask. A sole teller still has its [VoterWait].
 func (r *Replica) Finish(now time.Time, byFile bool) {
 	r.settleDuties(now)
 	if c := &r.duty.catchUp; byFile || c.byHand {
@@ -57,6 +57,7 @@ func (r *Replica) dueNow(now time.Time) []coop.Automatic {
 		return prompt
 	}
 	over, _ := r.coop.DueWithKey(r.cfg.Key, now)
+	r.beginWaits(over, now)
 	over, r.duty.catchUp.withheld = r.withoutUnheardCloses(over, now)
 	return append(prompt, over...)
 }

@@ -93,9 +93,10 @@ func TestTellerWithANetworkAsksItBeforeClosing(t *testing.T) {
 }
 
 func TestTellerWaitsForABacklogBeforeClosing(t *testing.T) {
-	w, ana, bo, _, _, _ := missedDeadline(t, false, true)
+	w, ana, bo, chi, _, _ := missedDeadline(t, false, true)
 	slow, chain := w.call(ana, "Bo", true).enter(bo.key), bo.chain()
 	slow.say(wire.Records{Records: bo.disk, Left: 9})
+	w.dial(ana, chi)
 	for range 4 {
 		w.pass(40 * time.Second)
 		slow.say(wire.Records{Records: []*record.Record{chain.next("ack", nil)}, Left: 1})

@@ -45,10 +45,12 @@ type Config struct {
 	// Announce makes acknowledgements carry [coop.Coop.AckBody].
 	Announce bool
 	// CatchUp makes the node sync with others after a start or a sleep, or try for a minute, before
-	// it writes that a deadline has passed. A sole teller also waits for [AwaitedVoters].
+	// it writes that a deadline has passed. A sole teller also has a [VoterWait].
 	CatchUp bool
-	// FileRead is when the user last imported a sync file, or zero.
+	// FileRead is when a command last read a sync file, or zero. A driver that keeps Heard need not set it.
 	FileRead time.Time
+	// Heard is the latest [Output.Heard] of this device, or zero.
+	Heard Heard
 	// Doubts is the latest [Output.Doubts] of this device, or nil.
 	Doubts *Doubts
 	// LeaderWait is the latest [Output.LeaderWait] of this device, or zero.
@@ -87,6 +89,7 @@ type Output struct {
 	Blobs  []Blob             // received blobs; the driver calls [Replica.Kept] after handling each
 
 	LeaderWait *LeaderWait // a new value to save, or nil
+	Heard      *Heard      // a new value to save, or nil; it is true only once the records are stored
 }
 
 // EventKind is the type of an [Event].

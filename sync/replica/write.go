@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -26,7 +27,8 @@ func (r *Replica) Write(now time.Time, kind string, body []byte) (*record.Record
 		}
 	}
 	if c, ok := r.checkpointDue(now); ok && !r.readsFiles(now) {
-		if rec, err := r.sign(now, coop.KindAck, c.Body); err != nil || kind == coop.KindAck {
+		serves := kind == coop.KindAck && (body == nil || bytes.Equal(body, c.Body))
+		if rec, err := r.sign(now, coop.KindAck, c.Body); err != nil || serves {
 			return rec, err
 		}
 	}

@@ -51,6 +51,7 @@ type Node struct {
 	away      bool      // belongs to the minority that is cut off in a contested world
 	doubts    *replica.Doubts
 	wait      replica.LeaderWait
+	heard     replica.Heard
 	anchors   []record.ID      // anchors of the minutes, stored permanently
 	backedUp  []record.ID      // anchors at the last backup
 	joined    int              // number of records on disk when the node joined, or 0
@@ -208,7 +209,7 @@ func (n *Node) start() {
 	cfg := replica.Config{
 		Coop: n.coop, CoopID: n.w.life.coop, Key: key, Forked: n.forked, Device: n.device(), Transport: n.transport,
 		Secret: n.w.secret, Card: n.card, Agent: "simnet", Load: n.read, CatchUp: true,
-		Stage: n.stage, StagedMost: maxStagedBytes, Doubts: n.doubts, LeaderWait: n.wait,
+		Stage: n.stage, StagedMost: maxStagedBytes, Doubts: n.doubts, LeaderWait: n.wait, Heard: n.heard,
 		Random:  rand.New(rand.NewPCG(n.w.cfg.Seed, uint64(n.no*1000+n.starts))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(n.w.life.coop, n.transport)),
 	}
@@ -305,6 +306,7 @@ func (n *Node) commit() {
 	}
 	n.doubts, n.wait = cmp.Or(out.Doubts, n.doubts), *cmp.Or(out.LeaderWait, &n.wait)
 	n.disk = append(n.disk, out.Store...)
+	n.heard = *cmp.Or(out.Heard, &n.heard)
 	h := n.coop.History()
 	if n.w.cfg.Fault == LookAtAll {
 		for i := range len(out.Store) * h.Len() {
