@@ -173,9 +173,6 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	rc.LeaderWait = n.tellers.leaderWait
-	if n.files.last {
-		rc.FileRead = time.UnixMilli(n.tellers.synced.Load())
-	}
 	n.replica = replica.New(rc)
 	n.cacher.Resume(n.replica, cfg.Now())
 	if err := n.catchUnreadable(n.loadFileRequests); err != nil {

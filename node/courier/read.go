@@ -64,6 +64,9 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 		if err == nil && c.Unattended {
 			u.into.Unattended()
 		}
+		if err == nil && c.KeepWaiting {
+			u.into.KeepWaiting()
+		}
 		return err
 	})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/health"
 	"coop/internal/reach"
+	"coop/sync/replica"
 )
 
 // Here is the local state of a node, which is not derived from the co-op's records.
@@ -49,6 +50,8 @@ type Here struct {
 
 	Synced    time.Time  // when this node last completed a pull or read a sync file, to within an hour
 	Reversals []Reversal // oldest first; see [Desk.CurrentReversals]
+
+	TellerHeard replica.Heard // see [Desk.VoterWait]
 
 	Clock        *reason.Reason // a warning about the local clock, or nil
 	ClockBlocked bool           // whether actions that depend on the clock are suspended

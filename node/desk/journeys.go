@@ -13,7 +13,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
 	"coop/internal/edition"
 )
 
@@ -168,7 +167,7 @@ func (d *Desk) signsForBoard(p proposal.Proposal, late proposal.Vote) bool {
 	if !poll.BoardItem(p) {
 		return false
 	}
-	confirms := poll.Type.Motion() && poll.Type.Stance(s.MarkingOf(late).Marks) == tally.InFavour &&
+	confirms := d.ConfirmsForBoard(p, d.Me.ID, late) &&
 		(p.Status != proposal.StatusRejected || poll.End == proposal.EndUnsigned)
 	return confirms || !poll.Board.Applies
 }

@@ -35,6 +35,8 @@ type BundleQ struct {
 type ReadBundleQ struct {
 	Passphrase string `json:"passphrase"` // needed if the file was written with one
 	Look       bool   `json:"look"`       // only report its contents
+	// whether a sole teller goes on waiting for the voters whom it has not heard
+	KeepWaiting bool `json:"keep_waiting,omitempty"`
 }
 
 // ReadBundleA reports what was read from a sync file.
@@ -124,7 +126,9 @@ func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin
 }
 
 func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) (out ReadBundleA, err error) {
-	came, err := s.node.Courier().Read(ctx, from, q.Passphrase, q.Look)
+	carrier := s.node.Courier()
+	carrier.KeepWaiting = q.KeepWaiting
+	came, err := carrier.Read(ctx, from, q.Passphrase, q.Look)
 	if err != nil {
 		return out, err
 	}
