@@ -112,6 +112,7 @@ func (n *Node) finish(c *batch, err error) {
 	n.commits.syncing = nil
 	if err == nil {
 		n.vigil.Mark(c.Store)
+		n.rememberHeard(c.Output)
 	}
 	if err == nil && !c.overlaps && n.checkpoint.isDue() {
 		n.cacher.Invalidate() // a cached state without the new anchor is unusable

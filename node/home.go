@@ -28,6 +28,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
 		Refused: n.refusals.has, Announce: true, CatchUp: true, Phone: n.cfg.Phone, SealedKeys: n.dueDeliveries,
+		Heard:   n.tellers.heard,
 		Trustee: (&trustee.Trustee{Home: home, Coop: n.coop, Warn: n.events.say}).Next,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))

@@ -17,6 +17,7 @@ import (
 const (
 	reversalsName  = "reversals"
 	leaderWaitName = "leader-wait"
+	heardName      = "voters-heard"
 	syncedName     = "last-synced"
 )
 
@@ -30,6 +31,7 @@ const (
 type tellerMemory struct {
 	reversals  []desk.Reversal // oldest first; replaced and never modified, so that views can share it
 	leaderWait replica.LeaderWait
+	heard      replica.Heard
 	saved      bool // whether the store has a value for synced
 	warned     bool // whether the event log has the warning of [desk.Desk.Unsynced] for the current absence
 
@@ -42,6 +44,7 @@ func (n *Node) loadTellerMemory() error {
 	var synced int64
 	_, errReversals := n.cfg.Store.ReadSmall(reversalsName, &n.tellers.reversals)
 	_, errWait := n.cfg.Store.ReadSmall(leaderWaitName, &n.tellers.leaderWait)
+	_, errHeard := n.cfg.Store.ReadSmall(heardName, &n.tellers.heard)
 	_, errCompany := n.cfg.Store.ReadSmall(companyName, &n.company)
 	known, errSynced := n.cfg.Store.ReadSmall(syncedName, &synced)
 	if h := n.coop.History(); !known && h.Len() > 0 {
@@ -49,12 +52,13 @@ func (n *Node) loadTellerMemory() error {
 	}
 	n.tellers.saved = known
 	n.tellers.synced.Store(synced)
-	return errors.Join(errReversals, errWait, errCompany, errSynced)
+	return errors.Join(errReversals, errWait, errHeard, errCompany, errSynced)
 }
 
 // lay copies the memory into a view.
 func (m *tellerMemory) lay(h *desk.Here) {
 	h.Reversals = m.reversals
+	h.TellerHeard = m.heard
 	if m.synced.Load() != 0 {
 		h.Synced = time.UnixMilli(m.synced.Load())
 	}
@@ -85,6 +89,16 @@ func (n *Node) updateTellerMemory(out replica.Output) {
 		if why := n.view().Unsynced(); why != nil {
 			n.events.say(why)
 		}
+	}
+}
+
+// rememberHeard runs after the replica's output is stored. In the other order, a crash could lose the ballots of a
+// voter who then counts as heard.
+func (n *Node) rememberHeard(out replica.Output) {
+	if out.Heard != nil {
+		n.tellers.heard = *out.Heard
+		n.remember(heardName, out.Heard)
+		n.followers.wake()
 	}
 }
 

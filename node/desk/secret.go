@@ -33,7 +33,7 @@ func (secretSubject) taskSources() []taskSource {
 // AwaitsVote reports whether p lacks the user's vote and is ready to take it.
 func (d *Desk) AwaitsVote(p proposal.Proposal) bool {
 	s := d.State.Proposals
-	return s.Asked(p, d.Me.ID) && !d.VotingStopped(p) &&
+	return s.Asked(p, d.Me.ID) && !d.VotingStopped(p) && d.CheckBallotOffered(p) == nil &&
 		(!s.PollOf(p.ID).Encrypted() || d.Coop.CheckSecretVoting(p.ID) == nil)
 }
 
@@ -43,7 +43,7 @@ func (d *Desk) CheckSecretBallot(p proposal.Proposal, voter record.ID) error {
 		return reason.New("room/concluded")
 	}
 	return cmp.Or(d.CheckEntitled(p), d.Coop.CheckSecretVoting(p.ID),
-		d.State.Proposals.CheckSecretVoter(d.State.People, p.ID, d.Me, voter))
+		d.State.Proposals.CheckSecretVoter(d.State.People, p.ID, d.Me, voter), d.CheckBallotOffered(p))
 }
 
 // Represented returns the voters whose proxy the user holds in p, unless they have voted themselves.

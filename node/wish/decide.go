@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -278,7 +279,8 @@ func (w Vote) Statements(a *Author) ([]Statement, error) {
 }
 
 // CloseProposal records that a proposal's deadline has passed. Only a teller can give
-// this command, and voting closes once more than half of the tellers have.
+// this command, and voting closes once more than half of the tellers have. A sole
+// teller who is still waiting for voters also states that it closes early.
 type CloseProposal struct {
 	Proposal string `json:"proposal"`
 }
@@ -303,8 +305,12 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	if a.Key == nil && !poll.ClosesInBatch() {
 		return nil, reason.New("keys/locked")
 	}
+	var statements []Statement
+	if _, waits := a.VoterWait(p); waits {
+		statements = append(statements, Statement{Kind: coop.KindAck, Body: coop.EarlyCloseBody(p.ID)})
+	}
 	kind, body := poll.CloseRecord(a.Key)
-	return []Statement{{Kind: kind, Body: body}}, nil
+	return append(statements, Statement{Kind: kind, Body: body}), nil
 }
 
 // WithdrawProposal withdraws one of this member's open proposals, if nobody else has

@@ -89,6 +89,8 @@ func (a *Author) checkRules(trial *coop.Trial, id record.ID, s Statement) error 
 		return err
 	}
 	switch s.Kind {
+	case coop.KindAck:
+		return nil
 	case document.KindCreate, document.KindCreateText:
 		c, err := document.DecodeCreate(s.Body)
 		if err != nil {

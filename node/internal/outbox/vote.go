@@ -48,6 +48,9 @@ func takesVote(d *desk.Desk, id, voter record.ID) bool {
 	if p.TimeOver(d.Now.UnixMilli()) {
 		return false
 	}
+	if poll := d.State.Proposals.PollOf(id); poll.BoardItem(p) && d.State.Proposals.AfterConclusion(p, poll, voter) {
+		return false // a yes would now be a final signature, under a result that its voter has not seen
+	}
 	_, mayAdd := d.AddedVotes(id)
 	return d.State.Proposals.AcceptsVotes(id) || slices.Contains(mayAdd, voter)
 }
