@@ -15,7 +15,7 @@ jobs:
       image: golang:1.26-bookworm
       options: --privileged --init # tests make network namespaces
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the compatibility tests build earlier releases
           persist-credentials: false
