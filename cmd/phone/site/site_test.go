@@ -33,6 +33,14 @@ func assemble(t *testing.T, version string, program []byte, effort site.Effort) 
 	return files
 }
 
+func TestBuildFailsUnlessTheRuntimeIsPatched(t *testing.T) {
+	unknownRuntime := []byte("\x00asm\x01\x00\x00\x00\x0a\x04\x01\x02\x00\x0b") // one empty function
+	_, err := site.Assemble("../../..", "v1", unknownRuntime, site.Fastest)
+	if err == nil || !strings.Contains(err.Error(), "was not patched") {
+		t.Errorf("got %v, want an error about the patch", err)
+	}
+}
+
 // TestWorkerListsEveryFile checks the hashes that the service worker verifies, and those published for people.
 func TestWorkerListsEveryFile(t *testing.T) {
 	files := assemble(t, "v1", program, site.Smallest)

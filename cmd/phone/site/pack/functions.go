@@ -73,11 +73,12 @@ const (
 
 // shrinkIndex frees 300 bytes of memory for each function. In WebAssembly a function takes 65,536 addresses, so the
 // index repeats each bucket 16 times. shrinkIndex keeps one of them, and changes the divisor in runtime.findfunc, which
-// is the only reader. It changes nothing unless the whole index and the division are exactly as expected.
-func (t functionTable) shrinkIndex(m *module) {
+// is the only reader. It changes nothing unless the whole index and the division are exactly as expected, and
+// reports whether they were.
+func (t functionTable) shrinkIndex(m *module) bool {
 	lookup := t.find("runtime.findfunc")
 	if lookup < 0 || bytes.Count(m.functions[lookup], []byte(divideByBucket)) != 1 {
-		return
+		return false
 	}
 	var long, short []byte
 	for i := range t.count {
@@ -88,12 +89,13 @@ func (t functionTable) shrinkIndex(m *module) {
 	long = long[:len(long)-bucketsPerFunction*bucketBytes] // the index ends within the last function
 	address := bytes.Index(m.memory, long)
 	if address < 0 || len(long) < len(short) {
-		return
+		return false
 	}
 	clear(m.memory[address:][:len(long)])
 	copy(m.memory[address:], short)
 	code := m.functions[lookup]
 	copy(code[bytes.Index(code, []byte(divideByBucket)):], divideByFunction)
+	return true
 }
 
 // Series of words in which each is close to the one before.

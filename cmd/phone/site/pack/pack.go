@@ -26,6 +26,10 @@ type Piece struct {
 type Program struct {
 	Pieces []Piece // those of the module come first, in order
 	Packed []byte  // the encodings of all pieces, joined
+
+	// Unpatched is set if the program has functions, but the Go runtime's index of them was not recognized. Such a
+	// program works, and takes more memory.
+	Unpatched bool
 }
 
 // New packs the output of the Go linker.
@@ -35,11 +39,11 @@ func New(wasm []byte) (*Program, error) {
 		return nil, err
 	}
 	table := findFunctionTable(m)
-	table.shrinkIndex(m)
+	patched := table.shrinkIndex(m)
 	for i, body := range m.functions {
 		m.functions[i] = simplify(body)
 	}
-	p := &Program{}
+	p := &Program{Unpatched: !patched && len(m.functions) > 0}
 	p.addModule(m)
 	p.addMemory(m.memory, table.series())
 	return p, nil

@@ -115,7 +115,9 @@ func TestIndexAndDivisorChangeTogether(t *testing.T) {
 		m.memory[listOffset], m.memory[namesOffset] = list, names
 		copy(m.memory[names:], "runtime.findfunc")
 		copy(m.memory[address:], index(c.repeats))
-		findFunctionTable(m).shrinkIndex(m)
+		if got := findFunctionTable(m).shrinkIndex(m); got != c.shrinks {
+			t.Errorf("%+v: shrinkIndex returned %t", c, got)
+		}
 		if c.shrinks {
 			c.lookup, c.repeats = divideByFunction, 1
 		}
