@@ -15,6 +15,7 @@ import (
 	"coop/crdt/blob"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/target"
 	"coop/node/courier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -217,5 +218,5 @@ func BenchmarkTargetAttachmentSync(b *testing.B) {
 		ana.Close()
 		bo.Close()
 	}
-	b.ReportMetric(extra, "extra-MB/2-nodes")
+	target.AtMost(b, extra, "extra-MB/2-nodes", 2*30)
 }

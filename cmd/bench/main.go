@@ -3,6 +3,7 @@
 // It prints one JSON line per measurement, with the median of several runs. Where possible the line also gives a
 // baseline ("raw") from the same run: the bare stream, gossip or fsync without a co-op on top. Machines differ, so
 // compare the ratio of the two. Use -only to run one workload, and -small to check quickly that all of them run.
+// It fails at the end if a measurement has missed its target.
 //
 // Measurements that need a fresh process, such as start-up time and peak memory, run this program again as a child.
 package main
@@ -123,6 +124,8 @@ func main() {
 	flag.StringVar(&profiles, "profiles", "", "write CPU, allocation and blocking profiles to this directory")
 	flag.DurationVar(&disk.slower, "sync", 0, "extra delay for each fsync of records, to simulate a slow disk")
 	flag.Parse()
+	var missed error
+	defer func() { check(missed) }() // exits after the other deferred calls
 	defer profile(cmp.Or(flag.Arg(0), "bench"))()
 	if flag.NArg() > 0 {
 		check(child(flag.Args()))
@@ -162,6 +165,7 @@ func main() {
 	if *plotTo != "" {
 		check(plot(*plotTo, b.results))
 	}
+	missed = missedTargets(b.results)
 }
 
 // measure runs a workload. It exits if the workload prints unexpected lines, or takes too long under -small, so that

@@ -1,6 +1,11 @@
 package main
 
-import "cmp"
+import (
+	"cmp"
+	"errors"
+
+	"coop/internal/target"
+)
 
 // targets holds the upper limits of some lines. A limit applies to the ratio if the line has a baseline, and
 // otherwise to the value. W1 and W3 have none; docs/internals/performance.md says why.
@@ -18,5 +23,20 @@ func (r *result) judge(values, raw []float64) {
 		}
 	}
 	r.Target = targets[r.Work]
-	r.Missed = r.Target > 0 && cmp.Or(r.Ratio, r.Value) > r.Target
+	r.Missed = r.Target > 0 && r.checkTarget() != nil
+}
+
+func (r *result) checkTarget() error {
+	return target.Check(r.Work, cmp.Or(r.Ratio, r.Value), 0, r.Target)
+}
+
+// missedTargets returns an error that names each result that missed its target, or nil.
+func missedTargets(results []result) error {
+	var missed []error
+	for _, r := range results {
+		if r.Missed {
+			missed = append(missed, r.checkTarget())
+		}
+	}
+	return errors.Join(missed...)
 }

@@ -13,6 +13,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/internal/lab/resident"
+	"coop/internal/target"
 )
 
 var historyDir = flag.String("history", "", "keep the data folders of BenchmarkTargetHistory here, and use them again")
@@ -51,7 +52,7 @@ func BenchmarkTargetHistory(b *testing.B) {
 				b.ReportMetric(afterPayment.Seconds()*1000, "home-after-payment-ms")
 				peak, anonymous := l.joiningMemory("ana")
 				b.ReportMetric(peak/1e6, "join-MB")
-				b.ReportMetric(anonymous/1e6, "join-without-files-MB")
+				target.AtMost(b, anonymous/1e6, "join-without-files-MB", 125)
 				b.Log("records:", l.field("records", "ana", "status"))
 			}
 		})

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/record"
 	"coop/internal/live"
+	"coop/internal/target"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -66,10 +67,10 @@ func BenchmarkTargetLiveWriting(b *testing.B) {
 		}
 		stop()
 		typing.Wait()
-		reportDelays(b, "seen", seen, &pressed)
-		reportDelays(b, "signed", signed, &pressed)
+		reportDelays(b, "seen", seen, &pressed, 0.3)
+		reportDelays(b, "signed", signed, &pressed, 9)
 		records := nodetest.Ask(houses[2], countRecords) - before
-		b.ReportMetric(float64(records)/float64(len(typists))/typingTime.Hours(), "records/hour")
+		target.AtMost(b, float64(records)/float64(len(typists))/typingTime.Hours(), "records/hour", 1000)
 	}
 }
 
@@ -112,7 +113,7 @@ func typeLetters(e liveEditor, no int, lasts time.Duration, pressed *sync.Map) {
 	}
 }
 
-func reportDelays(b *testing.B, what string, delays map[rune]time.Duration, pressed *sync.Map) {
+func reportDelays(b *testing.B, what string, delays map[rune]time.Duration, pressed *sync.Map, maxSeconds float64) {
 	var all []float64
 	for letter := range pressed.Range {
 		delay, ok := delays[letter.(rune)]
@@ -123,5 +124,5 @@ func reportDelays(b *testing.B, what string, delays map[rune]time.Duration, pres
 	}
 	slices.Sort(all)
 	b.ReportMetric(all[len(all)/2], fmt.Sprintf("s-%s-median", what))
-	b.ReportMetric(all[len(all)-1], fmt.Sprintf("s-%s-max", what))
+	target.AtMost(b, all[len(all)-1], fmt.Sprintf("s-%s-max", what), maxSeconds)
 }

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"coop/internal/target"
 )
 
 // BenchmarkTargetExportAndDoctor reports the time for the first health check and for a full export of a co-op with
@@ -36,7 +38,7 @@ func BenchmarkTargetExportAndDoctor(b *testing.B) {
 		}
 		run("found", "--name", "Willow Street", "--as", "Ana")
 		run("listing", "import", "list.csv", "--yes", "--quiet")
-		b.ReportMetric(run("doctor"), "s/doctor")
+		target.AtMost(b, run("doctor"), "s/doctor", 20)
 		b.ReportMetric(run("export", "all", "out"), "s/export")
 		if files, _ := os.ReadDir(filepath.Join(dir, "out", "documents")); len(files) != listings+1 {
 			b.Fatalf("%d documents were exported", len(files))

@@ -22,6 +22,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/internal/lab/resident"
+	"coop/internal/target"
 	"coop/node/keys"
 	"coop/node/nodetest/internet"
 	"coop/sync/p2p"
@@ -67,16 +68,12 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 	if peers := orPanic(api.Ask(b.Context(), client, api.StatusR, api.StatusQ{})).Peers; len(peers) != devices {
 		b.Errorf("%d devices are connected", len(peers))
 	}
-	if mb := reportPeakMemory(b, pid); mb > targetMB {
-		b.Errorf("the node took %.0f MB, and the target is %d", mb, targetMB)
-	}
+	reportPeakMemory(b, pid, targetMB)
 }
 
 // reportPeakMemory reports and returns the peak resident memory of a process, in megabytes.
-func reportPeakMemory(b *testing.B, pid int) float64 {
-	mb := orPanic(resident.Of(pid)).Peak / 1e6
-	b.ReportMetric(mb, "peak-MB")
-	return mb
+func reportPeakMemory(b *testing.B, pid int, maxMB float64) {
+	target.AtMost(b, orPanic(resident.Of(pid)).Peak/1e6, "peak-MB", maxMB)
 }
 
 func orPanic[T any](v T, err error) T {

@@ -25,6 +25,7 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/crdt/member"
 	"coop/crdt/sale"
+	"coop/internal/target"
 	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/wish"
@@ -182,14 +183,11 @@ func init() {
 
 // BenchmarkTargetStorefrontBuild times the whole command.
 func BenchmarkTargetStorefrontBuild(b *testing.B) {
-	const target = 5 * time.Second
 	s, paths := startLargeShop(b)
 	for b.Loop() {
 		orPanic(os.Stat(s.build() + paths[len(paths)-1]))
 	}
-	if took := b.Elapsed() / time.Duration(b.N); took > target {
-		b.Errorf("a build took %v, and the target is %v", took, target)
-	}
+	target.MeanTime(b, b.N, 5*time.Second)
 }
 
 // BenchmarkTargetStorefrontServe has 32 visitors get pages over TLS, of which every tenth is the front page. Meanwhile
@@ -239,9 +237,6 @@ func BenchmarkTargetStorefrontServe(b *testing.B) {
 	done.Store(true)
 	members.Wait()
 	b.ReportMetric(float64(slowest.Milliseconds()), "slowest-sync-ms")
-	b.ReportMetric(rate, "pages/s")
-	if rate < targetRate {
-		b.Errorf("the node served %.0f pages a second, and the target is %d", rate, targetRate)
-	}
-	reportPeakMemory(b, s.pid) // the node needs more for its members' devices; see BenchmarkTargetAlwaysOn
+	target.AtLeast(b, rate, "pages/s", targetRate)
+	reportPeakMemory(b, s.pid, target.None) // the node needs more for its members' devices; see BenchmarkTargetAlwaysOn
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/target"
 	"coop/internal/tier"
 )
 
@@ -78,7 +79,6 @@ func TestLongOpeningSheetIsDividedAmongProposals(t *testing.T) {
 // BenchmarkTargetOpeningSheet measures the command that proposes the balances and shares of 1,000 members, and runs the
 // node itself.
 func BenchmarkTargetOpeningSheet(b *testing.B) {
-	const target, targetMB = time.Second, 200
 	h, args := largeOpening(b, 1000)
 	c := exec.Command("coop", h.args(args...)...)
 	c.Env = append(os.Environ(), "GOGC=100")
@@ -89,9 +89,6 @@ func BenchmarkTargetOpeningSheet(b *testing.B) {
 		b.Fatalf("%v: %s", err, out)
 	}
 	took, mb := time.Since(start), float64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)*1024/1e6
-	b.ReportMetric(took.Seconds(), "s")
-	b.ReportMetric(mb, "peak-MB")
-	if took > target || mb > targetMB {
-		b.Errorf("it took %v and %.0f MB, and the target is %v and %d MB", took, mb, target, targetMB)
-	}
+	target.AtMost(b, took.Seconds(), "s", 1)
+	target.AtMost(b, mb, "peak-MB", 200)
 }

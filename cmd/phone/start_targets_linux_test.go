@@ -15,6 +15,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"coop/cmd/phone/site"
+	"coop/internal/target"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -31,6 +32,9 @@ const (
 	baselineRules  = 6
 )
 
+// maxDownloadMB is the target for the whole app, compressed with Brotli.
+const maxDownloadMB = 10.4
+
 // lookTime is how long a member looks at a page. A browser stores compiled code meanwhile.
 const lookTime = 5 * time.Second
 
@@ -40,7 +44,9 @@ func BenchmarkTargetPhoneStart(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 	shop := newShopWithRules(b, baselineRules)
 	effort, build := site.Smallest, smallestApp
+	maxDownload := maxDownloadMB
 	if *quick {
+		maxDownload = target.None // such a build has no Brotli
 		effort, build = site.Fastest, fastestApp
 	}
 	program, err := build.program()
@@ -49,17 +55,18 @@ func BenchmarkTargetPhoneStart(b *testing.B) {
 	check(b, err)
 	oldFiles := releasedApp(b, baselineCommit, effort)
 	download, oldDownload := float64(files.DownloadBytes(true)), float64(oldFiles.DownloadBytes(true))
-	b.ReportMetric(download/1e6, "download-MB")
+	target.AtMost(b, download/1e6, "download-MB", maxDownload)
 	b.ReportMetric(float64(files.DownloadBytes(false))/1e6, "download-gzip-MB")
-	b.ReportMetric((download-editorBytes(b, effort))/oldDownload, "download-without-editor-x")
+	target.AtMost(b, (download-editorBytes(b, effort))/oldDownload, "download-without-editor-x", 1.05)
 
 	open, _ := addWeeklyOrders(shop, *weeks)
 	old, oldJoining := joinAndClose(b, shop, oldFiles, "Cy")
 	bo, joining := joinAndClose(b, shop, files, "Bo")
 	b.ReportMetric(oldJoining.seconds, "old-join-s")
 	b.ReportMetric(joining.seconds, "join-s")
-	b.ReportMetric(joining.seconds/oldJoining.seconds, "join-x")
+	target.AtMost(b, joining.seconds/oldJoining.seconds, "join-x", 1.05)
 	b.ReportMetric(joining.cpuSeconds/oldJoining.cpuSeconds, "join-cpu-x")
+	target.AtMost(b, joining.megabytes, "join-MB", maxMemoryMB)
 	b.ReportMetric(joining.megabytes/oldJoining.megabytes, "join-memory-x")
 
 	var oldStarts, newStarts []startSample
@@ -71,10 +78,11 @@ func BenchmarkTargetPhoneStart(b *testing.B) {
 	before, now := medianStart(oldStarts), medianStart(newStarts)
 	b.ReportMetric(before.seconds, "old-page-s")
 	b.ReportMetric(now.usefulSeconds, "useful-s")
-	b.ReportMetric(now.usefulSeconds/before.seconds, "useful-x")
+	target.AtMost(b, now.usefulSeconds/before.seconds, "useful-x", 0.3)
 	b.ReportMetric(now.seconds, "page-s")
-	b.ReportMetric(now.seconds/before.seconds, "page-x")
+	target.AtMost(b, now.seconds/before.seconds, "page-x", 0.85)
 	b.ReportMetric(now.cpuSeconds/before.cpuSeconds, "page-cpu-x")
+	target.AtMost(b, now.megabytes, "page-MB", maxMemoryMB)
 	b.ReportMetric(now.megabytes/before.megabytes, "page-memory-x")
 
 	bo.setWiFi(false)

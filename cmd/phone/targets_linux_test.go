@@ -2,6 +2,7 @@ package main_test
 
 import (
 	"bytes"
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/target"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -117,6 +119,12 @@ func measure(b *testing.B, p *phone, name string, step func()) {
 	medians(b, name, 1, func(int) sample { return observe(p, step) })
 }
 
+// maxStepSeconds has the targets of the steps that have one.
+var maxStepSeconds = map[string]float64{"ballot": 1, "save": 1}
+
+// maxMemoryMB is the target for the app's peak memory in any step.
+const maxMemoryMB = 380
+
 // medians reports the median times of several runs, and the largest memory.
 func medians(b *testing.B, name string, runs int, run func(i int) sample) {
 	var seconds, cpu, memory []float64
@@ -124,9 +132,10 @@ func medians(b *testing.B, name string, runs int, run func(i int) sample) {
 		s := run(i)
 		seconds, cpu, memory = append(seconds, s.seconds), append(cpu, s.cpuSeconds), append(memory, s.megabytes)
 	}
-	b.ReportMetric(slices.Sorted(slices.Values(seconds))[runs/2], name+"-s")
+	maxSeconds := cmp.Or(maxStepSeconds[name], target.None)
+	target.AtMost(b, slices.Sorted(slices.Values(seconds))[runs/2], name+"-s", maxSeconds)
 	b.ReportMetric(slices.Sorted(slices.Values(cpu))[runs/2], name+"-cpu-s")
-	b.ReportMetric(slices.Max(memory), name+"-MB")
+	target.AtMost(b, slices.Max(memory), name+"-MB", maxMemoryMB)
 }
 
 // observe runs step and measures the largest of the browser's renderers, which is the app's.

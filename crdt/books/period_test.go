@@ -11,6 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/target"
 )
 
 func TestMajorityOfTellersCloses(t *testing.T) {
@@ -135,5 +136,5 @@ func BenchmarkTargetClosePeriod(b *testing.B) {
 		table.Part(w.Books.Tables())
 		w.close()
 	}
-	b.ReportMetric(float64(b.Elapsed().Milliseconds())/float64(b.N), "ms/close")
+	target.AtMost(b, float64(b.Elapsed().Milliseconds())/float64(b.N), "ms/close", 200)
 }

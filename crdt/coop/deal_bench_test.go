@@ -8,10 +8,11 @@ import (
 	"coop/crdt/deal"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/target"
 )
 
 // BenchmarkTargetDealCost reports the median time to sign and apply the three records of a deal, after 1,000
-// earlier deals and after 100,000. The two should be about the same.
+// earlier deals and after 100,000. The target is that the second is at most twice the first.
 func BenchmarkTargetDealCost(b *testing.B) {
 	const sample = 500
 	for b.Loop() {
@@ -30,7 +31,7 @@ func BenchmarkTargetDealCost(b *testing.B) {
 		slices.Sort(late)
 		b.ReportMetric(float64(early[sample/2].Microseconds()), "µs/deal@1k")
 		b.ReportMetric(float64(late[sample/2].Microseconds()), "µs/deal@100k")
-		b.ReportMetric(float64(late[sample/2])/float64(early[sample/2]), "ratio")
+		target.AtMost(b, float64(late[sample/2])/float64(early[sample/2]), "ratio", 2)
 		if s := large.node.c.State(); s.Minuted.Ledger.Payments.Len() < 100_000 || s.Problems().Len() > 0 {
 			b.Fatalf("%d payments and these problems: %s", s.Minuted.Ledger.Payments.Len(), problems(s))
 		}

@@ -6,11 +6,14 @@ import (
 	"math"
 	"math/rand/v2"
 	"reflect"
+	"runtime"
 	"slices"
 	"testing"
+	"time"
 
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/target"
 	"coop/internal/tier"
 )
 
@@ -228,10 +231,14 @@ func BenchmarkTargetSTV(b *testing.B) {
 	for i := range votes {
 		votes[i].Marks = r.Perm(len(c.Options))
 	}
-	b.ReportAllocs()
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
 	for b.Loop() {
 		if o := c.Count(votes); len(o.Winners) != c.Seats {
 			b.Fatalf("elected %v", o.Winners)
 		}
 	}
+	runtime.ReadMemStats(&after)
+	target.AtMost(b, float64(after.TotalAlloc-before.TotalAlloc)/1e6/float64(b.N), "MB/op", 50)
+	target.MeanTime(b, b.N, 100*time.Millisecond)
 }

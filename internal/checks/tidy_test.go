@@ -172,7 +172,7 @@ var layers = map[string][]string{
 	"cmd/phone/site/pack":    {},
 	"cmd/mutate":             {},
 	"cmd/bench": {
-		"internal/usage",
+		"internal/target", "internal/usage",
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
@@ -205,7 +205,7 @@ var layers = map[string][]string{
 	"ui/web":                   {"crdt/member", "node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/network", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
 	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
-	"ui/web/internal/webtest":  {"crdt/", "internal/lab/browse", "internal/lab/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
+	"ui/web/internal/webtest":  {"crdt/", "internal/lab/browse", "internal/lab/parsetest", "internal/target", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
 	"ui/web/internal/orders":   pageArea("node", "node/pricelist", "ui/storefront"),
 	"ui/web/internal/decide":   pageArea("internal/live", "node", "node/charset"),
@@ -354,7 +354,8 @@ var parseOnce = sync.OnceValues(func() (files []file, err error) {
 			return err
 		}
 		name := d.Name()
-		if d.IsDir() && (name == "testdata" || name != "." && strings.HasPrefix(name, ".")) {
+		hidden := name != "." && strings.HasPrefix(name, ".")
+		if d.IsDir() && (name == "testdata" || name == "node_modules" || hidden) {
 			return filepath.SkipDir
 		}
 		if d.IsDir() || !strings.HasSuffix(name, ".go") {

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"coop/internal/target"
 	"coop/internal/tier"
 	"coop/node/sheet"
 )
@@ -246,7 +247,7 @@ func BenchmarkTargetRefuseTable(b *testing.B) {
 			slowest = max(slowest, time.Since(start))
 		}
 	}
-	b.ReportMetric(slowest.Seconds(), "s/slowest")
+	target.AtMost(b, slowest.Seconds(), "s/slowest", 1)
 }
 
 func FuzzRead(f *testing.F) {

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/target"
 	"coop/node/desk"
 	"coop/node/wish"
 	floods "coop/sync/flood"
@@ -67,7 +68,7 @@ func BenchmarkTargetVoting(b *testing.B) {
 	}
 	for b.Loop() {
 		motion, id := do(0, wish.OpenProposal{Title: "Shed", Type: "consent"}), do(0, election)
-		b.ReportMetric(everyone(motion, func() []string { return []string{"consent"} }), "ms/vote")
+		target.AtMost(b, everyone(motion, func() []string { return []string{"consent"} }), "ms/vote", 5)
 		b.ReportMetric(everyone(id, func() []string {
 			r.Shuffle(candidates, func(i, j int) { names[i], names[j] = names[j], names[i] })
 			return names

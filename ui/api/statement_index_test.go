@@ -11,6 +11,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/target"
 	"coop/node/desk"
 	floods "coop/sync/flood"
 	"coop/ui/api"
@@ -126,6 +127,6 @@ func BenchmarkTargetLedgerStatement(b *testing.B) {
 			took = append(took, time.Since(began).Seconds()*1000)
 		}
 		slices.Sort(took)
-		b.ReportMetric(took[len(took)/2], "ms/statement")
+		target.AtMost(b, took[len(took)/2], "ms/statement", 10)
 	}
 }

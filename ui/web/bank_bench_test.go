@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/target"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/wish"
@@ -57,6 +58,6 @@ func BenchmarkTargetBankYears(b *testing.B) {
 	for name, all := range map[string][]time.Duration{"import": imports, "page": pages} {
 		median := func(last int) float64 { return float64(slices.Sorted(slices.Values(all[last-9 : last]))[4]) }
 		b.ReportMetric(median(26)/1e6, name+"-ms-half-year")
-		b.ReportMetric(median(260)/median(26), name+"-ratio")
+		target.AtMost(b, median(260)/median(26), name+"-ratio", 2)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/hours"
 	"coop/crdt/order"
+	"coop/internal/target"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -53,7 +54,7 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 	h.Reopen()
 	ana := webtest.OpenAsMember(b, h)
 	draft := func() { webtest.WantText(b, ana.Get("/billing?through="+through), "Issue 100 invoices") }
-	b.ReportMetric(webtest.PeakMegabytes(draft), "drafts-MB")
-	webtest.ReportMilliseconds(b, "drafts", 5, draft)
+	target.AtMost(b, webtest.PeakMegabytes(draft), "drafts-MB", 200)
+	webtest.WithinMilliseconds(b, "drafts", 2000, 5, draft)
 	webtest.ReportMilliseconds(b, "issue", 1, func() { h.Does(wish.IssueInvoices{Through: through}) })
 }

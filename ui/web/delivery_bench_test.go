@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/target"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
@@ -39,5 +40,5 @@ func BenchmarkTargetDeliveryMarks(b *testing.B) {
 	median := func(all []time.Duration) float64 { slices.Sort(all); return all[len(all)/2].Seconds() }
 	b.ReportMetric(float64(marks[1]), "marks")
 	b.ReportMetric(1000*median(took[1]), "page-ms")
-	b.ReportMetric(100*(median(took[1])/median(took[0])-1), "%-slower")
+	target.AtMost(b, 100*(median(took[1])/median(took[0])-1), "%-slower", 10)
 }

@@ -39,7 +39,7 @@ func BenchmarkTargetEverydayPages(b *testing.B) {
 				"decisions": "/decisions", "money": "/money", "statement": "/money/statement", "pay": "/money/pay",
 				"payment": "/payments/" + payment.String(), "people": "/people", "search": "/find?q=bread",
 			} {
-				webtest.ReportMilliseconds(b, name, 201, func() { ana.Get(path) }) // enough to outlast a collection
+				webtest.WithinMilliseconds(b, name, 50, 201, func() { ana.Get(path) }) // enough to outlast a collection
 			}
 		})
 	}

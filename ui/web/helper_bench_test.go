@@ -34,7 +34,7 @@ func BenchmarkTargetDevicelessPages(b *testing.B) {
 	ana := webtest.OpenAsMember(b, c.House)
 	webtest.WantText(b, ana.Get("/people"), "Members 1,000")
 	for b.Loop() {
-		webtest.ReportMilliseconds(b, "home", 21, func() { ana.Get("/") })
-		webtest.ReportMilliseconds(b, "people", 21, func() { ana.Get("/people") })
+		webtest.WithinMilliseconds(b, "home", 50, 21, func() { ana.Get("/") })
+		webtest.WithinMilliseconds(b, "people", 50, 21, func() { ana.Get("/people") })
 	}
 }

@@ -55,7 +55,8 @@ func BenchmarkTargetHoursMonth(b *testing.B) {
 	ana, month := webtest.OpenAsMember(b, c.House), "/hours/month?month="+now.AddDate(0, 0, -31).Format("2006-01")
 	webtest.WantText(b, ana.Get(month), "Client 99", "Member 80")
 	for b.Loop() {
-		for name, path := range map[string]string{"month": month, "week": "/jobs", "home": "/", "hours": "/hours"} {
+		webtest.WithinMilliseconds(b, "month", 50, 11, func() { ana.Get(month) })
+		for name, path := range map[string]string{"week": "/jobs", "home": "/", "hours": "/hours"} {
 			webtest.ReportMilliseconds(b, name, 11, func() { ana.Get(path) })
 		}
 	}

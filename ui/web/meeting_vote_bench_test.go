@@ -50,10 +50,10 @@ func BenchmarkTargetChairPage(b *testing.B) {
 		names = append(names, m.Name)
 	}
 	for b.Loop() {
-		webtest.ReportMilliseconds(b, "attendance", 5, func() {
+		webtest.WithinMilliseconds(b, "attendance", 50, 5, func() {
 			names = append(names[1:], names[0]) // another list each time
 			c.Does(wish.SignAttendance{Meeting: id.String(), Present: names[:meeting.MaxPresent]})
 		})
-		webtest.ReportMilliseconds(b, "page", 21, func() { ana.Get(at) })
+		webtest.WithinMilliseconds(b, "page", 50, 21, func() { ana.Get(at) })
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/internal/lab/resident"
+	"coop/internal/target"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -139,12 +140,12 @@ func BenchmarkTargetOrder(b *testing.B) {
 		house, id := newFoodCoop(b, 0)
 		ana := webtest.OpenAsMember(b, house)
 		var page string
-		webtest.ReportMilliseconds(b, "page", 21, func() { page = ana.Get("/orders/" + id) })
+		webtest.WithinMilliseconds(b, "page", 50, 21, func() { page = ana.Get("/orders/" + id) })
 		if !strings.Contains(page, "Save basket") {
 			b.Fatal(webtest.MainText(page))
 		}
 		b.ReportMetric(float64(len(page))/1000, "page-kB")
-		webtest.ReportMilliseconds(b, "close", 1, func() {
+		webtest.WithinMilliseconds(b, "close", 200, 1, func() {
 			house.Does(wish.CloseOrder{Order: id})
 			house.See().State.Orders.Allocate(webtest.LatestOrder(house))
 		})
@@ -179,9 +180,9 @@ func BenchmarkTargetImportIntoOrder(b *testing.B) {
 		}
 		c.Reopen()
 		cheaper := priced("1.20")
-		b.ReportMetric(webtest.PeakMegabytes(func() {
-			webtest.ReportMilliseconds(b, "import", 1, func() { c.Does(cheaper) })
-		}), "peak-MB")
+		target.AtMost(b, webtest.PeakMegabytes(func() {
+			webtest.WithinMilliseconds(b, "import", 5000, 1, func() { c.Does(cheaper) })
+		}), "peak-MB", 200)
 		o := webtest.LatestOrder(c.House)
 		lots := c.See().State.Orders.Demand(o).Lots
 		if o.Baskets != households || slices.ContainsFunc(lots, func(l order.Lot) bool { return l.Net != 120 }) {
@@ -216,7 +217,7 @@ func BenchmarkTargetCatalogueOrder(b *testing.B) {
 		house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(list.String())})
 		before := storedBytes(house)
 		house.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Wholesale"}})
-		b.ReportMetric(float64(storedBytes(house)-before)/1000, "open-kB")
+		target.AtMost(b, float64(storedBytes(house)-before)/1000, "open-kB", 100)
 		basket := wish.FillBasket{Order: webtest.LatestOrder(house).ID.String()}
 		for i := range basketLines {
 			basket.Lines = append(basket.Lines, wish.BasketLine{Code: fmt.Sprint(100_000 + 600*i), Count: "1"})
@@ -228,7 +229,7 @@ func BenchmarkTargetCatalogueOrder(b *testing.B) {
 			{"search", at + "?q=bergkaese", "Page 1 of 56"}, {"find", "/find?q=119999", "Sorte"},
 		} {
 			var page string
-			webtest.ReportMilliseconds(b, c.name, 21, func() { page = ana.Get(c.path) })
+			webtest.WithinMilliseconds(b, c.name, 50, 21, func() { page = ana.Get(c.path) })
 			if !strings.Contains(page, c.want) {
 				b.Fatal(webtest.MainText(page))
 			}
@@ -246,10 +247,10 @@ func BenchmarkTargetOrderYear(b *testing.B) {
 		debug.FreeOSMemory()
 		var stats runtime.MemStats
 		runtime.ReadMemStats(&stats)
-		b.ReportMetric(float64(stats.HeapAlloc)/1e6, "heap-MB")
+		target.AtMost(b, float64(stats.HeapAlloc)/1e6, "heap-MB", 150)
 		b.ReportMetric(float64(stats.NextGC)/1e6, "heap-goal-MB")
 		if memory, err := resident.Of(os.Getpid()); err == nil {
-			b.ReportMetric(memory.Anonymous/1e6, "resident-MB")
+			target.AtMost(b, memory.Anonymous/1e6, "resident-MB", 150)
 		}
 		runtime.KeepAlive(ana)
 	}

@@ -66,7 +66,7 @@ func BenchmarkTargetResultPage(b *testing.B) {
 		b.Fatalf("the page lacks stages:\n%s", webtest.MainText(page))
 	}
 	for b.Loop() {
-		webtest.ReportMilliseconds(b, "page", 21, func() { ana.Get(at) })
+		webtest.WithinMilliseconds(b, "page", 50, 21, func() { ana.Get(at) })
 	}
 	b.ReportMetric(float64(len(page))/1e3, "page-kB")
 }

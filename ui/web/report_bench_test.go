@@ -4,12 +4,14 @@ import (
 	"runtime"
 	"runtime/metrics"
 	"testing"
+	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/target"
 	"coop/node/nodetest"
 	"coop/sync/flood"
 	"coop/ui/api"
@@ -77,6 +79,7 @@ func BenchmarkTargetReports(b *testing.B) {
 		for b.Loop() {
 			ana.Get("/books/report")
 		}
+		target.MeanTime(b, b.N, 100*time.Millisecond)
 	})
 	b.Run("page", func(b *testing.B) {
 		ana := webtest.OpenAsMember(b, house)
@@ -84,6 +87,7 @@ func BenchmarkTargetReports(b *testing.B) {
 		for b.Loop() {
 			ana.Get("/books")
 		}
+		target.MeanTime(b, b.N, 100*time.Millisecond)
 	})
 }
 
@@ -99,6 +103,9 @@ func BenchmarkTargetOverview(b *testing.B) {
 			for b.Loop() {
 				ana.Get("/manage")
 			}
+			if unit == "euro" {
+				target.MeanTime(b, b.N, 100*time.Millisecond)
+			}
 		})
 	}
 }
@@ -112,7 +119,8 @@ func benchmarkDownload[Q any](client *api.Client, route api.Given[Q], q Q) func(
 				b.Fatal(err)
 			}
 		}
-		b.ReportMetric(float64(heap.peak)/1e6, "peak-heap-MB")
+		target.MeanTime(b, b.N, 3*time.Second)
+		target.AtMost(b, float64(heap.peak)/1e6, "peak-heap-MB", 150)
 	}
 }
 

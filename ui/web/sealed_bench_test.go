@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/target"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -58,18 +59,18 @@ func BenchmarkTargetMessages(b *testing.B) {
 			took[i%2] = append(took[i%2], time.Since(began))
 		}
 		median := func(all []time.Duration) float64 { slices.Sort(all); return all[len(all)/2].Seconds() }
-		b.ReportMetric(100*(median(took[1])/median(took[0])-1), "home-%-slower")
+		target.AtMost(b, 100*(median(took[1])/median(took[0])-1), "home-%-slower", 10)
 
 		messages := nodetest.Ask(ana, func(d *desk.Desk) []*desk.Message { return d.Messages(d.Correspondents()[0]) })
 		page := 0
-		webtest.ReportMilliseconds(b, "conversation", 11, func() {
+		webtest.WithinMilliseconds(b, "conversation", 30, 11, func() {
 			page++
 			users[1].Get("/messages/Bo?after=" + messages[25*page].ID.String())
 		})
 
 		ana.Reopen()
 		phone := nodetest.JoinByPhone(b, street, ana.DeviceCode(0), "phone")
-		webtest.ReportMilliseconds(b, "new-device", 1, func() {
+		webtest.WithinMilliseconds(b, "new-device", 5000, 1, func() {
 			street.Meet(ana, phone)
 			phone.Await("the keys", func(d *desk.Desk) bool { return d.State != nil && d.State.Deliveries.Len() >= 5 })
 		})

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/browse"
 	"coop/internal/live"
+	"coop/internal/target"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -53,7 +54,7 @@ func BenchmarkTargetKeystroke(b *testing.B) {
 	ana.AwaitTrue(browse.EditorSaved)
 	took := webtest.Evaluate[[]float64](b, ana.Ctx, "took")
 	slices.Sort(took)
-	b.ReportMetric(took[len(took)/2], "median-ms")
+	target.AtMost(b, took[len(took)/2], "median-ms", 16)
 	b.ReportMetric(took[len(took)*95/100], "p95-ms")
 }
 

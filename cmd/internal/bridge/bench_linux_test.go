@@ -14,6 +14,7 @@ import (
 
 	"coop/cmd/internal/bridge/engine"
 	"coop/internal/lab/resident"
+	"coop/internal/target"
 	"coop/node/nodetest"
 	"coop/node/wish"
 )
@@ -39,7 +40,7 @@ func BenchmarkTargetLatency(b *testing.B) {
 	began := time.Now()
 	writer.do("replace", from, "barn", "barn door")
 	reader.await(to, "barn door")
-	b.ReportMetric(time.Since(began).Seconds(), "first-s")
+	target.AtMost(b, time.Since(began).Seconds(), "first-s", 0.5)
 
 	writer.do("click", from, "")
 	began = time.Now()
@@ -47,7 +48,7 @@ func BenchmarkTargetLatency(b *testing.B) {
 		writer.do("type", "x")
 		time.Sleep(100 * time.Millisecond)
 	}
-	b.ReportMetric(time.Since(began).Seconds(), "later-s")
+	target.AtMost(b, time.Since(began).Seconds(), "later-s", 9)
 }
 
 // BenchmarkTargetTyping types for an hour of the node's clock, two keys a second. The target is 1,000 records.
@@ -74,7 +75,7 @@ func BenchmarkTargetTyping(b *testing.B) {
 	}
 	r.bridge.Close()
 	awaitDraft(b, r.House, id, typed+".")
-	b.ReportMetric(float64(countEdits(r.House, id)), "records")
+	target.AtMost(b, float64(countEdits(r.House, id)), "records", 1000)
 }
 
 // manyOffers is a command that creates listings.
@@ -102,8 +103,8 @@ func BenchmarkTargetIndex(b *testing.B) {
 	if n := len(js.do("read", r.at.Index).(engine.Fields)[listings].(engine.Fields)); n != sized(10_000) {
 		b.Fatalf("the index has %d listings", n)
 	}
-	b.ReportMetric(time.Since(began).Seconds(), "open-s")
-	b.ReportMetric((must(resident.Of(os.Getpid())).Now-before)/1e6, "node-growth-MB")
+	target.AtMost(b, time.Since(began).Seconds(), "open-s", 2)
+	target.AtMost(b, (must(resident.Of(os.Getpid())).Now-before)/1e6, "node-growth-MB", 200)
 	for _, list := range must(filepath.Glob("/proc/self/task/*/children")) {
 		for pid := range strings.FieldsSeq(string(must(os.ReadFile(list)))) {
 			unit := "client-MB"

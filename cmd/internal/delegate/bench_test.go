@@ -12,6 +12,7 @@ import (
 	"coop/crdt/network"
 	"coop/crdt/record"
 	"coop/internal/outside"
+	"coop/internal/target"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -38,6 +39,7 @@ func BenchmarkTargetArrival(b *testing.B) {
 		hill.officer.Await("the payment", func(*desk.Desk) bool { return hundredths(hill.officer, payee) > before })
 		valley, hill = hill, valley
 	}
+	target.MeanTime(b, b.N, 2*time.Second)
 }
 
 // BenchmarkTargetStep reports the passes of a delegate in a network of 20 co-ops, with 2,000 shared listings and 50,000
@@ -75,7 +77,7 @@ func BenchmarkTargetStep(b *testing.B) {
 				b.StartTimer()
 				slowest += step(b, change.signed)
 			}
-			b.ReportMetric(1000*slowest.Seconds()/float64(b.N), "ms/slowest-step")
+			target.AtMost(b, 1000*slowest.Seconds()/float64(b.N), "ms/slowest-step", 50)
 		})
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coop/internal/target"
 )
 
 func processorTime(b *testing.B) time.Duration {
@@ -14,7 +16,6 @@ func processorTime(b *testing.B) time.Duration {
 
 // BenchmarkTargetSampleOpens measures the time from the click on a kind of sample to its Home.
 func BenchmarkTargetSampleOpens(b *testing.B) {
-	const target = 3 * time.Second
 	for _, kind := range []string{"food", "worker", "time-bank", "network"} {
 		b.Run(kind, func(b *testing.B) {
 			var used time.Duration
@@ -26,9 +27,7 @@ func BenchmarkTargetSampleOpens(b *testing.B) {
 				used += processorTime(b) - before
 			}
 			b.ReportMetric(used.Seconds()/float64(b.N), "cpu-s/op")
-			if each := b.Elapsed() / time.Duration(b.N); each > target {
-				b.Errorf("it opens in %v, with %v of processor time, want at most %v", each, used/time.Duration(b.N), target)
-			}
+			target.MeanTime(b, b.N, 3*time.Second)
 		})
 	}
 }

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	"coop/crdt/record"
+	"coop/internal/target"
 )
 
 func electionOf(questions ...Question) Election {
@@ -133,6 +135,7 @@ func BenchmarkTargetMakeBallot(b *testing.B) {
 	for b.Loop() {
 		ballotOfTen(1)
 	}
+	target.MeanTime(b, b.N, 50*time.Millisecond)
 }
 
 // BenchmarkTargetVerify1000Ballots decodes and verifies 1,000 ballots with ten options on two cores. Nothing is

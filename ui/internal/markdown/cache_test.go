@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coop/internal/target"
 )
 
 func TestTextsAreRenderedOnce(t *testing.T) {
@@ -63,6 +65,6 @@ func BenchmarkTargetRender(b *testing.B) {
 				}
 			}
 		}
-		b.ReportMetric(slowest.Seconds()*1000, "ms/text")
+		target.AtMost(b, slowest.Seconds()*1000, "ms/text", 100)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"coop/crdt/order"
+	"coop/internal/target"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -119,16 +120,16 @@ func BenchmarkTargetCatalogueImport(b *testing.B) {
 				_, house, others := nodetest.Willow(b, true, "Bo")
 				w := wish.ImportCatalogue{SupplierFile: wish.SupplierFile{File: wholesalerList(format)}}
 				w.Supplier, w.Unit = "Mill Farm", "euro"
-				b.ReportMetric(webtest.PeakMegabytes(func() {
-					webtest.ReportMilliseconds(b, "import", 1, func() { house.Does(w) })
-				}), "peak-MB")
+				target.AtMost(b, webtest.PeakMegabytes(func() {
+					webtest.WithinMilliseconds(b, "import", 5000, 1, func() { house.Does(w) })
+				}), "peak-MB", 200)
 				nodetest.AwaitSame(house, others[0])
 				mill, received := millCatalogue(others[0])
 				if len(received) != order.MaxLargeCatalogue {
 					b.Fatalf("the other node has %d articles", len(received))
 				}
 				ana := webtest.OpenAsMember(b, house)
-				webtest.ReportMilliseconds(b, "page", 11, func() { ana.Get("/suppliers/" + mill) })
+				webtest.WithinMilliseconds(b, "page", 50, 11, func() { ana.Get("/suppliers/" + mill) })
 				webtest.ReportMilliseconds(b, "search", 11, func() { ana.Get("/suppliers/" + mill + "?q=sorte+77") })
 			}
 		})

@@ -6,9 +6,18 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"coop/internal/target"
 )
 
+// ReportMilliseconds reports the median time of several runs.
 func ReportMilliseconds(b *testing.B, name string, runs int, do func()) {
+	WithinMilliseconds(b, name, target.None, runs, do)
+}
+
+// WithinMilliseconds is like [ReportMilliseconds], and fails the benchmark if the median is above limit.
+func WithinMilliseconds(b *testing.B, name string, limit float64, runs int, do func()) {
+	b.Helper()
 	var took []time.Duration
 	for range runs {
 		began := time.Now()
@@ -16,7 +25,7 @@ func ReportMilliseconds(b *testing.B, name string, runs int, do func()) {
 		took = append(took, time.Since(began))
 	}
 	slices.Sort(took)
-	b.ReportMetric(took[runs/2].Seconds()*1000, name+"-ms")
+	target.AtMost(b, took[runs/2].Seconds()*1000, name+"-ms", limit)
 }
 
 // PeakMegabytes returns the most memory that the process has in use while do runs. It collects garbage as the program
