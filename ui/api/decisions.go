@@ -46,8 +46,12 @@ type (
 		// whether it is past its deadline by this computer's clock and waiting for the tellers to
 		// close it
 		Over bool `json:"over,omitempty"`
-		// whether it is over, and its sole teller first waits to hear from most voters. Votes count meanwhile
+		// whether it is over, and its sole teller first waits to hear from voters. Votes count meanwhile
 		AwaitsVoters bool `json:"awaits_voters,omitempty"`
+		// for whom that teller waits, once any grace period is over too; only when one proposal is requested
+		VoterWait *VoterWait `json:"voter_wait,omitempty"`
+		// the sole teller who closed it while it was still waiting for voters
+		ClosedEarlyBy *Who `json:"closed_early_by,omitempty"`
 		// the number of members in the second count: at the decision, or now if it is open
 		Members    int    `json:"members"`
 		YesOfThem  int    `json:"yes_of_members"`    // how many of those members voted yes
@@ -337,8 +341,10 @@ func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged b
 	out.Attachments, out.MayAttach = v.papers(p.ID), v.State.CheckAttach(v.Me, p.ID) == nil
 	out.Comments, out.MoreComments = v.comments(p.ID)
 	out.Hearing, out.ByClass = describeHearing(v, p, out.Comments), resultsByClass(v, p, out.Result)
+	out.VoterWait = describeVoterWait(v, p)
 	if out.Mine != nil && p.Status == proposal.StatusOpen {
 		v.fillMine(out.Mine, p)
+		out.Mine.Close = out.Mine.Close || (out.VoterWait != nil && out.VoterWait.Here)
 	}
 	if out.Mine != nil && out.Secret != nil {
 		v.fillOwnSecrecy(out.Secret, p)
@@ -378,7 +384,7 @@ func (v *View) tryVoting(p proposal.Proposal, poll proposal.Poll) error {
 		return v.CheckSecretBallot(p, v.Me.ID)
 	}
 	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
-	return cmp.Or(v.CheckEntitled(p), v.Coop.Try(v.Device, kind, vote))
+	return cmp.Or(v.CheckEntitled(p), v.Coop.Try(v.Device, kind, vote), v.CheckBallotOffered(p))
 }
 
 // anyMarks returns a valid ballot, with which to try whether someone may vote.
@@ -500,6 +506,9 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 	}
 	v.fillCount(&out, p)
 	out.AwaitsVoters = out.Over && len(replica.AwaitedVoters(v.State, p)) > 0
+	if teller, early := v.ClosedEarly(p); early {
+		out.ClosedEarlyBy = new(v.who(teller))
+	}
 	poll := v.State.Proposals.PollOf(p.ID)
 	if poll.Encrypted() {
 		v.fillSecrecy(&out, p, poll)
@@ -524,8 +533,8 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 		act := v.Coop.History().At(ref)
 		out.Decided, out.DecidedBy = timeOf(act.Time), &act.ID
 		closed := len(p.Closers)+len(poll.Lot) > 0 || act.Kind == proposal.KindShare
-		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot ||
-			(closed && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll))
+		byBallot := act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot
+		out.Early = act.Time < p.ClosesAt && (byBallot || (closed && v.State.Proposals.AllVoted(p, poll)))
 	}
 	out.Mine = v.ownRelation(p)
 	out.Delivery = v.ownActDelivery(p.ID)
@@ -591,9 +600,8 @@ func (v *View) ownRelation(p proposal.Proposal) *Mine {
 // fillVotes lists the votes and the silent voters. If abridged, a counted vote is listed only if it gives a reason.
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 	writer := newBallotWriter(v, p.ID)
-	confirms := func(late proposal.Vote) bool { // see [AgendaItem.Witnesses]
-		return writer.poll.BoardItem(p) && len(p.Effects) > 1 &&
-			writer.poll.Type.Stance(v.State.Proposals.MarkingOf(late).Marks) == tally.InFavour
+	confirms := func(voter record.ID, vote proposal.Vote) bool { // see [AgendaItem.Witnesses]
+		return vote.Late && len(p.Effects) > 1 && v.ConfirmsForBoard(p, voter, vote)
 	}
 	if s := v.State.Proposals; writer.poll.Encrypted() && s.Unclosed(p.ID) && s.Grants.Len() > 0 { // as in its turnout
 		_, writer.poll.Proxies = s.Forecast(v.State.People, p)
@@ -620,7 +628,7 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 		for i, vote := range ballot.Votes {
 			replaced := slices.ContainsFunc(ballot.Votes[i+1:],
 				func(next proposal.Vote) bool { return next.Late == vote.Late })
-			if (vote.Late && confirms(vote)) || (abridged && !replaced && !vote.Late && vote.Reason == "") {
+			if confirms(voter, vote) || (abridged && !replaced && !vote.Late && vote.Reason == "") {
 				continue
 			}
 			out.Votes = append(out.Votes, Vote{

@@ -35,10 +35,7 @@ func (i itemView) fillDirectorVotes(out *AgendaItem) {
 // board could not sign.
 func (i itemView) signatureWarnings() (all []*reason.Reason) {
 	people := i.State.People
-	needsSignatures := slices.ContainsFunc(i.p.Effects, func(e proposal.Effect) bool {
-		return e.Kind != proposal.EffectByBoard && e.Kind != proposal.EffectTask
-	})
-	if i.poll.BoardItem(i.p) && i.poll.Declared.ChairCasts && needsSignatures && !i.item.Concluded() {
+	if i.poll.BoardItem(i.p) && i.poll.Declared.ChairCasts && i.needsSignatures() && !i.item.Concluded() {
 		signers := proposal.Electorate(people, i.p.Effects)
 		all = append(all, reason.New("room/casting-signers", i.poll.Procedure.Bar.Least, signers))
 	}
@@ -57,4 +54,11 @@ func (i itemView) signatureWarnings() (all []*reason.Reason) {
 		all = append(all, reason.New("room/board-devices", board.Name, board.Majority(), unable))
 	}
 	return all
+}
+
+// needsSignatures reports whether a board's motion does more than assign tasks, so that its directors must sign it.
+func (i itemView) needsSignatures() bool {
+	return slices.ContainsFunc(i.p.Effects, func(e proposal.Effect) bool {
+		return e.Kind != proposal.EffectByBoard && e.Kind != proposal.EffectTask
+	})
 }

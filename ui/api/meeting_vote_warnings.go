@@ -14,7 +14,15 @@ import (
 // fillWarnings adds what people should know before their next step on an open item.
 func (i itemView) fillWarnings(out *AgendaItem) {
 	s := i.State.Proposals
-	if i.inTasks || !s.Unclosed(i.p.ID) {
+	if i.inTasks {
+		return
+	}
+	if i.needsSignatures() && i.p.Status != proposal.StatusRejected {
+		if unseen := i.UnseenSigners(i.p); len(unseen) > 0 {
+			out.Cautions = []*Said{i.localize(reason.New("caution/board-unseen", unseen))}
+		}
+	}
+	if !s.Unclosed(i.p.ID) {
 		return
 	}
 	countable := s.CheckCountable(i.State.People, i.p) == nil

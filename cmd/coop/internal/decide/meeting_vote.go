@@ -31,6 +31,7 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 		}, "agenda updated"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "witness PROPOSAL", Short: "Confirm a disputed count, or your board's decision",
+			Long: "Confirming your board's decision is final: it is your signature, and you cannot take it back.",
 		}, func(w *wish.WitnessCount, in *cli.Inputs) { in.Required(&w.Proposal) }, "count signed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "demand PROPOSAL", Short: "Demand that a vote in the room is repeated in the app",

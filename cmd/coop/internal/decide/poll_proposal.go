@@ -190,11 +190,7 @@ func proposalCloseCmd(t *cli.Terminal) *cobra.Command {
 		Long: `Confirms, as a teller, that a proposal's deadline has passed. Voting closes once more than
 half of the tellers have done so. Their computers do this automatically while Coop is
 running. To cancel your own proposal, use "coop proposal withdraw".`,
-		RunE: func(c *cobra.Command, a []string) error {
-			return t.Sign(c.Context(), wish.CloseProposal{Proposal: a[0]},
-				"you confirmed that the voting period has ended",
-				t.Tr("voting closes once most tellers confirm it: coop proposal show %s", a[0]))
-		},
+		RunE: func(c *cobra.Command, a []string) error { return closeVoting(t, c.Context(), a[0]) },
 	}
 }
 
@@ -384,6 +380,7 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 	}
 	t.PrintFields("status", status, "rule", t.Word(p.Rule), "votes", describeTally(t, p), "by", p.Author.Name,
 		"opened", t.When(p.Opened), "closes", t.OptionalTime(p.ClosesAt), "record", confirmed, "id", p.ID.String())
+	printVoterWait(t, p)
 	printPollFacts(t, p)
 	printAgendaItem(t, p.Item)
 	for _, e := range p.Effects {

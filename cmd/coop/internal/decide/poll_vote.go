@@ -121,8 +121,12 @@ func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api
 	if text := TellerRemovalWarning(t, p); text != "" {
 		t.Note("! %s", text)
 	}
+	isMe := func(w api.Who) bool { return s.Me != nil && w.ID == s.Me.ID }
+	if p.Item != nil && p.Item.Meeting.Board != "" && slices.ContainsFunc(p.Item.Witnesses, isMe) {
+		t.Note("! your yes is a signature on the board's decision, and you cannot take it back")
+	}
 	for _, v := range p.Votes {
-		if s.Me != nil && v.Member.ID == s.Me.ID && v.Late {
+		if isMe(v.Member) && v.Late {
 			t.Note("! the proposal was already decided, so your vote is marked late and does not count")
 		}
 	}

@@ -69,7 +69,7 @@ func downloadSyncFile(v *kit.Visit) (string, error) {
 // importSyncFiles imports sync files while they are being uploaded. A file that fails does not stop the others.
 func importSyncFiles(v *kit.Visit) (string, error) {
 	var all importedFiles
-	q := api.ReadBundleQ{Passphrase: v.PostForm.Get("passphrase")}
+	q := api.ReadBundleQ{Passphrase: v.PostForm.Get("passphrase"), KeepWaiting: true}
 	for file := range v.Files.All {
 		came, err := api.Send(v.Context(), v.Backend.Client, api.ReadBundleR, q, file)
 		if err != nil {

@@ -129,7 +129,9 @@ func importParcel(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	turn, err := v.Backend.Node.Courier().Exchange(v.Context(), parcel)
+	carrier := v.Backend.Node.Courier()
+	carrier.KeepWaiting = true
+	turn, err := carrier.Exchange(v.Context(), parcel)
 	if err != nil {
 		return "", err
 	}

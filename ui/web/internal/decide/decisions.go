@@ -129,6 +129,7 @@ type decisionPage struct {
 
 	StillOpen bool // whether its result is certain, and it still takes votes; see [includeAddedVotes]
 	Added     int  // how many votes were added after that
+	AllVoted  bool // whether everyone had voted when it was decided
 
 	Outcome *api.Outcome // the progress of a decision that passed, or nil
 
@@ -167,7 +168,7 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := decisionPage{Proposal: p, Hidden: abridged, Outcome: outcomeOf(v, p)}
+	d := decisionPage{Proposal: p, Hidden: abridged, Outcome: outcomeOf(v, p), AllVoted: p.Result.Outstanding == 0}
 	d.StillOpen = includeAddedVotes(v, &d.Proposal)
 	d.Added = d.Result.Cast - p.Result.Cast
 	if o := d.Outcome; o != nil && !leadsToWork(p) && len(o.Reports) == 0 {
@@ -182,7 +183,7 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d.Known, d.Copies = v.Provenance(p.ID)
 	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d, Shown: kit.Shown(v, p.ID),
 		Style: "polls",
-		Live:  "state links item managed effects decider tally ended forward papers votes comments progress known"}
+		Live:  "state links item managed effects decider tally ended wait forward papers votes comments progress known"}
 	if !d.IsSimple() {
 		out.Live += " count"
 	}

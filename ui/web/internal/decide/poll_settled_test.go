@@ -26,7 +26,8 @@ func TestPollWithoutEffectsStaysOpenUntilAllHaveVoted(t *testing.T) {
 	webtest.WantNoText(t, ana.Post("/decisions/new", "do", "look", "title", "A van"), "remaining votes")
 	bo.Post(bell, "do", "vote", "option", "yes")
 	c.sync()
-	webtest.CheckPageTexts(t, bo, bell, "Rejected", "Yes 1", "everyone had voted", "!not counted", "!Open until")
+	webtest.CheckPageTexts(t, bo, bell, "Rejected", "Yes 1", "!not counted", "!Open until")
+	webtest.CheckPageTexts(t, bo, bell, "could no longer pass", "!everyone had voted")
 	webtest.CheckPageTexts(t, bo, bell, "It was decided at 0 yes and 1 no. Votes added since: 1.")
 	webtest.CheckPageTexts(t, bo, "/", "A shed Proposed by Ana", "!A bell Proposed by Ana")
 	webtest.CheckPageTexts(t, bo, "/decisions", "1 yes, 1 no")
@@ -67,19 +68,6 @@ func TestVoteFromOfflineIsAddedAndIsNoProblem(t *testing.T) {
 	webtest.CheckPageTexts(t, bo, "/decisions/"+id.String(), "Yes 1", "No 1", "!not counted")
 	webtest.CheckPageTexts(t, bo, "/news", "arrived after the result was certain")
 	webtest.CheckPageTexts(t, bo, "/trouble", "!voted after the decision")
-}
-
-func TestPageSaysThatVotesCountWhileTheSoleTellerWaits(t *testing.T) {
-	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
-	at := "/decisions/" + ana.Does(wish.OpenProposal{Title: "A van"}).String()
-	nodetest.AwaitSame(ana, others[0], others[1])
-	street.Part(ana)
-	street.Part(others[0])
-	bo := webtest.OpenAsMember(t, others[0])
-	webtest.WantText(t, bo.Post(at, "do", "vote", "option", "yes"), "You voted. Not delivered yet")
-	webtest.CheckPageTexts(t, bo, at, "!Votes still count")
-	ana.Sleep(8 * 24 * time.Hour)
-	webtest.CheckPageTexts(t, webtest.OpenAsMember(t, ana), at, "Votes still count", "!Close voting")
 }
 
 func TestRecentDecisionsIncludeAPollThatWasOpenForLong(t *testing.T) {

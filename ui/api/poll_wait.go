@@ -1,0 +1,40 @@
+package api
+
+import (
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/sync/replica"
+)
+
+// VoterWait says why the only teller has not closed a vote whose time is over.
+type VoterWait struct {
+	Teller Who  `json:"teller"`
+	Here   bool `json:"here"` // whether this computer is that teller
+	// who may have cast a ballot that has not arrived. Unless this computer is the teller, the teller may have heard
+	// from some of them
+	Missing []Who `json:"missing"`
+	AnyOne  bool  `json:"any_one,omitempty"` // whether hearing from any one other voter ends the wait
+	// when the teller stops waiting. Unless this computer is the teller, that may be later
+	Until time.Time `json:"until"`
+}
+
+// describeVoterWait returns nil unless a sole teller waits for the voters of p.
+func describeVoterWait(v *View, p proposal.Proposal) *VoterWait {
+	w, waits := v.VoterWait(p)
+	if !waits {
+		return nil
+	}
+	people := v.State.People
+	teller, _ := people.Author(people.Tellers[0])
+	out := &VoterWait{Teller: v.who(teller.ID), Here: v.IsSoleTeller(), Missing: v.whosByName(w.Missing), AnyOne: w.AnyOne}
+	switch _, closing, _ := v.ItemTimes(p); {
+	case !w.Until.IsZero():
+		out.Until = w.Until.UTC()
+	case out.Here: // no node has run since the deadline
+		out.Until = v.Now.Add(replica.MaxVoterWait).UTC()
+	default:
+		out.Until = closing.Add(replica.MaxVoterWait).UTC()
+	}
+	return out
+}
