@@ -9,7 +9,6 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/lazy"
-	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -27,7 +26,7 @@ type rowReader struct {
 	packsInMeasure   bool   // whether the contents column describes cases, as in "6 x 500 g"
 
 	unread  unreadCells
-	doubts  []*reason.Reason // see [rowReader.checkCasePrice]
+	doubts  []*reason.Reason // the rows that contradict themselves or a heading, or were not understood
 	unsized []*reason.Reason // for the rows with the price of a case, but without its size
 
 	soldOut, wholePieces, rounded int
@@ -172,6 +171,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 		r.completeCase(row, listed, scale)
 	}
 	contents, wasPack := r.contents(row, basis)
+	r.checkPricedUnit(row, basis, per, contents)
 	if want, have := gramsIn(contents), gramsIn(per); want > 0 && have > 0 {
 		listed = times(listed, want, have)
 	} else if per != "" {
@@ -186,6 +186,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	if err != nil {
 		return err
 	}
+	r.checkSizes(row, *a, gramsIn(contents))
 	r.hasCases, r.hasContents = r.hasCases || size > 0, r.hasContents || a.Weighed() || startsWithDigit(contents)
 	// Coop and Foodsoft document that the price beside these headings is for one piece.
 	documented := !wasPack && r.size.is("case", "case kg", "unit quantity", "ratios to supplier order unit")
@@ -205,10 +206,11 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	}
 	var errs [2]error
 	a.Tax, errs[0] = r.readTax(row, scale, listed, each, times(each, cmp.Or(size, a.Per), a.Per))
-	a.Deposit, errs[1] = r.scaled(row, "deposit", price.Unit, scale, ledger.MaxAmount)
+	a.Deposit, errs[1] = r.readDeposit(row, e, scale, basis, size)
 	if err := cmp.Or(errs[:]...); err != nil {
 		return err
 	}
+	r.checkTax(row, a.Tax)
 	r.taxed = r.taxed || a.Tax > 0
 	if r.prices == grossPrices {
 		a.SetGrossDeposit(a.Deposit, r.ctx.ExactDeposits)
@@ -231,11 +233,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 
 // basisOf returns what a row's price buys. per is set if that is a quantity of its own, such as "100 g" or "bunch".
 func (r *rowReader) basisOf(row listing.Row, price listing.Price) (basis, per string) {
-	if cell := row.Cells["price"]; strings.ContainsAny(strings.TrimSpace(cell), "/ ") {
-		reader := listing.Reader{Marks: r.Marks, Unit: price.Unit, Units: slices.Collect(maps.Keys(r.ctx.Scales))}
-		own, _ := reader.Price(cell)
-		per = own.Per
-	}
+	per = r.ownQuantity(row)
 	if per == "" && text.Line(row.Cells["per"])+r.headingPer != "" {
 		per = price.Per
 	}
@@ -252,10 +250,22 @@ func (r *rowReader) basisOf(row listing.Row, price listing.Price) (basis, per st
 	return perPiece, per
 }
 
+// ownQuantity returns the quantity that a row's price cell names, as in "2.50/kg", or "".
+func (r *rowReader) ownQuantity(row listing.Row) string {
+	cell := row.Cells["price"]
+	if !strings.ContainsAny(strings.TrimSpace(cell), "/ ") {
+		return ""
+	}
+	price, _ := listing.ParsePrice(row.Price, "")
+	reader := listing.Reader{Marks: r.Marks, Unit: price.Unit, Units: slices.Collect(maps.Keys(r.ctx.Scales))}
+	own, _ := reader.Price(cell)
+	return own.Per
+}
+
 // contents returns what one piece is. If a cell describes the whole case, it leaves the number of pieces in the row's
 // case cell.
 func (r *rowReader) contents(row listing.Row, basis string) (contents string, wasPack bool) {
-	measure, inCase := text.Line(row.Cells["measure"]), text.Line(row.Cells["case"])
+	measure, inCase := cellOf(row, "measure"), text.Line(row.Cells["case"])
 	if n := piecesIn(inCase); n > 0 && !startsWithDigit(inCase) {
 		inCase = fmt.Sprint(n)
 		row.Cells["case"] = inCase
@@ -268,8 +278,15 @@ func (r *rowReader) contents(row listing.Row, basis string) (contents string, wa
 	switch {
 	case err != nil && startsWithDigit(measure):
 		contents = measure
-	case err != nil, unit == "", number == "1" && basis != perCase:
+	case measure == "", number == "1" && basis != perCase:
 		contents = unit
+	case err != nil && (unit == "" || pieceWords.has(unit)): // such as "kg", "bunch" or "ca. 4 kg"
+		contents = measure
+	case err != nil, unit == "":
+		contents = unit
+		if number != "1" && !strings.EqualFold(measure, unit) {
+			r.doubtUnread(row, "measure")
+		}
 	default:
 		contents = amount.Plain(number) + " " + unit
 	}
