@@ -23,7 +23,8 @@ type Passage struct {
 	Text  string // the text, or empty if this is a conflict
 	Sides []Side // the conflicting wordings: nil, or at least two that differ
 
-	merged string // the corresponding part of the merged text
+	merged   string    // the corresponding part of the merged text
+	readings []reading // from which Sides were made
 }
 
 // Side is one wording of a conflict, with the edits whose versions have it.
@@ -295,10 +296,12 @@ func (v *conflictFinder) mergedText(from, to int) []Passage {
 func (v *conflictFinder) sidesOf(p region) (out Passage) {
 	slices.SortFunc(p.by, v.r.g.compare)
 	var reads []Passage
+	var readings []reading
 	for _, e := range p.by {
 		reads = v.side(p, e)
 		says := Flat(reads)
 		left := v.r.g.all[e].ref
+		readings = append(readings, reading{edit: left, passages: reads})
 		if i := slices.IndexFunc(out.Sides, func(s Side) bool { return s.Text == says }); i >= 0 {
 			out.Sides[i].Edits = append(out.Sides[i].Edits, left)
 		} else {
@@ -307,6 +310,9 @@ func (v *conflictFinder) sidesOf(p region) (out Passage) {
 	}
 	if len(out.Sides) == 1 {
 		out = joinPassages(reads)
+	}
+	if len(out.Sides) > 0 {
+		out.readings = readings
 	}
 	for _, m := range v.mergedText(p.from, p.to) {
 		out.merged = m.Text
