@@ -153,6 +153,9 @@ type EditListing struct {
 	// the id of an edit. If set, the listing is restored to its state at that edit, except for its
 	// photos, expiry and status, and other fields of this command are ignored
 	Restore string `json:"restore,omitempty"`
+	// for each conflict in the restored description, the number of the wording to keep, from 1. It is
+	// needed unless the current description still has those conflicts
+	Keep []int `json:"keep,omitempty"`
 	// the version that the user saw, as a response gave it. Fields that the user did not change keep
 	// their current values. The command is refused if a field that the user changed has been changed
 	// since or, when restoring, if anything has
@@ -164,7 +167,7 @@ type EditListing struct {
 // revise returns l with the command's changes. It leaves in w only the fields that the user changed.
 func (w *EditListing) revise(a *Author, l listing.Listing) (d listing.Draft, err error) {
 	if w.Restore != "" {
-		w.Listing, err = a.listingAt(l.ID, w.Restore, w.Base)
+		w.Listing, err = a.listingAt(l.ID, w.Restore, w.Base, w.Keep)
 	} else if len(w.Base) > 0 {
 		w.Listing, err = a.keepChangedFields(l, w.Listing, w.Base)
 	}
@@ -227,7 +230,7 @@ func (w EditListing) Statements(a *Author) ([]Statement, error) {
 
 // listingAt returns a listing's fields at the given edit, without the expiry and
 // photos, which mattered only at that time.
-func (a *Author) listingAt(id record.ID, edit string, base []record.ID) (l Listing, err error) {
+func (a *Author) listingAt(id record.ID, edit string, base []record.ID, keep []int) (l Listing, err error) {
 	library := a.Coop.Library()
 	if len(base) > 0 && !slices.Equal(record.SortIDs(slices.Clone(base)), library.Version(id)) {
 		return l, reason.New("document/changed-meanwhile")
@@ -237,7 +240,11 @@ func (a *Author) listingAt(id record.ID, edit string, base []record.ID) (l Listi
 		return l, err
 	}
 	l, err = a.listingInVersion(id, []record.ID{at})
+	if err != nil {
+		return l, err
+	}
 	l.Expires, l.Photos = nil, nil
+	*l.Text, err = a.restoredText(id, edit, base, keep)
 	return l, err
 }
 
@@ -360,7 +367,7 @@ func (a *Author) editListing(
 	if newer := desk.Replacement(a.State, &l); newer != (record.ID{}) {
 		return nil, reason.New("listing/replaced", newer.Short())
 	}
-	return a.editDocument(l.ID, func(v document.Value) ([]document.Op, error) { return ops(v, l) })
+	return a.editWithText(l.ID, func(v document.Value) ([]document.Op, error) { return ops(v, l) })
 }
 
 // Comment posts a comment on a listing, a proposal, a draft, an amendment or a meeting.
@@ -407,7 +414,7 @@ func (a *Author) editComment(typed string, ops func(document.Value) ([]document.
 	if err != nil {
 		return nil, err
 	}
-	return a.editDocument(c.ID, ops)
+	return a.editWithText(c.ID, ops)
 }
 
 // Hide hides a listing or comment from everyone. Only a moderator can give this
