@@ -54,7 +54,7 @@ func (s *session) wordings(p document.Passage) (all []Wording) {
 	if len(p.Sides) == 0 { // everyone made the same change
 		return []Wording{{Text: p.Text, By: []Person{}}}
 	}
-	for _, side := range p.Sides {
+	for _, side := range p.Wordings() {
 		w := Wording{Text: side.Text}
 		for _, edit := range side.Edits {
 			if by := s.host.Person(s.host.Signer(edit)); !slices.Contains(w.By, by) {

@@ -18,7 +18,8 @@ type Client struct {
 	Seq   int    // of the last push that was queued
 
 	// Watch asks for previews of the others' typing, and for a status that stays current while nothing is typed.
-	// Without it, the client is not shown as present until it types.
+	// Without it, the client is not shown as present until it types. With it, the client counts as a person's editor,
+	// whose replacements change only the words that differ.
 	Watch bool `json:",omitempty"`
 
 	Writer string `json:"-"` // its name in the hub, once it is open
@@ -70,13 +71,15 @@ func (c *Client) Text() string { return string(applySteps(c.confirmed(), c.Queue
 // Saved reports whether all of c's typing is known to be signed and on disk.
 func (c *Client) Saved() bool { return len(c.Queue) == 0 && !c.Kept.hasPushes() }
 
-// Type queues splices on [Client.Text] as one push.
+// Type queues splices on [Client.Text] as one push, or as several if they are too many for one.
 func (c *Client) Type(splices ...Splice) error {
 	if _, err := checkSplices(len(applySteps(c.confirmed(), c.Queue)), splices); err != nil || len(splices) == 0 {
 		return err
 	}
-	c.Seq++
-	c.Queue = append(c.Queue, Step{Seq: c.Seq, Splices: slices.Clone(splices)})
+	for some := range slices.Chunk(splices, maxPushSplices) {
+		c.Seq++
+		c.Queue = append(c.Queue, Step{Seq: c.Seq, Splices: slices.Clone(some)})
+	}
 	return nil
 }
 

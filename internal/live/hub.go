@@ -45,7 +45,7 @@ func NewHub(host Host) *Hub {
 type writer struct {
 	id, client string
 	session    *session
-	watches    bool // whether it shows previews and the status
+	watches    bool // whether it is a person's editor, which shows previews and the status
 	called     time.Time
 
 	changes []Change      // those that it has not fetched yet
@@ -77,6 +77,11 @@ func (h *Hub) open(
 	if len(client) < minClientLen || len(client) > maxClientLen {
 		return "", first, reason.New("writing/bad-splice")
 	}
+	if kept != nil && watches {
+		if err := kept.checkSize(); err != nil {
+			return "", first, err
+		}
+	}
 	err = h.host.Run(ctx, kept.hasPushes(), func() error {
 		s, err := h.sessionOf(doc)
 		if err != nil {
@@ -93,6 +98,15 @@ func (h *Hub) open(
 		return nil
 	})
 	return id, first, err
+}
+
+// Applied returns the number of a client's last push that the node has, or 0. The client's later typing is in no text.
+func (h *Hub) Applied(ctx context.Context, doc record.ID, client string) (seq int, err error) {
+	err = h.host.Run(ctx, false, func() (err error) {
+		seq, err = h.lastApplied(doc, client)
+		return err
+	})
+	return seq, err
 }
 
 // sessionOf returns the session of a document, and starts one if there is none. [Hub.Tick] ends it again.

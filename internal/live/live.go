@@ -9,7 +9,8 @@
 //
 // Three rules keep each typed character in the text exactly once:
 //
-//   - A record has the splices that were typed, on the version that was shown.
+//   - A record has the splices that were typed, on the version that was shown. It leaves out the words that a paste
+//     replaced with themselves.
 //   - A writer keeps its pushes until it is told that they are saved, and offers them again when it reconnects.
 //   - The number of each writer's last signed push is stored in one transaction with the record.
 //

@@ -103,8 +103,11 @@ func (h *Hub) TakeReceipts() (all []Receipt) {
 	return all
 }
 
-// lastSigned returns the number of a client's last signed push, or 0.
-func (h *Hub) lastSigned(doc record.ID, client string) (int, error) {
+// lastApplied returns the number of a client's last push that is signed or in the document's session, or 0.
+func (h *Hub) lastApplied(doc record.ID, client string) (int, error) {
+	if s, ok := h.sessions[doc]; ok && s.applied[client] > 0 {
+		return s.applied[client], nil
+	}
 	name := receiptName(doc, client)
 	if seq, ok := h.unstored[name]; ok {
 		return seq, nil

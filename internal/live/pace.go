@@ -58,7 +58,7 @@ func (s *session) isDue() bool { return len(s.unsigned) > 0 && !s.dueAt().After(
 func (s *session) dueAt() time.Time {
 	var due time.Time
 	switch {
-	case len(s.writers) == 0 && s.failure == nil:
+	case (len(s.writers) == 0 || len(s.unsigned) > maxPushSplices) && s.failure == nil:
 		return s.lastKey
 	case !s.unsigned.hasWords(): // a new line that is signed while empty invites others to type into it
 		due = s.lastKey.Add(maxSignDelay)

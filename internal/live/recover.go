@@ -3,6 +3,8 @@ package live
 import (
 	"slices"
 
+	"coop/crdt/document"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
@@ -11,9 +13,9 @@ func (k *Kept) hasPushes() bool {
 }
 
 // recoverTyping signs the pushes in kept that the session has not applied, and returns the text that the client shows.
-func (s *session) recoverTyping(client string, kept *Kept) (shown []rune, err error) {
+func (s *session) recoverTyping(w *writer, kept *Kept) (shown []rune, err error) {
 	shown = []rune(kept.Text)
-	applied := s.applied[client]
+	applied := s.applied[w.client]
 	last := applied
 	for _, step := range kept.Steps {
 		if _, err := checkSplices(len(shown), step.Splices); err != nil {
@@ -26,12 +28,21 @@ func (s *session) recoverTyping(client string, kept *Kept) (shown []rune, err er
 		return shown, nil
 	}
 	original, lost := separate(kept, applied)
-	signed, err := s.signLost(kept.Version, original, lost)
+	if w.watches {
+		if len(lost) > maxPushSplices {
+			return nil, reason.New(tooMany)
+		}
+		if err := s.checkLength(len(original), lost.growth()); err != nil {
+			return nil, err
+		}
+		lost = lost.narrow(original)
+	}
+	signed, err := s.signLost(w, kept.Version, original, lost)
 	if err != nil {
 		return nil, err
 	}
-	s.applied[client] = last
-	s.unreceipted[client] = true
+	s.applied[w.client] = last
+	s.unreceipted[w.client] = true
 	if signed {
 		s.issueReceipts()
 	}
@@ -40,7 +51,7 @@ func (s *session) recoverTyping(client string, kept *Kept) (shown []rune, err er
 
 // signLost signs a change of the text original, which a client showed on the version seen. It is based on that version,
 // so whatever others wrote since is concurrent, and clashes are marked.
-func (s *session) signLost(seen []record.ID, original []rune, lost change) (signed bool, err error) {
+func (s *session) signLost(w *writer, seen []record.ID, original []rune, lost change) (signed bool, err error) {
 	if len(lost) == 0 {
 		return false, nil
 	}
@@ -62,7 +73,12 @@ func (s *session) signLost(seen []record.ID, original []rune, lost change) (sign
 		value, _ = library.Value(s.doc)
 	}
 	text := []rune(value.Text(field))
-	lost = lost.over(compare(original, text), inFront) // the texts differ if this device has signed unseen edits
+	unseen := compare(original, text) // the texts differ if this device has signed edits that the client lacks
+	if w.watches && lost.replacesSameText(unseen) {
+		lost = keepBothWordings(original, lost, text)
+	} else {
+		lost = lost.over(unseen, inFront)
+	}
 	if len(lost) == 0 {
 		return false, nil
 	}
@@ -71,6 +87,23 @@ func (s *session) signLost(seen []record.ID, original []rune, lost change) (sign
 	}
 	_, err = s.sign(base, lost.ops())
 	return err == nil, err
+}
+
+// replacesSameText reports whether c and other, which have the same original, replace some of the same characters.
+func (c change) replacesSameText(other change) bool {
+	return slices.ContainsFunc(c, func(a hunk) bool {
+		return a.replaces() && slices.ContainsFunc(other, func(b hunk) bool {
+			return b.replaces() && a.from < b.to && b.from < a.to
+		})
+	})
+}
+
+// keepBothWordings returns lost as a change of text. One device's edits cannot clash, so where both have replaced a
+// word of original, it puts one wording after the other, as a plain form does.
+func keepBothWordings(original []rune, lost change, text []rune) change {
+	typed := applySplices(slices.Clone(original), lost.splices()...)
+	merged := document.Merge(string(original), string(typed), string(text))
+	return change{{to: len(text), text: []rune(merged)}}.narrow(text)
 }
 
 // A glyph is a character of a client's text, with what its lost pushes did to it.

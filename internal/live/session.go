@@ -64,15 +64,13 @@ func (s *session) admit(w *writer, kept *Kept) error {
 	if i := slices.IndexFunc(s.writers, func(old *writer) bool { return old.client == w.client }); i >= 0 {
 		s.remove(s.writers[i])
 	}
-	if _, known := s.applied[w.client]; !known {
-		seq, err := s.hub.lastSigned(s.doc, w.client)
-		if err != nil {
-			return err
-		}
-		s.applied[w.client] = seq
+	seq, err := s.hub.lastApplied(s.doc, w.client)
+	if err != nil {
+		return err
 	}
+	s.applied[w.client] = seq
 	if kept != nil {
-		shown, err := s.recoverTyping(w.client, kept)
+		shown, err := s.recoverTyping(w, kept)
 		if err != nil {
 			return err
 		}
@@ -191,11 +189,15 @@ func (s *session) push(w *writer, p Push) error {
 
 // enter adds splices to the unsigned typing, if it can be signed with them.
 func (s *session) enter(splices []Splice, origin *writer) error {
-	if _, err := checkSplices(len(s.text), splices); err != nil {
+	if err := s.checkPush(splices); err != nil {
 		return err
 	}
 	if err := s.host.Permit(s.doc); err != nil {
 		return err
+	}
+	keys := splices
+	if origin != nil && origin.watches {
+		splices = narrowSplices(s.text, splices)
 	}
 	typed := change(nil).then(splices...)
 	sum := s.unsigned
@@ -215,7 +217,7 @@ func (s *session) enter(splices []Splice, origin *writer) error {
 	hadWords := s.unsigned.hasWords()
 	s.unsigned = sum
 	s.publish(typed, origin)
-	s.noteTyping(splices, hadWords)
+	s.noteTyping(keys, hadWords)
 	s.previewChanged()
 	return nil
 }

@@ -279,3 +279,19 @@ func TestWriterThatStopsCallingIsClosed(t *testing.T) {
 	}
 	ana.checkText("x")
 }
+
+func TestWordingsNeverContainAnOlderConflict(t *testing.T) {
+	w := newWorld(t, 3, "We pay 12 euro each week.")
+	write := func(device, at, del int, text string) {
+		d := w.devices[device]
+		d.open().splice(at, del, text).sync().client.Close(d.hub)
+	}
+	write(0, 7, 2, "15")
+	write(1, 7, 2, "18")
+	write(2, 0, 25, "")
+	w.devices[0].pull(w.devices[1])
+	write(0, 22, 4, "month")
+	w.sync()
+	w.devices[2].open().checkClashes(
+		" (Chiara)", "We pay 15 euro each month. (Ana)", "We pay 18 euro each month. (Ana) (Bo)")
+}

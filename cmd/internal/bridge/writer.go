@@ -24,7 +24,9 @@ const (
 )
 
 // refusals lists the codes of typing that the session will never accept. With any other, the typing waits.
-var refusals = []string{"writing/paste-too-long", "writing/full", "writing/device-limit", "writing/bad-splice"}
+var refusals = []string{
+	"writing/paste-too-long", "writing/full", "writing/device-limit", "writing/bad-splice", "writing/too-many-changes",
+}
 
 // writing holds the state of a copy's writer that is not stored. The writer itself is in the journal.
 type writing struct {
