@@ -246,6 +246,7 @@ var layers = map[string][]string{
 	"ui/web/internal/network":   pageArea("node", "node/sheet", "node/start"),
 
 	"internal/live":          {"crdt/document", "crdt/history", "crdt/reason", "crdt/record"},
+	"internal/conflict":      {"crdt/document", "crdt/reason"},
 	"internal/thread":        {"crdt/coop", "crdt/listing", "crdt/proposal", "crdt/record"},
 	"internal/reach":         {"crdt/record"},
 	"internal/portmap":       {},
@@ -277,7 +278,7 @@ var layers = map[string][]string{
 // commonValues lists the packages that only define values, or read them from the state.
 var commonValues = []string{
 	"internal/alphabet", "internal/edition", "internal/health", "internal/iso4217", "internal/outside", "internal/parse",
-	"internal/reach", "internal/scale", "internal/thread",
+	"internal/reach", "internal/scale", "internal/thread", "internal/conflict",
 }
 
 // commandArea returns what every area of commands may import, and more.

@@ -378,6 +378,9 @@ type EditText struct {
 	// the id of an edit. If set, the text is restored to its state at that edit, instead of being set
 	// to a new text
 	Restore string `json:"restore,omitempty"`
+	// for each conflict in the restored text, the number of the wording to keep, from 1. It is needed
+	// unless the current text still has those conflicts
+	Keep []int `json:"keep,omitempty"`
 }
 
 func (w EditText) Statements(a *Author) (all []Statement, err error) {
@@ -387,7 +390,7 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 	}
 	library := a.Coop.Library()
 	if w.Restore != "" {
-		if w.Text, err = a.textAtEdit(t.ID, w.Restore); err != nil {
+		if w.Text, err = a.restoredText(t.ID, w.Restore, w.Base, w.Keep); err != nil {
 			return nil, err
 		}
 	}
@@ -398,6 +401,9 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 	case len(e.Ops) == 0:
 		return nil, reason.New("document/nothing-changed")
 	}
+	if err := a.checkConflictsKept(t.ID, w.Base, e.Ops); err != nil {
+		return nil, err
+	}
 	if err := library.CheckEdit(a.Device, a.Owner(), e); err != nil { // check the whole edit before splitting it
 		return nil, err
 	}
@@ -405,14 +411,4 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 		all = append(all, Statement{Kind: document.KindEditText, Body: part.Encode()})
 	}
 	return all, nil
-}
-
-// textAtEdit returns the text of a draft as it was at the given edit.
-func (a *Author) textAtEdit(text record.ID, edit string) (string, error) {
-	id, err := a.FindRecord(edit)
-	if err != nil {
-		return "", err
-	}
-	passages, err := a.Coop.Library().Passages(text, []record.ID{id}, "text")
-	return document.Flat(passages), err
 }
