@@ -75,6 +75,28 @@ func (m commandFunc) Statements(a *wish.Author) ([]wish.Statement, error) { retu
 // and the recovery phrase. That member can use it to ask for new keys, which the
 // co-op must vote on: the invitation alone grants nothing.
 func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) (out Invited, err error) {
+	return n.inviteDevice(ctx, lasts, func(a *wish.Author, code *member.Invite) error {
+		if lost == "" {
+			return bindToOwnMember(n.cfg.Home, a, code)
+		}
+		return bindToLostMember(a, lost, code)
+	})
+}
+
+// InviteWithPhrase creates an invitation for another device of the user, on which they enter their recovery phrase.
+// This node need not store the phrase, and need not approve the device.
+func (n *Node) InviteWithPhrase(ctx context.Context, lasts time.Duration) (Invited, error) {
+	return n.inviteDevice(ctx, lasts, func(a *wish.Author, code *member.Invite) error {
+		code.Member = a.Me.ID
+		code.MarkAddition()
+		return nil
+	})
+}
+
+// inviteDevice creates a code that has no record, and calls bind to say whose it is.
+func (n *Node) inviteDevice(
+	ctx context.Context, lasts time.Duration, bind func(*wish.Author, *member.Invite) error,
+) (out Invited, err error) {
 	var code member.Invite
 	err = n.do(ctx, func() error {
 		a, err := n.author()
@@ -82,10 +104,8 @@ func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) 
 			return err
 		}
 		code, err = n.newCode(ctx, a.Desk, lasts)
-		if err == nil && lost == "" {
-			err = bindToOwnMember(n.cfg.Home, a, &code)
-		} else if err == nil {
-			err = bindToLostMember(a, lost, &code)
+		if err == nil {
+			err = bind(a, &code)
 		}
 		if err == nil {
 			err = code.Check()

@@ -65,6 +65,7 @@ func (n *Node) runDueWork() time.Duration {
 		n.commit() // write the automatic records that were held back
 	}
 	n.signOutbox()
+	n.returnLoanedPhrase()
 	n.repairStore()
 	n.rememberDelivery()
 	if n.eraser.Due() {

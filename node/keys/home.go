@@ -57,6 +57,8 @@ type Home struct {
 	wrapping wrapping        // guarded by mu
 	empty    bool            // guarded by mu
 
+	origin atomic.Pointer[Origin] // nil until it has been read or set
+
 	marker  *os.File // the marker file, opened on first use
 	place   [32]byte // the identity of the open marker file; see placeOf
 	marked  *Marker  // the marker's contents, or nil if not read yet

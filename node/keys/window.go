@@ -19,6 +19,8 @@ type Window struct {
 	Person string `json:"person"`
 	Coop   string `json:"coop"`
 	Anew   bool   `json:"anew,omitempty"` // whether the co-op succeeds another, often of the same name
+
+	Origin Origin `json:"origin,omitzero"`
 }
 
 // Window returns the settings saved by [Home.SetWindow]. If they are missing or

@@ -21,6 +21,9 @@ type JoinAs struct {
 	Words  string // the recovery phrase of a member who adds this computer without another one
 	Kept   string // a newcomer's existing recovery phrase, which claims an account from a predecessor
 	Spare  string // a member's spare recovery phrase, for use with a recovery code
+
+	// PhraseOnLoan has the node delete the phrase in Words, Kept or Spare once it is not needed.
+	PhraseOnLoan bool
 }
 
 // Join prepares an empty data folder to join by invitation. It writes the keys and
@@ -60,7 +63,16 @@ func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 		called = "" // As names the computer, not the person
 	}
 	_ = home.Call(called, invite.CoopName) // on failure, lists show the folder's name instead
+	noteOrigin(home, invite, in.PhraseOnLoan && cmp.Or(in.Words, in.Kept) != "")
 	return words, nil
+}
+
+// noteOrigin records with which invitation the folder asks to join. If that fails, Home merely asks the user about
+// their other devices and about the phrase.
+func noteOrigin(home *keys.Home, invite member.Invite, phraseOnLoan bool) {
+	_ = home.SetOrigin(keys.Origin{
+		Invite: invite.Key().Public(), Added: invite.ForAddition(), PhraseOnLoan: phraseOnLoan,
+	})
 }
 
 // NewWords returns a new random recovery phrase.
@@ -163,6 +175,7 @@ func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error 
 	if err := home.TakeCode(invite.String(), invite.Secret, card); err != nil {
 		return err
 	}
+	noteOrigin(home, invite, home.Origin().PhraseOnLoan)
 	return node.ForgetDoor(s) // the stored responses were about the previous code
 }
 
@@ -220,6 +233,7 @@ func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	if err != nil {
 		return err
 	}
+	noteOrigin(home, invite, false)
 	return node.ForgetDoor(s)
 }
 

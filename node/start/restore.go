@@ -106,3 +106,7 @@ func restoreInto(a *album.Album) func(b []byte, own bool) error {
 		return a.Keep(b)
 	}
 }
+
+// LoanPhrase has the node of a restored folder delete the recovery phrase once it is not needed. If that cannot be
+// saved, Home asks the user to delete it instead.
+func LoanPhrase(home *keys.Home) { _ = home.SetOrigin(keys.Origin{PhraseOnLoan: true}) }
