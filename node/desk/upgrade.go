@@ -17,9 +17,7 @@ const TaskUpgrade TaskKind = "upgrade"
 // stop signing once it is adopted, and without a quorum nothing could be confirmed any more.
 func (d *Desk) CheckUpgrade(version int64) error {
 	tellers := d.State.People.Tellers
-	behind := slices.DeleteFunc(slices.Clone(tellers), func(device record.Key) bool {
-		return (device == d.Device && version <= member.Rules) || d.Coop.AnnouncedRules(device) >= version
-	})
+	behind := slices.DeleteFunc(slices.Clone(tellers), func(key record.Key) bool { return d.hasRules(key, version) })
 	if missing := minutes.Quorum(len(tellers)) - (len(tellers) - len(behind)); missing > 0 {
 		return reason.New("rules/tellers-behind", missing, behind)
 	}
@@ -42,7 +40,7 @@ func (d *Desk) NextRules() int64 {
 type upgradeSubject struct{ noSubject }
 
 func (upgradeSubject) taskSources() []taskSource {
-	return []taskSource{{TaskUpgrade, (*Desk).upgradeTasks}}
+	return []taskSource{{TaskUpgrade, (*Desk).upgradeTasks}, {TaskUpdate, (*Desk).updateTasks}}
 }
 
 func (d *Desk) upgradeTasks() (list TaskList) {

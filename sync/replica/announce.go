@@ -1,22 +1,17 @@
 package replica
 
 import (
-	"slices"
 	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
 )
 
-// announceRules writes an acknowledgement if this device is a teller whose program has later rules
-// than the co-op, and it has not said so yet. It waits for a peer, so that merely opening a data
+// announceRules writes an acknowledgement if this device's program has later rules than the co-op, and it has not
+// said so yet. Members can then tell whom an upgrade would lock out. It waits for a peer, so that merely opening a data
 // directory signs nothing.
 func (r *Replica) announceRules(now time.Time) {
-	if !r.cfg.Announce || r.duty.announced || r.coop.AckBody() == nil ||
-		!slices.Contains(r.coop.People().Tellers, r.cfg.Device) {
-		return
-	}
-	if !r.hasLivePeer() {
+	if !r.cfg.Announce || r.duty.announced || r.coop.AckBody() == nil || !r.hasLivePeer() {
 		return
 	}
 	r.duty.announced = true

@@ -7,6 +7,8 @@ type Upgrade struct {
 	From     int64   `json:"from"`     // the version that the co-op has now
 	Warnings []*Said `json:"warnings"` // the effects on its own bylaws, roles and standing orders
 	Changes  []*Said `json:"changes"`  // what the newer rules add
+
+	LockedOut *Said `json:"locked_out,omitempty"` // who is not known to have a program with those rules
 }
 
 // describeUpgrade returns nil unless e adopts rules that the co-op does not have yet.
@@ -18,5 +20,7 @@ func describeUpgrade(v *View, e proposal.Effect) *Upgrade {
 		From:     v.State.People.Rules,
 		Warnings: nonNil(appendEach(nil, v.UpgradeWarnings(e.Amount), v.localize)),
 		Changes:  nonNil(appendEach(nil, v.UpgradeChanges(e.Amount), v.localize)),
+
+		LockedOut: v.localize(v.LockedOutBy(e.Amount)),
 	}
 }
