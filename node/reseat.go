@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -20,6 +21,7 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 		if err != nil {
 			return err
 		}
+		a.Words = cmp.Or(typedPhrase(w), a.Words)
 		r, err := w.Terms(a)
 		if err == nil {
 			err = a.CheckReseat(r)
@@ -45,6 +47,17 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 		return err
 	})
 	return out, err
+}
+
+// typedPhrase returns the recovery phrase that came with w, if any.
+func typedPhrase(w wish.Reseating) string {
+	switch w := w.(type) {
+	case wish.ReplaceTellers:
+		return w.Words
+	case wish.SignReseat:
+		return w.Words
+	}
+	return ""
 }
 
 // signReseat adds the user's signature to r. It refuses to sign a second,

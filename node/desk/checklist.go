@@ -43,7 +43,9 @@ func (d *Desk) Checklist() Checklist {
 	if d.Me.Holds(member.Sponsor) {
 		steps = append(steps, d.foundingSteps()...)
 	}
-	steps = append(steps, Step{Name: StepPhrase, Done: !d.Words || d.AddedItself()})
+	if !d.HasTypedPhrase() { // there is nothing to write down, and it is too early to tick the step
+		steps = append(steps, Step{Name: StepPhrase, Done: !d.Words})
+	}
 	steps = append(steps, last...)
 	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done && s.Name != StepBoard }) {
 		return Checklist{}

@@ -163,8 +163,4 @@ func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
 
 // AddedItself reports whether this device was set up with the recovery phrase, alone or with a backup, instead of
 // being approved from another device.
-func (d *Desk) AddedItself() bool {
-	h := d.Coop.History()
-	ref, held := h.IntroducedBy(d.Device)
-	return held && h.At(ref).Kind == member.KindDeviceAdd && h.At(ref).Device == d.Device
-}
+func (d *Desk) AddedItself() bool { return d.addedItself(d.Device) }

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -125,11 +126,12 @@ func TypedDevice(people *member.State, key record.Key) string {
 }
 
 // TypedSeat returns the command-line argument that proposes a device as a teller: its owner, followed by the device if
-// it is not the one that [TellerDevice] would choose.
+// they have several.
 func TypedSeat(s *coop.State, key record.Key) string {
 	d, _ := s.People.Devices.Get(key)
 	m, _ := s.People.Members.Get(d.Member)
-	if usual, _ := TellerDevice(s.People, m); usual == key {
+	isOther := func(other record.Key) bool { return other != key && s.People.Stands(other) }
+	if !slices.ContainsFunc(m.Devices, isOther) {
 		return Typed(s, m.ID)
 	}
 	return Typed(s, m.ID) + "/" + TypedDevice(s.People, key)

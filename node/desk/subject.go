@@ -49,7 +49,7 @@ type subject interface {
 }
 
 var subjects = []subject{
-	tellerSubject{}, sealedSubject{}, wageSubject{},
+	deviceSubject{}, tellerSubject{}, sealedSubject{}, wageSubject{},
 	dealSubject{}, correctionSubject{}, orderSubject{}, basketSubject{}, invoiceSubject{}, shelfSubject{},
 	shiftSubject{}, pollSubject{}, meetingSubject{}, joiningSubject{}, saleSubject{}, bankSubject{}, fundSubject{},
 	billingSubject{}, apartSubject{},

@@ -295,10 +295,10 @@ func (d *Desk) settleTasks() (list TaskList) {
 	return list
 }
 
-// removeDeviceTasks asks about the user's older devices if this one was set up from the recovery phrase or a backup.
-// People usually do that after losing a device, and the lost one can sign until it is revoked.
+// removeDeviceTasks asks about the user's older devices if this one was [Desk.Restored]. A lost device can sign until
+// it is revoked.
 func (d *Desk) removeDeviceTasks() (list TaskList) {
-	if !d.AddedItself() {
+	if !d.Restored() {
 		return list
 	}
 	h := d.Coop.History()

@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/member"
-	"coop/crdt/minutes"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -105,9 +104,9 @@ func (d *Desk) replacedDeviceTasks() (list TaskList) {
 	if !ok {
 		return list
 	}
-	epochs, asked := d.Coop.Minutes().Epochs(), d.removeDeviceTasks().Tasks
-	at := slices.IndexFunc(epochs, func(e minutes.Epoch) bool { return e.Anchor == d.State.Reseated })
-	for _, key := range epochs[max(0, at-1)].Tellers {
+	asked := d.removeDeviceTasks().Tasks
+	replaced, _ := d.lastReplacement()
+	for _, key := range replaced {
 		mine := slices.Contains(d.Me.Devices, key) && d.State.People.Stands(key)
 		if mine && !d.Holds(key, replacement) && !slices.Contains(d.State.People.Tellers, key) &&
 			!slices.ContainsFunc(asked, func(t Task) bool { return t.Device == key }) {

@@ -202,7 +202,7 @@ func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
 			if people.Stands(key) {
 				choices = append(choices, Choice{
 					Value: m.ID.String() + "/" + key.String(), Name: labels.Name(m.ID), Note: device.Name,
-					Selected: slices.Contains(selected, key),
+					Detail: d.LastSeen(key), Selected: slices.Contains(selected, key),
 				})
 			}
 		}
@@ -227,41 +227,57 @@ func recommendedTellers(advice *reason.Reason) (keys []record.Key) {
 	return keys
 }
 
-// Seats resolves tellers, each given as NAME or NAME/COMPUTER, to device keys.
+// Seats resolves tellers, each given as NAME or NAME/COMPUTER, to device keys. It refuses a NAME that would
+// stand for a computer that its owner has stopped using.
 func (a *Author) Seats(names []string) (keys []record.Key, err error) {
+	return a.resolveSeats(names, a.findSeat)
+}
+
+// resolveSeats is like [Author.Seats], and calls byName for a NAME without a computer.
+func (a *Author) resolveSeats(names []string, byName func(member.Member) (record.Key, error)) ([]record.Key, error) {
+	var keys []record.Key
 	for _, typed := range names {
-		name, device, _ := strings.Cut(typed, "/")
+		name, computer, _ := strings.Cut(typed, "/")
 		m, err := desk.FindMember(a.State, name)
 		if err != nil {
 			return nil, err
 		}
-		key, err := a.findSeat(m, device)
+		var device member.Device
+		if computer == "" {
+			device.Key, err = byName(m)
+		} else {
+			device, err = desk.FindSeat(a.State.People, m, computer)
+		}
 		if err != nil {
 			return nil, err
 		}
-		keys = append(keys, key)
+		keys = append(keys, device.Key)
 	}
 	return keys, nil
 }
 
-// findSeat returns the device of m that typed names. If typed is empty, it
-// returns the default of [desk.TellerDevice], but never newly chooses a phone.
-func (a *Author) findSeat(m member.Member, typed string) (record.Key, error) {
-	if typed == "" {
-		key, ok := desk.TellerDevice(a.State.People, m)
-		if !ok {
-			return key, reason.New("device/none-stands", m.ID)
-		}
-		if !a.Coop.IsPhone(key) || slices.Contains(a.State.People.Tellers, key) {
-			return key, nil
-		}
-		if computers := a.Computers(m); len(computers) > 0 {
-			return computers[0], nil
-		}
-		return key, reason.New("teller/only-phone", m.ID)
+// findSeat returns the default of [desk.TellerDevice], but never newly chooses a phone.
+func (a *Author) findSeat(m member.Member) (record.Key, error) {
+	key, ok := desk.TellerDevice(a.State.People, m)
+	if !ok {
+		return key, reason.New("device/none-stands", m.ID)
 	}
-	d, err := desk.FindSeat(a.State.People, m, typed)
-	return d.Key, err
+	if a.Coop.IsPhone(key) && !slices.Contains(a.State.People.Tellers, key) {
+		computers := a.Computers(m)
+		if len(computers) == 0 {
+			return key, reason.New("teller/only-phone", m.ID)
+		}
+		key = computers[0]
+	}
+	if a.Abandoned(key) {
+		return key, a.askWhichComputer(m, key)
+	}
+	return key, nil
+}
+
+// askWhichComputer returns the error for a NAME whose usual device may be lost.
+func (a *Author) askWhichComputer(m member.Member, usual record.Key) error {
+	return reason.New("seat/which", m.ID, usual, a.LastSeen(usual), desk.TypedSeat(a.State, usual))
 }
 
 func personChoices(d *desk.Desk, keep func(member.Member) bool) (choices []Choice) {

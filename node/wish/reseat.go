@@ -39,6 +39,8 @@ type ReplaceTellers struct {
 	Force   bool     `json:"force,omitempty"` // proceed even if the tellers are reachable
 	// proceed even if this node has signed a different change, which will never be completed
 	Again bool `json:"again,omitempty"`
+	// the recovery phrase; needed only on a computer that is not confirmed and does not store it
+	Words string `json:"words,omitempty"`
 }
 
 // Terms returns the re-seating to sign.
@@ -46,8 +48,21 @@ func (w ReplaceTellers) Terms(a *Author) (member.Reseat, error) {
 	if !w.Force && a.Reachable() {
 		return member.Reseat{}, reason.New("reseat/not-needed")
 	}
-	keys, err := a.Seats(w.Tellers)
+	keys, err := a.resolveSeats(w.Tellers, a.findReplacement)
 	return member.Reseat{After: a.State.Last, Replaces: a.State.Reseated, Tellers: keys}, err
+}
+
+// findReplacement is stricter than [Author.findSeat], because only another forced change could correct a wrong guess.
+// It accepts a phone if that is what the node advises.
+func (a *Author) findReplacement(m member.Member) (record.Key, error) {
+	key, err := a.findSeat(m)
+	switch {
+	case reason.Is(err, "teller/only-phone") && slices.Equal(a.AdvisedReplacement(), []record.Key{key}):
+		return key, nil
+	case err == nil && a.Superseded(key):
+		return key, a.askWhichComputer(m, key)
+	}
+	return key, err
 }
 
 // Signs reports that starting a re-seating always signs it.
@@ -62,6 +77,8 @@ type SignReseat struct {
 	Look  bool   `json:"look,omitempty"`  // only describe the change, without signing
 	// do not write the record while a member has not signed. Signing again without this writes it
 	Collect bool `json:"collect,omitempty"`
+	// the recovery phrase; needed only on a computer that is not confirmed and does not store it
+	Words string `json:"words,omitempty"`
 }
 
 // Terms returns the re-seating in w.File.

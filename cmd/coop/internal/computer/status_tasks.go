@@ -37,11 +37,15 @@ var basicTasks = shared.TaskFormats{
 	desk.TaskReversal: {ListAll: "coop tellers reversals", Command: func(api.Status, api.Task) string {
 		return "coop tellers reversals"
 	}},
-	desk.TaskMoreTellers:  {Command: func(_ api.Status, task api.Task) string { return task.What.Hint }},
-	desk.TaskSyncFromHome: {Command: func(api.Status, api.Task) string { return "coop up --from-home" }},
-	desk.TaskPayAgain:     {Command: repeatPaymentCommand("pay")},
-	desk.TaskRequestAgain: {Command: repeatPaymentCommand("request")},
-	desk.TaskRedo:         {Command: func(api.Status, api.Task) string { return "coop problems" }},
+	desk.TaskMoreTellers:     {Command: commandInHint},
+	desk.TaskMoveSeat:        {Label: cli.Msg("device"), Command: commandInHint},
+	desk.TaskDeletePhrase:    {Command: func(api.Status, api.Task) string { return "coop words forget" }},
+	desk.TaskUpdate:          {Command: func(api.Status, api.Task) string { return "coop --version" }},
+	desk.TaskSignReplacement: {Command: func(api.Status, api.Task) string { return "coop tellers sign FILE" }},
+	desk.TaskSyncFromHome:    {Command: func(api.Status, api.Task) string { return "coop up --from-home" }},
+	desk.TaskPayAgain:        {Command: repeatPaymentCommand("pay")},
+	desk.TaskRequestAgain:    {Command: repeatPaymentCommand("request")},
+	desk.TaskRedo:            {Command: func(api.Status, api.Task) string { return "coop problems" }},
 	desk.TaskPayExpense: {Label: cli.Msg("to pay"), Command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger instalment %s --line %d", task.Budget.Proposal.Short(), task.Budget.Line)
 	}},
@@ -59,6 +63,8 @@ var basicTasks = shared.TaskFormats{
 		return command
 	}},
 }
+
+func commandInHint(_ api.Status, task api.Task) string { return task.What.Hint }
 
 func repeatPaymentCommand(verb string) func(api.Status, api.Task) string {
 	return func(_ api.Status, task api.Task) string {

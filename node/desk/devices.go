@@ -1,0 +1,87 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/sync/replica"
+)
+
+// The tasks of changing computers.
+const (
+	TaskMoveSeat        TaskKind = "move-seat"        // move the teller role to the user's new computer
+	TaskSignReplacement TaskKind = "sign-replacement" // help a teller who seems to have lost their computer
+	TaskDeletePhrase    TaskKind = "delete-phrase"    // delete a recovery phrase that was typed into a command
+)
+
+// deviceSubject is the [subject] of adding and replacing the user's devices.
+type deviceSubject struct{ noSubject }
+
+func (deviceSubject) taskSources() []taskSource {
+	return []taskSource{
+		{TaskMoveSeat, (*Desk).moveSeatTasks}, {TaskSignReplacement, (*Desk).signReplacementTasks},
+		{TaskDeletePhrase, (*Desk).deletePhraseTasks},
+	}
+}
+
+// readNews tells the user that a device was added to their account.
+func (deviceSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != member.KindDeviceAdd || r.own != nil || n.by != r.Me.ID {
+		return
+	}
+	card, err := member.ParseDeviceCard(r.Load(ref).Body)
+	if _, rejected := r.State.Problem(n.ID); err == nil && !rejected {
+		r.notify(n, WhyYours, r.Me.ID, reason.New("news/device-added", card.Name))
+	}
+}
+
+// Restored reports whether this device was set up from the recovery phrase or a backup in place of another, which is
+// probably lost. It is false for a device that the user chose to add.
+func (d *Desk) Restored() bool { return d.AddedItself() && !d.Origin.Added }
+
+// addedItself reports whether a device has signed the record that added it.
+func (d *Desk) addedItself(device record.Key) bool {
+	h := d.Coop.History()
+	ref, held := h.IntroducedBy(device)
+	return held && h.At(ref).Kind == member.KindDeviceAdd && h.At(ref).Device == device
+}
+
+// HasTypedPhrase reports whether this device stores a recovery phrase that the user typed in, and so has elsewhere.
+func (d *Desk) HasTypedPhrase() bool { return d.Words && (d.Origin.PhraseOnLoan || d.AddedItself()) }
+
+// NeedsPhrase reports whether this device may still need the recovery phrase. Until it is confirmed, only the root key
+// can sign a replacement of the tellers. Records that are still arriving may be sealed to that key alone.
+func (d *Desk) NeedsPhrase() bool {
+	receiving := slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live && p.Left > 0 })
+	return d.State == nil || !d.State.Minuted.People.Devices.Has(d.Device) || receiving
+}
+
+func (d *Desk) deletePhraseTasks() (list TaskList) {
+	if d.HasTypedPhrase() && !d.Origin.PhraseOnLoan && !d.NeedsPhrase() {
+		list.add(Task{What: reason.New("task/delete-phrase"), Dismiss: dismissKey(TaskDeletePhrase, d.Device)})
+	}
+	return list
+}
+
+// deviceName returns the name that a device's owner gave it.
+func (d *Desk) deviceName(key record.Key) string {
+	device, _ := d.State.People.Devices.Get(key)
+	return device.Name
+}
+
+// LastSeen says when a device was last heard from.
+func (d *Desk) LastSeen(device record.Key) *reason.Reason {
+	switch heard := d.HeardFrom(device); {
+	case device == d.Device:
+		return reason.New("seen/here")
+	case d.Reached(device):
+		return reason.New("seen/now")
+	case heard.IsZero():
+		return reason.New("seen/never")
+	default:
+		return reason.New("seen/at", heard)
+	}
+}
