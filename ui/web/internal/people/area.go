@@ -15,7 +15,7 @@ var templates embed.FS
 // Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
-		peopleSubject, joiningSubject, moveinSubject, helperSubject, classSubject, sealedSubject,
+		peopleSubject, joiningSubject, moveinSubject, helperSubject, classSubject, sealedSubject, programSubject,
 	},
 	Uses:      []*kit.Area{shared.Area},
 	Templates: templates,

@@ -23,14 +23,17 @@ const (
 // downloads is the download page. It belongs to no co-op, so all accounts on this computer share it.
 var downloads handout.Server
 
+// handOn gives a page what the forms that pass on the program need.
+type handOn struct{}
+
 // Programs returns what this computer can hand on. Templates call it, so the disk is read outside the event loop.
-func (invitationsPage) Programs() (handout.Programs, error) { return findPrograms() }
+func (handOn) Programs() (handout.Programs, error) { return findPrograms() }
 
 // Drives returns the drives to suggest.
-func (invitationsPage) Drives() []string { return handout.Drives() }
+func (handOn) Drives() []string { return handout.Drives() }
 
 // Downloads returns the status of the download page.
-func (invitationsPage) Downloads() handout.Status { return downloads.Status() }
+func (handOn) Downloads() handout.Status { return downloads.Status() }
 
 func findPrograms() (handout.Programs, error) {
 	executable, err := os.Executable()
@@ -46,18 +49,23 @@ func programsToHandOn(v *kit.Visit) (handout.Programs, error) {
 	return findPrograms()
 }
 
-// writeDrive puts the programs, the posted invitation and instructions on a drive.
+// writeDrive puts the programs and instructions on a drive, and the posted invitation if there is one.
 func writeDrive(v *kit.Visit) (string, error) {
 	programs, err := programsToHandOn(v)
 	if err != nil {
 		return "", err
 	}
-	invite, err := member.ParseInvite(v.Typed("code"))
-	if err != nil {
-		return "", err
+	texts := map[string]string{}
+	if code := v.Typed("code"); code != "" {
+		invite, err := member.ParseInvite(code)
+		if err != nil {
+			return "", err
+		}
+		texts[invitationFile] = invite.String() + "\n"
 	}
 	err = programs.WriteDrive(v.Typed("drive"), func(onDrive handout.Programs) map[string]string {
-		return map[string]string{invitationFile: invite.String() + "\n", instructionsFile: instructions(v, onDrive)}
+		texts[instructionsFile] = instructions(v, onDrive, texts[invitationFile] != "")
+		return texts
 	})
 	if err == nil {
 		v.SetConfirmation(v.Say("The drive is ready. Eject it, and ask them to open {0} on it.", instructionsFile))
@@ -65,18 +73,22 @@ func writeDrive(v *kit.Visit) (string, error) {
 	return kit.ShowAgain, err
 }
 
-// instructions returns the three steps for whoever gets the drive.
-func instructions(v *kit.Visit, programs handout.Programs) string {
+// instructions returns the three steps for whoever gets the drive: to join if they are invited, or else to update.
+func instructions(v *kit.Visit, programs handout.Programs, invited bool) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "1. %s\n\n", v.Language.Say(
 		"Copy the folder {0} to your home folder. In the copy, unpack the file for your computer:", handout.Folder))
 	for _, p := range programs {
 		fmt.Fprintf(&b, "   %s: %s\n", p.System, p.Name)
 	}
+	last := v.Language.Say("If you already use Coop, the newer version takes over and your data stays as it is. " +
+		"You don’t need to join again. If you are new, ask a member for an invitation.")
+	if invited {
+		last = v.Language.Say("Coop opens in your browser. Paste the text of {0} under “{1}”.",
+			invitationFile, v.Language.Say("Join a co-op"))
+	}
 	fmt.Fprintf(&b, "\n2. %s\n\n3. %s\n",
-		v.Language.Say("Open the unpacked program. It is not signed, so your system may ask you to allow it."),
-		v.Language.Say("Coop opens in your browser. Paste the text of {0} under “{1}”.",
-			invitationFile, v.Language.Say("Join a co-op")))
+		v.Language.Say("Open the unpacked program. It is not signed, so your system may ask you to allow it."), last)
 	if missing := programs.Missing(); missing != "" {
 		fmt.Fprintf(&b, "\n%s\n", v.Language.Say("Not included: {0}. Ask a member who uses that system for a copy. "+
 			"If there is none, someone has to build it from Coop’s source code.", missing))

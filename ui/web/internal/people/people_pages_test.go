@@ -13,7 +13,7 @@ func peoplePages(t *testing.T, ctx context.Context) {
 	e := webtest.NewEveryday(t, ctx)
 	webtest.CheckPages(t, ctx, e.Ana, map[string]string{
 		"people": "/people", "person": "/people/" + webtest.IDOf(e.Bo), "register": "/people/register", "invites": "/invites",
-		"invitation": "/invites with uses=1", "trouble": "/trouble", "me": "/people/" + webtest.IDOf(e.Ana.House),
+		"invitation": "/invites with uses=1", "trouble": "/trouble", "program": "/program", "me": "/people/" + webtest.IDOf(e.Ana.House),
 	})
 
 	_, _, others := nodetest.Willow(t, false, "Bo")

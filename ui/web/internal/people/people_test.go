@@ -398,7 +398,7 @@ func TestOnlyWorkingInvitationForms(t *testing.T) {
 	if strings.Contains(page, `name="device"`) {
 		t.Error("a device invitation is offered, although it needs the recovery phrase on this computer")
 	}
-	webtest.WantText(t, b.Post("/invites", "who", webtest.FieldValue(t, page, "who")), "Invitation for your other computer",
+	webtest.WantText(t, b.Post("/invites", "who", webtest.FieldValue(t, page, "who"), "with-phrase", "1"), "Add a device",
 		"You will also need your recovery phrase.")
 }
 

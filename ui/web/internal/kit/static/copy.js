@@ -7,7 +7,8 @@ const offer = (selector, supported, action) => {
 }
 
 const code = document.querySelector('#invitation [name=code]')?.value
-const shared = document.querySelector('#invitation')?.dataset.link || code
+const shared = document.querySelector('#invitation')?.dataset.link || code ||
+  document.querySelector('[data-copy]')?.dataset.copy
 
 offer('[data-print-sheet]', true, () => print())
 
@@ -18,7 +19,7 @@ offer('[data-copy]', navigator.clipboard, async () => {
     status.textContent = status.dataset.done
   } catch {
     status.textContent = status.dataset.failed
-    document.querySelector('#code-text').open = true
+    document.querySelector('#code-text')?.setAttribute('open', '')
   }
 })
 

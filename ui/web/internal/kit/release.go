@@ -1,0 +1,6 @@
+package kit
+
+import "coop/internal/product"
+
+// Release returns the release of this program.
+func (Frame) Release() string { return product.Release }
