@@ -50,7 +50,7 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	p.launch("")
 	p.press("Join a co-op")
 	p.tap("Use the camera")
-	p.await("Add this phone to Willow")
+	p.await("Add a device to Willow")
 	p.screenshot("second-device")
 	p.press("Add this phone")
 	p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)

@@ -17,7 +17,7 @@ var templates embed.FS
 // Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
-		settingsSubject, hostingSubject, reminderSubject, startSubject, accountSubject,
+		settingsSubject, deviceSubject, hostingSubject, reminderSubject, startSubject, accountSubject,
 	},
 	Uses:      []*kit.Area{shared.Area, people.Area},
 	Templates: templates,

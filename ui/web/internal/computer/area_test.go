@@ -18,6 +18,7 @@ func TestPages(t *testing.T) {
 		"phone":     phonePages,
 		"reminders": reminderPages,
 		"reversals": reversalPages,
+		"seat":      seatPages,
 		"settings":  settingsPages,
 	})
 }
@@ -25,6 +26,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, computer.Area,
-		settingsForms, hostingForms, reversalForms,
+		settingsForms, hostingForms, reversalForms, seatForms,
 	)
 }

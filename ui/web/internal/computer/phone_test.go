@@ -121,8 +121,8 @@ func TestPosterLeadsToTheApp(t *testing.T) {
 	}
 
 	device := a.Post("/invites", "device", "1")
-	webtest.WantText(t, device, "Invitation for your phone or other computer", appAddress+"#"+webtest.FieldValue(t, device, "code"))
-	webtest.WantText(t, phone.UploadCode("/join", qrCodeOf(t, device), http.StatusOK), "Add this phone to Willow Street")
+	webtest.WantText(t, device, "Add a device", appAddress+"#"+webtest.FieldValue(t, device, "code"))
+	webtest.WantText(t, phone.UploadCode("/join", qrCodeOf(t, device), http.StatusOK), "Add a device to Willow Street")
 
 	// A member's phone takes the poster as directions.
 	b := onPhone(t, bo)

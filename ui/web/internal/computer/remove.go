@@ -28,12 +28,20 @@ func showRemoveCoop(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "remove", Title: "Remove from this computer", Data: d}, err
 }
 
-// removeCoop deletes the data folder. Like [stopNode], it writes the last page itself.
+// removeCoop deletes the data folder. Like [stopNode], it writes the last page itself. After a cancelled
+// request, that leads to the welcome page of a free folder, which has to run before this one stops.
 func removeCoop(v *kit.Visit) (string, error) {
 	q := api.RemoveQ{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
 	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
+	var welcome string
+	if host, err := hostOf(v); err == nil && v.Typed("start-again") != "" {
+		welcome, _ = host.Open(ctx, "", "") // without it, the last page says to open Coop again
+	}
 	if _, err := api.Ask(ctx, v.Backend.Client, api.RemoveR, q); err != nil {
 		return "", err
+	}
+	if welcome != "" {
+		return forwardTo(v, welcome), nil
 	}
 	v.Server.WritePage(v.Writer, http.StatusOK, "removed",
 		v.NewFrame(v.Language.Say("Removed from this computer"), api.Status{}))

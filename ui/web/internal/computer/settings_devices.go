@@ -15,6 +15,7 @@ type deviceList struct {
 	// Misses is set if confirmations have stopped for lack of the user's teller device. No other device can take
 	// over then, because the handover itself would need confirming.
 	Misses bool
+	Missed string // the name of that device, if no other teller is missing
 
 	HasTeller  bool // whether one of the devices is a teller
 	TellerHere bool // whether this computer is a teller
@@ -39,6 +40,9 @@ func listDevices(v *api.View) (deviceList, error) {
 		Misses: v.Misses(),
 
 		HasTeller: slices.ContainsFunc(own.Devices, func(d api.Device) bool { return d.Teller }),
+	}
+	if missed, ok := v.MissedComputer(); ok {
+		list.Missed = missed.Name
 	}
 	for _, device := range own.Devices {
 		active := device.State == deviceInUse

@@ -82,7 +82,7 @@ func TestLossOfTheOnlyTellerIsExplained(t *testing.T) {
 	desktop.Sleep(time.Minute) // long enough to give up on the laptop
 	a := webtest.OpenAsMember(t, desktop)
 	page := a.Get("/")
-	webtest.WantText(t, page, "2 of the 2 members can sign", "Replace the tellers")
+	webtest.WantText(t, page, "without your old computer", "Move teller role")
 	for i := 0; i < 3 && strings.Contains(page, `name="key"`); i++ { // the checklist would hide the reminder
 		page = a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key"))
 	}
@@ -106,7 +106,7 @@ func TestLoneMemberLearnsHowToStartAgain(t *testing.T) {
 	webtest.WantText(t, a.Get("/settings"), "removing it won’t fix that") // even before the search for it times out
 	desktop.Sleep(time.Minute)
 	a.Server.On(&fakeComputer{})
-	webtest.WantText(t, a.Get("/"), "Continue as a new co-op")
+	webtest.WantText(t, a.Get("/computer/teller"), "Continue as a new co-op")
 	webtest.WantText(t, a.Get("/sync/others"), "coop --home '/a' down", "coop create --from '/a' You will see", "First sync with")
 }
 

@@ -6,27 +6,27 @@ import (
 
 	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
-// MoreTellersPath returns the address to which a [desk.TaskMoreTellers] is posted. It names the devices, so that the
+// MoreTellersPath returns the address to which a task for more tellers is posted. It names the devices, so that the
 // proposal has those that the user saw.
 func (syncPage) MoreTellersPath(t api.Task) string {
 	return "/sync?" + url.Values{"seat": advisedTellers(kit.FindReason(t.What, "tellers/propose"))}.Encode()
 }
 
-// proposeTellers opens the proposal of a [desk.TaskMoreTellers], and leads to its vote.
+// proposeTellers opens a proposal of the tellers that the address names, and leads to its vote.
 func proposeTellers(v *kit.Visit) (string, error) {
 	var w wish.OpenProposal
 	err := v.ReadView(func(at *api.View) error {
 		var seats []string
 		for _, typed := range v.URL.Query()["seat"] {
 			var key record.Key
-			if key.UnmarshalText([]byte(typed)) == nil && at.State.People.Devices.Has(key) {
-				typed = desk.TypedSeat(at.State, key)
+			err := key.UnmarshalText([]byte(typed))
+			if device, known := at.State.People.Devices.Get(key); err == nil && known {
+				typed = seatChoice(device.Member, key)
 			}
 			seats = append(seats, typed)
 		}

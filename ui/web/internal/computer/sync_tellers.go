@@ -3,40 +3,46 @@ package computer
 import (
 	"context"
 	"slices"
+	"strings"
 
+	"coop/crdt/lazy"
+	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
+const replacementPath = "/sync/others"
+
 // replacementPage is the data of the page that replaces lost tellers. Members pass a text from one to the next, and
 // each adds a signature until there are enough.
 type replacementPage struct {
-	Made        *api.ReseatA // the replacement that was just started, signed or reviewed, or nil
-	Signed      bool         // whether the user has just signed Made
-	Advice      *api.Said    // why a replacement is needed, or nil if it is not
-	People      []api.Member // the members who could become tellers
-	advisedKeys []string     // the keys of the devices that Advice recommends
-	Anew        string       // the data folder to found a new co-op from, if too few members are left to sign
-	Completes   bool         // whether Made has enough signatures with the user's, and others could still sign
-	Reverted    bool         // whether this device has seen a reversal
+	replacementForm
+	Made      *api.ReseatA // the replacement that was just started, signed or reviewed, or nil
+	Seats     []seatRow    // the tellers of Made
+	Signed    bool         // whether the user has just signed Made
+	Advice    *api.Said    // why a replacement is needed, or nil if it is not
+	Anew      string       // the data folder to found a new co-op from, if too few members are left to sign
+	Completes bool         // whether Made has enough signatures with the user's, and others could still sign
+	Reverted  bool         // whether this device has seen a reversal
+	OnlySigns bool         // whether the user has come to sign a replacement that someone else has started
 }
 
-// Suggested reports whether the advice recommends one of m's devices.
-func (d replacementPage) Suggested(m api.Member) bool {
-	named := func(device api.Device) bool { return slices.Contains(d.advisedKeys, device.Key.String()) }
-	return slices.ContainsFunc(m.Devices, named)
-}
+// Form returns the data of the form that starts a replacement.
+func (d replacementPage) Form() replacementForm { return d.replacementForm }
 
 // Text returns the text to pass to the next member.
 func (d replacementPage) Text() string { return string(d.Made.File) }
 
 func showReplacement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	var d replacementPage
+	d := replacementPage{OnlySigns: r.Query("sign") != ""}
 	if made, ok := r.Result.(api.ReseatA); ok {
 		d.Made, d.Signed = &made, r.Typed("do") != "look"
 		others := slices.DeleteFunc(slices.Clone(made.Missing), func(w api.Who) bool { return w.ID == v.Me.ID })
 		d.Completes = len(others) > 0 && len(made.Signed)+len(made.Missing)-len(others) >= made.Needs
+		for _, seat := range made.Tellers {
+			d.Seats = append(d.Seats, describeSeat(v, seat.Key))
+		}
 	}
 	if r.Typed("do") == "keep" && replacementText(r) != "" {
 		return kit.Page{Download: &kit.Download{Name: "teller-replacement.txt", Body: []byte(replacementText(r))}}, nil
@@ -50,40 +56,41 @@ func showReplacement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.Reverted = len(reversals.Reversals) > 0
+	var advised []record.Key
 	for _, seat := range reversals.Restore {
-		d.Advice, d.advisedKeys = reversals.Reversals[0].What, append(d.advisedKeys, seat.Key.String())
+		d.Advice = reversals.Reversals[0].What
+		advised = append(advised, seat.Key)
 	}
 	if others := kit.FindReason(tellers.Advice, "reseat/sign-others"); others != nil {
-		d.Advice, d.advisedKeys = tellers.Advice, advisedTellers(others)
+		d.Advice = tellers.Advice
+		advised = nil
+		_ = kit.ConvertArg(others.Args[len(others.Args)-1], &advised) // otherwise nothing is preselected
 	}
+	d.replacementForm = newReplacementForm(v, advised)
 	if kit.FindReason(tellers.Advice, "reseat/too-few-left") != nil ||
 		kit.FindReason(tellers.Advice, "reseat/reach-them") != nil {
 		if c, err := hostOf(r); err == nil {
 			d.Anew = c.Folder()
 		}
 	}
-	members, err := api.MembersR.Whole(v, api.MembersQ{Standing: "member"})
-	d.People = slices.DeleteFunc(members.Members, hasOnlyPhones)
-	return kit.Page{Template: "reseat", Title: "Replace the tellers", Data: d}, err
+	return kit.Page{Template: "reseat", Title: "Replace the tellers", Data: d}, nil
 }
 
-// hasOnlyPhones reports whether m uses a phone and no computer.
-func hasOnlyPhones(m api.Member) bool {
-	uses := func(phone bool) bool {
-		return slices.ContainsFunc(m.Devices, func(d api.Device) bool {
-			return d.State == deviceInUse && d.Phone == phone
-		})
-	}
-	return uses(true) && !uses(false)
-}
+// pastedReplacement matches the text of a replacement, whose lines an email program may have wrapped.
+var pastedReplacement = lazy.Regexp(`coop/1 reseat\s+((?:[A-Za-z0-9+/=]+[ \t]*(?:\n|$))+)`)
 
-// replacementText returns the pasted replacement, with the line endings that it had before the browser changed them.
+// replacementText returns the replacement within the pasted message, or else the whole message.
 func replacementText(v *kit.Visit) string {
-	return kit.NormalizeNewlines(v.PostFormValue("text"))
+	pasted := kit.NormalizeNewlines(v.PostFormValue("text"))
+	found := pastedReplacement().FindStringSubmatch(pasted)
+	if found == nil {
+		return pasted
+	}
+	return "coop/1 reseat\n" + strings.Join(strings.Fields(found[1]), "") + "\n"
 }
 
 func replaceTellers(v *kit.Visit) (string, error) {
-	w := wish.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.Typed("again") != ""}
+	w := wish.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.Typed("again") != "", Words: v.Typed("words")}
 	// Tellers who have come back by undoing a replacement may well be reachable.
 	err := v.ReadView(func(view *api.View) error { w.Force = len(view.UndoneTellers()) > 0; return nil })
 	if err != nil {
@@ -100,7 +107,7 @@ func reviewReplacement(v *kit.Visit) (string, error) {
 
 func signReplacement(v *kit.Visit) (string, error) {
 	w := wish.SignReseat{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
-		Collect: v.Typed("do") == "collect"}
+		Collect: v.Typed("do") == "collect", Words: v.Typed("words")}
 	return askReplacement(v.IdempotentContext(), v, api.SignReseatR, w)
 }
 

@@ -29,7 +29,7 @@ const (
 // firstRoutes has the destinations that a co-op has under rules version 1.
 var firstRoutes = []string{
 	"/", "/news", "/money/pay", "/money/ask", "/money/statement", "/invites", "/offers/new", "/decisions/new",
-	"/drafts/new", "/settings", "/sync", "/sync/stick", "/computer/lost", "/homes",
+	"/drafts/new", "/settings", "/sync", "/sync/stick", "/computer/lost", "/homes", "/sync/others", "/program",
 }
 
 // FindPages returns the pages and actions that match a search, best first. It includes those of hidden parts.

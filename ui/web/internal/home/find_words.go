@@ -84,6 +84,7 @@ func (f homeHelpers) settings() []destination {
 		},
 		{"/sync", f.Say("Sync"), f.Say("online, offline, connection, internet, shared folder")},
 		{"/sync/stick", f.Say("Sync by USB drive"), ""},
+		{"/sync/others", f.Say("Replace the tellers"), ""},
 		{"/settings/host", f.Say("Always-on node"), f.Say("server, hosting")},
 		{"/computer/past", f.Say("Imported history"), ""},
 		{"/settings#leave", f.Say("Leave the co-op"), f.Say("quit, resign, delete")},
@@ -93,6 +94,7 @@ func (f homeHelpers) settings() []destination {
 	}
 	return append(all, []destination{
 		{"/settings#backup", f.Say("Backup"), f.Say("save, copy, restore")},
+		{"/program", f.Say("Update Coop"), f.Say("version, release, install, program")},
 		{"/homes", f.Say("Switch or add a co-op"), ""},
 	}...)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/computer"
 	"coop/ui/web/internal/kit"
@@ -29,6 +30,11 @@ type dashboardPage struct {
 	Work         *workSummary                 // the user's hours and pay, where work is the main job
 	ShowsBalance bool
 	Words        bool // whether the recovery phrase is stored here and no other copy is known
+	TypedPhrase  bool // whether a typed recovery phrase is stored here, and no task asks to delete it
+	PhraseOnLoan bool // whether Coop will delete it
+
+	OwnTellerAway string // the name of the user's computer, if it is the only teller that the warning misses
+	MovesSeat     bool   // whether a task takes the place of that warning
 }
 
 // homeActions are the actions of the forms on Home.
@@ -73,7 +79,13 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	v.Section(func() { d.Work = summarizeWork(v) })
 	d.ShowsBalance = d.Work == nil || hasMoney(v)
 	_, d.AwaitsLink = v.State.People.Claims(v.Me)
-	d.Words = v.Words && !v.AddedItself()
+	d.Words = v.Words && !v.HasTypedPhrase()
+	d.PhraseOnLoan = v.Origin.PhraseOnLoan
+	d.TypedPhrase = v.HasTypedPhrase() && (d.PhraseOnLoan || v.NeedsPhrase())
+	if missed, ok := v.MissedComputer(); ok {
+		d.OwnTellerAway = missed.Name
+		d.MovesSeat = v.Restored() && v.SeatMove().Step == desk.SeatBlocked
+	}
 	v.Section(func() { d.NewsA, err = latestNews(v) })
 	d.Faces = findFaces(v, d.News)
 	if len(v.Bugs) > warned { // the status has the earlier ones

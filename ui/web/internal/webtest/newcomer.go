@@ -66,7 +66,9 @@ func (b testBeginner) Join(_ context.Context, in start.JoinAs) error {
 func (b testBeginner) Restore(_ context.Context, backup io.Reader, words string) error {
 	file, err := io.ReadAll(backup)
 	if err == nil {
-		b.attach(nodetest.Restore(b.TB, b.street, file, words, "new computer"))
+		restored := nodetest.Restore(b.TB, b.street, file, words, "new computer")
+		start.LoanPhrase(restored.Home)
+		b.attach(restored)
 	}
 	return err
 }

@@ -1,0 +1,35 @@
+package computer
+
+import (
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/people"
+)
+
+// deviceSubject has the page and the tasks of changing computers.
+var deviceSubject = kit.Subject{
+	Name:          "device",
+	Routes:        []kit.Route{{Path: seatMovePath, Show: showSeatMove, Actions: kit.Actions{"": passSeat}}},
+	Tab:           kit.SettingsMenu,
+	NeedsComputer: []string{seatMovePath},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskMoveSeat: {
+				Heading: f.Say("Tellers"), Action: f.Say("Move teller role…"),
+				Path: kit.FixedPath(seatMovePath), First: true,
+			},
+			desk.TaskSignReplacement: {
+				Heading: f.Say("Tellers"), Action: f.Say("Add your signature"),
+				Path: kit.FixedPath(replacementPath + "?sign=1"),
+			},
+			desk.TaskDeletePhrase: {
+				Heading: f.Say("Recovery phrase"), Action: f.Say("Delete it here…"),
+				Path: kit.FixedPath("/words/check"),
+			},
+			desk.TaskUpdate: {
+				Heading: f.Say("Update Coop"), Action: f.Say("How to update"),
+				Path: kit.FixedPath(people.ProgramPath),
+			},
+		}
+	},
+}

@@ -1,0 +1,113 @@
+package computer
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// seatMovePath is the page that takes a teller's role to their new computer, one [desk.SeatStep] at a time.
+const seatMovePath = "/computer/teller"
+
+// seatRow is a device that is or could be a teller.
+type seatRow struct {
+	api.Seat
+	Seen    *api.Said // when it was last heard from
+	Advised bool
+}
+
+// Choice returns the form value that names exactly this device.
+func (r seatRow) Choice() string { return seatChoice(r.Member.ID, r.Key) }
+
+// seatChoice names a teller by IDs, so that no later change can make it stand for another device.
+func seatChoice(owner record.ID, device record.Key) string {
+	return owner.String() + "/" + device.String()
+}
+
+func describeSeat(v *api.View, key record.Key) seatRow {
+	seat, seen := v.DescribeSeat(key)
+	return seatRow{Seat: seat, Seen: seen}
+}
+
+func describeSeats(v *api.View, keys []record.Key) (rows []seatRow) {
+	for _, key := range keys {
+		rows = append(rows, describeSeat(v, key))
+	}
+	return rows
+}
+
+// seatMovePage is the data of the page at [seatMovePath].
+type seatMovePage struct {
+	Step        desk.SeatStep // empty if there is nothing to move
+	From, To    seatRow
+	Tellers     []seatRow // those to propose or, if there is nothing to move, the current ones
+	Restored    bool      // see [desk.Desk.Restored]
+	FromRemoved bool      // whether the user has removed the old computer
+	AsksPhrase  bool      // whether passing the role takes a recovery phrase that is not stored here
+	VoteOpen    bool      // whether the members are voting on the tellers
+
+	Replacement replacementForm // for [desk.SeatBlocked]
+	Obstacle    *api.Said       // why the members cannot sign a replacement, or nil
+}
+
+// ProposalPath returns the address to which the proposal of d.Tellers is posted.
+func (d seatMovePage) ProposalPath() string {
+	query := url.Values{}
+	for _, teller := range d.Tellers {
+		query.Add("seat", teller.Key.String())
+	}
+	return "/sync?" + query.Encode()
+}
+
+func showSeatMove(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	move := v.SeatMove()
+	d := seatMovePage{Step: move.Step, Tellers: describeSeats(v, v.State.Minuted.People.Tellers)}
+	if move.Step != "" {
+		d.From, d.To = describeSeat(v, move.From), describeSeat(v, move.To)
+		d.Restored = v.Restored()
+		d.FromRemoved = !v.State.People.Stands(move.From)
+		d.AsksPhrase = move.From != v.Device && !v.Words
+	}
+	switch move.Step {
+	case desk.SeatPropose:
+		d.Tellers = describeSeats(v, move.Tellers)
+		d.VoteOpen = move.UnderVote
+	case desk.SeatBlocked:
+		d.Replacement = newReplacementForm(v, v.AdvisedReplacement())
+		if advice := v.ReplacementAdvice(); advice.Code != "reseat/sign-others" {
+			d.Obstacle = &v.Error(advice).Said
+		}
+	}
+	return kit.Page{Template: "seat", Title: "Move your teller role", Data: d, Live: "move"}, nil
+}
+
+func passSeat(v *kit.Visit) (string, error) {
+	_, err := v.Do(wish.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
+	return "", err
+}
+
+// replacementForm is the data of the form that starts a replacement of the tellers.
+type replacementForm struct {
+	Candidates []seatRow
+	AsksPhrase bool // whether signing takes a recovery phrase that is not stored here
+}
+
+func newReplacementForm(v *api.View, advised []record.Key) replacementForm {
+	form := replacementForm{
+		Candidates: describeSeats(v, v.ReplacementCandidates(advised)),
+		AsksPhrase: !v.Words && !v.State.Minuted.People.Devices.Has(v.Device),
+	}
+	for i, row := range form.Candidates {
+		form.Candidates[i].Advised = slices.Contains(advised, row.Key)
+	}
+	slices.SortStableFunc(form.Candidates, func(a, b seatRow) int {
+		return strings.Compare(a.Member.Name, b.Member.Name)
+	})
+	return form
+}
