@@ -59,6 +59,7 @@ func (n *Node) localStatus() desk.Here {
 	h.AppDiffers, h.HostHealth = n.events.appDiffers, n.events.hostHealth
 	h.ByFile, h.LockedOut = n.files.last, n.files.lockedOutAt > 0 && n.files.lockedOutAt == n.coop.History().Len()
 	h.Seat = n.seat
+	h.Origin = n.cfg.Home.Origin()
 	n.Attention.Lay(&h)
 	n.tellers.lay(&h)
 	n.contacts.lay(&h, n.cfg.Now())

@@ -532,11 +532,11 @@ func (p *guideUsers) changeSettings() {
 	p.step("Under **Devices**, select **Add a device** to use your account on a second computer.")
 	p.bo.press("Devices")
 	p.bo.press("Add a device")
-	p.bo.wantText("Invitation for your other computer", "It works once.")
+	p.bo.wantText("Add a device", "It works once.")
 	p.ana.press("Settings") // her recovery phrase is only on paper
 	p.ana.press("Devices")
 	p.ana.press("Add a device")
-	p.ana.wantText("Invitation for your other computer", "You will also need your recovery phrase.")
+	p.ana.wantText("Add a device", "You will also need your recovery phrase.")
 	p.step("Under **Your co-ops**, select **Switch or add a co-op**, then **Add a co-op or person**, " +
 		"for a second co-op or for someone who shares your computer.")
 	p.bo.press("Settings")

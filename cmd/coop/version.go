@@ -1,12 +1,16 @@
 package main
 
-import "runtime/debug"
+import (
+	"runtime/debug"
+
+	"coop/internal/product"
+)
 
 // version identifies the build, usually by its commit. The Makefile sets it at link time.
 var version string
 
-// releaseName is the release that this source belongs to. The changelog's first section has the same name.
-const releaseName = "0.9"
+// releaseName is the release that this source belongs to.
+const releaseName = product.Release
 
 // lastRelease is the commit of the latest release that this source includes, which is 0.8.
 const lastRelease = "97b918f"

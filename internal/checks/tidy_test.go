@@ -223,6 +223,7 @@ var layers = map[string][]string{
 	"internal/alphabet":      {},
 	"internal/iso4217":       {},
 	"internal/scale":         {"crdt/lazy", "crdt/order"},
+	"internal/product":       {},
 	"internal/parse":         {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
 
 	"node/cacher/internal/heaplimit": {},
@@ -278,7 +279,7 @@ var layers = map[string][]string{
 // commonValues lists the packages that only define values, or read them from the state.
 var commonValues = []string{
 	"internal/alphabet", "internal/edition", "internal/health", "internal/iso4217", "internal/outside", "internal/parse",
-	"internal/reach", "internal/scale", "internal/thread", "internal/conflict",
+	"internal/reach", "internal/scale", "internal/thread", "internal/conflict", "internal/product",
 }
 
 // commandArea returns what every area of commands may import, and more.

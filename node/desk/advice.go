@@ -99,7 +99,7 @@ func (d *Desk) Misses() bool {
 }
 
 // lostOwnTeller is like [Desk.Misses], but only after a recovery. Otherwise that device is probably just turned off.
-func (d *Desk) lostOwnTeller() bool { return d.Misses() && d.AddedItself() }
+func (d *Desk) lostOwnTeller() bool { return d.Misses() && d.Restored() }
 
 // replaceTellers says how to replace tellers that may be lost: by a forced change of tellers or, if too few voters are
 // left to sign one, by founding a successor co-op. The argument lists the unreachable teller devices.
@@ -111,9 +111,7 @@ func (d *Desk) replaceTellers(away []record.Key) *reason.Reason {
 	if left := len(voters) - len(lost); left < needs {
 		return reason.New("reseat/too-few-left", needs, len(voters), lost, left)
 	}
-	seats := d.Suggest(func(o member.Device) bool {
-		return !slices.Contains(away, o.Key) && minuted.CheckTellers([]record.Key{o.Key}) == nil
-	})
+	seats := d.suggestReplacement(away)
 	if seats == nil {
 		return reason.New("reseat/reach-them")
 	}

@@ -11,6 +11,8 @@ import (
 	"coop/internal/health"
 	"coop/internal/reach"
 	"coop/sync/replica"
+
+	"coop/node/keys"
 )
 
 // Here is the local state of a node, which is not derived from the co-op's records.
@@ -67,6 +69,8 @@ type Here struct {
 
 	Seen    Seen     // how far the user has read the notifications
 	Threads []Thread // the user's notification settings, sorted by ID
+
+	Origin keys.Origin // how this device was set up
 
 	ReadMarks []ReadMark // the most recently read conversation comes last
 

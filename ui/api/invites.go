@@ -42,6 +42,8 @@ type (
 		Asks   bool   `json:"asks,omitempty"`   // whether a sponsor must approve each join request
 		Device bool   `json:"device,omitempty"` // make it for another computer of the user's
 		Of     string `json:"of,omitempty"`     // make it for this member, who has lost their keys
+		// make it for another device of the user's, on which they will enter their recovery phrase
+		WithPhrase bool `json:"with_phrase,omitempty"`
 	}
 
 	// InviteA holds a new invitation code.
@@ -95,6 +97,8 @@ func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error)
 	var made node.Invited
 	lasts := time.Duration(q.Hours) * time.Hour
 	switch {
+	case q.WithPhrase:
+		made, err = s.node.InviteWithPhrase(ctx, lasts)
 	case q.Of != "" || q.Device:
 		made, err = s.node.InviteOne(ctx, lasts, q.Of)
 	default:

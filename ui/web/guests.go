@@ -45,4 +45,5 @@ var guestPages = []string{
 	"/settings", "/computer", "/settings/host", "/settings/reminders", "/words", "/words/check", "/words/spare",
 	"/computer/guard", "/computer/lost", "/wait", "/remove", "/sync", "/sync/connect", "/sync/stick", "/sync/pictures",
 	"/sync/others", "/sync/reversals", "/homes", "/sample", "/welcome", "/found", "/join", "/restore",
+	"/computer/teller", "/program",
 }

@@ -93,6 +93,9 @@ func (s *setup) Join(ctx context.Context, in start.JoinAs) error {
 func (s *setup) Restore(ctx context.Context, from io.Reader, words string) error {
 	return s.complete(ctx, func() error {
 		_, err := start.Restore(s.home, from, words, "")
+		if err == nil {
+			start.LoanPhrase(s.home)
+		}
 		return err
 	})
 }

@@ -100,6 +100,10 @@ func initialDir(t *cli.Terminal) (string, error) {
 		return start.CurrentDir(dir), err
 	}
 	h := t.Host()
+	if dir, ok := h.DirOfInvite(t.OpenedInvite); ok {
+		t.OpenedInvite = ""
+		return dir, nil
+	}
 	switch dirs := h.Dirs(); {
 	case len(dirs) == 0 || t.OpenedInvite != "":
 		return h.FreeDir()

@@ -432,6 +432,7 @@ func printUpgrade(t *cli.Terminal, u *api.Upgrade) {
 	for _, warning := range u.Warnings {
 		t.PrintFields("warning", warning.Text)
 	}
+	t.PrintFields("warning", cli.FormatMessage(u.LockedOut))
 }
 
 // printVotes prints one line for each vote.

@@ -18,6 +18,8 @@ type settingsPage struct {
 	Open       openItems
 	NeedsTrust bool    // whether the data folder looks copied, so that nothing is signed until the user confirms it
 	Startup    *Habits // nil if the server has no [Host]
+
+	TypedPhrase bool // whether the stored recovery phrase is one that the user typed in
 }
 
 func showSettings(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -25,6 +27,7 @@ func showSettings(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if r.Server.OnPhone() && d.NeedsTrust {
 		d.NeedsTrust = v.Broken.Code != kit.StartCheck
 	}
+	d.TypedPhrase = v.HasTypedPhrase()
 	if d.Devices, err = listDevices(v); err != nil {
 		return out, err
 	}

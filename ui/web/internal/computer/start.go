@@ -79,6 +79,8 @@ type joinPage struct {
 	Invite *member.Invite // nil until a valid code has been entered
 	Back   bool           // whether the user chose to restore access
 
+	Account *Home // an account on this computer in a co-op of the invitation's name, or nil
+
 	now time.Time
 }
 
@@ -102,6 +104,7 @@ func offeredCode(v *kit.Visit) joinPage {
 		i, err := member.ParseInvite(d.Code)
 		if err == nil {
 			d.Invite = &i
+			d.Account = accountIn(v, i.CoopName)
 		} else if v.Err == nil {
 			v.Err = v.LocalizeError(err)
 		}
@@ -132,7 +135,7 @@ func joinCoop(v *kit.Visit) (string, error) {
 	}
 	err := (*v.Server.Beginner.Load()).Join(v.Context(), start.JoinAs{
 		Code: pastedCode(v), As: v.Typed("as"), Words: v.Typed("words"), Kept: v.Typed("kept"),
-		Spare: v.Typed("spare"), Device: device,
+		Spare: v.Typed("spare"), Device: device, PhraseOnLoan: true,
 	})
 	if err != nil {
 		return "", err

@@ -19,6 +19,7 @@ import (
 // invitationsPage is the data of the page that creates and lists invitations.
 type invitationsPage struct {
 	requestList
+	handOn
 	Code         *invitationCode // the invitation that was just created, or nil
 	Open         []api.Invite
 	Admins       []api.Who    // the people who may invite
@@ -131,6 +132,7 @@ func readInvitation(v kit.Translator, view *api.View, code string) (*invitationC
 // createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
 func createInvitation(v *kit.Visit) (string, error) {
 	q := api.InviteQ{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
+	q.WithPhrase = v.Typed("with-phrase") != ""
 	if !q.Device && q.Of == "" {
 		var err error
 		if q.Uses, err = typedCount(v, "uses", 1); err != nil {
