@@ -47,7 +47,7 @@ func newAppBuild(effort site.Effort) (b appBuild) {
 			return os.ReadFile(*programPath)
 		}
 		// Listing the sources makes Go's test cache depend on the files that only the app is built from.
-		for _, dir := range []string{"cmd/phone", "crdt", "node", "sync", "ui"} {
+		for _, dir := range []string{"cmd/phone", "crdt", "docs", "node", "sync", "ui"} {
 			_ = filepath.WalkDir(filepath.Join(moduleRoot, dir), func(string, fs.DirEntry, error) error { return nil })
 		}
 		return effort.Compile(moduleRoot, "test")

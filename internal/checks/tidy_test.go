@@ -137,6 +137,8 @@ var layers = map[string][]string{
 	"ui/api/internal/mdfile":          {"crdt/text"},
 	"ui/api/internal/zipfile":         {},
 	"ui/api":                          {"ui/api/internal/", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
+	"docs":                            {},
+	"ui/internal/help":                {"docs", "ui/internal/markdown"},
 	"ui/internal/markdown":            {"crdt/lazy"},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/sheet", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
@@ -203,7 +205,7 @@ var layers = map[string][]string{
 
 	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
 	"ui/web":                   {"crdt/member", "node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/network", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
-	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
+	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/help", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/webtest":  {"crdt/", "internal/lab/browse", "internal/lab/parsetest", "internal/target", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
@@ -213,7 +215,7 @@ var layers = map[string][]string{
 	"ui/web/internal/people":   pageArea("node/charset", "node/movein", "ui/web/internal/handout"),
 	"ui/web/internal/handout":  {"crdt/reason"},
 	"ui/web/internal/computer": pageArea("node/carry", "node/past", "node/reminder", "node/start", "ui/web/internal/people"),
-	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
+	"ui/web/internal/home":     pageArea("ui/internal/help", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
 
 	"internal/lab/browse":    {},
 	"internal/lab/parsetest": {"crdt/", "node/desk", "node/nodetest", "node/wish", "ui/api", "ui/words"},

@@ -1,0 +1,2 @@
+// Package docs embeds the pages of the manual that the app shows as Help.
+package docs
