@@ -234,7 +234,10 @@ type (
 		Days    int      `json:"days,omitempty"`    // the voting period; 0 uses the default of the bylaws
 	}
 	// DraftsQ requests a page of drafts that have not been proposed.
-	DraftsQ struct{ Page }
+	DraftsQ struct {
+		Page
+		Search string `json:"search,omitempty"` // words that must all occur in the title or text
+	}
 	// DraftsA is a page of drafts.
 	DraftsA struct {
 		Drafts []Draft `json:"drafts"`
@@ -298,8 +301,10 @@ func listDrafts(v *View, q DraftsQ) (out DraftsA, err error) {
 		return out, err
 	}
 	proposed := facts.ProposalsByText(v.Desk)
+	query := listing.NewQuery(q.Search, "")
 	for _, t := range v.State.Texts.All() {
-		if _, gone := proposed[t.ID]; !gone && !v.State.Meetings.Drafts.Has(t.ID) && v.seesText(t.ID) {
+		_, gone := proposed[t.ID]
+		if !gone && !v.State.Meetings.Drafts.Has(t.ID) && v.seesText(t.ID) && query.Finds(t.Title, t.Text) {
 			page.offer(t)
 		}
 	}
