@@ -5,7 +5,7 @@ package web
 // its view sees. Package api screens the answers that such pages use, in guest.go.
 var guestPages = []string{
 	// Home
-	"/", "/find", "/news", "/more", "/manage", "/manage/menus",
+	"/", "/find", "/news", "/more", "/manage", "/manage/menus", "/help", "/help/{guide}", "/help/{guide}/{article}",
 
 	// Listings and deals
 	"/offers", "/offers/new", "/offers/import", "/offers/{id}", "/offers/{id}/edit", "/offers/{id}/history",

@@ -367,7 +367,7 @@ func TestSetupPagesHaveNoUntranslatedText(t *testing.T) {
 // kind. One download of each kind is fetched, but it is not a page.
 func walk(t *testing.T, p *webtest.User, most int, read func(t *testing.T, path, page string) *html.Node) map[string][]string {
 	t.Helper()
-	variable := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*`)
+	variable := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*|^/help/.*`)
 	kindOf := func(path string) string { return variable.ReplaceAllString(path, "*") }
 	seen, downloads, kinds := map[string]bool{}, map[string]bool{}, map[string][]string{}
 	for todo := []string{"/", "/find?q=a", "/computer", "/words", "/sync/others"}; len(todo) > 0; todo = todo[1:] {
@@ -413,7 +413,7 @@ func noEnglish(t *testing.T, path, page string) *html.Node {
 }
 
 // allowedUnbracketed matches what may appear outside brackets: the languages' own names, and single letters.
-var allowedUnbracketed = regexp.MustCompile(`English\s+Deutsch\s+Español|\b\p{L}\b`)
+var allowedUnbracketed = regexp.MustCompile(`Deutsch\s+Español|\b\p{L}\b`)
 
 // isUserText reports whether a CSS class marks user text.
 func isUserText(class string) bool {
@@ -428,6 +428,9 @@ func unbracketed(root *html.Node) string {
 		switch n.Data {
 		case "head", "bdi", "code", "script", "style", "textarea", "option", "datalist":
 			return
+		}
+		if n.Data != "html" && webtest.Attribute(n, "lang") == "en" {
+			return // the language's own name, or the guides, whose pages say that they are in English
 		}
 		if own := strings.Fields(webtest.Attribute(n, "class")); n.Data != "input" && slices.ContainsFunc(own, isUserText) {
 			return

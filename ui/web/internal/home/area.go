@@ -1,5 +1,5 @@
-// Package home has Home, the search, the notifications and the pages that list other pages. They gather things from
-// all areas, so this package may use any of them.
+// Package home has Home, the search, the notifications, Help and the pages that list other pages. They gather things
+// from all areas, so this package may use any of them.
 package home
 
 import (
@@ -23,7 +23,7 @@ var templates embed.FS
 // Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
-		homeSubject, menuSubject,
+		homeSubject, menuSubject, helpSubject,
 	},
 	Uses:      []*kit.Area{shared.Area, market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area},
 	Templates: templates,

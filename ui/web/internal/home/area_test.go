@@ -13,6 +13,7 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryPage(t, home.Area, webtest.PageGroups{
 		"everyday": everydayPages,
+		"help":     helpPages,
 		"menus":    menuPages,
 	})
 }

@@ -1,15 +1,19 @@
 package home
 
 import (
+	"slices"
 	"strings"
 
+	"coop/crdt/listing"
+	"coop/crdt/shelf"
 	"coop/internal/edition"
 	"coop/ui/api"
+	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
-// searchPage shows the people, listings, articles, invoices and proposals that contain all words of a search.
+// searchPage shows the things in the co-op that contain all words of a search, and the guides that match it.
 type searchPage struct {
 	Search     string
 	Corrected  string    // the spelling that was searched because the typed one found nothing
@@ -27,6 +31,10 @@ type searchPage struct {
 
 	Articles     []api.ArticleHit
 	MoreArticles bool
+	ShopItems    []shelf.Item
+	Drafts       api.DraftsA
+
+	Help []help.Hit
 }
 
 // maxResultsPerKind bounds each section of a [searchPage].
@@ -47,11 +55,19 @@ func showSearch(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return out, err
 }
 
+// Definition returns the word of the glossary that was found, if any. It goes above all other results.
+func (p searchPage) Definition() []help.Hit {
+	return slices.DeleteFunc(slices.Clone(p.Help), func(h help.Hit) bool { return h.Guide != "" })
+}
+
+// Sections returns the sections of guides that were found.
+func (p searchPage) Sections() []help.Hit { return p.Help[len(p.Definition()):] }
+
 // HasResults reports whether anything was found.
 func (p searchPage) HasResults() bool {
 	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals)+len(p.Articles)+len(p.Things)+
 		len(p.Attachments.Attachments)+len(p.Entries.Entries)+len(p.Invoices.Invoices)+len(p.Hours.Entries)+
-		len(p.Meetings.Meetings) > 0
+		len(p.Meetings.Meetings)+len(p.ShopItems)+len(p.Drafts.Drafts)+len(p.Help) > 0
 }
 
 func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error) {
@@ -84,6 +100,11 @@ func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error)
 	if p.Meetings, err = api.MeetingsR.Answer(v, api.MeetingsQ{Search: words, Page: page}); err != nil {
 		return err
 	}
+	if p.Drafts, err = api.DraftsR.Answer(v, api.DraftsQ{Search: words, Page: page}); err != nil {
+		return err
+	}
+	p.ShopItems = findShopItems(v, words)
+	p.Help = help.Embedded().Search(words)
 	p.Things = nil
 	for _, t := range v.FindThings(words, maxResultsPerKind) {
 		if t.Kind != "meeting" && r.MayOpenThing(t.Kind) {
@@ -92,4 +113,14 @@ func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error)
 	}
 	p.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
 	return err
+}
+
+func findShopItems(v *api.View, words string) (found []shelf.Item) {
+	query := listing.NewQuery(words, "")
+	for _, item := range v.State.Shop.Items.All() {
+		if len(found) < maxResultsPerKind && query.Finds(item.Name, item.Code) {
+			found = append(found, item)
+		}
+	}
+	return found
 }

@@ -30,6 +30,7 @@ const (
 var firstRoutes = []string{
 	"/", "/news", "/money/pay", "/money/ask", "/money/statement", "/invites", "/offers/new", "/decisions/new",
 	"/drafts/new", "/settings", "/sync", "/sync/stick", "/computer/lost", "/homes", "/sync/others", "/program",
+	"/help",
 }
 
 // FindPages returns the pages and actions that match a search, best first. It includes those of hidden parts.

@@ -23,7 +23,7 @@ func TestSearchFindsPeopleListingsAndProposals(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, a.Get("/find?q=emil"), "People É Émile Member", "Emil and the detectives", "A key for Emile")
 	webtest.WantText(t, a.Get("/find?q=zebra"), "No results.")
-	webtest.WantText(t, a.Get("/find"), "Search for people, listings and decisions.")
+	webtest.WantText(t, a.Get("/find"), "Search the co-op, its pages and the guides.")
 }
 
 // TestSearchWarnsWhileSyncing checks that both search pages warn of missing results only while records are arriving.

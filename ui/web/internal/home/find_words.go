@@ -50,6 +50,7 @@ func (f homeHelpers) actions() []destination {
 func (f homeHelpers) otherPages() []destination {
 	return []destination{
 		{"/", f.Say("Home"), f.Say("start, tasks, to do")},
+		{"/help", f.Say("Help"), f.Say("guide, manual, glossary")},
 		{"/news", f.Say("Notifications"), f.Say("news, activity")},
 		{"/money/statement", f.Say("Account statement"), f.Say("transactions, print, export")},
 		{"/money/unpaid", f.Say("Declined and cancelled payments"), ""},
@@ -87,7 +88,7 @@ func (f homeHelpers) settings() []destination {
 		{"/sync/others", f.Say("Replace the tellers"), ""},
 		{"/settings/host", f.Say("Always-on node"), f.Say("server, hosting")},
 		{"/computer/past", f.Say("Imported history"), ""},
-		{"/settings#leave", f.Say("Leave the co-op"), f.Say("quit, resign, delete")},
+		{"/settings#leave", f.Say("Leave the co-op"), f.Say("resign, end membership, delete")},
 	}
 	if f.Phone {
 		return all
@@ -95,6 +96,7 @@ func (f homeHelpers) settings() []destination {
 	return append(all, []destination{
 		{"/settings#backup", f.Say("Backup"), f.Say("save, copy, restore")},
 		{"/program", f.Say("Update Coop"), f.Say("version, release, install, program")},
+		{"/settings#habits", f.Say("Stop Coop"), f.Say("quit, exit, close the program")},
 		{"/homes", f.Say("Switch or add a co-op"), ""},
 	}...)
 }

@@ -42,7 +42,7 @@ func TestTemplatesChooseMenus(t *testing.T) {
 	} {
 		p, job := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, test.template).Ana), strings.Fields(test.menu)[0]
 		for want, got := range map[string]string{
-			"/ " + job + " /decisions /money /messages /people /manage /settings /more": linksIn(p.Get("/"), "nav", "nav"),
+			"/ " + job + " /decisions /money /messages /people /manage /settings /help /more": linksIn(p.Get("/"), "nav", "nav"),
 
 			test.menu: cmp.Or(linksIn(p.Get(job), "nav", "menu"), job), test.steps: linksIn(p.Get("/"), "ol", "checklist"),
 		} {
@@ -236,7 +236,7 @@ func TestSpendingOnCreditIsNoTopUp(t *testing.T) {
 func TestMoreHasOnlyTheTabsThatDoNotFit(t *testing.T) {
 	page := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, "food").Ana).Get("/more")
 	_, main, _ := strings.Cut(page, "<main")
-	if got := linksIn(main, "div", "narrow"); !strings.HasPrefix(got, "/messages") || strings.Count(main, "<a ") != 4 {
+	if got := linksIn(main, "div", "narrow"); !strings.HasPrefix(got, "/messages") || strings.Count(main, "<a ") != 5 {
 		t.Errorf("More has %d links, which begin with %q", strings.Count(main, "<a "), got)
 	}
 }

@@ -34,7 +34,7 @@ func TestEachTaskCountsOnOneTab(t *testing.T) {
 	page := webtest.OpenAsMember(t, webtest.MemberWithTasks(t)).Get("/")
 	webtest.WantText(t, page, "You have 3 things to do")
 	nav := regexp.MustCompile(`(?s)<nav class="nav".*?</nav>`).FindString(page)
-	if got := strings.TrimSpace(webtest.MainText("<main>" + nav)); got != "Home 2 to do Offers Decisions Money 1 to do Messages People Manage Settings More" {
+	if got := strings.TrimSpace(webtest.MainText("<main>" + nav)); got != "Home 2 to do Offers Decisions Money 1 to do Messages People Manage Settings Help More" {
 		t.Errorf("the tabs are %q", got)
 	}
 }

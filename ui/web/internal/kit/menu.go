@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/ui/api"
+	"coop/ui/internal/help"
 )
 
 // The tabs. A menu has the name of its tab.
@@ -178,6 +179,7 @@ func (f Frame) Navigation() navigation {
 		n.Others = append(n.Others, newTab(ManageTab, "list-checks", f.Say("Manage")))
 	}
 	n.Others = append(n.Others, newTab(SettingsMenu, "settings", f.Say("Settings")))
+	n.Others = append(n.Others, newTab(help.Path, "info", f.Say("Help")))
 	for _, t := range n.Others {
 		n.More.Count, n.UnderMore = n.More.Count+t.Count, n.UnderMore || t.Here
 	}

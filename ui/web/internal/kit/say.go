@@ -13,6 +13,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/ui/api"
+	"coop/ui/internal/help"
 	"coop/ui/internal/markdown"
 	"coop/ui/words"
 )
@@ -32,7 +33,8 @@ func (v Translator) funcs() template.FuncMap {
 		"name": v.name, "names": v.names, "plain": PlainName, "mono": Monogram,
 		"quote": v.Quote, "isolated": Isolated, "brief": ShortenForCard, "prose": markdown.Render,
 		"sentence": v.Sentence, "icon": Icon, "command": command, "asset": assetPath, "link": v.link,
-		"titled": v.titled, "userTitle": v.userTitle,
+		"helpAddress": func(reference string) string { return help.Embedded().Address(reference) },
+		"titled":      v.titled, "userTitle": v.userTitle,
 		"deliveryMark": v.deliveryMark, "waitingMark": v.waitingMark,
 	}
 	maps.Copy(funcs, partialFuncs)
