@@ -11,9 +11,18 @@ import (
 // which nodes sync offline.
 func (n *Node) Courier() courier.Courier {
 	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
-		Recovering: n.recoveringDevices, LockedOut: n.noteLockedOut, Exporting: n.noteExport,
+		Recovering: n.recoveringDevices, LockedOut: n.noteLockedOut, Resume: n.resumeWithoutPeer,
 		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
-		FileRead: func() { n.noteSync(true); n.noteContact(); n.clock.FileRead() }, Resume: n.resumeWithoutPeer,
+		Exporting: func() {
+			n.noteExport()
+			n.noteFileByHand()
+		},
+		FileRead: func() {
+			n.noteSync(true)
+			n.noteFileByHand()
+			n.noteContact()
+			n.clock.FileRead()
+		},
 		Finish: func() { n.clock.Check(); n.replica.Finish(n.cfg.Now(), n.files.last) },
 		Verify: func(ctx context.Context, rs []*record.Record) {
 			n.verifyBallots(ctx, rs, func() bool { return true })
@@ -29,6 +38,7 @@ func (n *Node) UnattendedCourier() courier.Courier {
 	c.Resume = nil
 	c.LockedOut = nil
 	c.FileRead = nil
+	c.Exporting = n.noteExport
 	c.Arrived = func() {
 		n.noteSync(false)
 		n.noteContact()

@@ -3,6 +3,7 @@ package node
 import (
 	"errors"
 
+	"coop/node/desk"
 	"coop/node/store"
 )
 
@@ -22,6 +23,9 @@ type fileSync struct {
 	last bool // whether the last sync was a file that the user imported
 	read bool // whether the user has imported a sync file in this process
 
+	carriage carriage
+	folder   desk.Folder // see [Node.SetFolder]
+
 	lockedOutAt int                // the number of records when a file was last not encrypted for this device, or 0
 	recovering  []recoveringDevice // the latest first
 }
@@ -30,7 +34,20 @@ func loadFileSync(s *store.Store) (fileSync, error) {
 	b, err := s.Small(syncsByFileName)
 	f := fileSync{last: len(b) > 0}
 	_, errLocked := s.ReadSmall(lockedOutName, &f.lockedOutAt)
-	return f, errors.Join(err, errLocked)
+	_, errCarriage := s.ReadSmall(carriageName, &f.carriage)
+	return f, errors.Join(err, errLocked, errCarriage)
+}
+
+// lay copies what is known about sync files into a view that already has [desk.Here.Synced].
+func (f *fileSync) lay(h *desk.Here, records int) {
+	h.ByFile = f.last
+	h.LockedOut = f.lockedOutAt > 0 && f.lockedOutAt == records
+	h.Folder = f.folder
+	c := f.carriage
+	if f.last && c.ByHand == 0 { // an earlier release has read the file
+		c.ByHand = h.Synced.UnixMilli()
+	}
+	h.FilesTravel = c.filesTravel(h.Synced)
 }
 
 // noteLockedOut records that a sync file was not encrypted for this device; see [coop/node/desk.Here.LockedOut].

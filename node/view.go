@@ -57,11 +57,11 @@ func (n *Node) localStatus() desk.Here {
 		Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
 	h.AppDiffers, h.HostHealth = n.events.appDiffers, n.events.hostHealth
-	h.ByFile, h.LockedOut = n.files.last, n.files.lockedOutAt > 0 && n.files.lockedOutAt == n.coop.History().Len()
 	h.Seat = n.seat
 	h.Origin = n.cfg.Home.Origin()
 	n.Attention.Lay(&h)
 	n.tellers.lay(&h)
+	n.files.lay(&h, n.coop.History().Len())
 	n.contacts.lay(&h, n.cfg.Now())
 	h.OftenMet = n.company.oftenMet(n.cfg.Now())
 	if n.replica != nil {

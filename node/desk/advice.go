@@ -36,7 +36,7 @@ func (d *Desk) Advice() *reason.Reason {
 		}
 	}
 	if len(d.State.Pending) > 0 && !d.Reachable() {
-		if !d.lostOwnTeller() && d.Now.Sub(d.pendingSince()) <= awayAfter {
+		if !d.lostOwnTeller() && !d.tellersOverdue() {
 			return nil // a proposal could not be committed either
 		}
 		return d.Stuck()
@@ -77,7 +77,7 @@ func (d *Desk) Stuck() *reason.Reason {
 	if !d.searchedForPeers() || len(d.State.Pending) == 0 || d.Reachable() || !votes {
 		return nil
 	}
-	if !d.lostOwnTeller() && d.awaitsDrive() {
+	if !d.lostOwnTeller() && d.awaitsJourney() {
 		return nil
 	}
 	return reason.New("minutes/out-of-reach", d.unreachableTellers(), d.replaceTellers(d.unreachableTellers()))
@@ -144,10 +144,13 @@ func (d *Desk) pendingSince() time.Time {
 }
 
 // isSilent reports whether another device wrote nothing for silentAfter while tellers did, or while an operation
-// waited.
+// waited. A teller gets longer if journeys are that slow.
 func (d *Desk) isSilent(key record.Key) bool {
 	last := d.Wrote(key)
 	if key == d.Device || d.Now.Sub(last) <= silentAfter {
+		return false
+	}
+	if slices.Contains(d.State.Minuted.People.Tellers, key) && d.Now.Sub(last) <= d.usualConfirmation() {
 		return false
 	}
 	if d.Now.Sub(d.pendingSince()) > silentAfter {

@@ -255,9 +255,9 @@ func TestIndirectlyReachableDeviceIsPreferred(t *testing.T) {
 	}
 }
 
-// TestUnreachableTellersAreReportedAfterADay checks that advice about unreachable tellers is available at once and is
-// shown unasked after a day.
-func TestUnreachableTellersAreReportedAfterADay(t *testing.T) {
+// TestUnreachableTellersAreReportedAfterALongWeekend checks that advice about unreachable tellers is available at once
+// and is shown unasked after four days.
+func TestUnreachableTellersAreReportedAfterALongWeekend(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli", "Fay")
 	bo, chi, houses := others[0], others[1], append([]*nodetest.House{ana}, others...)
@@ -281,15 +281,15 @@ func TestUnreachableTellersAreReportedAfterADay(t *testing.T) {
 		ana.Whose(got.Args[0]) != "Bo Chi" {
 		t.Fatalf("Ana alone is told %v", got)
 	}
-	for _, waits := range []time.Duration{0, 23 * time.Hour} {
+	for _, waits := range []time.Duration{0, 95 * time.Hour} {
 		ana.Sleep(waits)
 		if got := advice(ana); got != nil {
-			t.Errorf("within a day the advice is %v", got)
+			t.Errorf("within four days the advice is %v", got)
 		}
 	}
 	ana.Sleep(2 * time.Hour)
 	if got := advice(ana); got == nil || !got.Equal(*stuck()) {
-		t.Errorf("after a day the advice is %v", got)
+		t.Errorf("after four days the advice is %v", got)
 	}
 	seats := typed(ana, got, "reseat/sign-others", 2)
 	if r, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: seats}); err != nil || len(r.Tellers) != 3 {
@@ -305,6 +305,31 @@ func TestUnreachableTellersAreReportedAfterADay(t *testing.T) {
 	street.Meet(ana, chi)
 	ana.Await("Chi", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
 	silent("Chi is there")
+}
+
+// TestAlarmAllowsForTheUsualWait has the only teller come online once a week, six days after each of Bo's payments.
+func TestAlarmAllowsForTheUsualWait(t *testing.T) {
+	const day = 24 * time.Hour
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	street.Part(ana)
+	bo.Does(wish.Pay{Who: "Ana", Amount: "1"})
+	ana.Sleep(6 * day)
+	bo.Sleep(6 * day)
+	street.Meet(ana, bo)
+	bo.Await("the confirmation", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	street.Part(ana)
+	bo.Await("no peers", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Does(wish.Pay{Who: "Ana", Amount: "2"})
+	for wait, want := range map[time.Duration]bool{6 * day: false, 17 * day: false, 19 * day: true} {
+		got := nodetest.Ask(bo, func(d *desk.Desk) *reason.Reason {
+			d.Now = d.Now.Add(wait)
+			return d.Advice()
+		})
+		if nodetest.Says(got, "minutes/out-of-reach") != want {
+			t.Errorf("after %v the advice is %v", wait, got)
+		}
+	}
 }
 
 // TestOwnerOfLostTellerIsTold checks that someone who lost the only teller device is told so, and not told to contact

@@ -40,7 +40,12 @@ type Here struct {
 	Waits   *reason.Reason // what the join request waits for, as a peer last reported
 	ShutOut *reason.Reason // which peer rejected this node since it was last admitted and why, or nil
 
-	ByFile bool // whether the last sync was by file and not over the network
+	// FilesTravel reports whether this node has lately used sync files that people may have to carry: by hand, or in a
+	// shared folder that it has not seen a program copy.
+	FilesTravel bool
+	Folder      Folder
+
+	ByFile bool // whether the last sync was a file that the user imported; advice uses FilesTravel
 	// whether a sync file was not encrypted for this device, and no record has been added since. Without a network,
 	// that is all that a removed device learns of its removal.
 	LockedOut bool

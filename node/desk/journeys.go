@@ -2,7 +2,9 @@ package desk
 
 import (
 	"cmp"
+	"maps"
 	"slices"
+	"sort"
 	"time"
 
 	"coop/crdt/coop"
@@ -16,42 +18,104 @@ import (
 	"coop/internal/edition"
 )
 
-// A journey is the time that an act takes from its author to most of the tellers. Tellers acknowledge an act as soon as
-// they hold it, so every node can read journeys from the timestamps of records. They only ever lead to advice.
+// A journey is the time that news takes between a device and most of the tellers, by whatever way. Tellers acknowledge
+// an act as soon as they hold it, so every node can read journeys from the timestamps of records. They only ever lead
+// to advice.
 
 const (
 	journeyDay = 24 * time.Hour // journeys are rounded to days, which hides small differences between clocks
 
 	journeySamples    = 3                // how many of a device's latest acts show what is usual
-	maxJourneyRecords = 32               // how many of its latest records are searched for them
-	maxJourneyAge     = 180 * journeyDay // older acts say nothing about today
+	maxJourneyRecords = 32               // how many of its latest records are searched for acts
+	maxJourneyAge     = 180 * journeyDay // older records say nothing about today
 	maxNamedVoters    = 5
 	maxGraceDays      = 30 // the limit of [member.GraceDays]
-	assumedDriveDays  = 7  // the journey by drive, until one has been measured
+	assumedDriveDays  = 7  // the journey by drive, unless a shorter one has been measured
+	slowerThanOnline  = 3  // the journey from which someone's drive is suspected
 
 	// journeysPerConfirmation is how many journeys an act may wait for tellers who live apart.
 	journeysPerConfirmation = 3
+
+	// neighbourFor is how long after a connection a device still counts as a neighbour.
+	neighbourFor = 7 * journeyDay
+
+	// maxNeighbourJourneys is how many neighbours' journeys show how long this node's acts usually wait.
+	maxNeighbourJourneys = 8
 )
 
-// usualJourney returns the median of a device's latest journeys in days, and their number.
-func (d *Desk) usualJourney(device record.Key, epochs []minutes.Epoch) (days, samples int) {
+// A journey is the estimate for one device, in days.
+type journey struct {
+	days     int // what advice allows for each way
+	measured int // the median time in which its latest acts reached the tellers; at most days
+	samples  int // the number of those acts
+}
+
+// usualJourney estimates how long news takes to a device or from it. byDrive says that it may have to go by drive.
+//
+// Acts show only the way to the tellers, and those that are written while the drive is there do not wait for it. So a
+// journey by drive is taken to be a week, unless answers have been seen to come back sooner.
+func (d *Desk) usualJourney(device record.Key, byDrive bool, epochs []minutes.Epoch) (j journey) {
+	if acts := d.journeysToTellers(device, epochs); len(acts) > 0 {
+		slices.Sort(acts)
+		j = journey{days: acts[len(acts)/2], measured: acts[len(acts)/2], samples: len(acts)}
+	}
+	viaNeighboursDrive := j.measured >= slowerThanOnline && !d.isNeighbour(device)
+	if byDrive || viaNeighboursDrive {
+		longest := assumedDriveDays
+		if trips := d.roundTrips(device); len(trips) >= journeySamples {
+			longest = min(slices.Max(trips), assumedDriveDays)
+		}
+		j.days = max(j.days, longest)
+	}
+	return j
+}
+
+func wholeDays(d time.Duration) int { return int(d.Round(journeyDay) / journeyDay) }
+
+// journeysToTellers returns the journeys of a device's latest acts, in days.
+func (d *Desk) journeysToTellers(device record.Key, epochs []minutes.Epoch) (all []int) {
 	h := d.Coop.History()
 	tips := h.TipsOf(device)
 	if len(tips) != 1 {
-		return 0, 0
+		return nil
 	}
-	var all []int
 	for n, ref := 0, tips[0]; n < maxJourneyRecords && ref != history.None && len(all) < journeySamples; n++ {
 		if days, ok := d.journeyOf(ref, epochs); ok {
 			all = append(all, days)
 		}
 		ref = h.At(ref).Prev
 	}
-	if len(all) == 0 {
-		return 0, 0
+	return all
+}
+
+// roundTrips returns the days from records of this device until it built on another device's answer to them. It takes
+// the latest answered records that are a day apart, enough to span a drive's week. Both times are by this device's
+// clock, and either device may have held a record long before it wrote, so the results are upper bounds.
+func (d *Desk) roundTrips(device record.Key) (all []int) {
+	h := d.Coop.History()
+	own, theirs := h.TipsOf(d.Device), h.TipsOf(device)
+	if len(own) != 1 || len(theirs) != 1 {
+		return nil
 	}
-	slices.Sort(all)
-	return all[len(all)/2], len(all)
+	written := int(h.At(own[0]).Seq)
+	back := func(n int) history.Ref { return h.Back(own[0], uint64(n)) }
+	timeOf := func(ref history.Ref) time.Time { return time.UnixMilli(h.At(ref).Time) }
+	answerSeen := func(ref history.Ref) history.Ref {
+		if answer := h.FirstWith(ref, theirs[0]); answer != history.None {
+			return h.FirstWith(answer, own[0])
+		}
+		return history.None
+	}
+	n := sort.Search(written, func(n int) bool { return answerSeen(back(n)) != history.None })
+	for n < written && len(all) < assumedDriveDays {
+		sent := timeOf(back(n))
+		if d.Now.Sub(sent) > maxJourneyAge {
+			break
+		}
+		all = append(all, max(wholeDays(timeOf(answerSeen(back(n))).Sub(sent)), 0))
+		n += sort.Search(written-n, func(i int) bool { return sent.Sub(timeOf(back(n+i))) >= journeyDay })
+	}
+	return all
 }
 
 // journeyOf returns the journey of a record in days, if it is a recent act that has reached the tellers of its time.
@@ -79,70 +143,173 @@ func (d *Desk) journeyOf(ref history.Ref, epochs []minutes.Epoch) (days int, ok 
 		return 0, false
 	}
 	slices.Sort(delays)
-	return int(delays[len(tellers)/2].Round(journeyDay) / journeyDay), true
+	return wholeDays(delays[len(tellers)/2]), true
 }
 
-// memberJourney is [Desk.usualJourney] for the quickest device of a member.
-func (d *Desk) memberJourney(m member.Member, epochs []minutes.Epoch) (days, samples int) {
-	for _, device := range m.Devices {
-		if usual, n := d.usualJourney(device, epochs); n > 0 && (samples == 0 || usual < days) {
-			days, samples = usual, n
+// isNeighbour reports whether a device is this one, is online, or was connected lately and has not been heard through
+// others since.
+func (d *Desk) isNeighbour(device record.Key) bool {
+	if device == d.Device || d.Connected(device) || d.isCarried(device) {
+		return true
+	}
+	parted := d.Parted[device]
+	return d.Now.Sub(parted) < neighbourFor && d.Wrote(device).Sub(parted) < journeyDay/2
+}
+
+// memberJourney is [Desk.usualJourney] for the quickest device of a member. One that has acted goes before one that has
+// not, which may be out of use.
+func (d *Desk) memberJourney(m member.Member, epochs []minutes.Epoch) journey {
+	byDrive := d.FilesTravel && !slices.ContainsFunc(m.Devices, d.isNeighbour)
+	var quickest journey
+	for i, device := range m.Devices {
+		j := d.usualJourney(device, byDrive, epochs)
+		hasActed, otherHasActed := j.samples > 0, quickest.samples > 0
+		if i == 0 || (hasActed && !otherHasActed) || (hasActed == otherHasActed && j.days < quickest.days) {
+			quickest = j
 		}
 	}
-	return days, samples
+	return quickest
 }
 
-// onlyByFile reports whether this node syncs by file, and has never been connected to a member's devices.
-func (d *Desk) onlyByFile(m member.Member) bool {
-	return d.ByFile && len(m.Devices) > 0 && !slices.ContainsFunc(m.Devices, func(device record.Key) bool {
-		return device == d.Device || d.Connected(device) || !d.Parted[device].IsZero()
-	})
+// needsMoreTime reports whether a proposal and a vote on it may together take longer than voting lasts.
+func (j journey) needsMoreTime(open, grace int) bool {
+	return j.days > 0 && (2*j.days > open+grace || (2*j.days == open && grace == 0))
 }
 
-// SlowVoters warns if some votes on a new proposal may arrive after its close, and suggests a grace period. The
-// proposal takes one journey to reach a voter, and the vote another. It returns nil if there is time for both.
-func (d *Desk) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reason {
+// daysToVote returns the shortest voting period for which [journey.needsMoreTime] is false.
+func (j journey) daysToVote(grace int) int {
+	if grace == 0 {
+		return min(2*j.days+1, proposal.MaxDays)
+	}
+	return min(2*j.days-grace, proposal.MaxDays)
+}
+
+// slowVoter is a member whose vote may arrive too late.
+type slowVoter struct {
+	id record.ID
+	journey
+}
+
+// slowVoters returns those who need more than open days to vote, the slowest first.
+func (d *Desk) slowVoters(voters []record.ID, open int) (slow []slowVoter) {
 	people := d.State.People
-	setsGrace := func(e proposal.Effect) bool { return e.Kind == proposal.EffectBylaw && e.Name == member.GraceDays }
-	if d.Sample || !edition.Of(people).Decisions.Polls || poll.Procedure.InRoom ||
-		slices.ContainsFunc(p.Effects, setsGrace) {
+	if d.Sample || !edition.Of(people).Decisions.Polls {
 		return nil
 	}
-	open := int(time.UnixMilli(p.Over(people, d.Now.UnixMilli())).Sub(d.Now).Round(journeyDay) / journeyDay)
-	grace, epochs := int(people.Bylaws.Number(member.GraceDays)), d.Coop.Minutes().Epochs()
-	var slow, unknown []record.ID
-	journeys := map[record.ID]int{}
-	for _, id := range p.Voters {
+	epochs := d.Coop.Minutes().Epochs()
+	for _, id := range voters {
 		m, _ := people.Members.Get(id)
-		switch days, samples := d.memberJourney(m, epochs); {
-		case days > 0 && (2*days > open+grace || (2*days == open && grace == 0)):
-			slow, journeys[id] = append(slow, id), days
-		case samples < journeySamples && d.onlyByFile(m):
-			unknown = append(unknown, id)
+		if j := d.memberJourney(m, epochs); j.needsMoreTime(open, d.graceDays()) {
+			slow = append(slow, slowVoter{id, j})
 		}
 	}
-	switch {
-	case len(slow) > 0:
-		slices.SortStableFunc(slow, func(a, b record.ID) int { return cmp.Compare(journeys[b], journeys[a]) })
-		days := journeys[slow[0]]
-		helps := min(max(days, 2*days-open), maxGraceDays)
-		return reason.New("journey/slow-voters", slow[:min(len(slow), maxNamedVoters)], days, helps)
-	case len(unknown) > 0 && grace == 0 && 2*assumedDriveDays >= open:
-		return reason.New("journey/voters-by-drive", unknown[:min(len(unknown), maxNamedVoters)], assumedDriveDays)
-	}
-	return nil
+	slices.SortStableFunc(slow, func(a, b slowVoter) int {
+		return cmp.Or(cmp.Compare(b.days, a.days), cmp.Compare(b.measured, a.measured))
+	})
+	return slow
 }
 
-// awaitsDrive reports whether the pending acts have waited no longer than is usual where records travel by drive.
-func (d *Desk) awaitsDrive() bool {
-	days, samples := d.usualJourney(d.Device, d.Coop.Minutes().Epochs())
-	if samples < journeySamples {
-		days = 0
+func (d *Desk) graceDays() int { return int(d.State.People.Bylaws.Number(member.GraceDays)) }
+
+// SuggestedDays returns a voting period in which every member's vote should arrive, or 0 if usual days are enough.
+func (d *Desk) SuggestedDays(usual int) int {
+	slow := d.slowVoters(d.State.People.Voters(), usual)
+	if len(slow) == 0 {
+		return 0
 	}
-	if d.ByFile {
-		days = max(days, assumedDriveDays)
+	return slow[0].daysToVote(d.graceDays())
+}
+
+// SlowVoters warns if some votes on a new proposal may arrive after its close, and suggests a voting period and a grace
+// period. The proposal takes one journey to reach a voter, and the vote another. It returns nil if there is time for
+// both.
+func (d *Desk) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reason {
+	setsGrace := func(e proposal.Effect) bool { return e.Kind == proposal.EffectBylaw && e.Name == member.GraceDays }
+	if poll.Procedure.InRoom || slices.ContainsFunc(p.Effects, setsGrace) {
+		return nil
 	}
-	return days > 0 && d.Now.Sub(d.pendingSince()) <= time.Duration(days)*journeysPerConfirmation*journeyDay
+	open := wholeDays(time.UnixMilli(p.Over(d.State.People, d.Now.UnixMilli())).Sub(d.Now))
+	slow := d.slowVoters(p.Voters, open)
+	if len(slow) == 0 {
+		return nil
+	}
+	slowest := slow[0].journey
+	wasMeasured := func(j journey) bool { return j.measured == j.days }
+	var named []record.ID
+	for _, voter := range slow {
+		if len(named) < maxNamedVoters && wasMeasured(voter.journey) == wasMeasured(slowest) {
+			named = append(named, voter.id)
+		}
+	}
+	grace := min(max(slowest.days, 2*slowest.days-open), maxGraceDays)
+	period := slowest.daysToVote(d.graceDays())
+	if wasMeasured(slowest) {
+		return reason.New("journey/slow-voters", named, slowest.days, grace, period)
+	}
+	return reason.New("journey/voters-by-drive", named, grace, period)
+}
+
+// usualConfirmation returns how long an act may wait for the tellers before that is unusual here. It goes by the
+// journeys of this device, of its neighbours, and by drive of the tellers that are out of reach.
+func (d *Desk) usualConfirmation() time.Duration {
+	epochs := d.Coop.Minutes().Epochs()
+	neighbours := slices.Collect(maps.Keys(d.Parted))
+	for _, peer := range d.Peers {
+		neighbours = append(neighbours, peer.Device)
+	}
+	neighbours = slices.DeleteFunc(neighbours, func(device record.Key) bool { return !d.isNeighbour(device) })
+	slices.SortFunc(neighbours, record.Key.Compare)
+	neighbours = slices.Compact(neighbours)
+	days := d.usualJourney(d.Device, false, epochs).days
+	for _, device := range neighbours[:min(len(neighbours), maxNeighbourJourneys)] {
+		days = max(days, d.usualJourney(device, false, epochs).days)
+	}
+	for _, teller := range d.unreachableTellers() {
+		viaNeighboursDrive := days > 0 && d.Parted[teller].IsZero()
+		days = max(days, d.usualJourney(teller, d.FilesTravel || viaNeighboursDrive, epochs).days)
+	}
+	return time.Duration(days) * journeysPerConfirmation * journeyDay
+}
+
+// awaitsJourney reports whether news usually takes days here, and the pending acts have waited no longer than that
+// explains.
+func (d *Desk) awaitsJourney() bool {
+	usual := d.usualConfirmation()
+	return usual > 0 && d.Now.Sub(d.pendingSince()) <= usual
+}
+
+// tellersOverdue reports whether the pending acts have waited long enough for members to be warned unasked.
+func (d *Desk) tellersOverdue() bool {
+	return d.Now.Sub(d.pendingSince()) > awayAfter && !d.awaitsJourney()
+}
+
+// A Trip is a drive's next urgent destination.
+type Trip struct {
+	Proposal record.ID    // the proposal with a pending vote of the user's that closes first
+	By       time.Time    // its deadline, including the grace period
+	Tellers  []record.Key // the tellers that are out of reach
+}
+
+// NextTrip returns where a drive must go for the user's pending votes to count. The result is false if files do not
+// travel here, the tellers are reachable, or no such vote can still be in time.
+func (d *Desk) NextTrip() (t Trip, ok bool) {
+	if !d.FilesTravel || len(d.State.Pending) == 0 || d.Reachable() {
+		return t, false
+	}
+	now, committed := d.State.Proposals, d.State.Minuted.Proposals
+	for id := range now.Undecided.All() {
+		key := proposal.BallotKey{Proposal: id, Voter: d.Me.ID}
+		cast, _ := now.Ballots.Get(key)
+		confirmed, _ := committed.Ballots.Get(key)
+		p, _ := now.Proposals.Get(id)
+		by := time.UnixMilli(p.ClosesAt).Add(time.Duration(d.graceDays()) * journeyDay)
+		isPending := len(cast.Votes) > len(confirmed.Votes)
+		if isPending && by.After(d.Now) && (!ok || by.Before(t.By)) {
+			t = Trip{Proposal: id, By: by, Tellers: d.unreachableTellers()}
+			ok = true
+		}
+	}
+	return t, ok
 }
 
 // VotedLate reports whether the user's last open vote on p came too late to count, and did not repeat one that counts.

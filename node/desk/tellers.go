@@ -20,9 +20,9 @@ const (
 	// silentAfter is how long a teller may write nothing while others do before members are warned.
 	silentAfter = 30 * 24 * time.Hour
 
-	// awayAfter is how long an operation may wait for unreachable tellers before members are warned. Partitions of a
-	// few hours are normal.
-	awayAfter = 24 * time.Hour
+	// awayAfter is the least time that an operation waits for unreachable tellers before members are warned. A teller's
+	// laptop may be off for a long weekend.
+	awayAfter = 4 * 24 * time.Hour
 
 	// peerSearchTime is how long a node searches for peers after starting before it calls them unreachable.
 	peerSearchTime = 10 * time.Second
