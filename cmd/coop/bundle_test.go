@@ -306,7 +306,7 @@ func TestVotesByDriveWarnBeforeAndAfterTheDeadline(t *testing.T) {
 		args := []string{"proposal", "open", "--days", "7", "--title", fmt.Sprint("Mill ", v.day, len(more))}
 		return v.want(warns, text, "ana", append(args, more...)...)
 	}
-	poll := open(true, "you sync by file with voters such as Bo")
+	poll := open(true, "travel by file to voters such as Bo")
 	v.run("ana", "vote", poll, "yes")
 	v.carry("ana", "bo")
 	v.run("bo", "vote", poll, "no")
@@ -326,6 +326,19 @@ func TestVotesByDriveWarnBeforeAndAfterTheDeadline(t *testing.T) {
 	v.day = 16
 	v.carry("bo", "ana")
 	open(false, "too late")
+}
+
+// TestNewDriveKeepsWhatAThirdComputerLacks has two members use an empty drive twice before it reaches the third.
+func TestNewDriveKeepsWhatAThirdComputerLacks(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	v := newOfflineCoop(t)
+	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
+	v.carry("cleo", "ana", "cleo", "bo")
+	v.drive = t.TempDir()
+	v.run("ana", "listing", "add", "--offer", "--title", "Goat")
+	v.carry("ana", "bo", "ana", "bo", "cleo")
+	v.want(true, "Goat", "cleo", "listing", "list")
 }
 
 func TestRequestsByDriveAreExplained(t *testing.T) {

@@ -87,6 +87,14 @@ type Order struct {
 	Passphrase string        // if set, encrypt with this and not to the recipients' devices
 
 	AskForPhotos bool // list the photos and attachments that are missing here; Photos implies it
+
+	// Distant is like Readers, for devices that may read the file but have stated no needs. It adds their records to
+	// those of Readers, but not those records' photos and attachments.
+	Distant [][]record.ID
+
+	// Fits is asked before each photo or part of an attachment, with an upper bound of its size in bytes. If it returns
+	// false, that one is left out. It may be nil.
+	Fits func(size int) bool
 }
 
 // read runs a read-only function in the event loop.
@@ -101,6 +109,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	var e *replica.Export
 	var devices []record.Key
 	var held int
+	var load photoLoad
 	// A node that cannot write can still export.
 	_ = c.Do(ctx, func() error { call(c.Resume); call(c.Finish); return nil })
 	err := c.read(ctx, func() (err error) {
@@ -118,7 +127,8 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 			o.Readers = c.lastRecords(devices)
 		}
 		call(c.Exporting)
-		e = c.Replica.Export(o.Readers...)
+		load = newPhotoLoad(c.Replica.Coop().History(), o)
+		e = c.Replica.Export(slices.Concat(o.Readers, o.Distant)...)
 		if o.brief {
 			e.Brief()
 		}
@@ -135,7 +145,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	if err != nil {
 		return err
 	}
-	next, stop := iter.Pull2(c.messages(ctx, e, o))
+	next, stop := iter.Pull2(c.messages(ctx, e, o, load))
 	defer stop()
 	_, err = bundle.Write(sealed, func() (wire.Message, error) {
 		m, err, _ := next()
@@ -148,9 +158,10 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 }
 
 // messages yields the messages of a sync file. Requests for photos follow the frontier, and photos precede the end.
-func (c Courier) messages(ctx context.Context, e *replica.Export, o Order) iter.Seq2[wire.Message, error] {
+func (c Courier) messages(
+	ctx context.Context, e *replica.Export, o Order, load photoLoad,
+) iter.Seq2[wire.Message, error] {
 	return func(yield func(wire.Message, error) bool) {
-		load := newPhotoLoad(o.Readers)
 		for {
 			var m wire.Message
 			err := c.read(ctx, func() (err error) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"coop/crdt/document"
+	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/node/photos"
 	"coop/sync/wire"
@@ -56,12 +57,30 @@ func (c Courier) askForPhotos(ctx context.Context, yield func(wire.Message, erro
 type photoLoad struct {
 	documents map[record.ID]bool // those that the file's records create or change
 	blobs     map[record.ID]bool // may include IDs that are not those of blobs
+
+	only map[record.ID]bool  // the records that [Order.Readers] lack, or nil if those are all of the file's
+	fits func(size int) bool // see [Order.Fits]
 }
 
-func newPhotoLoad(readers [][]record.ID) photoLoad {
-	load := photoLoad{map[record.ID]bool{}, map[record.ID]bool{}}
-	for _, id := range slices.Concat(readers...) {
+func newPhotoLoad(h *history.History, o Order) photoLoad {
+	load := photoLoad{documents: map[record.ID]bool{}, blobs: map[record.ID]bool{}, fits: o.Fits}
+	for _, id := range slices.Concat(o.Readers...) {
 		load.blobs[id] = true
+	}
+	if !o.Photos || len(o.Distant) == 0 {
+		return load
+	}
+	load.only = map[record.ID]bool{}
+	for _, ids := range o.Readers {
+		var held []history.Ref
+		for _, id := range ids {
+			if ref, known := h.Find(id); known {
+				held = append(held, ref)
+			}
+		}
+		for _, ref := range h.Beyond(held) {
+			load.only[h.ID(ref)] = true
+		}
 	}
 	return load
 }
@@ -72,6 +91,9 @@ var photoName = regexp.MustCompile(`x[0-9]+ ([a-z2-7]{52}) ([a-z2-7]{52})`)
 
 func (l photoLoad) addRecords(rs []*record.Record) {
 	for _, r := range rs {
+		if l.only != nil && !l.only[r.ID] {
+			continue
+		}
 		if document.Erasable(r.Kind) {
 			doc, _ := document.Of(r)
 			l.documents[doc] = true
@@ -114,6 +136,9 @@ func (c Courier) photosOf(ctx context.Context, load photoLoad, yield func(wire.M
 		for at := uint64(0); ; at++ {
 			piece := c.Photos.Give(wire.Want{Blobs: []record.ID{id}, At: at})
 			if piece.None() {
+				break
+			}
+			if at == 0 && load.fits != nil && !load.fits(len(piece.Of)*len(piece.Bytes)) {
 				break
 			}
 			if !yield(piece, nil) {

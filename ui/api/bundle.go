@@ -74,6 +74,14 @@ type HaveA struct {
 	PhotoNote string `json:"photo_note,omitempty"`
 	// computers that have shown a member's recovery phrase, and need the records in order to add themselves
 	Recovering []record.Key `json:"recovering,omitempty"`
+	// computers that may depend on a drive; if one has no file there, pass its note as have
+	Distant []DistantDevice `json:"distant,omitempty"`
+}
+
+// DistantDevice is a computer that was active in the last 180 days, and has not been connected to this one lately.
+type DistantDevice struct {
+	Device record.Key `json:"device"`
+	Note   string     `json:"note"` // a sync note for the records that it is expected to hold
 }
 
 // BundleName returns the name of a device's sync file, such as coop-7xk2m3qa-p5w2n6ra.bundle.
@@ -207,6 +215,9 @@ func (s *Server) syncState(ctx context.Context, _ Nothing) (out HaveA, err error
 			return
 		}
 		out.Recovering = slices.SortedFunc(maps.Keys(s.node.Courier().Recovering()), record.Key.Compare)
+		for _, far := range d.DistantDevices(func(record.Key) bool { return false }) {
+			out.Distant = append(out.Distant, DistantDevice{far.Device, s.node.Courier().Note([]record.ID{far.Holds})})
+		}
 		v := s.viewOf(d)
 		for key := range d.State.People.Devices.All() {
 			if key != d.Device && d.State.People.Stands(key) {

@@ -1,17 +1,21 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"path/filepath"
 	"time"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
 )
 
 // Letterbox syncs a node through a shared folder.
 type Letterbox interface {
 	// Choose sets the folder, now and for later starts. An empty path stops syncing through one.
 	Choose(path string) error
-	// Status describes the folder, and returns why it cannot be used at present. It does not block.
+	// Status returns the folder's path, and why it cannot be used at present. It does not block.
 	Status() (FolderA, error)
 }
 
@@ -19,6 +23,14 @@ type Letterbox interface {
 type SetFolderQ struct {
 	Path string `json:"path"` // an existing folder; empty to stop
 }
+
+// The states of a shared folder.
+const (
+	FolderWriting = "writing" // something has yet to be read or written, so its drive must stay plugged in
+	FolderWritten = "written" // it has all of this computer's records, and they are flushed
+	FolderAbsent  = "absent"  // it is not there, as when its drive is unplugged
+	FolderFailed  = "failed"  // it is there, but this computer cannot write to it
+)
 
 // FolderA describes the shared folder as Coop last saw it.
 type FolderA struct {
@@ -28,17 +40,110 @@ type FolderA struct {
 	Newest     time.Time `json:"newest,omitzero"`   // when the latest of them was written
 	Unreadable int       `json:"unreadable"`        // the number of files that were saved for other devices
 	Problem    *Said     `json:"problem,omitempty"` // why the folder cannot be used at present
+
+	State   string       `json:"state,omitempty"`    // writing, written, absent or failed
+	Drive   bool         `json:"drive,omitempty"`    // whether the system says that it is on a removable drive
+	FoundAt string       `json:"found_at,omitempty"` // the path in use, if its drive is mounted elsewhere
+	Warning *Said        `json:"warning,omitempty"`  // what goes wrong although the folder can be used
+	Files   []FolderFile `json:"files,omitempty"`    // the other sync files
 }
 
-func (s *Server) folder(context.Context, Nothing) (FolderA, error) {
+// FolderFile is a sync file that another computer has left in the shared folder.
+type FolderFile struct {
+	Name    string    `json:"name"`
+	From    *Seat     `json:"from,omitempty"`    // the computer after which it is named
+	Written time.Time `json:"written,omitzero"`  // its time of modification
+	Problem *Said     `json:"problem,omitempty"` // why this computer could not use it in full
+}
+
+// Name returns the last element of the path in use.
+func (f *FolderA) Name() string { return filepath.Base(cmp.Or(f.FoundAt, f.Path)) }
+
+// Unusable returns the number of other sync files that have a problem.
+func (f *FolderA) Unusable() int { return len(f.Files) - f.Others }
+
+// FileOf returns the file of a device, or nil. f may be nil.
+func (f *FolderA) FileOf(device record.Key) *FolderFile {
+	for i := 0; f != nil && i < len(f.Files); i++ {
+		if from := f.Files[i].From; from != nil && from.Key == device {
+			return &f.Files[i]
+		}
+	}
+	return nil
+}
+
+// Trip says where a drive must go for a pending vote of the user's to count.
+type Trip struct {
+	Proposal *Decision `json:"proposal"`
+	By       time.Time `json:"by"`      // the end of voting, including the grace period
+	Tellers  []Seat    `json:"tellers"` // the tellers that are out of reach
+}
+
+func (v *View) nextTrip() *Trip {
+	trip, ok := v.NextTrip()
+	if !ok {
+		return nil
+	}
+	return &Trip{Proposal: v.decision(trip.Proposal), By: trip.By.UTC(), Tellers: v.seats(trip.Tellers)}
+}
+
+// sharedFolder describes the shared folder and its files. Its path is empty if none is chosen.
+func (v *View) sharedFolder() FolderA {
+	f := v.Folder
+	out := FolderA{
+		Path: f.Path, Saved: f.Saved, Problem: v.localize(f.Failure), Drive: f.Drive, FoundAt: f.FoundAt,
+		Warning: v.localize(folderWarning(f)),
+	}
+	switch {
+	case f.Path == "":
+	case f.Absent:
+		out.State = FolderAbsent
+	case f.Failure != nil:
+		out.State = FolderFailed
+	case v.FolderWaits():
+		out.State = FolderWriting
+	default:
+		out.State = FolderWritten
+	}
+	for _, file := range f.Files {
+		shown := FolderFile{Name: file.Name, Written: file.Modified, Problem: v.localize(file.Problem)}
+		if v.State != nil && v.State.People.Devices.Has(file.Device) {
+			shown.From = new(v.seat(file.Device))
+		}
+		out.Files = append(out.Files, shown)
+		switch {
+		case file.ForOthers:
+			out.Unreadable++
+		case file.Problem == nil:
+			out.Others++
+			if file.Modified.After(out.Newest) {
+				out.Newest = file.Modified
+			}
+		}
+	}
+	return out
+}
+
+// folderWarning names the first device whose changes do not arrive, or says that photos do not leave. Stray files and
+// copies are no reason for a warning.
+func folderWarning(f desk.Folder) *reason.Reason {
+	for _, file := range f.Files {
+		if file.Lasting && file.Device != (record.Key{}) {
+			return reason.New("letterbox/unusable", file.Device, file.Problem)
+		}
+	}
+	if f.PhotosLeftOut {
+		return reason.New("letterbox/photos-left-out")
+	}
+	return nil
+}
+
+func (s *Server) folder(ctx context.Context, _ Nothing) (out FolderA, err error) {
 	if s.process.Letterbox == nil {
 		return FolderA{Problem: localizeReason(s.plainSpeaker, reason.New("node/no-network"))}, nil
 	}
-	out, failure := s.process.Letterbox.Status()
-	if failure != nil {
-		out.Problem = localizeReason(s.plainSpeaker, reason.Of(failure))
-	}
-	return out, nil
+	err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).sharedFolder() })
+	return out, err
 }
 
 func (s *Server) setFolder(_ context.Context, q SetFolderQ) (Nothing, error) {
@@ -49,7 +154,7 @@ func (s *Server) setFolder(_ context.Context, q SetFolderQ) (Nothing, error) {
 }
 
 // checkFolder says nothing unless a folder is chosen.
-func (s *Server) checkFolder(context.Context) (string, *reason.Reason) {
+func (s *Server) checkFolder(ctx context.Context) (string, *reason.Reason) {
 	if s.process.Letterbox == nil {
 		return "", nil
 	}
@@ -58,9 +163,18 @@ func (s *Server) checkFolder(context.Context) (string, *reason.Reason) {
 		return "", nil
 	case failure != nil:
 		return CheckIll, reason.Of(failure)
-	case folder.Others == 0:
-		return CheckUnknown, reason.New("letterbox/alone", folder.Path)
-	default:
-		return CheckWell, reason.New("letterbox/shared", folder.Path)
 	}
+	return checkInView(checkFolderFiles)(s, ctx)
+}
+
+func checkFolderFiles(d *desk.Desk) (string, *reason.Reason) {
+	if warning := folderWarning(d.Folder); warning != nil {
+		return CheckUnknown, warning
+	}
+	for _, file := range d.Folder.Files {
+		if file.Problem == nil {
+			return CheckWell, reason.New("letterbox/shared", d.Folder.Path)
+		}
+	}
+	return CheckUnknown, reason.New("letterbox/alone", d.Folder.Path)
 }

@@ -83,6 +83,11 @@ type (
 
 		Joining *Said `json:"joining,omitempty"` // until a member is reached, whether the invitation can find one
 
+		Folder *FolderA `json:"folder,omitempty"` // the shared folder, if a running node uses one
+		// whether this computer has lately used sync files that may have to be carried, by hand or in a folder
+		FilesTravel bool  `json:"files_travel,omitempty"`
+		Trip        *Trip `json:"trip,omitempty"` // where a drive must go next
+
 		// set by "coop status", and never by the node, if the node runs another version of the program
 		Restart *Said `json:"restart,omitempty"`
 	}
@@ -183,6 +188,10 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 	for _, e := range v.Events {
 		out.Events = append(out.Events, Event{e.Time.UTC(), v.localize(e.What), e.Trouble})
 	}
+	out.FilesTravel = v.FilesTravel
+	if v.Folder.Path != "" {
+		out.Folder = new(v.sharedFolder())
+	}
 	if !out.Joined {
 		out.CardWords = v.Card()
 		out.Joining = v.joining()
@@ -241,6 +250,7 @@ func (v *View) fillSync(out *Status) {
 	})
 	out.Advice, out.Stuck, out.OutOfReach = v.localize(v.Advice()), v.localize(v.Stuck()), v.localize(v.OutOfReach())
 	out.Reseatings, out.Heard = v.tellerReplacements(), v.localize(v.HeardOf())
+	out.Trip = v.nextTrip()
 	out.HostAway = v.localize(facts.HostAway(v.Desk))
 	kept := v.Desk.Kept()
 	out.Kept, out.Backup = len(kept), v.localize(v.BackupDue(kept))

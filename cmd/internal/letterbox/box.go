@@ -12,6 +12,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node"
+	"coop/node/desk"
 	"coop/node/files"
 	"coop/ui/api"
 )
@@ -32,30 +33,42 @@ const (
 // A Box keeps one node in sync with the folder that its user has chosen. It is safe for concurrent use.
 type Box struct {
 	node    *node.Node
-	setting string        // the path of the file that remembers the choice
+	dataDir string
 	chosen  chan struct{} // signals a new choice
 
-	mu      sync.Mutex
-	status  api.FolderA
-	failure error // why the latest pass failed, or nil
+	// publishing orders the changes of the state, so that the node and the disk see them in the same order. It is held
+	// while waiting for the node, unlike mu.
+	publishing sync.Mutex
+	place      place // as it is saved
+
+	mu    sync.Mutex
+	state desk.Folder
 }
 
 // Open returns the box of a node whose data folder is dataDir. It does nothing until [Box.Start].
 func Open(n *node.Node, dataDir string) (*Box, error) {
-	b := &Box{node: n, setting: filepath.Join(dataDir, settingName), chosen: make(chan struct{}, 1)}
-	path, err := files.Read(b.setting, maxPathBytes)
+	b := &Box{node: n, dataDir: dataDir, chosen: make(chan struct{}, 1)}
+	path, err := files.Read(filepath.Join(dataDir, settingName), maxPathBytes)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	b.status.Path = string(path)
+	b.state = unread(string(path))
+	b.place = loadPlace(dataDir, b.state.Path)
 	return b, nil
 }
 
-// Status reports the chosen folder, and why the latest attempt to sync through it failed, if it did.
+// unread returns the state of a folder before the first pass.
+func unread(path string) desk.Folder { return desk.Folder{Path: path, Busy: path != ""} }
+
+// Status reports the chosen folder, and why the latest attempt to sync through it failed, if it did. The node's views
+// have the details.
 func (b *Box) Status() (api.FolderA, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.status, b.failure
+	if b.state.Failure != nil {
+		return api.FolderA{Path: b.state.Path}, b.state.Failure
+	}
+	return api.FolderA{Path: b.state.Path}, nil
 }
 
 func (b *Box) path() string {
@@ -75,18 +88,33 @@ func (b *Box) Choose(typed string) error {
 			return err
 		}
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if err := files.Write(b.setting, []byte(dir)); err != nil {
+	b.publishing.Lock()
+	defer b.publishing.Unlock()
+	if err := files.Write(filepath.Join(b.dataDir, settingName), []byte(dir)); err != nil {
 		return err
 	}
-	b.status = api.FolderA{Path: dir}
-	b.failure = nil
+	b.keepPlace(place{})
+	b.setState(context.Background(), unread(dir))
 	select {
 	case b.chosen <- struct{}{}:
 	default:
 	}
 	return nil
+}
+
+// setState passes a state on to the node. The caller holds b.publishing.
+func (b *Box) setState(ctx context.Context, state desk.Folder) {
+	b.mu.Lock()
+	b.state = state
+	b.mu.Unlock()
+	_ = b.node.SetFolder(ctx, state) // it fails only if the node or the box is stopping
+}
+
+// keepPlace saves p if it is new. The caller holds b.publishing.
+func (b *Box) keepPlace(p place) {
+	if p != b.place && p.save(b.dataDir) == nil { // otherwise the next pass tries again
+		b.place = p
+	}
 }
 
 // cleanPath reads a path as people paste it: with spaces or quotes around it, or with ~ for their home folder.
@@ -123,6 +151,9 @@ func checkFolder(dir string) error {
 // changes that were still waiting for their minute.
 func (b *Box) Start() (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
+	b.publishing.Lock()
+	b.setState(ctx, unread(b.path()))
+	b.publishing.Unlock()
 	var running sync.WaitGroup
 	running.Go(func() { b.run(ctx) })
 	return func() {
@@ -137,45 +168,54 @@ func (b *Box) run(ctx context.Context) {
 		var poll <-chan time.Time
 		f = b.current(f)
 		if f != nil {
-			b.report(f, f.sync(ctx))
+			b.pass(ctx, f)
 			poll = time.After(pollInterval)
 		}
 		select {
 		case <-poll:
 		case <-b.chosen:
+			f = nil // also if the same folder was chosen again, which forgets where it was
 		case <-ctx.Done():
 			if f = b.current(f); f != nil {
 				last, cancel := context.WithTimeout(context.Background(), maxLastWrite)
 				defer cancel()
-				f.attempted = time.Time{}
-				_ = f.sync(last) // the next start tries again
+				_ = f.flush(last) // the next start tries again
 			}
 			return
 		}
 	}
 }
 
+// pass syncs once, and publishes the folder's state before each slow step and at the end.
+func (b *Box) pass(ctx context.Context, f *folder) {
+	f.announce = func() { b.publish(ctx, f, nil) }
+	if err := f.sync(ctx); ctx.Err() == nil {
+		b.publish(ctx, f, err)
+	}
+}
+
 // current returns the state of the chosen folder, which is f unless the choice has changed. It returns nil for none.
 func (b *Box) current(f *folder) *folder {
+	b.publishing.Lock()
+	defer b.publishing.Unlock()
 	switch dir := b.path(); {
 	case dir == "":
 		return nil
-	case f == nil || f.dir != dir:
-		return newFolder(b.node, dir)
+	case f == nil || f.chosen != dir:
+		f = newFolder(b.node, dir)
+		f.place = b.place
+		f.dataDir = b.dataDir
 	}
 	return f
 }
 
-// report publishes the result of a pass, unless another folder has been chosen meanwhile.
-func (b *Box) report(f *folder, failure error) {
-	if failure != nil && !reason.Is(failure, absent) {
-		failure = reason.New("letterbox/failed", f.dir, failure)
-	}
-	status := f.describe()
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if status.Path == b.status.Path {
-		b.status = status
-		b.failure = failure
+// publish makes the state of f known, unless a folder has been chosen meanwhile.
+func (b *Box) publish(ctx context.Context, f *folder, failure error) {
+	state := f.describe(failure)
+	b.publishing.Lock()
+	defer b.publishing.Unlock()
+	if f.chosen == b.path() && len(b.chosen) == 0 {
+		b.keepPlace(f.place)
+		b.setState(ctx, state)
 	}
 }

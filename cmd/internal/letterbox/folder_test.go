@@ -17,6 +17,8 @@ import (
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m, goleak.Cleanup(nodetest.RunDir())) }
@@ -57,7 +59,9 @@ func threeApart(t *testing.T) (dir string, ana, bo, cy *member) {
 
 func (m *member) restart() {
 	m.Reopen()
-	m.folder = newFolder(m.Node, m.folder.dir)
+	place := m.folder.place
+	m.folder = newFolder(m.Node, m.folder.chosen)
+	m.folder.place = place
 }
 
 func (m *member) own() string { return m.folder.path(m.folder.local.ownName) }
@@ -72,8 +76,25 @@ func (m *member) look() (wrote bool) {
 	m.t.Helper()
 	check(m.t, m.folder.observe(m.t.Context()))
 	before := m.contents()
-	check(m.t, m.folder.sync(m.t.Context()))
+	check(m.t, m.pass())
 	return !bytes.Equal(before, m.contents())
+}
+
+// pass syncs once and tells the node the result, as a [Box] does.
+func (m *member) pass() error {
+	m.t.Helper()
+	failure := m.folder.sync(m.t.Context())
+	check(m.t, m.SetFolder(m.t.Context(), m.folder.describe(failure)))
+	return failure
+}
+
+// status returns the folder as pages and programs see it.
+func (m *member) status() api.FolderA {
+	m.t.Helper()
+	client := api.Direct(api.New(m.Node, words.English, api.Process{}))
+	status, err := api.Ask(m.t.Context(), client, api.StatusR, api.StatusQ{})
+	check(m.t, err)
+	return *status.Folder
 }
 
 // visit is a pass a minute after the previous one.
@@ -141,18 +162,35 @@ func TestIdleComputersWriteNothing(t *testing.T) {
 	}
 }
 
-func TestFileIsWrittenAtMostOnceAMinute(t *testing.T) {
-	_, _, bo, _ := threeApart(t)
-	bo.offer("Jam")
-	if !bo.visit() {
-		t.Fatal("a new listing was not written")
+func TestOnlyTypingWaitsForItsMinute(t *testing.T) {
+	_, ana, bo, cy := threeApart(t)
+	poll := ana.Does(wish.OpenProposal{Title: "Paint the shed"})
+	settle(ana, bo, cy)
+	draft := bo.Does(wish.DraftProposal{Title: "Rules", Text: "No dogs."})
+	for what, change := range map[string]func(){
+		"vote":    func() { bo.Votes(poll, proposal.Yes) },
+		"payment": func() { bo.Does(wish.Pay{Who: "Ana", Amount: "1 hour"}) },
+		"listing": func() { bo.offer("Jam") },
+	} {
+		change()
+		if got := bo.status().State; got != api.FolderWriting {
+			t.Errorf("before the %s is written, the folder is %q", what, got)
+		}
+		if !bo.look() || bo.status().State != api.FolderWritten {
+			t.Errorf("the %s was not written at once: %+v", what, bo.status())
+		}
 	}
-	bo.offer("Bread")
-	if bo.look() {
-		t.Error("the file was written twice within a minute")
+	bo.Does(wish.EditText{Draft: draft.String(), Text: "No dogs or cats."})
+	if bo.look() || bo.status().State != api.FolderWriting {
+		t.Errorf("typing was written within a minute, or is not said to wait: %+v", bo.status())
 	}
-	if !bo.visit() {
-		t.Error("the second listing was not written after the minute")
+	if !bo.visit() || bo.status().State != api.FolderWritten {
+		t.Errorf("typing was not written after the minute: %+v", bo.status())
+	}
+	cy.offer("Bread")
+	cy.look()
+	if bo.look() || bo.status().State != api.FolderWritten {
+		t.Errorf("what another file has was written at once, or is said to wait: %+v", bo.status())
 	}
 }
 
@@ -289,7 +327,7 @@ func TestRemovedDevicesFileIsDeletedOnce(t *testing.T) {
 	if _, err := os.Stat(lost.own()); !os.IsNotExist(err) {
 		t.Errorf("the laptop's file is still there: %v", err)
 	}
-	if status := lost.folder.describe(); status.Others != 0 || status.Unreadable != 2 {
+	if status := lost.status(); status.Others != 0 || status.Unreadable != 2 || status.State != api.FolderFailed {
 		t.Errorf("the laptop can read the others' files: %+v", status)
 	}
 }
@@ -369,7 +407,8 @@ func TestDriveIsUsedWhenItAppears(t *testing.T) {
 
 func TestChoiceIsCheckedAndRemembered(t *testing.T) {
 	data, dir := t.TempDir(), t.TempDir()
-	box, err := Open(nil, data)
+	n := nodetest.Found(t, nodetest.NewStreet(), "Ana").Node
+	box, err := Open(n, data)
 	check(t, err)
 	check(t, box.Choose(dir))
 	file := filepath.Join(dir, "notes.txt")
@@ -380,7 +419,7 @@ func TestChoiceIsCheckedAndRemembered(t *testing.T) {
 		nodetest.Refuse(t, box.Choose(typed), code)
 	}
 	for _, want := range []string{dir, ""} {
-		box, err = Open(nil, data)
+		box, err = Open(n, data)
 		check(t, err)
 		if got := box.path(); got != want {
 			t.Errorf("the folder is %q after a restart, want %q", got, want)

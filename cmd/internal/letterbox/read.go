@@ -3,6 +3,7 @@ package letterbox
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -22,6 +23,9 @@ import (
 // quota may have grown, or a cloud program may have fetched its contents.
 const retryInterval = 10 * time.Minute
 
+// maxLookGap is the longest time between two passes in which a drive cannot have been taken away and brought back.
+const maxLookGap = 5 * pollInterval
+
 // A file is the result of reading one sync file.
 type file struct {
 	size     int64
@@ -29,8 +33,10 @@ type file struct {
 	readAt   time.Time
 	came     courier.Came // if the file could not be opened, only Why is set
 
-	written   bool // whether this process wrote it
-	awaitsKey bool // whether it has a join request that came while this device could not sign
+	omitsNews  bool // whether it leaves out records that its writer has and this node lacks
+	unreadable bool // whether the system could not open or read it
+	written    bool // whether this process wrote it
+	awaitsKey  bool // whether it has a join request that came while this device could not sign
 }
 
 // isForOthers reports whether the file is not encrypted for this device.
@@ -42,10 +48,13 @@ func (f *file) hasGap() bool { return f.came.Why != nil && f.came.Why.Code == re
 // readAll reads the files that have changed, and those that may be accepted by now. This device's own file is among
 // them: after a restore, it has records that the device signed and no longer holds.
 func (f *folder) readAll(ctx context.Context) error {
-	paths, err := List(f.path(f.local.ownName), f.local.coop)
+	paths, placeholders, err := list(f.path(f.local.ownName), f.local.coop)
 	if err != nil {
-		return reason.New(absent, f.dir)
+		return err
 	}
+	f.placeholders = placeholders
+	watched := f.isRead && f.local.now.Sub(f.lookedAt).Abs() < maxLookGap
+	f.lookedAt = f.local.now
 	present := map[string]bool{}
 	for _, path := range append([]string{f.path(f.local.ownName)}, paths...) {
 		info, err := os.Lstat(path)
@@ -55,7 +64,11 @@ func (f *folder) readAll(ctx context.Context) error {
 		name := filepath.Base(path)
 		present[name] = true
 		known := f.files[name]
-		if known == nil || known.size != info.Size() || !known.modified.Equal(info.ModTime()) || f.mayRetry(known) {
+		isNew := known == nil || known.size != info.Size() || !known.modified.Equal(info.ModTime())
+		if isNew && watched && name != f.local.ownName {
+			f.copiedAt = f.local.now
+		}
+		if isNew || f.mayRetry(known) {
 			if err := f.read(ctx, name, info); err != nil {
 				return err
 			}
@@ -113,6 +126,7 @@ func (f *folder) read(ctx context.Context, name string, info os.FileInfo) error 
 		return nil
 	case err != nil:
 		result.came.Why = reason.Of(err)
+		result.unreadable = errors.As(err, new(*fs.PathError))
 	default:
 		result.came = *came
 		result.awaitsKey = came.Card != nil && !f.local.canSign

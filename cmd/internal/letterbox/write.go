@@ -2,27 +2,30 @@ package letterbox
 
 import (
 	"context"
-	"io"
+	"math"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/node/courier"
 	"coop/node/desk"
-	"coop/node/files"
 	"coop/sync/wire"
 	"coop/ui/api"
 )
 
 const (
-	// minWriteInterval spares the program that copies the folder, and the drive.
+	// minWriteInterval spares the program that copies the folder, and the drive. It holds back only typing, and what
+	// the folder has in other files already.
 	minWriteInterval = time.Minute
 
+	// retryWriteAfter is the pause after a write that has failed.
+	retryWriteAfter = 10 * time.Second
+
 	// staleAfter is the age from which a file's needs are ignored, or one absent member would make all files grow.
-	staleAfter = 30 * 24 * time.Hour
+	staleAfter = desk.FilesKeepFor
 
 	// refreshAfter is the age from which a device that cannot use another's file rewrites its own, so that its needs
 	// count again.
@@ -36,34 +39,47 @@ const (
 // A plan is the decision about this device's file, and about the files of removed devices.
 type plan struct {
 	write   bool
+	unsaved unsaved
 	order   courier.Order
 	wanted  []record.ID // the blobs that readers ask for
 	removed []string    // the names of removed devices' files
 }
 
+// unsaved describes the records that no file in the folder has.
+type unsaved struct {
+	first  int  // the position of the first in order of arrival, or the number of records if there is none
+	urgent bool // whether one of them is more than typing
+}
+
 // writeIfDue replaces this device's file if it no longer serves its readers.
 func (f *folder) writeIfDue(ctx context.Context) error {
 	now := f.local.now
-	if now.Sub(f.attempted).Abs() < minWriteInterval {
+	sinceAttempt := now.Sub(f.attempted).Abs()
+	if f.writeFailure != nil && sinceAttempt < retryWriteAfter {
 		return f.writeFailure
 	}
 	hourly := now.Sub(f.finished).Abs() >= finishInterval
-	if !f.changed && !hourly {
+	if !f.changed && !hourly && !f.photosDue {
 		return nil
 	}
 	var p plan
 	if err := f.node.Read(ctx, func(d *desk.Desk) { p = f.plan(d) }); err != nil {
 		return err
 	}
+	f.records = p.unsaved.first
 	held := f.heldBlobs(p.wanted)
 	unanswered := slices.ContainsFunc(held, func(id record.ID) bool { return !f.answered[id] })
+	outdated := p.write || unanswered
+	mayWrite := f.writeFailure != nil || sinceAttempt >= minWriteInterval
+	mayAddPhotos := f.drive || now.Sub(f.photosWritten).Abs() >= minWriteInterval
 	switch {
-	case p.write || unanswered:
-		f.attempted = now
-		f.writeFailure = f.write(ctx, p.order, held)
-		if f.writeFailure != nil {
-			return f.writeFailure
-		}
+	case outdated && p.unsaved.urgent:
+		return f.write(ctx, p.order, held, maxQuickPhotoBytes)
+	case (outdated && mayWrite) || (f.photosDue && mayAddPhotos):
+		return f.write(ctx, p.order, held, math.MaxInt64)
+	case outdated:
+		f.busy = f.photosDue || unanswered
+		return nil
 	case hourly:
 		f.finished = now
 		if f.local.pending {
@@ -72,6 +88,8 @@ func (f *folder) writeIfDue(ctx context.Context) error {
 		}
 	}
 	f.changed = false
+	f.busy = f.photosDue
+	f.writeFailure = nil
 	for _, name := range p.removed {
 		_ = os.Remove(f.path(name)) // it does no harm if it stays
 	}
@@ -90,9 +108,12 @@ func (f *folder) writeAfterFinish(ctx context.Context) error {
 func (f *folder) plan(d *desk.Desk) plan {
 	p := plan{order: courier.Order{AskForPhotos: true}}
 	h := d.Coop.History()
-	readers, removed := f.devices(d)
+	readers, removed := f.findDevices(d)
+	f.devices = readers
+	statesNeeds := map[record.Key]bool{}
 	for name, file := range f.files {
 		device, reads := readers[name]
+		file.omitsNews = reads && !holdsAll(h, file.came.Omits)
 		if removed[name] && !reads && file.came.Card == nil {
 			p.removed = append(p.removed, name)
 		}
@@ -100,17 +121,49 @@ func (f *folder) plan(d *desk.Desk) plan {
 			continue
 		}
 		if held, known := heldBy(h, device, file); known {
+			statesNeeds[device] = true
 			p.order.Readers = append(p.order.Readers, slices.Concat(held, file.came.Wants))
 			p.wanted = append(p.wanted, file.came.Wants...)
 		}
 	}
-	p.order.Photos = len(p.order.Readers) > 0 // a file for nobody in particular has all records, which is large enough
+	if len(p.order.Readers) > 0 { // a file for nobody in particular has all records, which is large enough
+		p.order.Photos = true
+		for _, far := range d.DistantDevices(func(device record.Key) bool { return statesNeeds[device] }) {
+			p.order.Distant = append(p.order.Distant, []record.ID{far.Holds})
+		}
+	}
 	p.write = f.isOutdated(h, p.order.Readers)
+	p.unsaved = f.findUnsaved(h)
 	return p
 }
 
-// devices returns the other authorized devices by the names of their files, and the names for removed devices.
-func (f *folder) devices(d *desk.Desk) (readers map[string]record.Key, removed map[string]bool) {
+// findUnsaved looks for records that are beyond this device's file and all the files that it could use.
+func (f *folder) findUnsaved(h *history.History) unsaved {
+	var saved []history.Ref
+	for _, file := range f.files {
+		if file.written || file.came.Why == nil {
+			saved = append(saved, find(h, file.came.Holds)...)
+		}
+	}
+	// A file does not claim records whose bodies its writer lacks, but it has them as far as it can.
+	beyond := slices.DeleteFunc(h.Beyond(saved), func(ref history.Ref) bool { return int(ref) < f.exported() })
+	if len(beyond) == 0 {
+		return unsaved{first: h.Len()}
+	}
+	isUrgent := func(ref history.Ref) bool { return h.At(ref).Kind != document.KindEditText }
+	return unsaved{first: int(beyond[0]), urgent: slices.ContainsFunc(beyond, isUrgent)}
+}
+
+// exported returns how many records the node had at least when this process wrote the file that is in the folder.
+func (f *folder) exported() int {
+	if own := f.files[f.local.ownName]; own != nil && own.written {
+		return f.writtenWith
+	}
+	return 0
+}
+
+// findDevices returns the other authorized devices by the names of their files, and the names for removed devices.
+func (f *folder) findDevices(d *desk.Desk) (readers map[string]record.Key, removed map[string]bool) {
 	readers = map[string]record.Key{}
 	removed = map[string]bool{}
 	if d.State == nil || !d.Joined {
@@ -150,8 +203,7 @@ func heldBy(h *history.History, device record.Key, its *file) (held []record.ID,
 func (f *folder) isOutdated(h *history.History, readers [][]record.ID) bool {
 	own := f.files[f.local.ownName]
 	if own == nil {
-		// The others delete a removed device's file. It learns of its removal only by not being able to open theirs.
-		return !f.hasWritten || !f.anyFile((*file).isForOthers)
+		return !f.seemsRemoved()
 	}
 	damaged := own.came.Why != nil && !own.written
 	if damaged || !slices.Equal(f.recovering, f.local.recovering) {
@@ -172,6 +224,12 @@ func (f *folder) isOutdated(h *history.History, readers [][]record.ID) bool {
 	})
 }
 
+// seemsRemoved reports whether this device's file has vanished while another is not for it. The others delete a removed
+// device's file, and it learns of its removal only by not being able to open theirs.
+func (f *folder) seemsRemoved() bool {
+	return f.hasWritten && f.files[f.local.ownName] == nil && f.anyFile((*file).isForOthers)
+}
+
 // anyFile reports whether is holds for a file that is not stale.
 func (f *folder) anyFile(is func(*file) bool) bool {
 	for _, file := range f.files {
@@ -187,40 +245,4 @@ func (f *folder) heldBlobs(ids []record.ID) []record.ID {
 	return slices.DeleteFunc(ids, func(id record.ID) bool {
 		return f.courier.Photos.Give(wire.Want{Blobs: []record.ID{id}}).None()
 	})
-}
-
-// write replaces this device's file. The order includes the given blobs.
-func (f *folder) write(ctx context.Context, o courier.Order, blobs []record.ID) error {
-	path := f.path(f.local.ownName)
-	if own := f.files[f.local.ownName]; own != nil && own.hasGap() {
-		// This disk is older than its file, which may have the only copy of records that the device signed.
-		aside := strings.TrimSuffix(path, ".bundle") + own.modified.UTC().Format(" (2006-01-02 150405).bundle")
-		if err := os.Rename(path, aside); err != nil {
-			return err
-		}
-	}
-	err := files.Replace(path, 0o644, func(to io.Writer) error { // other users must be able to read a drive
-		return f.courier.Write(ctx, to, o, func(int) {})
-	})
-	if err != nil {
-		return err
-	}
-	_ = os.Chtimes(path, f.local.now, f.local.now) // ages are judged by the node's clock, not by a file server's
-	_ = files.SyncDir(f.dir)                       // unsupported on some drives
-	f.hasWritten = true
-	f.finished = f.local.now
-	f.recovering = f.local.recovering
-	f.answered = map[record.ID]bool{}
-	for _, id := range blobs {
-		f.answered[id] = true
-	}
-	info, err := os.Lstat(path)
-	if err != nil {
-		return err
-	}
-	err = f.read(ctx, f.local.ownName, info)
-	if own := f.files[f.local.ownName]; own != nil && err == nil {
-		own.written = true
-	}
-	return err
 }

@@ -1,6 +1,7 @@
 package computer
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"path/filepath"
@@ -45,6 +46,12 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 		wrote := func(key record.Key) bool { return api.BundleName(now.Coop, key) == filepath.Base(f.File) }
 		if slices.ContainsFunc(readers, wrote) {
 			q.Have = append(q.Have, f.Holds) // empty for an unreadable file, so its device gets everything
+		}
+	}
+	for _, far := range now.Distant {
+		hasFile := slices.Contains(others, filepath.Join(dir, api.BundleName(now.Coop, far.Device)))
+		if !hasFile && len(q.Have) > 0 { // without notes, the file has everything
+			q.Have = append(q.Have, far.Note)
 		}
 	}
 	if out.Wrote, err = writeOwnBundle(t, ctx, c, q, own); err != nil {
@@ -112,4 +119,21 @@ func writeOwnBundle(
 	})
 	out.Bytes = p.Bytes
 	return out, err
+}
+
+// printFolder prints the state of the shared folder, which may be nil.
+func printFolder(t *cli.Terminal, f *api.FolderA) {
+	if f == nil {
+		return
+	}
+	path := cmp.Or(f.FoundAt, f.Path)
+	switch f.State {
+	case api.FolderWriting:
+		t.PrintFields("folder", t.Tr("writing to %s; if it is on a drive, leave that in", path))
+	case api.FolderWritten:
+		t.PrintFields("folder", t.Tr("your changes are in %s; if it is on a drive, you can pull that", path))
+	default:
+		t.PrintFields("folder", cli.FormatMessage(f.Problem))
+	}
+	t.PrintFields("folder", cli.FormatMessage(f.Warning))
 }

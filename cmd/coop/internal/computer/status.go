@@ -121,6 +121,7 @@ func printStatusNotices(t *cli.Terminal, s api.Status) {
 		t.PrintFields("unread", t.Tr(cli.Pluralize(s.News, "%d notification", "%d notifications"),
 			s.News)+"   coop notifications")
 	}
+	printFolder(t, s.Folder)
 	t.PrintFields("advice", cli.FormatMessage(s.TellerWarning()))
 	if n := s.Attention; n > 0 {
 		t.PrintFields("problems",

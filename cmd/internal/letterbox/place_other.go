@@ -1,0 +1,5 @@
+//go:build !linux && !darwin && !windows
+
+package letterbox
+
+func isRemovable(string) bool { return false }
