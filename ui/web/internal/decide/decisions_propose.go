@@ -28,7 +28,8 @@ type proposePage struct {
 	Fields []api.FormField
 	Types  []api.PollType // the types of motion that the co-op's rules have
 
-	PollDays int // the usual voting period of a poll
+	PollDays      int // the usual voting period of a poll
+	SuggestedDays int // a longer one that slow voters need, or 0
 
 	Decider deciderChoice
 	Units   []api.Unit
@@ -124,6 +125,7 @@ func (p *proposePage) fillBylaws(v *api.View, r *kit.Visit, chosen string) error
 func (p *proposePage) fillStart(v *api.View, r *kit.Visit) error {
 	laws := v.State.People.Bylaws
 	p.PollDays = int(max(laws.Number(member.PollDays), laws.Number(member.ShortestDays)))
+	p.SuggestedDays = v.SuggestedDays(p.PollDays)
 	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
 	if err != nil {
