@@ -250,7 +250,7 @@ func TestHomeWarnsOfLongAbsentTellers(t *testing.T) {
 	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
 	bo.Sleep(time.Hour)
 	webtest.WantNoText(t, b.Get("/"), "ry to contact them")
-	bo.Sleep(2 * 24 * time.Hour)
+	bo.Sleep(5 * 24 * time.Hour)
 	webtest.WantText(t, b.Get("/"), "tellers", "Try to contact them")
 }
 

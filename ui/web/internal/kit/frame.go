@@ -45,6 +45,8 @@ func (f Frame) Sync() syncStatus {
 		return attention("/trouble", f.SayCount("1 new problem", "{0} new problems", f.NewProblems))
 	case s.ShutOut != nil:
 		return attention("/sync", f.Say("another computer refused to sync"))
+	case f.folderLeads():
+		return f.folderStatus()
 	case peers.count == 0 && s.Solitary:
 		return syncStatus{Icon: "circle-check", Word: f.Say("Saved on this computer"), To: "/sync"}
 	case peers.count == 0 && len(s.Connecting) > 0:
