@@ -17,6 +17,7 @@ type Gateway struct{}
 func (Gateway) Forward(ctx context.Context, port uint16) (outside netip.Addr, release func()) {
 	m := Map(ctx, Port{"UDP", int(port)})
 	if m.Opened == nil {
+		m.Close() // a service that is offline may have accepted it
 		return m.Outside, nil
 	}
 	return m.Outside, m.Close

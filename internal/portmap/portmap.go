@@ -3,6 +3,7 @@ package portmap
 
 import (
 	"context"
+	"iter"
 	"net/netip"
 	"time"
 )
@@ -24,37 +25,62 @@ type Mapping struct {
 	Outside         netip.Addr // the router's address on the internet, if it told
 	Opened, Refused []Port
 
-	router router
+	router   router
+	openings []opening // also those of routers that were tried and not chosen
 }
 
-// Map tries NAT-PMP and then UPnP, and returns the better result. Call it again every few minutes.
+type opening struct {
+	router router
+	port   Port
+}
+
+// Map tries NAT-PMP and then UPnP, and returns the best result. Call it again every few minutes.
 func Map(ctx context.Context, ports ...Port) *Mapping {
 	ctx, cancel := context.WithTimeout(ctx, mapTimeout)
 	defer cancel()
+	return mapAtBest(ctx, findRouters(ctx), ports)
+}
+
+// mapAtBest tries routers until one that is online opens all ports.
+func mapAtBest(ctx context.Context, routers iter.Seq[*Mapping], ports []Port) *Mapping {
 	best := &Mapping{Refused: ports}
-	for m := range findRouters(ctx) {
+	var opened []opening
+	for m := range routers {
 		for _, p := range ports {
 			if m.router.open(ctx, p) {
 				m.Opened = append(m.Opened, p)
+				opened = append(opened, opening{m.router, p})
 			} else {
 				m.Refused = append(m.Refused, p)
 			}
 		}
-		if len(m.Opened) >= len(best.Opened) {
+		if !best.isBetterThan(m) {
 			best = m
 		}
-		if best.Refused == nil {
+		if best.Refused == nil && best.isOnline() {
 			break
 		}
 	}
+	best.openings = opened
 	return best
+}
+
+// isOnline reports whether the router has an outside address. A connection service that is not in use has none, but may
+// accept mappings.
+func (m *Mapping) isOnline() bool { return m.Outside.IsValid() && !m.Outside.IsUnspecified() }
+
+func (m *Mapping) isBetterThan(other *Mapping) bool {
+	if m.isOnline() != other.isOnline() {
+		return m.isOnline()
+	}
+	return len(m.Opened) > len(other.Opened)
 }
 
 // Close gives the ports back to the router.
 func (m *Mapping) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), unmapTimeout)
 	defer cancel()
-	for _, p := range m.Opened {
-		m.router.close(ctx, p)
+	for _, o := range m.openings {
+		o.router.close(ctx, o.port)
 	}
 }

@@ -2,6 +2,7 @@ package portmap
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"net"
 	"net/netip"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/huin/goupnp"
 	igd "github.com/huin/goupnp/dcps/internetgateway2"
+	"github.com/huin/goupnp/soap"
 	natpmp "github.com/jackpal/go-nat-pmp"
 )
 
@@ -20,9 +22,12 @@ type router interface {
 	close(context.Context, Port)
 }
 
-const pmpTimeout = 2 * time.Second
+const (
+	pmpTimeout          = 2 * time.Second
+	onlyPermanentLeases = 725 // an error code of UPnP's AddPortMapping
+)
 
-// findRouters yields an empty mapping for each protocol that the default gateway answers.
+// findRouters yields an empty mapping for each protocol and each connection service of the default gateway.
 func findRouters(ctx context.Context) iter.Seq[*Mapping] {
 	return func(yield func(*Mapping) bool) {
 		gateway, local := defaultRoute()
@@ -34,10 +39,10 @@ func findRouters(ctx context.Context) iter.Seq[*Mapping] {
 			!yield(&Mapping{router: pmpRouter{pmp}, Outside: netip.AddrFrom4(a.ExternalIPAddress)}) {
 			return
 		}
-		if service := findUPnP(ctx, gateway); service != nil {
-			text, _ := service.GetExternalIPAddressCtx(ctx)
-			outside, _ := netip.ParseAddr(text)
-			yield(&Mapping{router: upnpRouter{service, local.String()}, Outside: outside})
+		for service := range findUPnP(ctx, gateway) {
+			if !yield(mappingFor(ctx, service, local)) {
+				return
+			}
 		}
 	}
 }
@@ -66,27 +71,37 @@ type upnpService interface {
 	DeletePortMappingCtx(ctx context.Context, from string, outside uint16, protocol string) error
 }
 
-// findUPnP returns the gateway's connection service, or nil.
-func findUPnP(ctx context.Context, gateway net.IP) upnpService {
-	if s := serviceAt(ctx, gateway, igd.NewWANIPConnection2ClientsCtx); s != nil {
-		return s
+// findUPnP yields the gateway's connection services. A router may offer several, of which only one is connected.
+func findUPnP(ctx context.Context, gateway net.IP) iter.Seq[upnpService] {
+	return func(yield func(upnpService) bool) {
+		if !yieldServices(ctx, gateway, igd.NewWANIPConnection2ClientsCtx, yield) {
+			return
+		}
+		if !yieldServices(ctx, gateway, igd.NewWANIPConnection1ClientsCtx, yield) {
+			return
+		}
+		yieldServices(ctx, gateway, igd.NewWANPPPConnection1ClientsCtx, yield)
 	}
-	if s := serviceAt(ctx, gateway, igd.NewWANIPConnection1ClientsCtx); s != nil {
-		return s
-	}
-	return serviceAt(ctx, gateway, igd.NewWANPPPConnection1ClientsCtx)
 }
 
-func serviceAt[S upnpService](
+// yieldServices yields the gateway's services of one kind. It reports false if yield did.
+func yieldServices[S upnpService](
 	ctx context.Context, gateway net.IP, search func(context.Context) ([]S, []error, error),
-) upnpService {
+	yield func(upnpService) bool,
+) bool {
 	found, _, _ := search(ctx)
 	for _, s := range found {
-		if s.GetServiceClient().Location.Hostname() == gateway.String() {
-			return s
+		if s.GetServiceClient().Location.Hostname() == gateway.String() && !yield(s) {
+			return false
 		}
 	}
-	return nil
+	return true
+}
+
+func mappingFor(ctx context.Context, service upnpService, local net.IP) *Mapping {
+	text, _ := service.GetExternalIPAddressCtx(ctx)
+	outside, _ := netip.ParseAddr(text)
+	return &Mapping{router: upnpRouter{service, local.String()}, Outside: outside}
 }
 
 type upnpRouter struct {
@@ -94,12 +109,18 @@ type upnpRouter struct {
 	local   string // this computer's address
 }
 
+// open asks for a permanent mapping, which would outlast a crash, only if the router says that it has no others.
 func (r upnpRouter) open(ctx context.Context, p Port) bool {
-	add := func(seconds uint32) bool {
+	add := func(seconds uint32) error {
 		number := uint16(p.Number)
-		return r.service.AddPortMappingCtx(ctx, "", number, p.Protocol, number, r.local, true, "Coop", seconds) == nil
+		return r.service.AddPortMappingCtx(ctx, "", number, p.Protocol, number, r.local, true, "Coop", seconds)
 	}
-	return add(uint32(leaseTime.Seconds())) || add(0) // some routers have only permanent mappings
+	err := add(uint32(leaseTime.Seconds()))
+	var fault *soap.SOAPFaultError
+	if errors.As(err, &fault) && fault.Detail.UPnPError.Errorcode == onlyPermanentLeases {
+		err = add(0)
+	}
+	return err == nil
 }
 
 func (r upnpRouter) close(ctx context.Context, p Port) {
