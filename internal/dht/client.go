@@ -53,10 +53,12 @@ type Client struct {
 	pace     *rate.Limiter
 	bytes    atomic.Int64
 
-	mu       sync.Mutex
-	waiting  map[transaction]chan<- received
-	nodePace map[netip.AddrPort]*rate.Limiter // of the nodes that were asked recently
-	good     []contact                        // nodes that have answered, the latest last
+	mu        sync.Mutex
+	waiting   map[transaction]asker
+	nodePace  map[netip.AddrPort]*rate.Limiter // of the nodes that were asked recently
+	good      []contact                        // nodes that have answered, the latest last
+	avoided   map[netip.AddrPort]time.Time     // when each failed to store an item
+	widenedAt time.Time                        // when a lookup last stayed incomplete after asking the first nodes
 }
 
 type transaction struct {
@@ -64,16 +66,24 @@ type transaction struct {
 	id   string
 }
 
+// An asker waits for the reply to one query.
+type asker struct {
+	arrivals chan<- received // has room for it
+	meter    *atomic.Int64
+	sent     time.Time
+}
+
 type received struct {
 	reply
-	bytes int
+	roundTrip time.Duration
 }
 
 // NewClient returns a client. The caller must pass it the DHT's packets; see [IsPacket].
 func NewClient(cfg Config) *Client {
 	c := &Client{
 		cfg: cfg, pace: rate.NewLimiter(rate.Every(queryGap), queryBurst),
-		waiting: map[transaction]chan<- received{}, nodePace: map[netip.AddrPort]*rate.Limiter{},
+		waiting: map[transaction]asker{}, nodePace: map[netip.AddrPort]*rate.Limiter{},
+		avoided: map[netip.AddrPort]time.Time{},
 	}
 	rand.Read(c.idSecret[:]) // never fails
 	return c
@@ -99,11 +109,16 @@ func (c *Client) Deliver(packet []byte, from netip.AddrPort) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	t := transaction{from, r.transaction}
-	if asker := c.waiting[t]; asker != nil {
+	if a, ok := c.waiting[t]; ok {
 		delete(c.waiting, t)
-		c.bytes.Add(int64(len(packet) + headerBytes))
-		asker <- received{r, len(packet) + headerBytes}
+		c.count(packet, a.meter)
+		a.arrivals <- received{r, time.Since(a.sent)}
 	}
+}
+
+func (c *Client) count(packet []byte, meter *atomic.Int64) {
+	c.bytes.Add(int64(len(packet) + headerBytes))
+	meter.Add(int64(len(packet) + headerBytes))
 }
 
 // A round is one query to several nodes at once.
@@ -117,30 +132,34 @@ type round struct {
 	meter  *atomic.Int64 // counts the bytes
 }
 
-// ask carries out a round and returns the replies.
-func (c *Client) ask(ctx context.Context, r round) (replies []reply) {
+// post sends a round's queries when it is their turn. The caller must pass the result to [Client.stopExpecting].
+func (c *Client) post(ctx context.Context, r round, arrivals chan<- received) (sent []transaction) {
 	if len(r.nodes) == 0 || !c.awaitTurn(ctx, r.nodes) {
 		return nil
 	}
-	arrivals := make(chan received, len(r.nodes))
 	id := c.idFor(r.target)
 	for _, node := range r.nodes {
-		t := c.expect(node, arrivals)
-		defer c.stopExpecting(t)
+		t := c.expect(node, asker{arrivals, r.meter, time.Now()})
+		sent = append(sent, t)
 		args := r.args(node)
 		args["id"] = string(id[:])
 		packet := bencode.Append(nil, bencode.Dict{"t": t.id, "y": "q", "ro": int64(1), "q": r.method, "a": args})
-		c.bytes.Add(int64(len(packet) + headerBytes))
-		r.meter.Add(int64(len(packet) + headerBytes))
+		c.count(packet, r.meter)
 		r.send(packet, node)
 	}
+	return sent
+}
+
+// ask carries out a round and returns the replies.
+func (c *Client) ask(ctx context.Context, r round) (replies []reply) {
+	arrivals := make(chan received, len(r.nodes))
+	defer c.stopExpecting(c.post(ctx, r, arrivals))
 	sent := time.Now()
 	timeout := time.NewTimer(replyTimeout)
 	defer timeout.Stop()
 	for len(replies) < len(r.nodes) {
 		select {
 		case got := <-arrivals:
-			r.meter.Add(int64(got.bytes))
 			replies = append(replies, got.reply)
 			if len(replies) == r.enough {
 				timeout.Reset(max(time.Since(sent), minGrace))
@@ -177,18 +196,20 @@ func (c *Client) awaitTurn(ctx context.Context, nodes []netip.AddrPort) bool {
 	return ctx.Err() == nil
 }
 
-func (c *Client) expect(node netip.AddrPort, arrivals chan<- received) transaction {
+func (c *Client) expect(node netip.AddrPort, a asker) transaction {
 	var id [4]byte
 	rand.Read(id[:]) // never fails
 	t := transaction{node, string(id[:])}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.waiting[t] = arrivals
+	c.waiting[t] = a
 	return t
 }
 
-func (c *Client) stopExpecting(t transaction) {
+func (c *Client) stopExpecting(all []transaction) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	delete(c.waiting, t)
+	for _, t := range all {
+		delete(c.waiting, t)
+	}
 }

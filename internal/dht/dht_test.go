@@ -120,10 +120,11 @@ func TestLookupThatBeginsOfflineFindsTheNearestNodes(t *testing.T) {
 			}
 			return d.Handle(packet, from, to)
 		})
-		want := c.nearest(t.Context(), ID{1}, new(atomic.Int64))
+		nearest := func() []netip.AddrPort { return c.place(t.Context(), ID{1}, placement{}, new(atomic.Int64)).nearest }
+		want := nearest()
 		for silentRounds := 1; silentRounds <= 3; silentRounds++ {
 			onlineAt = time.Now().Add(time.Duration(silentRounds) * replyTimeout)
-			if got := c.nearest(t.Context(), ID{1}, new(atomic.Int64)); !slices.Equal(got, want) {
+			if got := nearest(); !slices.Equal(got, want) {
 				t.Errorf("after %d silent rounds: got %v, want %v", silentRounds, got, want)
 			}
 		}
@@ -211,8 +212,8 @@ func TestLyingNodesCannotAimManyPackets(t *testing.T) {
 			}
 			return response(query, bencode.Dict{"nodes": nodes, "token": "t"})
 		})
-		c.nearest(t.Context(), ID{}, &c.bytes)
-		if toVictim == 0 || toVictim > 2 || sent > 3*maxLookupRounds*replicas {
+		c.place(t.Context(), ID{}, placement{}, &c.bytes)
+		if toVictim == 0 || toVictim > 2 || sent > 2*maxWalkQueries+2 {
 			t.Errorf("%d queries, of which %d to the victim", sent, toVictim)
 		}
 	})

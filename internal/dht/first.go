@@ -15,12 +15,13 @@ import (
 // noPublicEnv is an environment variable. While it is set, the built-in first nodes are neither used nor looked up.
 const noPublicEnv = "COOP_NO_PUBLIC_DHT"
 
-const resolveTimeout = 5 * time.Second
+const (
+	resolveTimeout  = 5 * time.Second
+	maxAddrsPerName = 4 // some of a name's addresses may be dead
+)
 
-// builtIn are the public entry points of the DHT, which the makers of BitTorrent programs run.
-var builtIn = []string{
-	"dht.libtorrent.org:25401", "dht.transmissionbt.com:6881", "router.bittorrent.com:6881", "router.utorrent.com:6881",
-}
+// builtIn are the public entry points of the DHT, which the makers of libtorrent, Transmission and Ouinet run.
+var builtIn = []string{"dht.libtorrent.org:25401", "dht.transmissionbt.com:6881", "router.bt.ouinet.work:6881"}
 
 // noPublic keeps tests off the public DHT. A test binary passes it on to every program that it starts.
 var noPublic = func() bool {
@@ -58,7 +59,7 @@ func isForeignToHostName(c rune) bool {
 	return !isLetter && !strings.ContainsRune("0123456789.-_", c)
 }
 
-// Resolve returns up to two addresses for each name that has any.
+// Resolve returns a few addresses for each name that has any.
 func Resolve(ctx context.Context, names []string) (nodes []netip.AddrPort) {
 	ctx, cancel := context.WithTimeout(ctx, resolveTimeout)
 	defer cancel()
@@ -73,7 +74,7 @@ func Resolve(ctx context.Context, names []string) (nodes []netip.AddrPort) {
 			ips, _ := net.DefaultResolver.LookupNetIP(ctx, "ip4", host)
 			mu.Lock()
 			defer mu.Unlock()
-			for _, ip := range ips[:min(len(ips), 2)] {
+			for _, ip := range ips[:min(len(ips), maxAddrsPerName)] {
 				nodes = append(nodes, netip.AddrPortFrom(ip.Unmap(), port))
 			}
 		})

@@ -39,14 +39,15 @@ type Item struct {
 	target ID
 	bytes  atomic.Int64
 
-	nodes       []netip.AddrPort
+	placement   placement
 	located     time.Time // by the wall clock, which also runs while a laptop sleeps
-	nextPolled  int       // index into nodes
+	polls       int
 	silentPolls int
 
 	top    int64                      // the highest sequence number with a valid signature
 	held   map[netip.AddrPort]int64   // the sequence number of the version last read from, or stored on, each node
 	leases map[netip.AddrPort]putTerm // from the last call of Read
+	unread [][]byte                   // signed values that the caller has not been given yet
 }
 
 // putTerm is a node's condition for the next put.
@@ -58,7 +59,7 @@ type putTerm struct {
 // A Reading is what some of an item's nodes have answered.
 type Reading struct {
 	Values [][]byte         // the signed values that may be new to the reader
-	SeenAs []netip.AddrPort // the reader's address, as each node claims to see it
+	SeenAs []netip.AddrPort // the reader's address, as some nodes claim to see it; see also [Item.AskAddress]
 }
 
 // Item returns the item that is signed with the Ed25519 key of seed.
@@ -81,21 +82,22 @@ func (it *Item) SkipTo(seq uint32) { it.top = max(it.top, int64(seq)-1) }
 
 // locate finds the item's nodes, unless it has done so recently.
 func (it *Item) locate(ctx context.Context) error {
-	if it.nodes != nil && time.Since(it.located).Abs() < relocateAfter {
+	if it.placement.isUsable() && time.Since(it.located).Abs() < relocateAfter {
 		return nil
 	}
-	it.nodes = it.client.nearest(ctx, it.target, &it.bytes)
+	it.placement = it.client.place(ctx, it.target, it.placement, &it.bytes)
 	it.located = time.Now().Round(0)
 	it.silentPolls = 0
-	maps.DeleteFunc(it.held, func(node netip.AddrPort, _ int64) bool { return !slices.Contains(it.nodes, node) })
-	if len(it.nodes) < minReplicas {
-		it.nodes = nil
+	nodes := it.placement.nodes()
+	maps.DeleteFunc(it.held, func(node netip.AddrPort, _ int64) bool { return !slices.Contains(nodes, node) })
+	if !it.placement.isUsable() {
 		return ErrSilent
 	}
 	return nil
 }
 
-func (it *Item) majority() int { return len(it.nodes)/2 + 1 }
+// forgetNodes makes the next read or poll begin with a lookup.
+func (it *Item) forgetNodes() { it.placement = placement{neighbours: it.placement.neighbours} }
 
 // Read asks all of the item's nodes. If most are silent it looks for others, once.
 func (it *Item) Read(ctx context.Context) (Reading, error) {
@@ -104,17 +106,17 @@ func (it *Item) Read(ctx context.Context) (Reading, error) {
 		if err := it.locate(ctx); err != nil {
 			return all, err
 		}
-		replies := it.get(ctx, it.nodes, func(node netip.AddrPort) int64 { return it.held[node] })
+		replies := it.getAll(ctx)
 		got := it.verify(replies)
 		all = Reading{Values: append(all.Values, got.Values...), SeenAs: got.SeenAs}
 		it.leases = map[netip.AddrPort]putTerm{}
 		for _, r := range replies {
 			it.leases[r.addr] = putTerm{r.token, r.seq}
 		}
-		if len(replies) >= it.majority() {
+		if it.placement.hasMajority(slices.Collect(maps.Keys(it.leases))) {
 			return all, nil
 		}
-		it.nodes = nil
+		it.forgetNodes()
 	}
 	return all, ErrSilent
 }
@@ -125,9 +127,8 @@ func (it *Item) Poll(ctx context.Context) (Reading, error) {
 	if err := it.locate(ctx); err != nil {
 		return Reading{}, err
 	}
-	it.nextPolled = (it.nextPolled + pollWidth) % len(it.nodes)
-	nodes := slices.Concat(it.nodes, it.nodes)[it.nextPolled:][:pollWidth]
-	replies := it.get(ctx, nodes, func(netip.AddrPort) int64 { return it.top })
+	replies := it.get(ctx, it.placement.polled(it.polls), func(netip.AddrPort) int64 { return it.top })
+	it.polls++
 	if len(replies) > 0 {
 		it.silentPolls = 0
 		return it.verify(replies), nil
@@ -136,8 +137,23 @@ func (it *Item) Poll(ctx context.Context) (Reading, error) {
 	if it.silentPolls < maxSilentPolls {
 		return Reading{}, nil
 	}
-	it.nodes = nil
+	it.forgetNodes()
 	return Reading{}, ErrSilent
+}
+
+// getAll asks all nodes for a version that they have not given yet. The very nearest are the most likely to be shared
+// with other clients, so they get a second try.
+func (it *Item) getAll(ctx context.Context) []reply {
+	held := func(node netip.AddrPort) int64 { return it.held[node] }
+	replies := it.get(ctx, it.placement.nodes(), held)
+	if len(replies) == 0 {
+		return nil
+	}
+	missed := it.placement.veryNearest()
+	for _, r := range replies {
+		missed = without(missed, []netip.AddrPort{r.addr})
+	}
+	return append(replies, it.get(ctx, missed, held)...)
 }
 
 // get asks nodes for a version that is later than since.
@@ -145,67 +161,39 @@ func (it *Item) get(ctx context.Context, nodes []netip.AddrPort, since func(neti
 	args := func(node netip.AddrPort) bencode.Dict {
 		return bencode.Dict{"target": string(it.target[:]), "seq": since(node)}
 	}
-	enough := max(it.majority()+1, pollWidth)
+	enough := max(len(nodes)*3/4, pollWidth)
 	replies := it.client.ask(ctx, round{it.client.cfg.Send, "get", it.target, nodes, args, enough, &it.bytes})
-	return slices.DeleteFunc(replies, func(r reply) bool { return r.refused })
+	return slices.DeleteFunc(replies, reply.refused)
 }
 
-// verify returns what can be believed of some replies. A node's unsigned claims never raise the sequence number.
+// verify returns what can be believed of some replies, and the values that a write has come across.
 func (it *Item) verify(replies []reply) (got Reading) {
 	for _, r := range replies {
-		if r.seenAs.IsValid() {
+		if r.seenAs.IsValid() && it.placement.believes(r.contact) {
 			got.SeenAs = append(got.SeenAs, r.seenAs)
 		}
-		if r.sig == "" || r.seq > maxSeq || !r.isSignedBy(it.public()) {
-			continue
-		}
-		it.held[r.addr] = r.seq
-		it.top = max(it.top, r.seq)
-		if !slices.ContainsFunc(got.Values, func(v []byte) bool { return string(v) == r.value }) {
-			got.Values = append(got.Values, []byte(r.value))
+		if it.accept(r) {
+			it.addUnread(r.value)
 		}
 	}
+	got.Values = it.unread
+	it.unread = nil
 	return got
 }
 
-// Write replaces what a successful [Item.Read] has just returned. Each node compares and swaps, so of two writers at
-// most one reaches a majority. The other gets [ErrOutdated], and should read and write again.
-func (it *Item) Write(ctx context.Context, value []byte) error {
-	seq := int64(it.NextSeq())
-	sig := ed25519.Sign(it.key, signedBytes(seq, string(value)))
-	args := func(node netip.AddrPort) bencode.Dict {
-		return bencode.Dict{
-			"k": string(it.public()), "seq": seq, "v": string(value), "sig": string(sig),
-			"token": it.leases[node].token, "cas": it.leases[node].seq,
-		}
+// accept reports whether a reply holds a signed version, and if so notes its sequence number. A node's unsigned claims
+// never raise that.
+func (it *Item) accept(r reply) bool {
+	if r.sig == "" || r.seq > maxSeq || !r.isSignedBy(it.public()) {
+		return false
 	}
-	nodes := slices.Collect(maps.Keys(it.leases))
-	it.top = seq // the number is spent, even if no acknowledgement arrives
-	var stored []netip.AddrPort
-	failure := ErrSilent
-	put := round{it.client.cfg.Send, "put", it.target, nodes, args, len(nodes) - 1, &it.bytes}
-	for _, r := range it.client.ask(ctx, put) {
-		if r.outdated {
-			failure = ErrOutdated
-		}
-		if !r.refused {
-			stored = append(stored, r.addr)
-			it.held[r.addr] = seq
-		}
-	}
-	if len(stored) < it.majority() {
-		return failure
-	}
-	return it.readBack(ctx, stored, seq)
+	it.held[r.addr] = r.seq
+	it.top = max(it.top, r.seq)
+	return true
 }
 
-// readBack checks that one of the nodes that acknowledged a version gives it, or a later one, to a reader.
-func (it *Item) readBack(ctx context.Context, nodes []netip.AddrPort, seq int64) error {
-	isStored := func(r reply) bool { return r.seq >= seq && r.isSignedBy(it.public()) }
-	for _, some := range [][]netip.AddrPort{nodes[:1], nodes[1:]} {
-		if slices.ContainsFunc(it.get(ctx, some, func(netip.AddrPort) int64 { return seq - 1 }), isStored) {
-			return nil
-		}
+func (it *Item) addUnread(value string) {
+	if !slices.ContainsFunc(it.unread, func(v []byte) bool { return string(v) == value }) {
+		it.unread = append(it.unread, []byte(value))
 	}
-	return ErrSilent
 }

@@ -7,179 +7,329 @@ import (
 	"net/netip"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"coop/internal/dht/bencode"
 )
 
 const (
-	replicas    = 8 // nodes that store an item
-	minReplicas = 3 // with fewer, the DHT counts as silent
+	maxWalkQueries = 240
+	maxParallel    = 6  // queries of one walk that are not overdue
+	startNodes     = 16 // remembered nodes with which a walk begins
 
-	maxLookupRounds = 12
-	maxGoodNodes    = 128 // kept in memory, to shorten lookups
-	maxKnownNodes   = 16  // kept for the next start
+	// widenEvery is how often a lookup with a usable but incomplete result may enter the DHT again.
+	widenEvery = time.Hour
 )
 
-// A lookup is the search for the nodes nearest to a target.
+// A lookup is the search for the nodes that should store an item. It takes two walks towards the target at once, one
+// for each group of a [placement]. They share their candidates.
 type lookup struct {
-	client     *Client
-	target     ID
-	meter      *atomic.Int64
-	candidates []*candidate // nearest first
-	online     bool         // whether any node has answered
+	client *Client
+	target ID
+	meter  *atomic.Int64
+
+	candidates []*candidate                  // nearest first
+	byHost     map[netip.AddrPort]*candidate // see [hostOf]
+	all, fit   walk
+
+	arrivals     chan received
+	transactions []transaction
+	replies      int
+	roundTrips   time.Duration // the sum over those replies
 }
 
 type candidate struct {
 	contact
-	asked    int
+	fitting  bool // the result of [contact.fits]
+	tries    int
+	askedAt  time.Time // of the latest try
 	answered bool
+	stores   bool // whether it gave a token, which nodes without BEP 44 do not
 }
 
-// nearest returns the nodes that should store the item at target, or too few if the DHT is silent.
-func (c *Client) nearest(ctx context.Context, target ID, meter *atomic.Int64) []netip.AddrPort {
-	l := lookup{client: c, target: target, meter: meter}
+// A walk asks ever nearer candidates, until it has found [replicas] storing nodes and tried all that are nearer.
+type walk struct {
+	onlyFitting bool
+	queries     int
+	gaveUp      bool // whether it ran out of queries before it converged
+}
+
+func (w *walk) includes(c *candidate) bool { return c.fitting || !w.onlyFitting }
+
+// place finds the nodes for the item at target, beginning with those of an earlier placement. The result is not usable
+// if the DHT is silent.
+func (c *Client) place(ctx context.Context, target ID, earlier placement, meter *atomic.Int64) placement {
+	l := lookup{
+		client: c, target: target, meter: meter, byHost: map[netip.AddrPort]*candidate{},
+		fit: walk{onlyFitting: true}, arrivals: make(chan received, 2*maxWalkQueries),
+	}
+	defer l.finish()
 	c.mu.Lock()
-	for _, known := range c.good {
-		l.add(known)
-	}
+	remembered := slices.Concat(earlier.neighbours, c.good)
+	mayWiden := c.widenedAt.IsZero() || time.Since(c.widenedAt) >= widenEvery
 	c.mu.Unlock()
-	l.candidates = l.candidates[:min(len(l.candidates), 2*replicas)]
+	l.startFrom(remembered)
+
 	found := l.converge(ctx)
-	if len(found) < replicas {
-		l.enterAt(ctx, c.cfg.Known)
+	known := func(context.Context) []netip.AddrPort { return c.cfg.Known }
+	for _, entrances := range []func(context.Context) []netip.AddrPort{known, c.cfg.FirstNodes} {
+		if found.isComplete() || (found.isUsable() && !mayWiden) || ctx.Err() != nil {
+			return found
+		}
+		l.enterAt(ctx, entrances(ctx))
 		found = l.converge(ctx)
 	}
-	if len(found) < minReplicas && ctx.Err() == nil {
-		l.enterAt(ctx, c.cfg.FirstNodes(ctx))
-		found = l.converge(ctx)
+	if found.isUsable() && !found.isComplete() {
+		c.mu.Lock()
+		c.widenedAt = time.Now()
+		c.mu.Unlock()
 	}
 	return found
+}
+
+// startFrom adds the nearest of the remembered nodes, and the nearest of those that fit.
+func (l *lookup) startFrom(remembered []contact) {
+	slices.SortFunc(remembered, func(a, b contact) int { return compareDistances(l.target, a.id, b.id) })
+	remembered = slices.Compact(remembered)
+	l.add(remembered[:min(len(remembered), startNodes)]...)
+	fitting := slices.DeleteFunc(remembered, func(c contact) bool { return !c.fits() })
+	l.add(fitting[:min(len(fitting), startNodes)]...)
 }
 
 // enterAt adds nodes whose IDs are unknown, and those that they name. The public entry points store nothing, and may
 // answer only find_node.
 func (l *lookup) enterAt(ctx context.Context, nodes []netip.AddrPort) {
 	nodes = nodes[:min(len(nodes), maxKnownNodes)]
-	args := bencode.Dict{"target": string(l.target[:])}
+	args := func(netip.AddrPort) bencode.Dict { return bencode.Dict{"target": string(l.target[:])} }
+	half := (len(nodes) + 1) / 2
 	var replies []reply
 	for try := 0; try < 2 && replies == nil; try++ {
-		replies = l.ask(ctx, "find_node", nodes, args)
+		replies = l.client.ask(ctx, round{l.client.cfg.SendLookup, "find_node", l.target, nodes, args, half, l.meter})
 	}
 	for _, r := range replies {
-		if !r.refused {
+		l.noteOnline()
+		if !r.refused() && !r.isImplausiblyNear(l.target) {
 			l.add(r.contact)
 			l.add(r.nodes...)
 		}
 	}
 }
 
-// ask sends the same query to several addresses, and waits for about half of them.
-func (l *lookup) ask(ctx context.Context, method string, nodes []netip.AddrPort, args bencode.Dict) []reply {
-	same := func(netip.AddrPort) bencode.Dict { return args }
-	half := (len(nodes) + 1) / 2
-	replies := l.client.ask(ctx, round{l.client.cfg.SendLookup, method, l.target, nodes, same, half, l.meter})
-	if !l.online && len(replies) > 0 {
-		l.online = true
-		for _, c := range l.candidates {
-			c.asked = 0 // this computer may have been offline until now
+// noteOnline gives the overdue candidates another chance if no query has been answered so far, because this computer
+// may have been offline.
+func (l *lookup) noteOnline() {
+	if l.replies > 0 {
+		return
+	}
+	for _, c := range l.candidates {
+		if time.Since(c.askedAt) >= l.overdueAfter() {
+			c.tries = 0
 		}
 	}
-	return replies
 }
 
-// add adds candidates. One host gets one place, however many ports and IDs it claims.
+// add adds candidates. One host gets one place, however many ports and IDs it claims. A fitting ID replaces another
+// that has not been tried, so that a liar cannot hide a node by naming it first.
 func (l *lookup) add(contacts ...contact) {
 	for _, c := range contacts {
-		sameHost := func(old *candidate) bool { return isSameHost(old.addr, c.addr) }
-		if !slices.ContainsFunc(l.candidates, sameHost) {
-			at, _ := slices.BinarySearchFunc(l.candidates, c.id, l.compare)
-			l.candidates = slices.Insert(l.candidates, at, &candidate{contact: c})
+		if c.isImplausiblyNear(l.target) || l.client.isAvoided(c.addr) {
+			continue
+		}
+		old := l.byHost[hostOf(c.addr)]
+		switch {
+		case old == nil:
+			l.insert(new(candidate), c)
+		case old.askedAt.IsZero() && !old.fitting && c.fits():
+			l.move(old, c)
 		}
 	}
 }
 
-func isSameHost(a, b netip.AddrPort) bool {
-	return a == b || (a.Addr() == b.Addr() && !a.Addr().IsLoopback())
+func (l *lookup) insert(c *candidate, at contact) {
+	c.contact = at
+	c.fitting = at.fits()
+	byDistance := func(other *candidate, id ID) int { return compareDistances(l.target, other.id, id) }
+	index, _ := slices.BinarySearchFunc(l.candidates, at.id, byDistance)
+	l.candidates = slices.Insert(l.candidates, index, c)
+	l.byHost[hostOf(at.addr)] = c
 }
 
-// compare orders by the distance to the target.
-func (l *lookup) compare(c *candidate, id ID) int {
-	for i, t := range l.target {
-		if c.id[i] != id[i] {
-			return cmp.Compare(c.id[i]^t, id[i]^t)
+func (l *lookup) move(c *candidate, to contact) {
+	l.candidates = slices.DeleteFunc(l.candidates, func(other *candidate) bool { return other == c })
+	l.insert(c, to)
+}
+
+// hostOf returns an address without its port, except on loopback.
+func hostOf(node netip.AddrPort) netip.AddrPort {
+	if node.Addr().IsLoopback() {
+		return node
+	}
+	return netip.AddrPortFrom(node.Addr(), 0)
+}
+
+// compareDistances orders two IDs by their distance to a target.
+func compareDistances(target, a, b ID) int {
+	for i, t := range target {
+		if a[i] != b[i] {
+			return cmp.Compare(a[i]^t, b[i]^t)
 		}
 	}
 	return 0
 }
 
-// converge asks ever nearer candidates, and returns the nearest that have answered. It uses get, so that nodes without
-// BEP 44 drop out. The highest sequence number keeps the value out of the replies.
-func (l *lookup) converge(ctx context.Context) []netip.AddrPort {
-	args := bencode.Dict{"target": string(l.target[:]), "seq": int64(math.MaxInt64)}
-	for range maxLookupRounds {
-		answered, unasked := l.front(1)
-		if len(unasked) == 0 && len(answered) < replicas {
-			_, unasked = l.front(2) // a packet may have been lost
+// lostAfter returns how long a walk waits for a reply before it ends without it.
+func (l *lookup) lostAfter() time.Duration {
+	if l.replies == 0 {
+		return replyTimeout
+	}
+	return min(max(4*l.roundTrips/time.Duration(l.replies), minGrace), replyTimeout)
+}
+
+// overdueAfter returns how long a query keeps a walk from asking others.
+func (l *lookup) overdueAfter() time.Duration { return l.lostAfter() / 2 }
+
+// converge returns the best placement that the present candidates lead to.
+func (l *lookup) converge(ctx context.Context) placement {
+	l.finishWalks(ctx)
+	if l.survey(ctx) {
+		l.finishWalks(ctx)
+	}
+	if ctx.Err() != nil {
+		return placement{}
+	}
+	return placement{l.storing(&l.all, replicas), l.storing(&l.fit, fittingReplicas), l.neighbours()}
+}
+
+// finishWalks takes both walks to their ends. Most contacts in the real DHT may be dead, so it does not work in rounds.
+func (l *lookup) finishWalks(ctx context.Context) {
+	for ctx.Err() == nil {
+		fitIsOpen := l.advance(ctx, &l.fit)
+		allIsOpen := l.advance(ctx, &l.all)
+		if !fitIsOpen && !allIsOpen && len(l.arrivals) == 0 {
+			return
 		}
-		if len(unasked) == 0 {
+		select {
+		case got := <-l.arrivals:
+			l.noteReply(got)
+		case <-time.After(l.overdueAfter() / 2):
+		case <-ctx.Done():
+		}
+		for len(l.arrivals) > 0 {
+			l.noteReply(<-l.arrivals)
+		}
+	}
+}
+
+// advance sends the queries that a walk needs now. It reports false if the walk has ended. It uses get, which shows who
+// stores items. The highest sequence number keeps the value out of the replies.
+func (l *lookup) advance(ctx context.Context, w *walk) (isOpen bool) {
+	due, waits := l.front(w)
+	w.gaveUp = w.queries+len(due) > maxWalkQueries
+	if w.gaveUp || len(due) == 0 {
+		return waits
+	}
+	w.queries += len(due)
+	get := round{send: l.client.cfg.SendLookup, method: "get", target: l.target, meter: l.meter}
+	get.args = func(netip.AddrPort) bencode.Dict {
+		return bencode.Dict{"target": string(l.target[:]), "seq": int64(math.MaxInt64)}
+	}
+	for _, c := range due {
+		get.nodes = append(get.nodes, c.addr)
+	}
+	l.transactions = append(l.transactions, l.client.post(ctx, get, l.arrivals)...)
+	for _, c := range due {
+		c.tries++
+		c.askedAt = time.Now()
+	}
+	return true
+}
+
+// front returns the candidates that a walk should ask now, and whether it is waiting for others. The nearest get a
+// second try, because a packet may have been lost.
+func (l *lookup) front(w *walk) (due []*candidate, waits bool) {
+	var storing, underWay, useless int
+	for _, c := range l.candidates {
+		if !w.includes(c) {
+			continue
+		}
+		hoped := underWay + len(due)
+		if storing == replicas || hoped == maxParallel || storing+hoped >= replicas+useless {
 			break
 		}
-		replies := l.ask(ctx, "get", unasked, args)
-		replies = slices.DeleteFunc(replies, func(r reply) bool { return r.token == "" })
-		l.noteResults(unasked, replies)
-	}
-	answered, _ := l.front(0)
-	return answered
-}
-
-// front splits the nearest candidates that have answered, or were asked fewer than tries times.
-func (l *lookup) front(tries int) (answered, unasked []netip.AddrPort) {
-	for _, c := range l.candidates {
+		waited := time.Since(c.askedAt)
 		switch {
-		case len(answered)+len(unasked) == replicas:
-			return answered, unasked
+		case c.stores:
+			storing++
 		case c.answered:
-			answered = append(answered, c.addr)
-		case c.asked < tries:
-			unasked = append(unasked, c.addr)
+			useless++
+		case c.tries == 0:
+			due = append(due, c)
+		case waited < l.overdueAfter():
+			underWay++
+			waits = true
+		case c.tries == 1 && storing+hoped+useless < replicas:
+			due = append(due, c)
+		default:
+			useless++
+			waits = waits || waited < l.lostAfter()
 		}
 	}
-	return answered, unasked
+	return due, waits
 }
 
-func (l *lookup) noteResults(asked []netip.AddrPort, replies []reply) {
-	for _, c := range l.candidates {
-		if slices.Contains(asked, c.addr) {
-			c.asked++
-			c.answered = slices.ContainsFunc(replies, func(r reply) bool { return r.addr == c.addr })
-		}
-	}
-	for _, r := range replies {
-		l.add(r.nodes...)
-	}
-	l.client.noteGood(asked, replies)
-}
-
-// noteGood remembers the nodes that answered, and forgets those that did not. If none did, the fault is probably here.
-func (c *Client) noteGood(asked []netip.AddrPort, replies []reply) {
-	if len(replies) == 0 {
+// noteReply follows the referrals of a reply, also of a node that stores nothing. A node's own word on its ID replaces
+// that of whoever named it.
+func (l *lookup) noteReply(got received) {
+	l.noteOnline()
+	l.replies++
+	l.roundTrips += got.roundTrip
+	c := l.byHost[hostOf(got.addr)]
+	c.answered = true
+	if got.refused() || got.isImplausiblyNear(l.target) {
 		return
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.good = slices.DeleteFunc(c.good, func(old contact) bool { return slices.Contains(asked, old.addr) })
-	for _, r := range replies {
-		c.good = append(c.good, r.contact)
+	if got.id != c.id {
+		l.move(c, got.contact)
 	}
-	c.good = c.good[max(0, len(c.good)-maxGoodNodes):]
+	c.stores = got.token != ""
+	l.add(got.nodes...)
 }
 
-// GoodNodes returns the nodes that have answered most recently, for [Config.Known].
-func (c *Client) GoodNodes() (nodes []netip.AddrPort) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for _, good := range c.good[max(0, len(c.good)-maxKnownNodes):] {
-		nodes = append(nodes, good.addr)
+// storing returns the result of a walk. One that gave up has none, because no reader would come to the same nodes.
+func (l *lookup) storing(w *walk, most int) (nodes []netip.AddrPort) {
+	for _, c := range l.candidates {
+		if c.stores && w.includes(c) && len(nodes) < most && !w.gaveUp {
+			nodes = append(nodes, c.addr)
+		}
 	}
 	return nodes
+}
+
+// neighbours returns the nearest nodes that have answered, the fitting ones first.
+func (l *lookup) neighbours() (nodes []contact) {
+	for _, fitting := range []bool{true, false} {
+		for _, c := range l.candidates {
+			if c.answered && c.fitting == fitting && len(nodes) < maxNeighbours {
+				nodes = append(nodes, c.contact)
+			}
+		}
+	}
+	return nodes
+}
+
+// finish stops expecting replies, and remembers the storing nodes: only the fitting ones, if there are enough of them.
+func (l *lookup) finish() {
+	l.client.stopExpecting(l.transactions)
+	takesAny := len(l.storing(&l.fit, fittingReplicas)) < fittingReplicas
+	var asked []netip.AddrPort
+	var good []contact
+	for _, c := range l.candidates {
+		if !c.askedAt.IsZero() {
+			asked = append(asked, c.addr)
+		}
+		if c.stores && (c.fitting || takesAny) {
+			good = append(good, c.contact)
+		}
+	}
+	l.client.noteGood(asked, good)
 }

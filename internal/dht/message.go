@@ -1,6 +1,7 @@
 package dht
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"crypto/sha1"
 	"encoding/binary"
@@ -39,8 +40,7 @@ type contact struct {
 type reply struct {
 	contact
 	transaction string
-	refused     bool // whether it is an error message, which has no other content
-	outdated    bool // whether that error says that another writer came first
+	code        int64 // of an error message, which has no other content; otherwise zero
 	seenAs      netip.AddrPort
 	nodes       []contact
 	token       string
@@ -48,8 +48,12 @@ type reply struct {
 	value, sig  string
 }
 
-// The error codes of BEP 44 for a put that lost a race.
+func (r reply) refused() bool { return r.code != 0 }
+
+// Error codes of BEP 5 and 44.
 const (
+	codeGeneric  = 201
+	codeProtocol = 203 // includes a bad token
 	codeWrongCAS = 301
 	codeLowSeq   = 302
 )
@@ -63,11 +67,10 @@ func parseReply(packet []byte, from netip.AddrPort) (r reply, ok bool) {
 	r.addr = from
 	r.transaction = m.Text("t")
 	if m.Text("y") == "e" {
-		r.refused = true
 		if list, _ := m["e"].([]any); len(list) > 0 {
-			code, _ := list[0].(int64)
-			r.outdated = code == codeWrongCAS || code == codeLowSeq
+			r.code, _ = list[0].(int64)
 		}
+		r.code = cmp.Or(r.code, codeGeneric)
 		return r, true
 	}
 	body := m.Dict("r")

@@ -1,5 +1,5 @@
-// Package dhttest is a small DHT for tests, in memory or on loopback. Its nodes store mutable items as libtorrent's do,
-// and can be made to misbehave.
+// Package dhttest is a DHT for tests, in memory or on loopback. Its nodes store mutable items as libtorrent's do, and
+// can be made to misbehave.
 package dhttest
 
 import (
@@ -21,8 +21,8 @@ import (
 )
 
 const (
-	itemLife    = 2 * time.Hour
-	maxValueLen = 1000 // encoded
+	itemLife    = 2 * time.Hour // the least that BEP 44 asks for; see [DHT.KeepItems]
+	maxValueLen = 1000          // encoded
 	bucketSize  = 8
 )
 
@@ -35,6 +35,10 @@ const (
 	Silent          // it answers nothing
 	Forgetful       // it acknowledges a put and drops it
 	Forging         // it claims a later version with other content, and another address of the caller
+	Refusing        // it gives a token, and answers every put with an error
+	Routing         // it lacks BEP 44, and treats get like find_node
+	Deaf            // it lacks BEP 44, and ignores get
+	Lying           // like Forgetful, but it names only accomplices beside the target, and another address of the caller
 )
 
 // A DHT is a set of nodes. Its methods are safe for concurrent use.
@@ -43,6 +47,8 @@ type DHT struct {
 	nodes   []*node
 	byAddr  map[netip.AddrPort]*node
 	queries []Query
+	keeps   bool        // whether items never expire
+	large   *Population // nil unless the nodes are made on demand
 }
 
 // A Query is a packet that a node has received.
@@ -52,6 +58,7 @@ type Query struct {
 	Method   string
 	Target   string
 	Value    string // of a put
+	HasCAS   bool
 	ReadOnly bool
 }
 
@@ -59,6 +66,7 @@ type node struct {
 	id    [sha1.Size]byte
 	addr  netip.AddrPort
 	fault Fault
+	terse bool // whether its replies to get and put lack the caller's address
 	items map[string]item
 	table []*node // nil until it is first asked
 }
@@ -74,6 +82,9 @@ func New(addrs []netip.AddrPort) *DHT {
 	d := &DHT{byAddr: map[netip.AddrPort]*node{}}
 	for _, addr := range addrs {
 		n := &node{id: sha1.Sum([]byte(addr.String())), addr: addr, items: map[string]item{}}
+		if !addr.Addr().IsLoopback() {
+			n.fitID()
+		}
 		d.nodes = append(d.nodes, n)
 		d.byAddr[addr] = n
 	}
@@ -131,6 +142,13 @@ func (d *DHT) SetFaults(of func(index int) Fault) {
 	}
 }
 
+// KeepItems makes the nodes keep items for good, as libtorrent does while it has room.
+func (d *DHT) KeepItems() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.keeps = true
+}
+
 // Queries returns everything that the nodes have received.
 func (d *DHT) Queries() []Query {
 	d.mu.Lock()
@@ -142,35 +160,61 @@ func (d *DHT) Queries() []Query {
 func (d *DHT) Handle(packet []byte, from, to netip.AddrPort) []byte {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	n := d.byAddr[to]
+	n := d.nodeAt(to)
 	if n == nil {
 		return nil
 	}
 	m, _ := bencode.Parse(packet)
 	args := m.Dict("a")
-	q := Query{time.Now(), from, to, m.Text("q"), args.Text("target"), args.Text("v"), m.Int("ro") == 1}
+	q := Query{
+		Time: time.Now(), From: from, To: to, Method: m.Text("q"), Target: args.Text("target"), Value: args.Text("v"),
+		HasCAS: args["cas"] != nil, ReadOnly: m.Int("ro") == 1,
+	}
 	if q.Method == "put" {
 		target := sha1.Sum([]byte(args.Text("k")))
 		q.Target = string(target[:])
 	}
 	d.queries = append(d.queries, q)
-	if n.fault == Silent || len(q.Target) != sha1.Size {
+	isAboutItem := q.Method == "get" || q.Method == "put"
+	isMalformed := q.Method != "ping" && len(q.Target) != sha1.Size
+	if n.fault == Silent || (n.fault == Deaf && isAboutItem) || isMalformed {
 		return nil
 	}
-	maps.DeleteFunc(n.items, func(_ string, i item) bool { return time.Since(i.stored) > itemLife })
-	body := bencode.Dict{"id": string(n.id[:])}
-	if q.Method != "put" {
-		body["nodes"] = d.nearestKnown(n, q.Target)
-	} else if code := n.put(q, args); code != 0 {
+	body, code := d.answer(n, q, args)
+	if code != 0 {
 		return bencode.Append(nil, bencode.Dict{"t": m.Text("t"), "y": "e", "e": []any{code, "refused"}})
 	}
-	if q.Method == "get" {
+	if n.fault == Forging || n.fault == Lying {
+		from = netip.AddrPortFrom(d.nodes[0].addr.Addr(), from.Port()+1)
+	}
+	reply := bencode.Dict{"t": m.Text("t"), "y": "r", "r": body, "ip": compact(from)}
+	if n.terse && isAboutItem {
+		delete(reply, "ip")
+	}
+	return bencode.Append(nil, reply)
+}
+
+// answer returns the body of a node's reply, or an error code.
+func (d *DHT) answer(n *node, q Query, args bencode.Dict) (body bencode.Dict, code int64) {
+	maps.DeleteFunc(n.items, func(_ string, i item) bool { return !d.keeps && time.Since(i.stored) > itemLife })
+	id := n.id
+	if n.addr.Addr().As4()[0] == accompliceNet && d.large != nil {
+		id = d.large.accompliceID(n.addr, q.Target)
+	}
+	body = bencode.Dict{"id": string(id[:])}
+	switch {
+	case q.Method == "ping":
+	case q.Method == "put":
+		code = n.put(q, args)
+	case d.large != nil:
+		body["nodes"] = d.large.referrals(n, q.Target)
+	default:
+		body["nodes"] = d.nearestKnown(n, q.Target)
+	}
+	if q.Method == "get" && n.fault != Routing {
 		n.get(q, args.Int("seq"), body)
 	}
-	if n.fault == Forging {
-		from = netip.AddrPortFrom(n.addr.Addr(), from.Port()+1)
-	}
-	return bencode.Append(nil, bencode.Dict{"t": m.Text("t"), "y": "r", "r": body, "ip": compact(from)})
+	return body, code
 }
 
 func token(q Query) string {
@@ -202,7 +246,10 @@ func (n *node) put(q Query, args bencode.Dict) (code int64) {
 	held, exists := n.items[q.Target]
 	value := bencode.Append(nil, next.value)
 	signed := fmt.Appendf(nil, "3:seqi%de1:v%s", next.seq, value)
+	isKept := n.fault != Forgetful && n.fault != Lying
 	switch {
+	case n.fault == Refusing || n.fault == Routing:
+		return 204
 	case args.Text("token") != token(q) || len(next.key) != ed25519.PublicKeySize:
 		return 203
 	case len(value) > maxValueLen:
@@ -213,7 +260,7 @@ func (n *node) put(q Query, args bencode.Dict) (code int64) {
 		return 301
 	case exists && next.seq < held.seq:
 		return 302
-	case n.fault != Forgetful && (!exists || next.seq > held.seq):
+	case isKept && (!exists || next.seq > held.seq):
 		n.items[q.Target] = next
 	}
 	return 0
