@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/history"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -90,19 +91,22 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 	if n.replica == nil || n.coop.History().Len() == 0 {
 		return c
 	}
+	n.others.See(n.coop, n.replica.Peers())
 	own := n.cfg.Home.Device().Public()
 	committed := n.coop.State().Minuted.People
 	c.Joined = n.replica.Joined() && n.coop.Stands(own)
 	c.Admitted = c.Joined && n.coop.StandsByMinutes(own)
-	c.Out = n.replica.Joined() && n.replica.IsOut(own)
+	c.Out = n.replica.Joined() && (n.replica.IsOut(own) || f.hasDeparted(own))
 	c.Removals = removalsIn(committed)
 	c.Devices = map[record.Key]rendezvous.Device{}
-	n.others.See(n.coop, n.replica.Peers())
 	for key := range committed.Devices.All() {
 		if key != own && n.coop.Stands(key) {
 			wrote := (&desk.Desk{Coop: n.coop}).Wrote(key)
 			hasRecords := !wrote.IsZero() || n.others.Shared[key] > 0
-			c.Devices[key] = rendezvous.Device{Active: n.cfg.Now().Sub(wrote) < activeFor, Unmet: !hasRecords}
+			c.Devices[key] = rendezvous.Device{
+				Active: n.cfg.Now().Sub(wrote) < activeFor, Unmet: !hasRecords,
+				Teller: slices.Contains(committed.Tellers, key),
+			}
 		}
 	}
 	c.Owners = f.transportOwners(c.Devices)
@@ -110,6 +114,22 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 		f.describeInvitations(&c, committed, invitations)
 	}
 	return c
+}
+
+// hasDeparted reports whether the user has left or was expelled, and the others can commit that without this device.
+// It may never see the commitment, because they then refuse its sessions.
+func (f *fromHome) hasDeparted(own record.Key) bool {
+	state := f.n.coop.State()
+	user, isGone := (&desk.Desk{State: state, Device: own}).FormerMember()
+	if !isGone || slices.Contains(state.Minuted.People.Tellers, own) {
+		return false
+	}
+	held := 0
+	for _, count := range f.n.others.Shared {
+		held = max(held, count)
+	}
+	isUndelivered := func(tip history.Ref) bool { return int(tip) >= held }
+	return user.Status == member.StatusExpelled || !slices.ContainsFunc(f.n.coop.History().TipsOf(own), isUndelivered)
 }
 
 func (f *fromHome) describeInvitations(c *rendezvous.Coop, committed *member.State, all []rendezvous.Invitation) {

@@ -144,15 +144,15 @@ func (s *Service) joining(i Invitation, links map[record.Key]Link) reach.Invitat
 	}
 	result := reach.InvitationPending
 	for _, n := range s.run.notesOf(i.Secret) {
-		if n.wasRead && result == reach.InvitationPending {
+		if n.wasRead && !n.isEarly() && result == reach.InvitationPending {
 			result = reach.InvitationNoNote
 		}
 		for _, e := range n.counterparts() {
-			switch s.run.wayTo(e, links) {
-			case reach.NoNote:
-			case reach.PortsVary:
+			switch way := s.run.wayTo(e, links); {
+			case way == reach.NoNote:
+			case !way.Connected() && s.run.place().portsVaryWith(e.place): // a newcomer has no relay to hope for
 				result = reach.InvitationPortsVary
-			case reach.Unanswered:
+			case way == reach.Unanswered:
 				result = reach.InvitationNoAnswer
 			default:
 				return reach.InvitationWorks

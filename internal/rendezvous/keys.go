@@ -19,8 +19,14 @@ import (
 	"coop/crdt/record"
 )
 
-// dayMargin is how long before and after midnight the items of both days are used, because clocks differ.
-const dayMargin = 30 * time.Minute
+const (
+	// dayMargin is how long before and after midnight the items of both days are used, because clocks differ.
+	dayMargin = 30 * time.Minute
+
+	// maxClockLead is how long before midnight the next day's note is watched. A wrong time zone puts a clock off by
+	// hours.
+	maxClockLead = 8 * time.Hour
+)
 
 // Removals identifies the committed removals of members and devices. They only accumulate.
 type Removals struct {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"fmt"
 	"net/netip"
 	"slices"
 	"testing"
@@ -97,6 +98,26 @@ func TestSleeperWhoMeetsTheRemovedMemberFirstStillReadsLetters(t *testing.T) {
 		time.Sleep(30 * time.Second)
 		w.awaitGroup(soon, ana.start(), sleeper)
 	})
+}
+
+// The teller commits a removal and is turned off, before the others have heard of that. They keep each other company.
+func TestTellerWhoReturnsWithANewKeyIsFoundSoon(t *testing.T) {
+	for _, absence := range []time.Duration{8 * time.Minute, 70 * time.Minute} {
+		inWorld(t, smallDHT, func(w *world) {
+			w.lossless = true
+			all := w.members(strict, strict, strict)
+			teller, cy, removed := all[0], all[1], all[2]
+			teller.isTeller = true
+			w.awaitGroup(soon, teller.start(), cy.start(), removed.start())
+			teller.stop()
+			w.change(func() {
+				teller.removed = []*computer{removed}
+				w.link(cy, removed)
+			})
+			time.Sleep(absence)
+			w.awaitGroup(2*time.Minute, teller.start(), cy)
+		})
+	}
 }
 
 func TestLetterWithAnEarlierKeyIsNotFollowed(t *testing.T) {
@@ -219,6 +240,7 @@ func TestForgedNotesCauseFewPacketsAndNoneIntoTheHome(t *testing.T) {
 		all := w.members(strict, strict)
 		ana, forger := all[0].start(), w.member("Forger", strict).start().turnOn()
 		forger.change(func() { forger.joinsWith = &Invitation{} }) // it keeps out of the notes, and lends its client
+		time.Sleep(time.Second)
 		victim := netip.MustParseAddrPort("11.200.0.1:5000")
 		targets := []netip.AddrPort{
 			victim, victim, victim, netip.MustParseAddrPort("192.168.1.1:8080"),
@@ -325,23 +347,87 @@ func TestEndedInvitationShowsNobody(t *testing.T) {
 				time.Sleep(soon)
 				ended := time.Now()
 
-				s := i.Secret.forDay(dayOf(ended))
-				item := ana.run.client.Item(s.signingSeed())
-				var versions [][]byte
-				w.await("the item is read", soon, func() bool {
-					got, err := item.Read(context.Background())
-					versions = append(versions, got.Values...)
-					return err == nil
-				})
-				for _, sealed := range versions {
-					plain, _ := s.open(sealed)
-					want(t, "entries that a node still has", len(parseEntries(plain)), 0)
-				}
+				want(t, "entries that a node still has", w.countKept(i.Secret.forDay(dayOf(ended))), 0)
 				ana.stop()
 				ana.start().renumber()
 				time.Sleep(time.Hour)
 				want(t, "later entries", len(w.readable(i.Secret, ended)), 0)
 			})
+		})
+	}
+}
+
+// countKept returns how many entries a stranger with one day's secret gets from the item's nodes.
+func (w *world) countKept(s secret) (entries int) {
+	stranger := w.newcomer(fmt.Sprint("stranger ", len(w.computers)), strict, Invitation{}).turnOn()
+	defer stranger.stop()
+	time.Sleep(time.Second)
+	item := stranger.run.client.Item(s.signingSeed())
+	w.await("the item is read", soon, func() bool {
+		got, err := item.Read(context.Background())
+		for _, sealed := range got.Values {
+			plain, _ := s.open(sealed)
+			entries += len(parseEntries(plain))
+		}
+		return err == nil
+	})
+	return entries
+}
+
+func TestEachDaysNoteOfAnInvitationIsEmptied(t *testing.T) {
+	for name, spendNight := range map[string]func(ana *computer){
+		"running": func(*computer) { time.Sleep(2 * time.Hour) },
+		"closed": func(ana *computer) {
+			ana.stop()
+			time.Sleep(2 * time.Hour)
+			ana.start()
+		},
+		"switched off": func(ana *computer) {
+			ana.choose(reach.Choice{})
+			ana.wantQuiet("with notes left to empty")
+			time.Sleep(time.Hour)
+			ana.turnOn()
+		},
+		"offline": func(ana *computer) {
+			ana.change(func() { ana.offline = true })
+			time.Sleep(2 * time.Hour)
+			ana.change(func() { ana.offline = false })
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, smallDHT, func(w *world) {
+				w.lossless = true
+				w.dht.KeepItems()
+				time.Sleep(11 * time.Hour)
+				ana, i := w.member("Ana", strict).start().turnOn(), invitationFor(48*time.Hour)
+				ana.Offer(i)
+				time.Sleep(soon)
+				first := dayOf(time.Now())
+				want(t, "entries on the first day", w.countKept(i.Secret.forDay(first)), 1)
+				spendNight(ana)
+				time.Sleep(retryEraseAfter + soon)
+				want(t, "entries of the first day that are left", w.countKept(i.Secret.forDay(first)), 0)
+				want(t, "entries on the second day", w.countKept(i.Secret.forDay(first+1)), 1)
+			})
+		})
+	}
+}
+
+func TestNewcomerEmptiesTheNoteOnlyIfItHasEnded(t *testing.T) {
+	for admitted, wantsEntries := range map[bool]bool{true: true, false: false} {
+		inWorld(t, smallDHT, func(w *world) {
+			w.lossless = true
+			ana, i := w.member("Ana", strict).start().turnOn(), invitationFor(time.Hour)
+			ana.Offer(i)
+			dee := w.newcomer("Dee", strict, i).turnOn()
+			w.awaitGroup(soon, ana, dee)
+			ana.stop()
+			if admitted {
+				w.change(func() { dee.joinsWith = nil })
+			}
+			time.Sleep(time.Hour + soon)
+			kept := w.countKept(i.Secret.forDay(dayOf(time.Now())))
+			want(t, fmt.Sprint("entries are left, if admitted is ", admitted), kept > 0, wantsEntries)
 		})
 	}
 }

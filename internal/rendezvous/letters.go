@@ -15,23 +15,37 @@ import (
 )
 
 const (
-	letterDelay   = 5 * time.Second  // lets the note and the local network go first
-	letterGap     = time.Second      // between the first turns of two devices
-	renewEvery    = time.Hour        // nodes keep an item for two
-	firstReread   = 15 * time.Second // doubles, up to renewEvery
-	maxLonePause  = 2 * time.Minute  // between two reads of a letter while no peer with the switch on is connected
-	maxVisits     = 3
-	visitFor      = 150 * time.Second // for two writes, with a short and a long knock
-	firstRevisit  = 3 * time.Minute   // after the start of a visit that met nobody; doubles
-	visitBytes    = 40_000            // what a visit is charged
-	letterBurst   = 300_000           // in bytes
-	letterPerHour = 250_000
+	letterDelay        = 5 * time.Second  // lets the note and the local network go first
+	letterGap          = time.Second      // between the first turns of two devices
+	renewEvery         = time.Hour        // nodes keep an item for two
+	firstReread        = 15 * time.Second // doubles, up to renewEvery
+	maxLonePause       = 2 * time.Minute  // between two reads of a letter while no peer with the switch on is connected
+	maxTellerPause     = time.Minute      // between two reads of a teller's letter
+	rewriteLetterAfter = 20 * time.Second // a failure
+	maxVisits          = 3
+	visitFor           = 150 * time.Second // for visitWrites, with a short and a long knock
+	visitWrites        = 2
+	firstRevisit       = 3 * time.Minute // after the start of a visit that met nobody; doubles
+	visitBytes         = 40_000          // what a visit is charged
+	letterBurst        = 200_000         // in bytes
+	letterPerHour      = 200_000
 )
 
 // A visit is a short stay in the note of another key, whose residents then dial. The key is never adopted or passed on.
 type visit struct {
-	key   noteKey
-	began time.Time
+	key     noteKey
+	began   time.Time
+	earlier int // visits because of the same letter
+}
+
+// earlierAttempts returns how often earlier visits have written to the note. The caller holds n.mu.
+func (n *note) earlierAttempts() int {
+	for _, v := range n.visits {
+		if v.key.Secret == n.origin {
+			return v.earlier * visitWrites
+		}
+	}
+	return 0
 }
 
 // mayVisit reports whether a visit may go on. Its note must be closed to every device that this computer knows to be
@@ -59,6 +73,7 @@ type correspondent struct {
 	offeredAt    time.Time
 	visitedAt    time.Time
 	revisitPause time.Duration
+	visits       int // since that letter was read
 }
 
 // keepCorresponding writes the key to the devices that may lack it, and reads the letters of those that are not
@@ -97,12 +112,18 @@ func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *corres
 	}
 	var longest time.Duration
 	for device, c := range all {
+		if connected[device] {
+			c.rereadPause = 0 // it is most likely to have news just after a session
+		}
 		if connected[device] || time.Now().Before(c.firstTurn) {
 			continue
 		}
 		pause := c.rereadPause // also in company, which may be a device whose removal is unknown here
 		if alone {
 			pause = min(pause, maxLonePause)
+		}
+		if r.coop.Devices[device].Teller {
+			pause = min(pause, maxTellerPause)
 		}
 		days := daysAround(r.cfg.Now())
 		isStale := c.wroteKey != key || c.wroteDay != days[len(days)-1] || since(c.wroteAt) >= renewEvery
@@ -192,7 +213,7 @@ func (r *run) writeLetter(ctx context.Context, c *correspondent, key noteKey) (c
 			err = item.Write(ctx, s.seal(key.encode()))
 		}
 		if err != nil {
-			c.wroteAt = wallNow().Add(maxLonePause - renewEvery) // try again soon
+			c.wroteAt = wallNow().Add(rewriteLetterAfter - renewEvery)
 		}
 		cost += float64(item.Bytes() - before)
 	}
@@ -211,11 +232,13 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 				c.offered = key
 				c.offeredAt = wallNow()
 				c.revisitPause = 0
+				c.visits = 0
 			}
 		}
 	}
 	mayBeOn := since(c.offeredAt) < renewEvery
-	if mayBeOn && since(c.visitedAt) >= c.revisitPause && r.startVisit(c.device, c.offered) {
+	if mayBeOn && since(c.visitedAt) >= c.revisitPause && r.startVisit(c.device, visit{c.offered, wallNow(), c.visits}) {
+		c.visits++
 		cost += visitBytes
 		c.visitedAt = wallNow()
 		c.revisitPause = max(2*c.revisitPause, firstRevisit)
@@ -226,14 +249,13 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 }
 
 // startVisit reports whether it has started a visit to the note of a letter's key.
-func (r *run) startVisit(from record.Key, key noteKey) bool {
+func (r *run) startVisit(from record.Key, v visit) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if key != r.memory.Key {
+	if v.key != r.memory.Key {
 		delete(r.memory.Holders, from) // it may have been restored from a backup
 	}
-	v := visit{key, wallNow()}
-	if !r.mayVisit(from, v) || len(r.notesOf(key.Secret)) > 0 {
+	if !r.mayVisit(from, v) || len(r.notesOf(v.key.Secret)) > 0 {
 		return false
 	}
 	if len(r.visits) >= maxVisits {

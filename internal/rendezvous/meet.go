@@ -13,6 +13,11 @@ const (
 	knockEvery = 10 * time.Second // routers forget an unanswered packet after 30 seconds
 	knocks     = 7                // for a minute
 
+	// The TTLs of knocks. See [knockTTL].
+	pastOneRouter    = 2
+	pastThreeRouters = 4
+	allTheWay        = 0
+
 	deadSessionFor = 20 * time.Second // after a change of address
 	routersForget  = 35 * time.Second
 
@@ -36,23 +41,35 @@ const (
 type sighting struct {
 	entry
 	firstSeen time.Time // when the last attempts to meet it began
+	renewedAt time.Time // when it was seen to follow a recent entry, which shows that its writer was running; or zero
+}
+
+// knockTTL returns how far the knocks of an attempt to meet go.
+//
+// A Linux router that gets a packet before its own computer has sent one assigns that computer another port. So a knock
+// must pass every NAT on this side, and should die before the other side's. Neither distance is known, so the attempts
+// take turns. Addresses that begin alike may have one provider, and only one router between them.
+func knockTTL(attempt int, from, to netip.Addr) int {
+	order := []int{pastThreeRouters, allTheWay, pastOneRouter, allTheWay}
+	if netip.PrefixFrom(from, 8).Contains(to) {
+		order = []int{pastOneRouter, allTheWay, pastThreeRouters, allTheWay}
+	}
+	return order[attempt%len(order)]
 }
 
 // startKnocking knocks at the counterparts now and for the next minute. The caller holds n.mu.
-//
-// A Linux router that gets a packet before its own computer has sent one assigns that computer another port. So the
-// knock must die on the way. It must also pass the provider's NAT, so every second write knocks all the way.
 func (n *note) startKnocking(ctx context.Context) {
-	short := n.writes%2 == 0
+	attempt := n.writes + n.earlierAttempts()
 	others := n.counterparts()
 	own := n.own
 	knock := func() {
 		for _, e := range others {
 			for _, to := range own.targets(e.place) {
+				ttl := knockTTL(attempt, own.V4.Addr(), to.Addr())
 				// Only a call that was not invited shows that an open port works.
-				provesPort := short && own.has(flagOpen) && to.Addr().Is4()
+				provesPort := ttl != allTheWay && own.has(flagOpen) && to.Addr().Is4()
 				if !provesPort && !n.isDirect(e) {
-					n.network.Knock(to, short)
+					n.network.Knock(to, ttl)
 				}
 			}
 		}
@@ -120,9 +137,11 @@ func (r *run) noteSighting(e entry) {
 	switch {
 	case known && old.written(now).After(e.written(now)):
 	case known && old.place == e.place && e.written(now).Sub(old.written(now)) <= maxAlonePause+time.Minute:
-		r.sighted[e.peer] = sighting{e, old.firstSeen} // it keeps trying, as this computer does
+		if e.turn != old.turn { // it keeps trying, as this computer does
+			r.sighted[e.peer] = sighting{e, old.firstSeen, wallNow()}
+		}
 	case known || len(r.sighted) < maxSighted:
-		r.sighted[e.peer] = sighting{e, wallNow()}
+		r.sighted[e.peer] = sighting{entry: e, firstSeen: wallNow()}
 	}
 }
 

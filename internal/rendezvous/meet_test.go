@@ -25,6 +25,7 @@ func TestPairsMeetBehindRoutersOfEveryKind(t *testing.T) {
 		"tracking":            {tracking, tracking},
 		"changing ports":      {changesPort, changesPort | tracking},
 		"behind the provider": {behindProvider, behindProvider},
+		"two NATs at home":    {doubleNAT | tracking, doubleNAT | tracking | otherProvider},
 	} {
 		for _, gap := range []time.Duration{0, 17 * time.Second, 40 * time.Minute} {
 			t.Run(fmt.Sprint(name, " ", gap), func(t *testing.T) {
@@ -37,6 +38,35 @@ func TestPairsMeetBehindRoutersOfEveryKind(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+// Their routers remember a knock that arrives, or a dial that comes before the knock has passed.
+func TestKnocksFindTheRightDistance(t *testing.T) {
+	for name, c := range map[string]struct {
+		kinds    [2]routerKind
+		distance int
+		within   time.Duration
+	}{
+		"neighbours":                       {[2]routerKind{}, 1, 45 * time.Second},
+		"two routers apart":                {[2]routerKind{}, 2, 45 * time.Second},
+		"neighbours with unlike addresses": {[2]routerKind{strict, otherProvider}, 1, soon},
+		"two NATs and like addresses":      {[2]routerKind{doubleNAT, doubleNAT}, 10, soon},
+		"two NATs and unlike addresses":    {[2]routerKind{doubleNAT, doubleNAT | otherProvider}, 10, 45 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, smallDHT, func(w *world) {
+				w.lossless = true
+				w.distance = c.distance
+				ana, i := w.member("Ana", c.kinds[0]|tracking).start().turnOn(), invitationFor(time.Hour)
+				ana.Offer(i)
+				time.Sleep(time.Minute)
+				t.Log(w.awaitGroup(c.within, ana, w.newcomer("Dee", c.kinds[1]|tracking, i).turnOn()))
+
+				pair := w.members(c.kinds[0]|tracking, c.kinds[1]|tracking)
+				t.Log(w.awaitGroup(2*c.within, pair[0].start(), pair[1].start()))
+			})
+		})
 	}
 }
 
@@ -88,12 +118,20 @@ func TestDeadSessionDoesNotSpoilTheRouterOfAPeerWhoStayed(t *testing.T) {
 }
 
 func TestClocksMayDifferAroundMidnight(t *testing.T) {
-	inWorld(t, smallDHT, func(w *world) {
-		time.Sleep(12*time.Hour - 15*time.Minute)
-		pair := w.members(strict, strict)
-		pair[1].clockAhead = 25 * time.Minute
-		w.awaitGroup(soon, pair[0].start(), pair[1].start())
-	})
+	for _, lead := range []time.Duration{25 * time.Minute, 3 * time.Hour, maxClockLead} {
+		inWorld(t, smallDHT, func(w *world) {
+			time.Sleep(12*time.Hour - lead*3/5)
+			pair := w.members(strict, strict)
+			pair[1].clockAhead = lead
+			pair[0].start()
+			time.Sleep(time.Minute)
+			if lead > dayMargin {
+				tomorrow := pair[0].key().Secret.forDay(dayOf(time.Now()) + 1)
+				want(t, "entries for tomorrow while no clock is ahead", w.countKept(tomorrow), 0)
+			}
+			w.awaitGroup(soon, pair[0], pair[1].start())
+		})
+	}
 }
 
 func TestCrowdFormsOneGroup(t *testing.T) {
@@ -140,6 +178,42 @@ func TestStatusSaysWhyAMemberIsNotConnected(t *testing.T) {
 		want(t, "a member who has just turned their computer off", ana.wayTo(bo), reach.Unanswered)
 		time.Sleep(time.Hour)
 		want(t, "a member whose note is old", ana.wayTo(bo), reach.NoNote)
+	})
+}
+
+func TestRouterIsNotBlamedForAComputerThatIsOff(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(strict, symmetric)
+		cy, bo := all[0], all[1].start()
+		time.Sleep(time.Minute)
+		bo.stop()
+		cy.start()
+		for range 60 {
+			time.Sleep(10 * time.Second)
+			want(t, "a router is blamed", cy.wayTo(bo) == reach.PortsVary, false)
+		}
+		want(t, "the way", cy.wayTo(bo), reach.Unanswered)
+		bo.start()
+		w.await("Bo is seen to keep trying", soon, func() bool { return cy.wayTo(bo) == reach.PortsVary })
+		bo.stop()
+		time.Sleep(runningFor + time.Minute)
+		want(t, "the way once Bo has stopped trying", cy.wayTo(bo), reach.Unanswered)
+	})
+}
+
+func TestStatusSaysWhoHasTheSameAddress(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(strict, changesPort, symmetric)
+		all[1].router.ip = all[0].router.ip
+		all[1].start()
+		all[2].start()
+		time.Sleep(time.Minute)
+		all[1].stop()
+		all[0].start()
+		time.Sleep(soon)
+		for _, p := range all[0].status().Peers {
+			want(t, "the same address", p.SameAddress, p.Device == all[1].device.Public())
+		}
 	})
 }
 
@@ -215,30 +289,30 @@ func TestGoodNodesOutliveTheFirstOnes(t *testing.T) {
 }
 
 // idleBytes returns the most that a member of a co-op of forty sends to and gets from the DHT in one of its first
-// hours. The others are off, and need letters. Every third node of the DHT is gone.
-func idleBytes(t *testing.T, hours int) (most int64) {
-	inWorld(t, 20_000, func(w *world) {
-		w.dht.SetFaults(func(i int) dhttest.Fault {
-			if i%3 == 2 {
-				return dhttest.Silent
-			}
-			return dhttest.Honest
-		})
+// hours, if it starts some time after noon. The others are off, and need letters.
+func idleBytes(t *testing.T, d *dhttest.DHT, after time.Duration, hours int) (most int) {
+	inWorldOf(t, d, func(w *world) {
+		time.Sleep(after)
 		all := w.members(slices.Repeat([]routerKind{strict}, maxEntries)...)
 		for range 25 {
 			w.member(fmt.Sprint("absent ", len(w.computers)), strict)
+		}
+		for _, teller := range all[1:4] {
+			teller.isTeller = true
 		}
 		for _, c := range all[1:] { // they fill the note
 			c.start()
 			w.await("it is listed", soon, func() bool { return c.status().State == reach.Listed })
 			c.stop()
 		}
-		idle := all[0].start()
+		all[0].start()
 		for range hours {
-			before := idle.status().DHTBytes
+			w.change(func() { w.dhtBytes = 0 })
 			time.Sleep(time.Hour)
-			t.Log(idle.status().DHTBytes - before)
-			most = max(most, idle.status().DHTBytes-before)
+			w.change(func() {
+				t.Log(w.dhtBytes)
+				most = max(most, w.dhtBytes)
+			})
 		}
 	})
 	return most
@@ -246,7 +320,7 @@ func idleBytes(t *testing.T, hours int) (most int64) {
 
 func TestIdleComputerUsesAtMostAMegabyteAnHour(t *testing.T) {
 	tier.Long(t)
-	if most := idleBytes(t, 14); most > 1_000_000 { // past midnight
+	if most := idleBytes(t, dhttest.NewLarge(harsh), 9*time.Hour, 5); most > 1_000_000 { // past midnight
 		t.Errorf("it used %d bytes in one hour", most)
 	}
 }

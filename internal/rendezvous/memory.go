@@ -18,6 +18,7 @@ type memory struct {
 	Key         noteKey             `json:"key"`     // zero until the first is drawn
 	Holders     map[record.Key]bool `json:"holders"` // the devices that are known to hold Key
 	Invitations []Invitation        `json:"invitations"`
+	Traces      []secret            `json:"traces"` // see [maxTraces]
 
 	RelayDay   int64 `json:"relay_day"`
 	RelayBytes int64 `json:"relay_bytes"`

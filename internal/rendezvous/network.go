@@ -23,8 +23,8 @@ type Network interface {
 	Send(packet []byte, to netip.AddrPort)
 	// SendLookup sends a datagram from another socket, whose replies are delivered too.
 	SendLookup(packet []byte, to netip.AddrPort)
-	// Knock sends one byte from QUIC's socket. If short is set, an IPv4 packet dies after a few routers.
-	Knock(to netip.AddrPort, short bool)
+	// Knock sends one byte from QUIC's socket. An IPv4 packet gets the TTL, unless that is zero.
+	Knock(to netip.AddrPort, ttl int)
 	// Dial connects to a peer directly. The addresses are neither remembered nor passed on.
 	Dial(ctx context.Context, peer record.Key, addrs []netip.AddrPort) error
 
@@ -63,7 +63,7 @@ type Router interface {
 type Coop struct {
 	Joined   bool // whether this device holds the records, and is authorized
 	Admitted bool // whether that is also committed
-	Out      bool // whether this device was removed
+	Out      bool // whether this device was removed, or its user is gone and the co-op needs nothing more from it
 
 	Removals Removals
 	Devices  map[record.Key]Device     // the other devices whose admission is committed, and that are authorized
@@ -79,5 +79,6 @@ type Coop struct {
 // A Device is another device of the co-op.
 type Device struct {
 	Active bool // whether it has written a record recently
+	Teller bool // whether it commits removals, and so may be the first to draw a new key
 	Unmet  bool // whether it may lack the records, like a newcomer who was approved in their absence
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"coop/crdt/record"
 	"coop/internal/dht"
@@ -24,6 +25,7 @@ type note struct {
 	*run
 	role    role
 	origin  secret // the key or the invitation
+	day     int64
 	secret  secret // of the day
 	item    *dht.Item
 	retire  func()
@@ -42,6 +44,15 @@ type note struct {
 type purpose struct {
 	role   role
 	origin secret
+}
+
+// days returns the days whose notes serve the purpose. Those who look for others also look ahead.
+func (p purpose) days(now time.Time) []int64 {
+	days := daysAround(now)
+	if p.role == resident || p.role == newcomer {
+		days = append(days, dayOf(now.Add(maxClockLead)))
+	}
+	return slices.Compact(days)
 }
 
 // wantedNotes returns the secrets whose notes this computer should be in. The caller holds r.mu.
@@ -69,38 +80,63 @@ func (r *run) wantedNotes() (wanted []purpose) {
 // reviewNotes starts the notes that are wanted, and retires the others. The caller holds r.mu.
 func (r *run) reviewNotes(ctx context.Context) {
 	wanted := map[secret]purpose{}
+	days := map[secret]int64{}
 	for _, p := range r.wantedNotes() {
-		for _, day := range daysAround(r.cfg.Now()) {
-			wanted[p.origin.forDay(day)] = p
+		for _, day := range p.days(r.cfg.Now()) {
+			s := p.origin.forDay(day)
+			wanted[s] = p
+			days[s] = day
 		}
 	}
 	for s, n := range r.notes {
 		if wanted[s] != (purpose{n.role, n.origin}) {
-			isOpen := func(i Invitation) bool { return i.Secret == n.origin }
-			n.erases = n.role == inviter && !slices.ContainsFunc(r.memory.Invitations, isOpen)
-			n.retire()
+			n.leave()
 			delete(r.notes, s)
 		}
 	}
 	for s, p := range wanted {
 		if r.notes[s] == nil {
-			r.notes[s] = r.startNote(ctx, s, p)
+			r.notes[s] = r.startNote(ctx, p, days[s])
 		}
 	}
 }
 
-func (r *run) startNote(ctx context.Context, s secret, p purpose) *note {
+func (r *run) startNote(ctx context.Context, p purpose, day int64) *note {
 	tending, retire := context.WithCancel(ctx)
+	s := p.origin.forDay(day)
 	n := &note{
-		run: r, role: p.role, origin: p.origin, secret: s, item: r.client.Item(s.signingSeed()), retire: retire,
-		stepDue: make(chan struct{}, 1), entries: map[record.Key]entry{},
+		run: r, role: p.role, origin: p.origin, day: day, secret: s, item: r.client.Item(s.signingSeed()),
+		retire: retire, stepDue: make(chan struct{}, 1), entries: map[record.Key]entry{},
 		schedule: schedule{moves: newBudget(movesAtOnce, movesPerHour), stopKnocking: func() {}},
 	}
 	r.running.Go(func() {
 		n.keepTending(tending)
-		n.eraseIfEnded(ctx)
+		r.mu.Lock()
+		erases := n.erases
+		r.mu.Unlock()
+		if erases {
+			r.erase(ctx, s, n.item)
+		}
 	})
 	return n
+}
+
+// isEarly reports whether the note's day is still some hours away. Only a computer whose clock is ahead can have
+// written there.
+func (n *note) isEarly() bool { return n.day > dayOf(n.cfg.Now().Add(dayMargin)) }
+
+// isSpare reports whether the note is for another day than this computer's, and nobody is known to depend on it. Around
+// midnight, computers with right clocks are in both notes. The caller holds n.mu.
+func (n *note) isSpare() bool {
+	if n.isEarly() {
+		return len(n.counterparts()) == 0
+	}
+	return n.day != dayOf(n.cfg.Now())
+}
+
+// onlyReads reports whether this computer waits for someone else to write first. The caller holds n.mu.
+func (n *note) onlyReads() bool {
+	return (n.role == newcomer || n.isEarly()) && len(n.counterparts()) == 0
 }
 
 // wakeNotes has each note check whether its entry is still right. The caller holds r.mu.

@@ -116,6 +116,9 @@ func (r *run) forwardPort(ctx context.Context, s portState, held *lease) reach.P
 		r.mu.Unlock()
 	}
 	outside, release := r.cfg.Router.Forward(ctx, s.local.Port())
+	r.mu.Lock()
+	r.routerAnswered = outside.IsValid()
+	r.mu.Unlock()
 	if release != nil {
 		*held = lease{s.home, release}
 	}

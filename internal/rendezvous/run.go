@@ -25,33 +25,36 @@ type run struct {
 	*Service
 	network Network
 	client  *dht.Client
-	peer    record.Key      // this computer's transport key
-	ctx     context.Context // ends with the run
+	peer    record.Key // this computer's transport key
 	cancel  func()
-	running sync.WaitGroup
+	ended   chan struct{}  // closed when the first goroutine has returned
+	running sync.WaitGroup // the others
 	stepDue chan struct{}
 	began   time.Time
 
 	// The following fields are guarded by Service.mu.
-	coop       Coop
-	links      map[record.Key]Link
-	local      Addrs
-	seen       observation // zero until the DHT has answered at this local address
-	renumbered time.Time   // when the router last got another public address
-	movedAt    time.Time   // when the local or the public address was last found to have changed
-	directAt   time.Time   // when there last was a session through the routers
-	dhtState   reach.State // Searching, Silent or Listed
-	notes      map[secret]*note
-	visits     map[record.Key]visit // by the device whose letter invited it
-	offers     map[record.Key]*offer
-	following  map[record.Key]*following // by transport key
-	sighted    map[record.Key]sighting   // by transport key
-	dialBudget budget
-	port       reach.Port
-	atHome     bool
-	relayed    int64 // today, in bytes
-	relayDay   int64
-	relaying   bool
+	ctx            context.Context // ends with [run.work]
+	coop           Coop
+	links          map[record.Key]Link
+	local          Addrs
+	seen           observation // zero until the DHT has answered at this local address
+	renumbered     time.Time   // when the router last got another public address
+	movedAt        time.Time   // when the local or the public address was last found to have changed
+	directAt       time.Time   // when there last was a session through the routers
+	dhtState       reach.State // Searching, Silent or Listed
+	notes          map[secret]*note
+	visits         map[record.Key]visit // by the device whose letter invited it
+	offers         map[record.Key]*offer
+	following      map[record.Key]*following // by transport key
+	sighted        map[record.Key]sighting   // by transport key
+	erasing        map[secret]time.Time      // when each trace may be tried again
+	dialBudget     budget
+	port           reach.Port
+	routerAnswered bool // whether it told its outside address when it was last asked
+	atHome         bool
+	relayed        int64 // today, in bytes
+	relayDay       int64
+	relaying       bool
 
 	invitationsNoted int // counts the writes to their notes, each of which may change a [Service.Prospect]
 
@@ -66,10 +69,11 @@ type run struct {
 func (s *Service) startRun() *run {
 	ctx, cancel := context.WithCancel(context.Background())
 	r := &run{
-		Service: s, network: s.network, peer: s.cfg.Transport.Public(), ctx: ctx, cancel: cancel,
-		stepDue: make(chan struct{}, 1), began: time.Now(), dhtState: reach.Searching,
+		Service: s, network: s.network, peer: s.cfg.Transport.Public(), cancel: cancel,
+		ended: make(chan struct{}), stepDue: make(chan struct{}, 1), began: time.Now(), dhtState: reach.Searching,
 		notes: map[secret]*note{}, visits: map[record.Key]visit{}, offers: map[record.Key]*offer{},
 		following: map[record.Key]*following{}, sighted: map[record.Key]sighting{},
+		erasing:    map[secret]time.Time{},
 		dialBudget: newBudget(failedDialsAtOnce, failedDialsPerHour),
 		relayed:    s.memory.RelayBytes, relayDay: s.memory.RelayDay,
 	}
@@ -80,22 +84,53 @@ func (s *Service) startRun() *run {
 	r.client = dht.NewClient(dht.Config{
 		Send: r.network.Send, SendLookup: r.network.SendLookup, FirstNodes: firstNodes, Known: s.memory.GoodNodes,
 	})
-	r.running.Go(func() { r.keepStepping(ctx) })
+	go r.keepWorking(ctx)
 	return r
 }
 
-func (r *run) keepStepping(ctx context.Context) {
+// keepWorking works whenever this computer belongs to the co-op. A departure that is not committed can still be undone.
+func (r *run) keepWorking(ctx context.Context) {
+	defer close(r.ended)
+	for ; ctx.Err() == nil; sleep(ctx, stepEvery, r.stepDue) {
+		coop, err := r.readCoop(ctx)
+		if err != nil {
+			continue // the node is stopping
+		}
+		r.mu.Lock()
+		r.coop = coop
+		r.mu.Unlock()
+		if coop.Out {
+			r.announce(coop, r.network.Links())
+		} else {
+			r.work(ctx)
+		}
+	}
+}
+
+// work uses the network until ctx ends or this computer is out. Then it ends whatever came from the DHT.
+func (r *run) work(ctx context.Context) {
+	ctx, cancel := context.WithCancel(ctx)
+	r.mu.Lock()
+	r.ctx = ctx
+	r.mu.Unlock()
 	r.network.Open(r.client.Deliver, func(peer record.Key, offer []byte) ([]byte, error) {
 		return r.answerOffer(ctx, peer, offer)
 	})
 	r.running.Go(func() { r.keepCorresponding(ctx) })
 	r.running.Go(func() { r.keepPortOpen(ctx) })
-	for ctx.Err() == nil {
-		r.step(ctx)
+	for ctx.Err() == nil && r.step(ctx) {
 		sleep(ctx, stepEvery, r.stepDue)
 	}
+	cancel()
+	r.running.Wait()
 	r.updateRelay(false)
 	r.rememberProgress()
+	r.network.Close() // only now, because a dial that was still running could leave a connection behind
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	clear(r.notes)
+	clear(r.sighted)
+	r.forgetPlace()
 }
 
 // wakeRun has the run take its next step now. The caller holds s.mu.
@@ -105,10 +140,11 @@ func (s *Service) wakeRun() {
 	}
 }
 
-func (r *run) step(ctx context.Context) {
+// step brings the work in line with the co-op and the network. It reports false if the work must end.
+func (r *run) step(ctx context.Context) bool {
 	coop, err := r.readCoop(ctx)
 	if err != nil {
-		return // the node is stopping
+		return true // the node is stopping, and will close the service
 	}
 	links := r.network.Links()
 	local := r.network.Local()
@@ -124,23 +160,26 @@ func (r *run) step(ctx context.Context) {
 		r.moveTo(local)
 	}
 	r.reviewNotes(ctx)
+	r.reviewTraces(ctx)
 	r.offerKey(ctx)
 	r.mu.Unlock()
 	r.updateRelay(true)
 	r.saveIfDue()
 	r.announce(coop, links)
+	return !coop.Out
 }
 
 // essentials is the part of the memory that is saved as soon as it changes.
 type essentials struct {
-	key                  noteKey
-	home                 string
-	holders, invitations int
+	key                          noteKey
+	home                         string
+	holders, invitations, traces int
 }
 
 func (r *run) saveIfDue() {
 	r.mu.Lock()
-	now := essentials{r.memory.Key, r.memory.Home, len(r.memory.Holders), len(r.memory.Invitations)}
+	m := &r.memory
+	now := essentials{m.Key, m.Home, len(m.Holders), len(m.Invitations), len(m.Traces)}
 	r.mu.Unlock()
 	progressed := since(r.progressAt) >= saveEvery && r.rememberProgress()
 	if progressed {
@@ -157,13 +196,18 @@ func (r *run) moveTo(local Addrs) {
 	if local.V4 != r.local.V4 {
 		r.movedAt = time.Now()
 		r.adoptHome = r.adoptHome && !r.local.V4.IsValid()
-		r.seen = observation{}
-		r.port = reach.PortNotAsked
-		r.atHome = false
-		r.dhtState = reach.Searching
+		r.forgetPlace()
 	}
 	r.local = local
 	r.wakeNotes()
+}
+
+// forgetPlace drops what the DHT and the router have told. The caller holds r.mu.
+func (r *run) forgetPlace() {
+	r.seen = observation{}
+	r.port = reach.PortNotAsked
+	r.atHome = false
+	r.dhtState = reach.Searching
 }
 
 // isActive reports whether this computer can and may use the DHT. The caller holds r.mu.

@@ -158,8 +158,7 @@ func (s *Service) stop() {
 	s.mu.Unlock()
 	if r != nil {
 		r.cancel()
-		r.running.Wait()
-		r.network.Close() // only now, because a dial that was still running could leave a connection behind
+		<-r.ended
 		s.saveOrWarn()
 	}
 }

@@ -50,10 +50,34 @@ func TestNothingIsSentWhileTheSwitchIsOff(t *testing.T) {
 	})
 }
 
+func TestNothingIsSentOnceTheUserIsOut(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		ana := w.member("Ana", upnp).start().turnOn()
+		ana.choose(reach.Choice{On: true, Home: new(true)})
+		ana.Offer(invitationFor(48 * time.Hour))
+		w.await("the port is open", soon, func() bool { return ana.status().Port == reach.PortOpened })
+		w.change(func() { ana.isOut = true })
+		time.Sleep(2 * stepEvery)
+		w.wantQuiet("after leaving")
+		w.change(func() {
+			want(t, "the router forwards the port", ana.router.forwards, false)
+			want(t, "the network is open", ana.deliver != nil, false)
+		})
+		ana.stop()
+		ana.start()
+		w.wantQuiet("after a restart")
+		want(t, "the state", ana.status().State, reach.Stopped)
+
+		w.change(func() { ana.isOut = false }) // the expulsion was never committed
+		w.await("the port is open again", soon, func() bool { return ana.status().Port == reach.PortOpened })
+	})
+}
+
 // A connection that came about after the network's Close would stay, although its address is from a note.
 func TestDialEndsBeforeTheNetworkIsClosed(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		ana := w.member("Ana", strict).start().turnOn()
+		time.Sleep(time.Second)
 		r := ana.run
 		r.mu.Lock()
 		r.startDialling(entry{}, []netip.AddrPort{netip.MustParseAddrPort("203.0.113.250:4000")})
@@ -151,11 +175,13 @@ func TestOnlyTheRouterAtHomeIsAsked(t *testing.T) {
 		w.change(func() { want(t, "the router forwards the port", home.forwards, false) })
 
 		for kind, port := range map[routerKind]reach.Port{
-			strict: reach.PortRefused, upnp | behindProvider: reach.PortShared,
+			strict: reach.PortRefused, declining: reach.PortRefused, upnp | behindProvider: reach.PortShared,
 		} {
 			w.change(func() { ana.router = w.newRouter(kind) })
+			time.Sleep(soon) // it finds itself at another address
 			ana.choose(reach.Choice{On: true, Home: new(true)})
 			awaitPort(port)
+			want(t, "the router has declined", ana.status().RouterDeclined, kind == declining)
 		}
 	})
 }

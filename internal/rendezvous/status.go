@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	tryingFor = 90 * time.Second              // for a short and a long knock
-	freshFor  = rewriteEvery + 15*time.Minute // a computer that is on writes more often
+	tryingFor  = 90 * time.Second              // for a short and a long knock
+	runningFor = maxAlonePause + 2*time.Minute // a computer that is on and alone writes more often
+	freshFor   = rewriteEvery + 15*time.Minute // a computer that is on writes more often
 )
 
 // Status returns what this computer knows about reaching others, and about being reached.
@@ -38,6 +39,7 @@ func (s *Service) status(coop Coop, links map[record.Key]Link) reach.Status {
 	if r := s.run; r != nil {
 		status.ChangesPorts = r.seen.portsVary
 		status.Port = r.port
+		status.RouterDeclined = r.port == reach.PortRefused && r.routerAnswered
 		status.Relaying = r.relaying
 		status.RelayedToday = r.relayed
 		status.DHTBytes = r.client.Bytes()
@@ -89,6 +91,8 @@ func (s *Service) peers(coop Coop, links map[record.Key]Link) (peers []reach.Pee
 		if s.run != nil {
 			if seen, ok := s.run.sighted[transports[device]]; ok {
 				p.Way = s.run.wayTo(seen.entry, links)
+				isTried := !p.Way.Connected() && p.Way != reach.NoNote
+				p.SameAddress = isTried && seen.V4.IsValid() && seen.V4.Addr() == s.run.seen.addr.Addr()
 			}
 		}
 		peers = append(peers, p)
@@ -96,17 +100,20 @@ func (s *Service) peers(coop Coop, links map[record.Key]Link) (peers []reach.Pee
 	return peers
 }
 
-// wayTo returns how the writer of an entry is connected, or why it is not. The caller holds r.mu.
+// wayTo returns how the writer of an entry is connected, or what was observed of it. An entry outlasts its writer, so
+// a router is named only for one that keeps writing. The caller holds r.mu.
 func (r *run) wayTo(e entry, links map[record.Key]Link) reach.Way {
 	link, connected := links[e.peer]
 	now := r.cfg.Now()
-	isNew := since(r.sighted[e.peer].firstSeen) < tryingFor
+	seen := r.sighted[e.peer]
+	isNew := since(seen.firstSeen) < tryingFor
+	isRunning := since(seen.renewedAt) < runningFor
 	switch {
 	case connected:
 		return link.Way
-	case now.Sub(e.written(now)) > freshFor && !isNew:
+	case now.Sub(e.written(now)) > freshFor && !isNew && !isRunning:
 		return reach.NoNote
-	case r.place().portsVaryWith(e.place):
+	case isRunning && r.place().portsVaryWith(e.place):
 		return reach.PortsVary
 	case isNew:
 		return reach.Trying
@@ -116,10 +123,9 @@ func (r *run) wayTo(e entry, links map[record.Key]Link) reach.Way {
 
 // digestOf returns a text that changes whenever a page should be redrawn. It leaves out counters and times.
 func digestOf(s reach.Status) string {
-	digest := fmt.Sprint(s.State, s.ChangesPorts, s.Port, s.ReachedFromAfar.IsZero(), s.Relaying, s.Joining)
-	ways := make([]reach.Way, len(s.Peers))
-	for i, p := range s.Peers {
-		ways[i] = p.Way
+	digest := fmt.Sprint(s.State, s.ChangesPorts, s.Port, s.RouterDeclined, s.ReachedFromAfar.IsZero(), s.Relaying, s.Joining)
+	for _, p := range s.Peers {
+		digest += fmt.Sprint(" ", p.Way, p.SameAddress)
 	}
-	return digest + fmt.Sprint(ways)
+	return digest
 }

@@ -12,9 +12,10 @@ import (
 )
 
 const (
-	firstPoll  = 3 * time.Second // after a write, when others that started together are writing too; doubles
-	pollEvery  = 20 * time.Second
-	watchEvery = 5 * time.Minute // replaces pollEvery while a connected peer is listed instead
+	firstPoll     = 3 * time.Second // after a write, when others that started together are writing too; doubles
+	pollEvery     = 20 * time.Second
+	otherDayEvery = 3 * time.Minute // replaces pollEvery in a note that only wrong clocks need
+	watchEvery    = 5 * time.Minute // replaces pollEvery while a connected peer is listed instead
 
 	firstRewrite   = time.Minute // while alone; doubles
 	maxAlonePause  = 10 * time.Minute
@@ -23,7 +24,6 @@ const (
 	firstRetry     = 5 * time.Second // after a failure; doubles
 	maxRetryPause  = 5 * time.Minute
 	silentAfter    = 2 // failures in a row
-	erasePasses    = 4 // each may miss a few nodes
 	maxWriteTries  = 8
 	conflictPause  = 2 * time.Second // times the number of tries, at most
 	scheduleChecks = 5 * time.Second // longest sleep, because sessions end and laptops wake without notice
@@ -67,7 +67,7 @@ func (n *note) nextTask() (task func(context.Context) error, wait time.Duration)
 	_, isListed := n.entries[n.peer]
 	others := n.counterparts()
 	hasCompany := slices.ContainsFunc(others, func(e entry) bool { return n.links[e.peer].Way.Connected() })
-	onlyReads := n.role == newcomer && len(others) == 0
+	onlyReads := n.onlyReads()
 
 	if n.failures > 0 || (onlyReads && !n.wasRead) {
 		if n.failedFrom != n.local {
@@ -79,6 +79,9 @@ func (n *note) nextTask() (task func(context.Context) error, wait time.Duration)
 	if !isListed && hasCompany {
 		pause = watchEvery
 	}
+	if n.isSpare() {
+		pause = max(pause, otherDayEvery)
+	}
 	untilPoll := pause - since(n.polledAt)
 	if onlyReads {
 		return n.poll, untilPoll
@@ -89,6 +92,7 @@ func (n *note) nextTask() (task func(context.Context) error, wait time.Duration)
 		untilWrite = 0
 	case hasCompany:
 		n.alonePause = jitter(firstRewrite)
+	case n.isSpare():
 	case len(others) > 0 && (n.role != inviter || !isListed): // a newcomer that still waits writes again itself
 		untilWrite = n.alonePause - since(n.wroteAt)
 	}
@@ -105,7 +109,9 @@ func (n *note) noteResult(err error) {
 	if err == nil {
 		n.failures = 0
 		n.retryPause = 0
-		n.dhtState = reach.Listed
+		if !n.isEarly() {
+			n.dhtState = reach.Listed
+		}
 		return
 	}
 	n.cfg.Log.Debug("note", "error", err)
@@ -114,7 +120,7 @@ func (n *note) noteResult(err error) {
 	n.failedFrom = n.local
 	n.retryPause = jitter(min(max(2*n.retryPause, firstRetry), maxRetryPause))
 	n.stored = false
-	if n.failures >= silentAfter {
+	if n.failures >= silentAfter && !n.isEarly() {
 		n.dhtState = reach.Silent
 	}
 }
@@ -131,6 +137,9 @@ func (n *note) poll(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if len(got.SeenAs) == 0 && !n.isEarly() {
+		got.SeenAs = n.item.AskAddress(ctx, 1)
+	}
 	n.mu.Lock()
 	seemsMoved := len(got.SeenAs) > 0 && !slices.ContainsFunc(got.SeenAs, n.seen.fits)
 	n.mu.Unlock()
@@ -146,6 +155,11 @@ var errUnseen = errors.New("the nodes do not agree on this computer's address")
 // readAll reads the item from all its nodes, and learns this computer's address from them.
 func (n *note) readAll(ctx context.Context) error {
 	got, err := n.item.Read(ctx)
+	if err == nil && len(got.SeenAs) < dht.MinClaims {
+		if claims := n.item.AskAddress(ctx, dht.MinClaims); len(claims) > len(got.SeenAs) {
+			got.SeenAs = claims
+		}
+	}
 	n.mu.Lock()
 	if err == nil {
 		n.noteSeenAs(got.SeenAs)
@@ -225,12 +239,12 @@ func (n *note) checkKeyIsCurrent(ctx context.Context) error {
 }
 
 // compose adds this computer's entry, knocks at the others before they can see it, and returns the note's next value.
-// It reports false if a newcomer has found no inviter, or if a new address must wait.
+// It reports false if nobody is there to write for, or if a new address must wait.
 func (n *note) compose(ctx context.Context) (value []byte, ok bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.wasRead = true
-	if (n.role == newcomer && len(n.counterparts()) == 0) || n.untilRoutersForget() > 0 {
+	if n.onlyReads() || n.untilRoutersForget() > 0 {
 		return nil, false
 	}
 	if n.own.place != n.wantedPlace() {
@@ -241,6 +255,7 @@ func (n *note) compose(ctx context.Context) (value []byte, ok bool) {
 	n.own = entry{peer: n.peer, turn: n.item.NextSeq(), minute: minuteOf(n.cfg.Now()), place: n.wantedPlace()}
 	n.entries[n.peer] = n.own
 	n.trim()
+	n.noteTrace()
 	n.startKnocking(ctx)
 	return n.secret.seal(encodeEntries(n.listed())), true
 }
@@ -258,17 +273,5 @@ func (n *note) noteWritten() {
 	n.writes++
 	if n.writes > 1 {
 		n.redialOpen()
-	}
-}
-
-// eraseIfEnded empties the note of an invitation that has ended. Its nodes would keep it for two more hours.
-func (n *note) eraseIfEnded(ctx context.Context) {
-	n.mu.Lock()
-	erases := n.erases
-	n.mu.Unlock()
-	for pass := 0; erases && pass < erasePasses && ctx.Err() == nil; pass++ {
-		if _, err := n.item.Read(ctx); err == nil {
-			_ = n.item.Write(ctx, n.secret.seal(nil)) // the next pass tries again in any case
-		}
 	}
 }

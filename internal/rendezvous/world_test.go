@@ -30,6 +30,8 @@ type world struct {
 	mu        sync.Mutex
 	random    *rand.Rand
 	lossless  bool
+	distance  int // the routers between two homes, without their own
+	dhtBytes  int // of all queries and replies, with their headers
 	computers []*computer
 	addresses int
 	sessions  uint64
@@ -45,13 +47,17 @@ type packet struct {
 
 // inWorld runs a test at noon, with a DHT of the given size.
 func inWorld(t *testing.T, nodes int, test func(*world)) {
+	addrs := make([]netip.AddrPort, nodes)
+	for i := range addrs {
+		addrs[i] = netip.AddrPortFrom(netip.AddrFrom4([4]byte{12, byte(i >> 16), byte(i >> 8), byte(i)}), 6881)
+	}
+	inWorldOf(t, dhttest.New(addrs), test)
+}
+
+func inWorldOf(t *testing.T, d *dhttest.DHT, test func(*world)) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(12 * time.Hour)
-		addrs := make([]netip.AddrPort, nodes)
-		for i := range addrs {
-			addrs[i] = netip.AddrPortFrom(netip.AddrFrom4([4]byte{12, byte(i >> 16), byte(i >> 8), byte(i)}), 6881)
-		}
-		w := &world{t: t, dht: dhttest.New(addrs), random: rand.New(rand.NewPCG(1, 2))}
+		w := &world{t: t, dht: d, distance: 10, random: rand.New(rand.NewPCG(1, 2))}
 		defer func() {
 			for _, c := range w.computers {
 				c.stop()
@@ -70,13 +76,17 @@ const (
 	symmetric
 	upnp
 	behindProvider // a second NAT, which a short knock does not pass
+	declining      // it answers, and opens no port
+	doubleNAT      // a second one at home
+	otherProvider  // its address begins otherwise
 
 	strict routerKind = 0
 )
 
 const (
-	quicPort   = 4001
-	flowMemory = 30 * time.Second
+	quicPort    = 4001
+	headerBytes = 28
+	flowMemory  = 30 * time.Second
 )
 
 type router struct {
@@ -96,8 +106,12 @@ type flow struct {
 
 func (w *world) newRouter(kind routerKind) *router {
 	w.addresses++
+	provider := byte(11)
+	if kind&otherProvider != 0 {
+		provider = 31
+	}
 	return &router{
-		kind: kind, ip: netip.AddrFrom4([4]byte{11, 0, byte(w.addresses >> 8), byte(w.addresses)}),
+		kind: kind, ip: netip.AddrFrom4([4]byte{provider, 0, byte(w.addresses >> 8), byte(w.addresses)}),
 		name: fmt.Sprint("router ", w.addresses), flows: map[netip.AddrPort]flow{},
 		unasked: map[netip.AddrPort]time.Time{},
 	}
@@ -159,6 +173,8 @@ type computer struct {
 	answer     func(record.Key, []byte) ([]byte, error)
 	links      map[*computer]uint64
 	removed    []*computer // as far as it knows
+	isOut      bool
+	isTeller   bool
 	joinsWith  *Invitation // nil for a member
 	revoked    map[record.Key]bool
 	usedUp     map[record.Key]bool
@@ -293,13 +309,13 @@ func (c *computer) coop() Coop {
 		return Coop{JoiningWith: c.joinsWith}
 	}
 	coop := Coop{
-		Joined: true, Admitted: true, Removals: Removals{Count: uint32(len(c.removed))},
+		Joined: true, Admitted: true, Out: c.isOut, Removals: Removals{Count: uint32(len(c.removed))},
 		Devices: map[record.Key]Device{}, Owners: map[record.Key]record.Key{},
 		Revoked: maps.Clone(c.revoked), UsedUp: maps.Clone(c.usedUp), Exposed: c.exposed,
 	}
 	for _, other := range c.computers {
 		if other != c && other.joinsWith == nil && !slices.Contains(c.removed, other) {
-			coop.Devices[other.device.Public()] = Device{Active: true}
+			coop.Devices[other.device.Public()] = Device{Active: true, Teller: other.isTeller}
 			coop.Owners[other.transport.Public()] = other.device.Public()
 		}
 	}
@@ -334,6 +350,8 @@ func (c *computer) Forward(context.Context, uint16) (outside netip.Addr, release
 	r := c.router
 	r.asked++
 	switch {
+	case r.kind&declining != 0:
+		return r.ip, nil
 	case r.kind&upnp == 0:
 		return outside, nil
 	case r.kind&behindProvider != 0:
@@ -377,11 +395,13 @@ func (n simulatedNetwork) Send(query []byte, to netip.AddrPort) {
 	}
 	from, deliver := w.translate(n.c.router, to), n.c.deliver
 	oneWay := time.Duration(25+w.random.IntN(125)) * time.Millisecond
+	w.dhtBytes += len(query) + headerBytes
 	if n.c.offline || (!w.lossless && w.random.IntN(10) == 0) {
 		return
 	}
 	time.AfterFunc(oneWay, func() {
 		if answer := w.dht.Handle(query, from, to); answer != nil {
+			w.change(func() { w.dhtBytes += len(answer) + headerBytes })
 			time.AfterFunc(oneWay, func() { deliver(answer, to) })
 		}
 	})
@@ -389,17 +409,24 @@ func (n simulatedNetwork) Send(query []byte, to netip.AddrPort) {
 
 func (n simulatedNetwork) SendLookup(query []byte, to netip.AddrPort) { n.Send(query, to) }
 
-func (n simulatedNetwork) Knock(to netip.AddrPort, short bool) {
+func (n simulatedNetwork) Knock(to netip.AddrPort, ttl int) {
 	w := n.c.world
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	n.checkIsOpen("knock")
 	w.sent = append(w.sent, packet{n.c, to, false})
-	if short && n.c.router.kind&behindProvider != 0 {
+	own := 1 // the routers up to the last NAT
+	if n.c.router.kind&doubleNAT != 0 {
+		own = 2
+	} else if n.c.router.kind&behindProvider != 0 {
+		own = 5
+	}
+	passes := func(routers int) bool { return ttl == 0 || ttl > routers }
+	if !passes(own) {
 		return
 	}
 	from := w.translate(n.c.router, to)
-	if !short {
+	if passes(own + w.distance) {
 		w.route(from, to)
 	}
 }

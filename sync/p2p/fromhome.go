@@ -112,6 +112,19 @@ func (h *fromHome) hides(a ma.Multiaddr) bool {
 	return ok && (reach.IsPublicIP(at.Addr()) || h.noted.Contains(at))
 }
 
+// mayHaveReadNote reports whether a connection may be the call of a peer who found this computer in a note. Entries
+// outlast the switch, so its source address must not be remembered even while that is off. The peer's switch is unknown
+// until it has identified itself.
+func (h *fromHome) mayHaveReadNote(c network.Conn) bool {
+	at, isQUIC := quicAddrPort(c.RemoteMultiaddr())
+	if !isQUIC || c.Stat().Direction == network.DirOutbound {
+		return false
+	}
+	protocols, _ := h.n.host.Peerstore().GetProtocols(c.RemotePeer())
+	mayBeOn := len(protocols) == 0 || slices.Contains(protocols, noteKeyProtocol)
+	return h.noted.Contains(at) || (reach.IsPublicIP(at.Addr()) && mayBeOn)
+}
+
 // quicAddrPort returns the IP address and port of a plain QUIC address.
 func quicAddrPort(a ma.Multiaddr) (netip.AddrPort, bool) {
 	if !isPlain(a) || isTCP(a) {
@@ -163,18 +176,21 @@ func (h *fromHome) Local() (local rendezvous.Addrs) {
 }
 
 // Send implements [rendezvous.Network].
-func (h *fromHome) Send(packet []byte, to netip.AddrPort) { h.send(packet, to, false) }
+func (h *fromHome) Send(packet []byte, to netip.AddrPort) { h.send(packet, to, 0) }
 
-// Knock implements [rendezvous.Network]. Nothing is translated on the way of an IPv6 packet, so it is never short.
-func (h *fromHome) Knock(to netip.AddrPort, short bool) {
+// Knock implements [rendezvous.Network]. Nothing is translated on the way of an IPv6 packet, so it goes all the way.
+func (h *fromHome) Knock(to netip.AddrPort, ttl int) {
 	h.noted.Add(to, struct{}{})
 	h.sent.Add(to, time.Now())
-	h.send([]byte{0}, to, short && to.Addr().Is4())
+	if to.Addr().Is6() {
+		ttl = 0
+	}
+	h.send([]byte{0}, to, ttl)
 }
 
-func (h *fromHome) send(packet []byte, to netip.AddrPort, short bool) {
+func (h *fromHome) send(packet []byte, to netip.AddrPort, ttl int) {
 	if s, _ := h.listener(to.Addr().Is4()); s != nil && h.on.Load() {
-		s.send(packet, to, short)
+		s.send(packet, to, ttl)
 	}
 }
 

@@ -12,6 +12,7 @@ type fromHome struct{}
 func newFromHome(*Net) *fromHome { return nil }
 
 func (*fromHome) hides(ma.Multiaddr) bool               { return false }
+func (*fromHome) mayHaveReadNote(network.Conn) bool     { return false }
 func (*fromHome) mayTell(peer.ID, *session) bool        { return true }
 func (*fromHome) noteDial(ma.Multiaddr)                 {}
 func (*fromHome) noteWelcome(network.Conn)              {}

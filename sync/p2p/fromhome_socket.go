@@ -15,9 +15,6 @@ import (
 	"coop/internal/dht"
 )
 
-// shortKnockTTL lets a knock pass the home router and a few of the provider's, but not reach another home.
-const shortKnockTTL = 4
-
 // udpSockets manages the sockets that QUIC, pipes and the DHT share.
 type udpSockets struct {
 	*quicreuse.ConnManager
@@ -102,14 +99,14 @@ func (s *sharedSocket) ReadFrom(p []byte) (int, net.Addr, error) {
 	}
 }
 
-// send sends a datagram, with [shortKnockTTL] if short is set. Not every system has a TTL for one packet, so it is set
+// send sends a datagram, with the usual TTL if ttl is zero. Not every system has a TTL for one packet, so it is set
 // for the socket. A QUIC packet that leaves in that instant is lost, and sent again.
-func (s *sharedSocket) send(packet []byte, to netip.AddrPort, short bool) {
+func (s *sharedSocket) send(packet []byte, to netip.AddrPort, ttl int) {
 	s.sending.Lock()
 	defer s.sending.Unlock()
-	if short {
+	if ttl != 0 {
 		usual, err := s.batch.TTL()
-		if err != nil || s.batch.SetTTL(shortKnockTTL) != nil {
+		if err != nil || s.batch.SetTTL(ttl) != nil {
 			return
 		}
 		defer s.batch.SetTTL(usual)

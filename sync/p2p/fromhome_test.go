@@ -45,7 +45,7 @@ func TestPacketsOfTheDHTAreDivertedAndNeverAnswered(t *testing.T) {
 
 	must(outsider.WriteToUDPAddrPort(packet, home.Local().V4))
 	home.Send([]byte("while off"), at)
-	home.Knock(at, false)
+	home.Knock(at, 0)
 	start(t, "Bo", onUDP).dial(ana) // so the socket has been read
 
 	delivered := ana.switchOn()
@@ -94,11 +94,11 @@ func TestOnlyAShortKnockHasALowTTL(t *testing.T) {
 		t.Skip(err)
 	}
 	must(0, socket.SetReadDeadline(time.Now().Add(patience)))
-	for _, short := range []bool{true, false} {
-		ana.net.Rendezvous().Knock(at, short)
+	for _, ttl := range []int{2, 4, 0} {
+		ana.net.Rendezvous().Knock(at, ttl)
 		size, header, _, err := router.ReadFrom(make([]byte, 10))
-		if err != nil || size != 1 || (header.TTL == 4) != short {
-			t.Errorf("short %v: %d bytes with %v: %v", short, size, header, err)
+		if err != nil || size != 1 || (ttl > 0 && header.TTL != ttl) || (ttl == 0 && header.TTL < 32) {
+			t.Errorf("TTL %d: %d bytes with %v: %v", ttl, size, header, err)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
 	c := s.stream.Conn()
 	inbound := c.Stat().Direction != network.DirOutbound
 	isEphemeral := inbound && (isTCP(c.RemoteMultiaddr()) || isPipe(c.RemoteMultiaddr()))
-	if !isEphemeral && !s.hidden {
+	if !isEphemeral && !s.hidden && !n.fromHome.mayHaveReadNote(c) {
 		// The current address comes first, because a new peer has not reported any others yet. It
 		// is useless for inbound TCP and pipes, which come from an ephemeral port.
 		all = append(all, c.RemoteMultiaddr())

@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/reach"
+	"coop/internal/target"
 	"coop/node/nodetest/internet"
 )
 
@@ -78,20 +79,13 @@ func meetBehindNewRouters(b *testing.B, in *internet.Internet, pairs []*pair) ti
 	return pairs[len(pairs)*9/10-1].took
 }
 
-func reportTime(b *testing.B, metric string, took, target time.Duration) {
-	b.ReportMetric(took.Seconds(), metric)
-	if took > target {
-		b.Errorf("%s: %.0f, and the target is %.0f", metric, took.Seconds(), target.Seconds())
-	}
-}
-
 // BenchmarkTargetPairsFromHome measures how long nine in ten pairs take to connect: first through letters, and then with
 // a shared key after all their addresses have changed.
 func BenchmarkTargetPairsFromHome(b *testing.B) {
 	in := internet.NewBare(b)
 	pairs := newPairs(b, in.DHT(dhtNodes))
-	reportTime(b, "s-by-letter", meetBehindNewRouters(b, in, pairs), time.Minute)
-	reportTime(b, "s-by-note", meetBehindNewRouters(b, in, pairs), time.Minute)
+	target.AtMost(b, meetBehindNewRouters(b, in, pairs).Seconds(), "s-by-letter", 60)
+	target.AtMost(b, meetBehindNewRouters(b, in, pairs).Seconds(), "s-by-note", 60)
 }
 
 func areOneGroup(all []*computer) bool {
@@ -138,14 +132,14 @@ func BenchmarkTargetCrowdFromHome(b *testing.B) {
 	const size = 40
 	in := internet.NewBare(b)
 	all := foundCoop(b, in.DHT(dhtNodes), size, size)
-	reportTime(b, "s-by-letter", gatherBehindNewRouters(b, in, all), 90*time.Second)
-	reportTime(b, "s-by-note", gatherBehindNewRouters(b, in, all), 90*time.Second)
+	target.AtMost(b, gatherBehindNewRouters(b, in, all).Seconds(), "s-by-letter", 90)
+	target.AtMost(b, gatherBehindNewRouters(b, in, all).Seconds(), "s-by-note", 90)
 }
 
 // BenchmarkTargetIdleFromHome captures the DHT's packets of a computer whose nine fellow members are all off, for five
 // minutes after its first five, and scales that to an hour. Package rendezvous tests whole hours under a fake clock.
 func BenchmarkTargetIdleFromHome(b *testing.B) {
-	const period, targetMB = 5 * time.Minute, 1.0
+	const period = 5 * time.Minute
 	in := internet.NewBare(b)
 	idle, machine := foundCoop(b, in.DHT(dhtNodes), 10, 1)[0], in.Router().Computer()
 	idle.startOn(machine)
@@ -158,9 +152,8 @@ func BenchmarkTargetIdleFromHome(b *testing.B) {
 			bytes += p.Size
 		}
 	}
-	mb := float64(bytes) / 1e6 / period.Hours()
-	b.ReportMetric(mb, "MB/h")
-	if state := idle.ask("").State; mb > targetMB || state != reach.Listed {
-		b.Errorf("it used %.2f MB an hour in the state %q, and the target is %.0f", mb, state, targetMB)
+	target.AtMost(b, float64(bytes)/1e6/period.Hours(), "MB/h", 1)
+	if state := idle.ask("").State; state != reach.Listed {
+		b.Errorf("it is in the state %q", state)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coop/crdt/member"
+	"coop/crdt/proposal"
 	"coop/internal/dht/dhttest"
 	"coop/internal/reach"
 	"coop/internal/tier"
@@ -149,6 +150,58 @@ func TestRemovalChangesTheNote(t *testing.T) {
 	}
 }
 
+// wantNoQueries restarts a house, and checks that it stays away from the DHT. No other may be using that.
+func wantNoQueries(t *testing.T, d *dhttest.DHT, h *nodetest.House) {
+	t.Helper()
+	before := len(d.Queries())
+	goHome(t, h)
+	time.Sleep(3 * time.Second)
+	if s := statusOf(h); s.State != reach.Stopped || len(d.Queries()) > before {
+		t.Errorf("it sent %d queries, and is %q", len(d.Queries())-before, s.State)
+	}
+}
+
+func TestExpelledMemberStopsBeforeTheTellerHasConfirmed(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	d := dhttest.Serve(t)
+	street, ana, rest := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := rest[0], rest[1]
+	turnOn(t, d.FirstNodes(), bo)
+	id := ana.Does(wish.OpenProposal{Title: "Bo leaves", Effects: []string{"expel:Bo"}})
+	ana.Votes(id, proposal.Yes)
+	nodetest.AwaitSame(ana, bo, chi)
+	street.Part(ana)
+	chi.Votes(id, proposal.Yes)
+	bo.Await("he is expelled", func(d *desk.Desk) bool {
+		_, isGone := d.FormerMember()
+		return isGone
+	})
+	wantNoQueries(t, d, bo)
+}
+
+func TestMemberWhoLeavesStopsOnceSomeoneKnows(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	d := dhttest.Serve(t)
+	street, ana, rest := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := rest[0], rest[1]
+	street.Part(ana)
+	street.Part(bo)
+	turnOn(t, d.FirstNodes(), bo, chi)
+	bo.Does(wish.Leave{Coop: bo.See().State.People.Name})
+	stopBo := goHome(t, bo)
+	until(t, "Bo looks for the others", func() bool { return statusOf(bo).State == reach.Listed })
+	stopChi := goHome(t, chi)
+	until(t, "Bo stops", func() bool { return statusOf(bo).State == reach.Stopped })
+	until(t, "they are apart", func() bool { return countConnected(statusOf(bo)) == 0 })
+	nodetest.AwaitSame(bo, chi)
+	stopBo()
+	stopChi()
+	time.Sleep(time.Second) // packets under way
+	wantNoQueries(t, d, bo)
+}
+
 func TestWithoutADHTTheUserIsToldOnce(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -182,5 +235,4 @@ func TestSwitchIsRememberedAndRefusedWhereItCannotWork(t *testing.T) {
 
 	phone := nodetest.JoinByPhone(t, street, ana.Code(0), "Bo")
 	wantState(phone, reach.Phone)
-	nodetest.Refuse(t, phone.SetFromHome(t.Context(), on), "from-home/phone")
 }

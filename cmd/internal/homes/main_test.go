@@ -61,7 +61,8 @@ type report struct {
 	Addrs []string // that the node remembers, was forwarded, or would put into an invitation
 }
 
-// runNode runs a node until its input ends. The line "home" makes the present network its home.
+// runNode runs a node until its input ends. The line "home" makes the present network its home, and "off" turns
+// the switch off.
 func runNode(dir string) {
 	ctx, log := context.Background(), slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	home := must(keys.Open(dir))
@@ -79,6 +80,8 @@ func runNode(dir string) {
 		switch lines.Text() {
 		case "home":
 			check(n.SetFromHome(ctx, reach.Choice{On: true, Home: new(true)}))
+		case "off":
+			check(n.SetFromHome(ctx, reach.Choice{}))
 		case "addresses":
 			r.Addrs = slices.Concat(n.KnownAddrs(), network.Addrs(), network.LastRelays())
 			for _, list := range home.Addresses() {

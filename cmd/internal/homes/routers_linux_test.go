@@ -124,3 +124,27 @@ func TestOpenPortRelaysAndKeepsAddressesToItself(t *testing.T) {
 		t.Errorf("it is connected to Bo as %q, after %d packets", way, len(packets))
 	}
 }
+
+// Ana has a public address, so her entry still leads to her after she has turned the switch off.
+func TestCallerFromANoteIsNotRememberedWithTheSwitchOff(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	in := internet.NewBare(t)
+	all := foundCoop(t, in.DHT(12), 2, 2)
+	ana, bo := all[0], all[1]
+	ana.startOn(in.Server())
+	bo.startOn(in.Router().Computer())
+	until(t, "they meet", func() bool { return bo.wayTo(ana).Connected() })
+	time.Sleep(10 * time.Second) // they agree on a key, and write to its note
+	bo.stop()
+	ana.ask("off")
+	until(t, "Bo is gone", func() bool { return !ana.wayTo(bo).Connected() })
+
+	elsewhere := in.Router()
+	bo.startOn(elsewhere.Computer())
+	until(t, "Bo calls", func() bool { return ana.wayTo(bo).Connected() })
+	time.Sleep(12 * time.Second) // addresses are saved
+	if known := strings.Join(ana.ask("addresses").Addrs, " "); strings.Contains(known, "/"+elsewhere.IP+"/") {
+		t.Errorf("Ana keeps %q", known)
+	}
+}
