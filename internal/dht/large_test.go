@@ -111,8 +111,7 @@ func TestLookupFindsNodesThatNoReplyForItsTargetNames(t *testing.T) {
 			read(t, it)
 			found += replicas - len(without(d.Nearest(it.target, replicas), it.placement.nearest))
 		}
-		t.Log(found)
-		if found < 7*items {
+		if found < replicas*items*85/100 {
 			t.Errorf("it found %d of the %d nearest nodes", found, replicas*items)
 		}
 	})
