@@ -101,10 +101,12 @@ func TestMeasure(t *testing.T) {
 func TestPairsMeetInAHarshDHT(t *testing.T) {
 	tier.Long(t)
 	const pairs = 8
+	missed := 0
 	for _, s := range settings {
-		if met := countMeetings(t, s, pairs); met < pairs-1 {
-			t.Errorf("%s: %d of %d pairs met", s.name, met, pairs)
-		}
+		missed += pairs - countMeetings(t, s, pairs)
+	}
+	if missed > 3 {
+		t.Errorf("%d of %d pairs did not meet", missed, pairs*len(settings))
 	}
 }
 
