@@ -165,8 +165,9 @@ func TestExpelledMemberStopsBeforeTheTellerHasConfirmed(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	d := dhttest.Serve(t)
-	street, ana, rest := nodetest.Willow(t, true, "Bo", "Chi")
+	street, ana, rest := nodetest.Willow(t, false, "Bo", "Chi")
 	bo, chi := rest[0], rest[1]
+	nodetest.Decide([]string{"members:Chi"}, ana)
 	turnOn(t, d.FirstNodes(), bo)
 	id := ana.Does(wish.OpenProposal{Title: "Bo leaves", Effects: []string{"expel:Bo"}})
 	ana.Votes(id, proposal.Yes)
@@ -194,8 +195,9 @@ func TestMemberWhoLeavesStopsOnceSomeoneKnows(t *testing.T) {
 	until(t, "Bo looks for the others", func() bool { return statusOf(bo).State == reach.Listed })
 	stopChi := goHome(t, chi)
 	until(t, "Bo stops", func() bool { return statusOf(bo).State == reach.Stopped })
-	until(t, "they are apart", func() bool { return countConnected(statusOf(bo)) == 0 })
-	nodetest.AwaitSame(bo, chi)
+	if pending := chi.See().State.Pending; len(pending) != 1 {
+		t.Errorf("Chi has %d pending operations, and should have Bo's departure", len(pending))
+	}
 	stopBo()
 	stopChi()
 	time.Sleep(time.Second) // packets under way
