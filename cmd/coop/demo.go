@@ -158,7 +158,7 @@ func (d *demo) until(what string, done func() bool) {
 // up starts a person's node on loopback, and waits until it is ready. It uses a new
 // port each time, so partitioned nodes cannot reconnect to remembered addresses.
 func (d *demo) up(home string) {
-	c := d.command(home, "up", "--listen", freePort(), "--no-mdns")
+	c := d.command(home, "up", "--listen", freePort(), "--no-mdns", "--no-browser")
 	c.Stderr = &bytes.Buffer{}
 	c.Cancel = func() error { return terminate(c.Process) }
 	out, err := c.StdoutPipe()

@@ -54,14 +54,14 @@ func runCoop() int {
 	return coop.RunAt(netlab.Now)
 }
 
-// inRunDir gives the tests their own XDG_RUNTIME_DIR.
+// inRunDir gives the tests their own XDG_RUNTIME_DIR, and no desktop on which a node would open a tab.
 type inRunDir struct{ testscript.TestingM }
 
 func (m inRunDir) Run() int {
 	machine.ShortenTempDir()
 	dir, err := os.MkdirTemp("", "run")
 	if err == nil {
-		err = os.Setenv("XDG_RUNTIME_DIR", dir)
+		err = errors.Join(os.Setenv("XDG_RUNTIME_DIR", dir), os.Unsetenv("DISPLAY"), os.Unsetenv("WAYLAND_DISPLAY"))
 	}
 	if err != nil {
 		panic(err)

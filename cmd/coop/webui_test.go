@@ -230,7 +230,7 @@ func TestBackupRestoresInBrowser(t *testing.T) {
 func commandsIn(t *testing.T, dir string) func(args ...string) *exec.Cmd {
 	return func(args ...string) *exec.Cmd {
 		c := exec.Command(program(t), args...)
-		c.Env = append(os.Environ(), "XDG_DATA_HOME="+dir, "COOP_HOME=")
+		c.Env = append(os.Environ(), "HOME="+dir, "XDG_DATA_HOME="+dir, "XDG_CONFIG_HOME="+dir, "COOP_HOME=")
 		return c
 	}
 }

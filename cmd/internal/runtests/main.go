@@ -46,6 +46,7 @@ func run(w io.Writer, goTest, packages []string, marks string) error {
 		packages = ordinary
 	}
 	cmd := exec.Command(goTest[0], append(args, packages...)...)
+	cmd.Env = append(os.Environ(), "DISPLAY=", "WAYLAND_DISPLAY=") // or nodes would open tabs on the desktop
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {
