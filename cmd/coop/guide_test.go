@@ -524,7 +524,7 @@ func (p *guideUsers) changeSettings() {
 	p.bo.choose("Start Coop when I log in")
 	p.bo.choose("Show Coop in the applications menu")
 	p.bo.press("Save settings")
-	for _, file := range []string{"applications/coop.desktop", "systemd/user/coop-default.service"} {
+	for _, file := range []string{"applications/coop.desktop", "systemd/user/coop.service"} {
 		if _, err := os.Stat(filepath.Join(p.dir, "bo", file)); err != nil {
 			p.t.Error(err)
 		}

@@ -81,11 +81,14 @@ Join a co-op:    coop join - --as Bo`,
 //go:embed coop.desktop
 var desktopEntry string
 
+// stamp tells other programs this one's [desktop.Release]. A packaged build sets a more exact one at link time.
+var stamp = desktop.StampStart + releaseName + desktop.StampEnd
+
 // thisProgram describes this build. An area comes after those whose commands it extends.
 func thisProgram() cli.Program {
 	return cli.Program{
 		Version: version,
-		Desktop: desktop.Session{Entry: desktopEntry, Icon: web.Icon},
+		Desktop: desktop.Session{Entry: desktopEntry, Icon: web.Icon, Release: desktop.FindRelease([]byte(stamp))},
 		Areas:   []cli.Area{computer.Area(), people.Area(), market.Area(), orders.Area(), decide.Area(), books.Area()},
 	}
 }

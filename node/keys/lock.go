@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 
 	"coop/crdt/reason"
 )
@@ -33,6 +34,14 @@ func (h *Home) inUseError() error {
 		by = reason.New("process/number", string(bytes.TrimSpace(pid)))
 	}
 	return reason.New(InUse, h.dir, by)
+}
+
+// LockHolder returns the ID of the process that has opened the data directory dir
+// last, or 0 if that is unknown.
+func LockHolder(dir string) int {
+	text, _ := readOwn(filepath.Join(dir, lockFile)) // an unreadable file names no process
+	pid, _ := strconv.Atoi(string(bytes.TrimSpace(text)))
+	return pid
 }
 
 // Busy reports whether a process has the data directory dir open. It needs no

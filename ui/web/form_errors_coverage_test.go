@@ -17,6 +17,7 @@ import (
 // actionsWithoutInput lists actions that sign no record and have no field to mark. One stands for all that have the
 // same function.
 var actionsWithoutInput = []string{
+	"/ keep-running",
 	"/ allow", "/ dismiss", "/ refuse", "/news hear", "/news seen", "/offers/{id} hide-here", "/searches delete",
 	"/money/pay change", "/treasury stay", "/books export", "/books/report export", "/invites admit", "/sample open", "/sample remove",
 	"/sample other", "/sample online", "/sample tour", "/sample create",

@@ -1,36 +1,42 @@
 package desktop
 
 import (
-	"html"
+	"os"
+	"path/filepath"
 	"strings"
+	"unicode/utf16"
+
+	"coop/crdt/reason"
 )
 
-// A launcher describes how an operating system runs a command at login: by a file
-// in one of the user's folders.
+// A launcher is one way in which an operating system runs a command at login.
 type launcher struct {
-	variable, fallback string              // locate that folder; see [Session.userDir]
-	file               string              // the file's path within it; %s is the service's name
-	template           string              // the file's text; the verbs are the name and the command
-	quote              func(string) string // escapes one word of the command
-	systemd            bool                // whether systemctl manages it, and so can start it at once
+	store    store
+	template string // an entry's text; the verbs are the name and the command
+	syntax   syntax
+	manager  manager
+	retired  bool // whether only earlier releases write such entries
 }
 
-// launchers holds the launcher of each runtime.GOOS.
-var launchers = map[string]launcher{
-	"linux": {
-		variable: "XDG_CONFIG_HOME", fallback: ".config", file: "systemd/user/%s.service", systemd: true,
-		// Without RestartSec, systemd retries five times within a second and then gives up.
-		template: "[Unit]\nDescription=Coop: %s\n\n[Service]\nExecStart=%s\nRestart=on-failure\nRestartSec=10\n\n" +
-			"[Install]\nWantedBy=default.target\n",
-		quote: func(s string) string {
-			return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "%", "%%", "$", "$$").Replace(s) + `"`
-		},
-	},
-	"darwin": {
-		fallback: "Library", file: "LaunchAgents/%s.plist",
-		// KeepAlive restarts a node that failed, but not one that was stopped. The bundle identifier, which is that of
-		// tools/release/Info.plist, gives the agent the app's permission for the local network.
-		template: `<?xml version="1.0" encoding="UTF-8"?>
+// A manager is a program that runs services, and can start one on request.
+type manager int
+
+const (
+	noManager manager = iota
+	systemd
+	launchd
+)
+
+const (
+	// Without RestartSec, systemd retries five times within a second and then gives up.
+	unitTemplate = "[Unit]\nDescription=Coop: %s\n\n[Service]\nExecStart=%s\nRestart=on-failure\nRestartSec=10\n\n" +
+		"[Install]\nWantedBy=default.target\n"
+
+	autostartTemplate = "[Desktop Entry]\nType=Application\nName=Coop\nComment=%s\nExec=%s\nIcon=coop\nTerminal=false\n"
+
+	// KeepAlive restarts a node that failed, but not one that was stopped. The bundle identifier, which is that of
+	// tools/release/Info.plist, gives the agent the app's permission for the local network.
+	agentTemplate = `<?xml version="1.0" encoding="UTF-8"?>
 <plist version="1.0"><dict>
 <key>Label</key><string>%s</string>
 <key>ProgramArguments</key><array>%s</array>
@@ -38,21 +44,114 @@ var launchers = map[string]launcher{
 <key>KeepAlive</key><dict><key>SuccessfulExit</key><false/></dict>
 <key>AssociatedBundleIdentifiers</key><array><string>coop.node</string></array>
 </dict></plist>
-`,
-		quote: func(s string) string { return "<string>" + html.EscapeString(s) + "</string>" },
-	},
-	"windows": {
-		variable: "APPDATA", fallback: "AppData/Roaming", file: "Microsoft/Windows/Start Menu/Programs/Startup/%s.cmd",
-		template: "@chcp 65001 >nul\r\n@start \"%s\" /min %s\r\n", // chcp makes cmd.exe read the rest as UTF-8
-		quote:    func(s string) string { return `"` + strings.ReplaceAll(s, "%", "%%") + `"` },
-	},
+`
+
+	windowsPrograms = "Microsoft/Windows/Start Menu/Programs"
+)
+
+// launchers returns the system's launchers, the preferred one first.
+func (s Session) launchers() ([]launcher, error) {
+	switch s.system() {
+	case "darwin":
+		user, err := s.userDir("HOME", "")
+		agents := folder{filepath.Join(user, "Library/LaunchAgents"), ".plist"}
+		return []launcher{{store: agents, template: agentTemplate, syntax: plistSyntax(), manager: launchd}}, err
+	case "windows":
+		roaming, err := s.userDir("APPDATA", "AppData/Roaming")
+		startup := folder{filepath.Join(roaming, windowsPrograms, "Startup"), ".cmd"}
+		return []launcher{
+			{store: runKey{s.registry()}, template: "%[2]s", syntax: windowsSyntax()},
+			{store: startup, syntax: batchSyntax(), retired: true},
+		}, err
+	}
+	config, err := s.userDir("XDG_CONFIG_HOME", ".config")
+	units := unitFolder{folder{filepath.Join(config, "systemd/user"), ".service"}}
+	autostart := folder{filepath.Join(config, "autostart"), ".desktop"}
+	return []launcher{
+		{store: units, template: unitTemplate, syntax: unitSyntax(), manager: systemd},
+		{store: autostart, template: autostartTemplate, syntax: entrySyntax()},
+	}, err
 }
 
-// commandLine quotes and joins the words of a command.
-func (l launcher) commandLine(words []string) string {
-	quoted := make([]string, len(words))
-	for i, w := range words {
-		quoted[i] = l.quote(w)
+// A store holds the entries of a launcher by name.
+type store interface {
+	names() []string
+	location(name string) string
+	read(name string) string // returns "" if there is no such entry
+	write(name, text string) error
+	remove(name string) error
+}
+
+// A folder is a [store] with a file for each entry.
+type folder struct{ dir, extension string }
+
+func (f folder) names() (names []string) {
+	entries, _ := os.ReadDir(f.dir) // a missing folder has no entries
+	for _, e := range entries {
+		if name, ok := strings.CutSuffix(e.Name(), f.extension); ok {
+			names = append(names, name)
+		}
 	}
-	return strings.Join(quoted, " ")
+	return names
+}
+
+func (f folder) location(name string) string   { return filepath.Join(f.dir, name+f.extension) }
+func (f folder) read(name string) string       { return readFile(f.location(name)) }
+func (f folder) write(name, text string) error { return writeFile(f.location(name), text) }
+func (f folder) remove(name string) error      { return removeFile(f.location(name)) }
+
+// A unitFolder is the [store] of the user's systemd units. It includes a package's unit that the user has enabled.
+// Writing that one overrides it, and leaves the package's file alone.
+type unitFolder struct{ folder }
+
+func (f unitFolder) enabled() folder {
+	return folder{filepath.Join(f.dir, "default.target.wants"), f.extension}
+}
+
+func (f unitFolder) names() []string { return append(f.folder.names(), f.enabled().names()...) }
+
+func (f unitFolder) read(name string) string {
+	if text := f.folder.read(name); text != "" {
+		return text
+	}
+	return f.enabled().read(name)
+}
+
+// A registry is the current user's part of the Windows registry. All its values are strings.
+type registry interface {
+	names(key string) []string
+	get(key, name string) string // returns "" if there is no such value
+	set(key, name, value string) error
+	unset(key, name string) error
+	removeKey(key string) error // fails if the key has subkeys
+}
+
+func (s Session) registry() registry {
+	if s.testRegistry != nil {
+		return s.testRegistry
+	}
+	return userRegistry()
+}
+
+// runKey is the [store] of the commands that Windows runs at login.
+type runKey struct{ registry registry }
+
+const (
+	runKeyPath    = `Software\Microsoft\Windows\CurrentVersion\Run`
+	maxRunCommand = 260 // the documented limit, in characters
+)
+
+func (k runKey) names() []string             { return k.registry.names(runKeyPath) }
+func (k runKey) location(name string) string { return runKeyPath + `\` + name }
+func (k runKey) read(name string) string     { return k.registry.get(runKeyPath, name) }
+
+func (k runKey) write(name, text string) error {
+	if len(utf16.Encode([]rune(text))) > maxRunCommand {
+		return reason.New("desktop/long-command", maxRunCommand)
+	}
+	return ExplainWrite(runKeyPath, k.registry.set(runKeyPath, name, text))
+}
+
+func (k runKey) remove(name string) error {
+	return ExplainWrite(runKeyPath, k.registry.unset(runKeyPath, name))
 }

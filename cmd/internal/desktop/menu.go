@@ -2,79 +2,153 @@ package desktop
 
 import (
 	"context"
-	"errors"
-	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"runtime"
 	"strings"
 
 	"coop/crdt/reason"
 )
 
-// HasMenu reports whether this system's desktops read desktop entries.
-const HasMenu = runtime.GOOS == "linux"
+// HasMenu reports whether Coop can add itself to the system's menu. That of macOS lists the Applications folder.
+func (s Session) HasMenu() bool { return s.system() == "linux" || s.system() == "windows" }
+
+// A Menu is Coop's entry in the desktop's application menu.
+type Menu interface {
+	// Installed reports whether the entry exists, and so does its program.
+	Installed() bool
+	// Install adds the entry, and registers it for invitation links.
+	Install(context.Context) error
+	// Remove deletes the entry, if it exists.
+	Remove() error
+
+	// program returns the program that the entry names, or "" if there is no entry.
+	program() string
+	// follow makes the existing entry name the session's program.
+	follow(context.Context) error
+}
+
+// Menu returns the menu entry, whether or not it is installed.
+func (s Session) Menu() (Menu, error) {
+	if s.system() == "windows" {
+		roaming, err := s.userDir("APPDATA", "AppData/Roaming")
+		return startMenu{s, filepath.Join(roaming, windowsPrograms, "Coop.lnk")}, err
+	}
+	data, err := s.DataDir()
+	return desktopMenu{
+		session:   s,
+		entryPath: filepath.Join(data, "applications", entryName),
+		iconPath:  filepath.Join(data, "icons/hicolor/scalable/apps/coop.svg"),
+	}, err
+}
 
 const (
 	entryName = "coop.desktop"
 	linkType  = "x-scheme-handler/coop" // the MIME type of "coop:" links, such as invitations
 )
 
-// A Menu is Coop's entry in the desktop's application menu.
-type Menu struct {
+// desktopMenu is the [Menu] of the desktops that follow freedesktop.org.
+type desktopMenu struct {
 	session             Session
-	program             string // the path of this executable
 	entryPath, iconPath string
 }
 
-// Menu returns the menu entry, whether or not it is installed.
-func (s Session) Menu() (Menu, error) {
-	program, err := os.Executable()
-	if err != nil {
-		return Menu{}, err
-	}
-	data, err := s.DataDir()
-	return Menu{
-		session: s, program: program,
-		entryPath: filepath.Join(data, "applications", entryName),
-		iconPath:  filepath.Join(data, "icons/hicolor/scalable/apps/coop.svg"),
-	}, err
-}
+func (m desktopMenu) program() string { return firstWord(entrySyntax().command(readFile(m.entryPath))) }
 
-// Installed reports whether the entry exists.
-func (m Menu) Installed() bool {
-	_, err := os.Stat(m.entryPath)
+func (m desktopMenu) Installed() bool {
+	_, err := exec.LookPath(m.program())
 	return err == nil
 }
 
-// Install adds the entry, and registers it for invitation links.
-func (m Menu) Install(ctx context.Context) error {
-	if !HasMenu {
+func (m desktopMenu) Install(ctx context.Context) error {
+	if !m.session.HasMenu() {
 		return reason.New("desktop/no-menu")
 	}
-	if err := checkWords(m.program); err != nil {
+	if err := writeFile(m.iconPath, m.session.Icon()); err != nil {
 		return err
 	}
-	entry := strings.Replace(m.session.Entry, "Exec=coop", "Exec="+quoteForEntry(m.program), 1)
-	if err := errors.Join(writeFile(m.entryPath, entry), writeFile(m.iconPath, m.session.Icon())); err != nil {
+	if err := m.write(m.session.Entry); err != nil {
 		return err
 	}
 	_ = exec.CommandContext(ctx, "xdg-mime", "default", entryName, linkType).Run() // other desktops read the entry
 	return nil
 }
 
-// Remove deletes the entry and its icon, if they exist.
-func (m Menu) Remove() error { return errors.Join(removeFile(m.entryPath), removeFile(m.iconPath)) }
+func (m desktopMenu) follow(context.Context) error { return m.write(readFile(m.entryPath)) }
 
-// plainPath matches paths that need no quotes. Quotes are avoided where possible,
-// because xdg-open does not find a quoted program.
-var plainPath = regexp.MustCompile(`^[A-Za-z0-9_./+-]+$`)
-
-// quoteForEntry escapes a path for the Exec key of a desktop entry.
-func quoteForEntry(path string) string {
-	if plainPath.MatchString(path) {
-		return path
+// write saves an entry with the session's program in place of its own.
+func (m desktopMenu) write(entry string) error {
+	program, err := m.session.entryProgram()
+	if err != nil {
+		return err
 	}
-	return `"` + strings.NewReplacer(`\`, `\\\\`, `"`, `\\"`, "`", "\\\\`", "$", `\\$`, "%", "%%").Replace(path) + `"`
+	return writeFile(m.entryPath, entrySyntax().withProgram(entry, program))
+}
+
+func (m desktopMenu) Remove() error {
+	if err := removeFile(m.entryPath); err != nil {
+		return err
+	}
+	return removeFile(m.iconPath)
+}
+
+// startMenu is the [Menu] of Windows: a shortcut, and the registry's handler of "coop:" links.
+type startMenu struct {
+	session  Session
+	shortcut string
+}
+
+const (
+	schemeKey  = `Software\Classes\coop`
+	handlerKey = schemeKey + `\shell\open\command`
+
+	shortcutScript = `$ErrorActionPreference = 'Stop'
+$link = (New-Object -ComObject WScript.Shell).CreateShortcut($env:COOP_SHORTCUT)
+$link.TargetPath = $env:COOP_PROGRAM
+$link.Save()`
+)
+
+func (m startMenu) program() string {
+	return firstWord(windowsSyntax().command(m.session.registry().get(handlerKey, "")))
+}
+
+func (m startMenu) Installed() bool { return exists(m.shortcut) && exists(m.program()) }
+
+func (m startMenu) follow(ctx context.Context) error { return m.Install(ctx) }
+
+func (m startMenu) Install(ctx context.Context) error {
+	program, err := m.session.entryProgram()
+	if err != nil {
+		return err
+	}
+	script := powershell(ctx, shortcutScript, "COOP_SHORTCUT="+m.shortcut, "COOP_PROGRAM="+program)
+	if err := script.Run(); err != nil {
+		return ExplainWrite(filepath.Dir(m.shortcut), err)
+	}
+	for _, v := range []struct{ key, name, value string }{
+		{schemeKey, "", "URL:Coop"},
+		{schemeKey, "URL Protocol", ""},
+		// After "--", a link with a quote in it cannot add flags.
+		{handlerKey, "", windowsSyntax().quote(program) + ` -- "%1"`},
+	} {
+		if err := m.session.registry().set(v.key, v.name, v.value); err != nil {
+			return ExplainWrite(v.key, err)
+		}
+	}
+	return nil
+}
+
+func (m startMenu) Remove() error {
+	for key := handlerKey; strings.HasPrefix(key, schemeKey); key = key[:strings.LastIndex(key, `\`)] {
+		if err := m.session.registry().removeKey(key); err != nil {
+			return ExplainWrite(key, err)
+		}
+	}
+	return removeFile(m.shortcut)
+}
+
+func firstWord(words []string) string {
+	if len(words) == 0 {
+		return ""
+	}
+	return words[0]
 }

@@ -22,7 +22,7 @@ func TestNotificationReachesBus(t *testing.T) {
 	t.Cleanup(func() { _ = daemon.Wait() })
 	var address string
 	session := Session{Getenv: func(string) string { return address }}
-	if err := session.Notify(t.Context(), "", ""); !reason.Is(err, "reminder/no-desktop") {
+	if err := session.Notify(t.Context(), Notification{}); !reason.Is(err, "reminder/no-desktop") {
 		t.Errorf("without a bus: %v", err)
 	}
 	fmt.Fscan(out, &address)
@@ -43,7 +43,7 @@ func TestNotificationReachesBus(t *testing.T) {
 	if _, taken := bus.RequestName(name, 0); err != nil || taken != nil {
 		t.Fatal(err, taken)
 	}
-	if err := session.Notify(t.Context(), "Willow", "<b>Jam</b> & tea"); err != nil {
+	if err := session.Notify(t.Context(), Notification{Title: "Willow", Body: "<b>Jam</b> & tea"}); err != nil {
 		t.Fatal(err)
 	}
 	if got := <-shown; got != "Willow: &lt;b&gt;Jam&lt;/b&gt; &amp; tea" {
@@ -52,10 +52,14 @@ func TestNotificationReachesBus(t *testing.T) {
 }
 
 func TestNotificationTextIsNeverCode(t *testing.T) {
+	n := Notification{Title: "Jam", Body: "Jam's", Address: func() string { return "http://127.0.0.1/Jam" }}
 	for _, system := range []string{"darwin", "windows"} {
-		cmd := notifyCommand(t.Context(), system, "Jam", "Jam's")
+		cmd := notifyCommand(t.Context(), system, n)
 		if strings.Contains(cmd.String(), "Jam") || !slices.Contains(cmd.Env, "COOP_BODY=Jam's") {
 			t.Errorf("%s: %s", system, cmd)
+		}
+		if system == "windows" && !slices.Contains(cmd.Env, "COOP_ADDRESS="+n.Address()) {
+			t.Error("a click on the toast opens nothing")
 		}
 	}
 }

@@ -5,16 +5,12 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
 	"slices"
 	"strings"
-
-	"coop/crdt/reason"
-	"coop/node/keys"
 )
 
 // AllFolders stands for a data folder in the service that runs every co-op.
@@ -24,18 +20,18 @@ const AllFolders = ""
 type Service struct {
 	Dir string // the absolute path of the data folder, or [AllFolders]
 
+	session  Session
 	launcher launcher
 	name     string
-	path     string   // the file that defines the service
-	program  string   // the path of this executable
-	args     []string // its arguments, without the user's own flags
 }
 
-// HasServices reports whether this computer can start programs at login.
+// HasServices reports whether this computer can start programs at login, even without a desktop.
 func HasServices() bool {
 	_, err := exec.LookPath("systemctl")
-	return err == nil || !launchers[runtime.GOOS].systemd
+	return err == nil || runtime.GOOS != "linux"
 }
+
+const serviceName = "coop" // that of [AllFolders], and the start of all others
 
 // unsafeInName matches the characters that a service's name cannot have.
 var unsafeInName = regexp.MustCompile(`[^A-Za-z0-9_]+`)
@@ -44,86 +40,147 @@ var unsafeInName = regexp.MustCompile(`[^A-Za-z0-9_]+`)
 // It is named after the folder. If a different service has that name, a hash of
 // the whole path is added, so installing or removing one never affects another.
 func (session Session) Service(dir string) (s Service, err error) {
-	s = Service{launcher: launchers[runtime.GOOS], name: "coop", args: []string{"up", "--all"}}
-	if s.program, err = os.Executable(); err != nil {
-		return s, err
-	}
+	s = Service{session: session, name: serviceName}
 	if dir != AllFolders {
 		if s.Dir, err = filepath.Abs(dir); err != nil {
 			return s, err
 		}
 		s.name += "-" + unsafeInName.ReplaceAllString(filepath.Base(s.Dir), "-")
-		s.args = []string{"--home", s.Dir, "up", "--no-browser"}
 	}
-	folder, err := session.userDir(s.launcher.variable, s.launcher.fallback)
+	for _, existing := range session.Services() {
+		if existing.Dir == s.Dir {
+			return existing, nil
+		}
+	}
+	launchers, err := session.launchers()
+	s.launcher = launchers[0]
+	if s.definition() != "" {
+		hash := sha256.Sum256([]byte(s.Dir))
+		s.name = fmt.Sprintf("%s-%x", s.name, hash[:4])
+	}
+	return s, err
+}
+
+// Services returns the user's login entries for Coop, whichever program they name.
+func (session Session) Services() (all []Service) {
+	launchers, err := session.launchers()
 	if err != nil {
-		return s, err
+		return nil // without a user folder there are no entries in it
 	}
-	hash := sha256.Sum256([]byte(s.Dir))
-	plain, hashed := s.named(folder, s.name), s.named(folder, fmt.Sprintf("%s-%x", s.name, hash[:4]))
-	if hashed.mentions(s.args) || (plain.definition() != "" && !plain.mentions(s.args)) {
-		return hashed, nil
+	for _, l := range launchers {
+		for _, name := range slices.Compact(slices.Sorted(slices.Values(l.store.names()))) {
+			if name != serviceName && !strings.HasPrefix(name, serviceName+"-") {
+				continue
+			}
+			s := Service{session: session, launcher: l, name: name}
+			if command := s.command(); len(command) > 2 && command[1] == "--home" {
+				s.Dir = command[2]
+			}
+			if s.isDefined() {
+				all = append(all, s)
+			}
+		}
 	}
-	return plain, nil
+	return all
 }
 
-// named returns s with a name, and the path that follows from it.
-func (s Service) named(folder, name string) Service {
-	s.name, s.path = name, filepath.Join(folder, fmt.Sprintf(s.launcher.file, name))
-	return s
+// args returns the service's arguments, without the user's own flags.
+func (s Service) args() []string {
+	if s.Dir == AllFolders {
+		return []string{"up", "--all"}
+	}
+	return []string{"--home", s.Dir, "up", "--no-browser"}
 }
 
-// definition returns the text of the service's file, or "" if there is none.
-func (s Service) definition() string {
-	text, _ := os.ReadFile(s.path) // an unreadable file defines nothing
-	return string(text)
+// definition returns the text of the service's entry, or "" if there is none.
+func (s Service) definition() string { return s.launcher.store.read(s.name) }
+
+// command returns the words of the command in the entry. It has at least the program, which may be empty.
+func (s Service) command() []string {
+	if words := s.launcher.syntax.command(s.definition()); len(words) > 0 {
+		return words
+	}
+	return []string{""}
 }
 
-// mentions reports whether the service's command has the words in a row.
-func (s Service) mentions(words []string) bool {
-	return strings.Contains(s.definition(), s.launcher.commandLine(words))
+// isDefined reports whether the entry exists and runs the service's data folder.
+func (s Service) isDefined() bool {
+	have, want := s.command()[1:], s.args()
+	return len(have) >= len(want) && slices.Equal(have[:len(want)], want)
 }
 
-func (s Service) command(flags []string) []string {
-	return slices.Concat([]string{s.program}, s.args, flags)
+// Installed reports whether the service will start at login. It will not if its program has been deleted.
+func (s Service) Installed() bool { return s.isDefined() && exists(s.command()[0]) }
+
+// Flags returns the user's own flags of "coop up" in the entry.
+func (s Service) Flags() []string {
+	if !s.isDefined() {
+		return nil
+	}
+	return s.command()[1+len(s.args()):]
 }
-
-// Installed reports whether this executable is set to run at login.
-func (s Service) Installed() bool { return s.mentions(s.command(nil)) }
-
-// StartsNow reports whether [Service.Restart] has any effect on this system.
-func (s Service) StartsNow() bool { return s.launcher.systemd }
 
 // Install makes the node run at login, with the given flags of "coop up". It
 // reports whether it replaced a different definition of the same service.
 func (s Service) Install(ctx context.Context, flags ...string) (replaced bool, err error) {
-	if s.Dir != AllFolders && keys.WantsPassphrase(s.Dir) {
-		return false, reason.New("keys/no-login")
+	if s.launcher.retired {
+		return true, s.migrate(ctx, flags)
 	}
-	if err := checkWords(s.command(flags)...); err != nil {
+	program, err := s.session.entryProgram()
+	if err != nil {
 		return false, err
 	}
-	before, text := s.definition(), fmt.Sprintf(s.launcher.template, s.name, s.launcher.commandLine(s.command(flags)))
-	if err := writeFile(s.path, text); err != nil {
+	command := slices.Concat([]string{program}, s.args(), flags)
+	if err := checkWords(command...); err != nil {
 		return false, err
 	}
-	if err := s.systemctl(ctx, "daemon-reload"); err != nil {
+	before := s.definition()
+	text := fmt.Sprintf(s.launcher.template, s.name, s.launcher.syntax.join(command))
+	if err := s.launcher.store.write(s.name, text); err != nil {
+		return false, err
+	}
+	if err := s.enable(ctx); err != nil {
 		return false, errors.Join(err, s.restore(before))
 	}
-	return before != "" && before != text, s.systemctl(ctx, "enable", filepath.Base(s.path))
+	return before != "" && before != text, nil
+}
+
+// InstallForDesktop is like [Service.Install], and keeps the flags that the entry has. On a desktop where systemd
+// does not run the user's services, it uses the autostart folder.
+func (s Service) InstallForDesktop(ctx context.Context) error {
+	_, err := s.Install(ctx, s.Flags()...)
+	if err == nil || s.launcher.manager != systemd || s.isDefined() || !s.session.HasDesktop() {
+		return err
+	}
+	launchers, err := s.session.launchers()
+	if err != nil {
+		return err
+	}
+	s.launcher = launchers[1]
+	_, err = s.Install(ctx)
+	return err
+}
+
+// migrate replaces an entry of a retired launcher with one of the preferred launcher.
+func (s Service) migrate(ctx context.Context, flags []string) error {
+	launchers, err := s.session.launchers()
+	if err != nil {
+		return err
+	}
+	successor := s
+	successor.launcher = launchers[0]
+	if _, err := successor.Install(ctx, flags...); err != nil {
+		return err
+	}
+	return s.launcher.store.remove(s.name)
 }
 
 // restore undoes a failed installation, which would otherwise look successful.
 func (s Service) restore(definition string) error {
 	if definition == "" {
-		return removeFile(s.path)
+		return s.launcher.store.remove(s.name)
 	}
-	return writeFile(s.path, definition)
-}
-
-// Restart starts the installed service now, or restarts it with its new flags.
-func (s Service) Restart(ctx context.Context) error {
-	return s.systemctl(ctx, "restart", filepath.Base(s.path))
+	return s.launcher.store.write(s.name, definition)
 }
 
 // Remove uninstalls the service. If stop is set, it also stops a running node.
@@ -132,11 +189,12 @@ func (s Service) Remove(ctx context.Context, stop bool) error {
 	if stop {
 		disable = append(disable, "--now")
 	}
-	_ = s.systemctl(ctx, append(disable, filepath.Base(s.path))...) // it may be gone already
-	if err := removeFile(s.path); err != nil {
+	_, _ = s.systemctl(ctx, append(disable, s.unit())...) // it may be gone already
+	if err := s.launcher.store.remove(s.name); err != nil {
 		return err
 	}
-	return s.systemctl(ctx, "daemon-reload")
+	_, err := s.systemctl(ctx, "daemon-reload")
+	return err
 }
 
 // Rival returns an installed service that would compete with s for one of the
@@ -154,16 +212,4 @@ func (session Session) Rival(s Service, all []string) (rival Service, dir string
 		}
 	}
 	return Service{}, ""
-}
-
-// systemctl runs that program for the user's services, on systems that have it.
-func (s Service) systemctl(ctx context.Context, args ...string) error {
-	if !s.launcher.systemd {
-		return nil
-	}
-	out, err := exec.CommandContext(ctx, "systemctl", append([]string{"--user"}, args...)...).CombinedOutput()
-	if err != nil {
-		return reason.New("desktop/systemd", strings.TrimSpace(string(out)))
-	}
-	return nil
 }

@@ -3,6 +3,7 @@ package desktop
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -69,7 +70,7 @@ func TestFailedReinstallKeepsOldService(t *testing.T) {
 		}
 	}
 	setSystemctl("exit 1")
-	if _, err := s.Install(t.Context()); !reason.Is(err, "desktop/systemd") || !s.mentions([]string{"--archive"}) {
+	if _, err := s.Install(t.Context()); !reason.Is(err, "desktop/systemd") || !slices.Equal(s.Flags(), []string{"--archive"}) {
 		t.Errorf("after %v the unit is %q", err, s.definition())
 	}
 }

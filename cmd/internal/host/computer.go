@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"coop/cmd/internal/desktop"
 	"coop/crdt/reason"
 	"coop/node/format0"
 	"coop/node/start"
@@ -93,40 +92,10 @@ func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (
 
 func (c computer) Folder() string { return c.dir }
 
-// Habits returns the state of the menu entry and of the folder's login service.
-func (c computer) Habits() web.Habits {
-	session := c.group.host.Session
-	m, err := session.Menu()
-	h := web.Habits{Menu: err == nil && m.Installed(), May: desktop.HasServices(), NoMenu: !desktop.HasMenu}
-	if s, err := session.Service(c.dir); err == nil {
-		_, contested := session.Rival(s, c.group.host.Dirs())
-		h.Login, h.May = s.Installed(), h.May && contested == ""
+// Notices returns what [Group.TakeOver] has left undone. Only the list of co-ops that is shown first has them.
+func (c computer) Notices() []error {
+	if c.dir != "" {
+		return nil
 	}
-	return h
-}
-
-// Take installs or removes the menu entry and the login service, where they differ from want.
-func (c computer) Take(ctx context.Context, want web.Habits) error {
-	m, err := c.group.host.Session.Menu()
-	if err != nil {
-		return err
-	}
-	s, err := c.group.host.Session.Service(c.dir)
-	if err != nil {
-		return err
-	}
-	switch {
-	case want.Menu && !m.Installed():
-		err = m.Install(ctx)
-	case !want.Menu && m.Installed():
-		err = m.Remove()
-	}
-	switch {
-	case err != nil:
-	case want.Login && !s.Installed():
-		_, err = s.Install(ctx)
-	case !want.Login && s.Installed():
-		err = s.Remove(ctx, false)
-	}
-	return err
+	return c.group.Notices()
 }

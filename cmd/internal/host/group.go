@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"coop/crdt/reason"
 	"coop/node/keys"
 	"coop/ui/api"
 	"coop/ui/web"
@@ -18,6 +19,7 @@ import (
 type Group struct {
 	host    *Host
 	ctx     context.Context
+	stop    func() // ends ctx
 	network func(dir string) Network
 	unlock  Unlocker
 	running sync.WaitGroup // counts the background nodes
@@ -28,13 +30,17 @@ type Group struct {
 	mu         sync.Mutex
 	openErrors map[string]error // why a folder could not be opened, by path; guarded by mu
 	runError   error            // why the first background node failed; guarded by mu
+
+	notices      []error // see [Group.Notices]; guarded by mu
+	keepProblems []error // see [computer.KeepProblems]; guarded by mu
 }
 
 // NewGroup returns a group whose nodes run until ctx ends. A background node uses
 // the network that network returns for its folder. If it needs a passphrase and
 // none was given, unlock is called, which must not ask the user.
 func (h *Host) NewGroup(ctx context.Context, network func(dir string) Network, unlock Unlocker) *Group {
-	return &Group{host: h, ctx: ctx, network: network, unlock: unlock, openErrors: map[string]error{}}
+	ctx, stop := context.WithCancel(ctx)
+	return &Group{host: h, ctx: ctx, stop: stop, network: network, unlock: unlock, openErrors: map[string]error{}}
 }
 
 // Wait waits until the background nodes have stopped, and deletes the sample co-op.
@@ -65,9 +71,7 @@ func (g *Group) serveUI(home *keys.Home) (*webUI, error) {
 // page. The passphrase may be empty.
 func (g *Group) Open(ctx context.Context, dir, passphrase string) (string, error) {
 	if IsRunning(dir) {
-		out, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.OpenR, api.OpenQ{})
-		g.NoteOpenError(dir, err)
-		return out.Address, err
+		return g.openRunning(ctx, dir)
 	}
 	unlock := g.unlock
 	if passphrase != "" {
@@ -100,11 +104,34 @@ func (g *Group) Open(ctx context.Context, dir, passphrase string) (string, error
 	})
 	select {
 	case o := <-opened:
+		if reason.Is(o.err, keys.InUse) && IsRunning(dir) { // it was started just now
+			return g.openRunning(ctx, dir)
+		}
 		g.NoteOpenError(dir, o.err)
 		return o.address, o.err
 	case <-ctx.Done():
 		return "", ctx.Err()
 	}
+}
+
+// openRunning returns a link into the web UI of the process that runs a data folder.
+func (g *Group) openRunning(ctx context.Context, dir string) (string, error) {
+	out, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.OpenR, api.OpenQ{})
+	g.NoteOpenError(dir, err)
+	return out.Address, err
+}
+
+// Notices returns what the user must be told about a takeover before they open a co-op.
+func (g *Group) Notices() []error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.notices
+}
+
+func (g *Group) addNotice(notice error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.notices = append(g.notices, notice)
 }
 
 // NoteOpenError records why a folder could not be opened, for the list of co-ops

@@ -113,7 +113,7 @@ func (h *Host) start(
 	if err != nil {
 		return nil, err
 	}
-	i.cleanup = append(i.cleanup, serveHTTP(listener, api.WithProgram(h.Agent, apiv1.Handler(i.handler))))
+	i.cleanup = append(i.cleanup, serveHTTP(listener, h.identify(apiv1.Handler(i.handler))))
 	go i.keepComparingApp()
 	return i, nil
 }
@@ -183,9 +183,9 @@ func allInterfaces(port int) []string {
 const maintenanceInterval = 2 * time.Second
 
 // Maintain does periodic work until the instance is asked to stop. It keeps the
-// names in the folder's label current, and carries over what is left from a
-// predecessor. After each pass it tells report, which may be nil, whether this
-// device can sign as a member of the co-op.
+// names in the folder's label current, turns on requested reminders, and carries
+// over what is left from a predecessor. After each pass it tells report, which may
+// be nil, whether this device can sign as a member of the co-op.
 func (i *Instance) Maintain(report func(canSign bool)) {
 	tick := time.NewTicker(maintenanceInterval)
 	defer tick.Stop()
@@ -205,6 +205,7 @@ func (i *Instance) Maintain(report func(canSign bool)) {
 			if err := i.home.Call(person, coop); err != nil {
 				i.host.Log.Warn("the data folder keeps its old label", "error", err)
 			}
+			i.applyReminderRequest()
 			if _, err := carry.Step(i.ctx, i.Node); err != nil && i.ctx.Err() == nil {
 				i.host.Log.Warn("carrying over from the previous co-op failed", "error", err)
 			}

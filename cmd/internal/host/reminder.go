@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
 
+	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/remind"
 	"coop/crdt/member"
 	"coop/crdt/record"
@@ -16,6 +18,7 @@ import (
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/push"
+	"coop/node/reminder"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -43,10 +46,32 @@ func (i *Instance) startReminders() {
 		running.Go(func() { service.Run(ctx) })
 		running.Go(func() { i.watchHealth(ctx, service) })
 	}
-	desktop := &remind.Desktop{Folder: folder, Settings: i.Node.Reminders.Settings, List: i.ownReminders,
-		Show: i.host.Session.Notify, Now: i.host.Now, Log: i.host.Log}
-	running.Go(func() { desktop.Run(ctx) })
-	i.Node.Reminders.TestDesktop = desktop.Test
+	show := func(ctx context.Context, n remind.Notification) error {
+		return i.host.Session.Notify(ctx, notification(n, i.ui))
+	}
+	onDesktop := &remind.Desktop{Folder: folder, Settings: i.Node.Reminders.Settings, List: i.ownReminders,
+		Show: show, Now: i.host.Now, Log: i.host.Log}
+	running.Go(func() { onDesktop.Run(ctx) })
+	i.Node.Reminders.TestDesktop = onDesktop.Test
+}
+
+// notification returns n for the desktop. A click on it opens its page in ui.
+func notification(n remind.Notification, ui *webUI) desktop.Notification {
+	out := desktop.Notification{Title: n.Title, Body: n.Body, Action: n.Action}
+	if n.Path != "" {
+		out.Address = func() string { return ui.address("") + "&to=" + url.QueryEscape(n.Path) }
+	}
+	return out
+}
+
+// applyReminderRequest turns on the desktop's reminders if [remind.Folder.RequestDesktop] has asked for them.
+func (i *Instance) applyReminderRequest() {
+	err := remind.Folder(keys.RemindersDir(i.home.Dir())).ApplyDesktopRequest(func(language string) error {
+		return i.Node.Reminders.Change(i.ctx, reminder.Change{Desktop: new(true), Language: language})
+	})
+	if err != nil {
+		i.host.Log.Debug("the desktop's reminders were not turned on", "error", err)
+	}
 }
 
 func (i *Instance) ownReminders(ctx context.Context, l *words.Language) (remind.List, error) {

@@ -71,7 +71,7 @@ func (s *setup) await(ctx context.Context, ui *webUI, ready func()) error {
 		return err
 	}
 	begin := api.Begin(words.English, api.Process{Down: stop, Open: ui.address})
-	defer serveHTTP(l, api.WithProgram(s.host.Agent, begin))()
+	defer serveHTTP(l, s.host.identify(begin))()
 	ready()
 	select {
 	case <-s.filled:

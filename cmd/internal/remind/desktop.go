@@ -17,7 +17,7 @@ type Desktop struct {
 	Folder   Folder
 	Settings func() reminder.Settings
 	List     func(context.Context, *words.Language) (List, error)
-	Show     func(ctx context.Context, title, body string) error
+	Show     func(context.Context, Notification) error
 	Now      func() time.Time
 	Log      *slog.Logger
 
@@ -36,9 +36,56 @@ func (d *Desktop) Run(ctx context.Context) {
 	}
 }
 
-// Test shows a notification that says that they are on.
+// A Notification is the text of a message on the desktop.
+type Notification struct {
+	Title, Body string
+	Path        string // the page that a click opens, or "" for none
+	Action      string // the label of that click
+}
+
+// Notice returns a notification from Coop itself, whose click opens the first page.
+func Notice(language string, text *reason.Reason) Notification {
+	w := writerFor(language)
+	return w.notification(alert{Title: "Coop", Body: w.say(text), Path: "/"})
+}
+
+// Confirmation returns the notification that says that reminders are on.
+func Confirmation(language string) Notification {
+	return Notification{Title: "Coop", Body: writerFor(language).say(reason.New("reminder/desktop-test"))}
+}
+
+func (w writer) notification(a alert) Notification {
+	return Notification{Title: a.Title, Body: a.Body, Path: a.Path, Action: w.say(reason.New("desktop/open"))}
+}
+
+// Test shows the [Confirmation], unless whoever called [Folder.RequestDesktop] has done so.
 func (d *Desktop) Test(ctx context.Context, language string) error {
-	return d.Show(ctx, "Coop", writerFor(language).say(reason.New("reminder/desktop-test")))
+	if d.Folder.desktopRequest() != "" {
+		return nil
+	}
+	return d.Show(ctx, Confirmation(language))
+}
+
+// RequestDesktop asks the folder's node to turn on the desktop's reminders as soon as it can. It may be stopped, locked
+// or not admitted yet. The caller must have shown the [Confirmation].
+func (f Folder) RequestDesktop(language string) error { return f.write(requestFile, language) }
+
+// desktopRequest returns the language of a request that waits, or "".
+func (f Folder) desktopRequest() (language string) {
+	_ = f.read(requestFile, &language) // a damaged request asks for nothing
+	return language
+}
+
+// ApplyDesktopRequest calls turnOn if a request waits, and removes the request if that succeeds.
+func (f Folder) ApplyDesktopRequest(turnOn func(language string) error) error {
+	language := f.desktopRequest()
+	if language == "" {
+		return nil
+	}
+	if err := turnOn(language); err != nil {
+		return err
+	}
+	return f.remove(requestFile)
 }
 
 func (d *Desktop) showDue(ctx context.Context) {
@@ -53,7 +100,7 @@ func (d *Desktop) showDue(ctx context.Context) {
 		*d.shown = channel{}
 	} else if list, err := d.List(ctx, writerFor(s.Choices.Language).language); err == nil {
 		d.shown.alert(now, list, s.Choices, func(a alert) bool {
-			err := d.Show(ctx, a.Title, a.Body)
+			err := d.Show(ctx, writerFor(s.Choices.Language).notification(a))
 			d.warn(err)
 			return err == nil
 		})

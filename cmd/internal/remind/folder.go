@@ -21,6 +21,7 @@ type Folder string
 const (
 	accountFile  = "mail.json"
 	desktopFile  = "desktop.json"
+	requestFile  = "desktop-request.json"
 	memberFiles  = "member-*.json" // the star stands for a member's ID
 	maxFileBytes = 1 << 20
 )

@@ -269,8 +269,8 @@ func TestDesktopAlertsRespectQuietHours(t *testing.T) {
 		(&Desktop{
 			Folder: w.service.cfg.Folder, Settings: w.devices[laptop].Settings, Now: w.service.cfg.Now, Log: w.service.cfg.Log,
 			List: func(context.Context, *words.Language) (List, error) { return List{Items: w.items}, nil },
-			Show: func(_ context.Context, _, body string) error {
-				w.pushed = append(w.pushed, alert{Body: body})
+			Show: func(_ context.Context, n Notification) error {
+				w.pushed = append(w.pushed, alert{Body: n.Body})
 				return nil
 			},
 		}).showDue(t.Context())

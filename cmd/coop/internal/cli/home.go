@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/cmd/coop/locale"
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/host"
 	"coop/crdt/reason"
@@ -167,9 +168,13 @@ func (t *Terminal) SelectCoop(name string) error {
 		"%q matches %d data folders on this computer", name, len(found))
 }
 
+// DesktopLanguageTag returns the language of notifications. A person reads them, wherever the output goes.
+func (t *Terminal) DesktopLanguageTag() string { return locale.FromEnv(t.Getenv) }
+
 // Session returns the user's login session.
 func (t *Terminal) Session() desktop.Session {
 	s := t.Program.Desktop
 	s.Getenv = t.Getenv
+	s.Log = t.logger()
 	return s
 }

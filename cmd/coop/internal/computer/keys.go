@@ -97,7 +97,7 @@ func protectKeys(t *cli.Terminal, ctx context.Context, guard string) error {
 		return t.PrintResult(api.Nothing{}, func() {
 			t.Note("✓ %s", t.Label(protections[guard]))
 			if guard == keys.GuardPassphrase {
-				t.Note("  Coop now needs the passphrase to start, so it cannot start at login or from a timer")
+				t.Note("  Coop now needs the passphrase to start: it waits for it after login, and fails from a timer")
 			}
 			if guard != keys.GuardNone {
 				t.Note("  next: write down your recovery phrase; it is the only way back in if you are locked out")

@@ -20,18 +20,29 @@ func hideLink(link string) error {
 	if err != nil {
 		return err
 	}
+	return continueAs(program, link)
+}
+
+// continueAs replaces this process with a program that gets the same arguments, and an invitation, if there is one, on
+// standard input. It returns only if that fails.
+func continueAs(program, invite string) error {
+	args := layout.StripIsolates(os.Args)
+	if invite == "" {
+		return syscall.Exec(program, args, os.Environ())
+	}
 	r, w, err := os.Pipe()
 	if err != nil {
 		return err
 	}
 	// This fits any pipe buffer. Exec closes both ends, and leaves only the duplicate open.
-	if _, err := w.WriteString(link[:min(len(link), 2*member.MaxInviteLen)]); err != nil {
+	if _, err := w.WriteString(invite[:min(len(invite), 2*member.MaxInviteLen)]); err != nil {
 		return err
 	}
 	if err := unix.Dup2(int(r.Fd()), int(os.Stdin.Fd())); err != nil {
 		return err
 	}
-	args := layout.StripIsolates(os.Args)
-	args[slices.Index(args, link)] = "-"
+	if i := slices.Index(args, invite); i >= 0 {
+		args[i] = "-"
+	}
 	return syscall.Exec(program, args, os.Environ())
 }

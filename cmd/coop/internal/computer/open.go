@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os/exec"
-	"runtime"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -47,37 +45,37 @@ func openRunning(t *cli.Terminal, ctx context.Context) error {
 // browse prints an address and, on a desktop, opens it.
 func browse(t *cli.Terminal, address string) {
 	fmt.Fprintln(t.Out, address)
-	if program := browser(t); program != nil && !t.NoBrowser {
-		if c := exec.Command(program[0], append(program[1:], address)...); c.Start() == nil {
-			go c.Wait() // the browser may outlive this process
-		}
+	if !t.NoBrowser {
+		t.Session().Browse(address)
 	}
-}
-
-// browser returns the command that opens an address, or nil if there is no desktop.
-func browser(t *cli.Terminal) []string {
-	switch {
-	case runtime.GOOS == "darwin":
-		return []string{"open"}
-	case runtime.GOOS == "windows":
-		return []string{"rundll32", "url.dll,FileProtocolHandler"}
-	case t.Getenv("DISPLAY") != "" || t.Getenv("WAYLAND_DISPLAY") != "":
-		return []string{"xdg-open"}
-	}
-	return nil
 }
 
 // runApp is "coop" without a command: it opens the web UI, and starts the node if
 // necessary. There may be no terminal to look at, so the user chooses among several
-// co-ops, types a passphrase and reads errors in the browser.
+// co-ops, types a passphrase and reads errors in the browser. Unless a data folder is
+// named, it first takes over from an older program, and starts the co-ops that are kept running.
 func runApp(t *cli.Terminal, ctx context.Context, f networkFlags) error {
+	g := newGroup(t, ctx, f)
+	defer g.Wait() // failures of other folders have been reported, and do not affect the exit status
+	var stopped []string
+	inCharge := false
+	if !t.IsDirNamed() {
+		stopped, inCharge = takeOver(t, ctx, g)
+	}
 	dir, err := initialDir(t)
 	if err != nil {
 		return err
 	}
+	for _, notice := range g.Notices() {
+		t.Warn(&t.Localize(notice).Said)
+		if t.OpenedInvite == "" {
+			dir = "" // the list of co-ops shows them, which an older program's pages could not
+		}
+	}
 	t.Home, t.NoPrompt = dir, true
-	g := newGroup(t, ctx, f)
-	defer g.Wait() // failures of other folders have been reported, and do not affect the exit status
+	if inCharge {
+		g.StartKept(stopped, dir)
+	}
 	if dir == "" {
 		return chooseInBrowser(t, g, nil)
 	}
@@ -125,6 +123,9 @@ func runFolder(t *cli.Terminal, ctx context.Context, g *host.Group, dir string, 
 		fmt.Fprintln(t.Err, t.Tr("Coop is running until you press Ctrl-C. Continue in your browser:"))
 		browse(t, address)
 	})
+	if reason.Is(err, keys.InUse) && host.IsRunning(dir) { // Coop was opened twice
+		return openRunning(t, ctx)
+	}
 	if err != nil {
 		return err
 	}

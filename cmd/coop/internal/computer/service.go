@@ -7,6 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/desktop"
+	"coop/crdt/reason"
 	"coop/node/keys"
 	"coop/ui/words"
 )
@@ -56,6 +57,9 @@ func installService(t *cli.Terminal, c *cobra.Command, all bool, flags []string)
 	if err != nil {
 		return err
 	}
+	if s.Dir != desktop.AllFolders && keys.WantsPassphrase(s.Dir) {
+		return reason.New("keys/no-login") // a server has no desktop on which to ask for it
+	}
 	replaced, err := s.Install(c.Context(), flags...)
 	if err == nil {
 		err = s.Restart(c.Context())
@@ -73,7 +77,7 @@ func installService(t *cli.Terminal, c *cobra.Command, all bool, flags []string)
 	}
 	for _, dir := range t.Host().Dirs() {
 		if s.Dir == desktop.AllFolders && keys.WantsPassphrase(dir) {
-			t.Note("! %s will not start at login, because it needs a passphrase", dir)
+			t.Note("! %s will wait for its passphrase after login", dir)
 		}
 	}
 	return nil

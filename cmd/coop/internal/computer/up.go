@@ -69,11 +69,16 @@ with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done
 			if onlySets(c, "folder") && t.IsRunning() {
 				return setFolder(t, c, *f.Folder)
 			}
+			if all {
+				if err := checkFlagsForAll(t, c); err != nil {
+					return err
+				}
+			}
+			if s, atLogin := loginEntry(t, c.Context()); atLogin && waitsForUser(s) {
+				return upAtLogin(t, c.Context(), s, f)
+			}
 			if !all {
 				return up(t, c.Context(), f, archive)
-			}
-			if err := checkFlagsForAll(t, c); err != nil {
-				return err
 			}
 			return upAll(t, c.Context(), f)
 		},
@@ -116,6 +121,11 @@ func newGroup(t *cli.Terminal, ctx context.Context, f networkFlags) *host.Group 
 	}, t.UnlockUnattended)
 }
 
+// newGroupForAll returns the group for "coop up --all", in which every folder has the flags f.
+func newGroupForAll(t *cli.Terminal, ctx context.Context, f networkFlags) *host.Group {
+	return t.Host().NewGroup(ctx, func(string) host.Network { return f.Network }, t.UnlockUnattended)
+}
+
 // up runs the data folder until it is stopped, and any that the user opens from it.
 func up(t *cli.Terminal, ctx context.Context, f networkFlags, archive bool) error {
 	dir, err := t.HomeDir()
@@ -141,7 +151,7 @@ func up(t *cli.Terminal, ctx context.Context, f networkFlags, archive bool) erro
 // does not keep the others from running.
 func upAll(t *cli.Terminal, ctx context.Context, f networkFlags) (err error) {
 	h := t.Host()
-	g := h.NewGroup(ctx, func(string) host.Network { return f.Network }, t.UnlockUnattended)
+	g := newGroupForAll(t, ctx, f)
 	defer func() {
 		failed := g.Wait()
 		if err == nil {

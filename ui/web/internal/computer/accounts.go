@@ -60,12 +60,15 @@ type accountsPage struct {
 	Homes   []localAccount
 	Inside  bool // whether this server has a data folder to go back to
 	CanOpen bool // whether the server can open other folders
+
+	Notices []*api.Said // see [keeper.Notices]
 }
 
 // localAccount is a row of the [accountsPage].
 type localAccount struct {
 	Home
 	Locked  bool      // whether opening it takes a passphrase
+	Stopped bool      // whether its node is known not to run
 	Problem *api.Said // why it could not be opened, unless it only lacked a passphrase
 }
 
@@ -74,9 +77,13 @@ func showAccounts(_ *api.View, r *kit.Visit) (kit.Page, error) {
 	d := accountsPage{Inside: r.Backend != nil || r.Server.Beginner.Load() != nil}
 	if c, err := hostOf(r); err == nil {
 		d.CanOpen = true
+		k, isKeeper := keeperOf(r)
+		if isKeeper {
+			d.Notices = localizeAll(r, k.Notices())
+		}
 		for _, home := range c.Homes() {
-			row := localAccount{Home: home}
-			if home.Why != nil {
+			row := localAccount{Home: home, Stopped: isKeeper && !k.IsRunning(home.Dir)}
+			if home.Why != nil && (row.Stopped || !isKeeper) {
 				why := r.LocalizeError(home.Why)
 				row.Locked = r.Locked(why)
 				if why.Code != kit.CodeLocked {

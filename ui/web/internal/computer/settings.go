@@ -113,13 +113,17 @@ func leaveCoop(v *kit.Visit) (string, error) {
 	return "/", err
 }
 
-// stopNode shuts down the node and this server. It writes the last page itself, because nothing would answer a
-// redirect.
+// stopNode shuts down the node, the user's other co-ops and this server. It writes the last page itself, because
+// nothing would answer a redirect.
 func stopNode(v *kit.Visit) (string, error) {
 	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
+	f := v.NewFrame(v.Language.Say("Coop has stopped"), api.Status{})
+	if k, ok := keeperOf(v); ok {
+		f.D = k.StopAll(ctx)
+	}
 	if _, err := api.Ask(ctx, v.Backend.Client, api.DownR, api.Nothing{}); err != nil {
 		return "", err
 	}
-	v.Server.WritePage(v.Writer, http.StatusOK, "stopped", v.NewFrame(v.Language.Say("Coop has stopped"), api.Status{}))
+	v.Server.WritePage(v.Writer, http.StatusOK, "stopped", f)
 	return kit.ResponseWritten, nil
 }

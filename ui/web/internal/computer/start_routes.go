@@ -8,8 +8,10 @@ var startSubject = kit.Subject{
 	Stage: kit.BeforeCoop,
 	Routes: []kit.Route{
 		{Path: "/welcome", Show: showWelcome},
-		{Path: "/found", Show: showFoundForm, Actions: kit.Actions{"": foundCoop}},
-		{Path: "/join", Show: showJoinForm, Actions: kit.Actions{"look": checkCode, "scan": scanCode, "": joinCoop}},
+		{Path: "/found", Show: withKeepChoice(showFoundForm), Actions: kit.Actions{"": thenKeepRunning(foundCoop)}},
+		{Path: "/join", Show: withKeepChoice(showJoinForm), Actions: kit.Actions{
+			"look": checkCode, "scan": scanCode, "": thenKeepRunning(joinCoop),
+		}},
 		{Path: "/restore", Show: showRestore, Actions: kit.Actions{"": restoreBackup}},
 	},
 	Tab: kit.NoTab,

@@ -1,0 +1,98 @@
+package desktop
+
+import (
+	"context"
+	"path/filepath"
+
+	"coop/crdt/reason"
+)
+
+// On Windows, entries name a launcher, which runs the program beside it without a console.
+const (
+	windowsLauncher = "Start Coop.exe"
+	windowsProgram  = "coop.exe"
+)
+
+// entryProgram returns what an entry must name to run the session's program.
+func (s Session) entryProgram() (string, error) {
+	program, err := s.Executable()
+	if err != nil {
+		return "", err
+	}
+	launcher := filepath.Join(filepath.Dir(program), windowsLauncher)
+	if s.system() == "windows" && filepath.Base(program) == windowsProgram && exists(launcher) {
+		program = launcher
+	}
+	return program, checkWords(program)
+}
+
+// namedPrograms returns what the entries for login and the menu name.
+func (s Session) namedPrograms() (programs []string) {
+	for _, service := range s.Services() {
+		programs = append(programs, service.command()[0])
+	}
+	if m, err := s.Menu(); err == nil && m.program() != "" {
+		programs = append(programs, m.program())
+	}
+	return programs
+}
+
+// HasEntries reports whether the user has an entry for login or the menu, even one whose program is gone.
+func (s Session) HasEntries() bool { return len(s.namedPrograms()) > 0 }
+
+// CheckNewest fails if an entry names a program that is newer than the session's.
+func (s Session) CheckNewest() error {
+	own, err := s.entryProgram()
+	if err != nil {
+		return err
+	}
+	checked := map[string]bool{own: true}
+	for _, named := range s.namedPrograms() {
+		if checked[named] {
+			continue
+		}
+		checked[named] = true
+		if filepath.Base(named) == windowsLauncher {
+			named = filepath.Join(filepath.Dir(named), windowsProgram)
+		}
+		if releaseOf(named).After(s.Release) {
+			return reason.New("desktop/newer-installed", named)
+		}
+	}
+	return nil
+}
+
+// Follow makes the existing entries for login and the menu name the session's program. It adds none, and changes
+// nothing else in them. The caller must have called [Session.CheckNewest].
+func (s Session) Follow(ctx context.Context) error {
+	program, err := s.entryProgram()
+	if err != nil {
+		return err
+	}
+	for _, service := range s.Services() {
+		if err := service.follow(ctx, program); err != nil {
+			return err
+		}
+	}
+	m, err := s.Menu()
+	if err != nil || m.program() == "" || m.program() == program {
+		return err
+	}
+	s.LogStep("menu", program)
+	return m.follow(ctx)
+}
+
+func (s Service) follow(ctx context.Context, program string) error {
+	if s.command()[0] == program && !s.launcher.retired {
+		return nil
+	}
+	s.session.LogStep("login", s.name)
+	if s.launcher.retired {
+		return s.migrate(ctx, s.Flags())
+	}
+	if err := s.launcher.store.write(s.name, s.launcher.syntax.withProgram(s.definition(), program)); err != nil {
+		return err
+	}
+	_, _ = s.systemctl(ctx, "daemon-reload") // a systemd that is not running reads the file when it starts
+	return nil
+}
