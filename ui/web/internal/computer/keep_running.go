@@ -81,7 +81,7 @@ func AnswerKeepRunning(v *kit.Visit) (string, error) {
 	return "", nil
 }
 
-// KeepTask is what Home says about keeping Coop running.
+// KeepTask is the task on Home that offers to keep Coop running.
 type KeepTask struct {
 	Offered  bool        // whether the user has yet to answer
 	Problems []*api.Said // what could not be set up
