@@ -146,7 +146,7 @@ var layers = map[string][]string{
 	"cmd/compat":                      {},
 	"cmd/coop/internal/layout":        {},
 	"cmd/coop/locale":                 {},
-	"cmd/internal/desktop":            {"node/keys", "crdt/reason"},
+	"cmd/internal/desktop":            {"node/files", "crdt/reason"},
 	"cmd/internal/bridge/engine":      {"internal/confine", "crdt/document", "crdt/reason", "crdt/record"},
 	"cmd/internal/bridge": {
 		"cmd/internal/bridge/engine", "ui/api", "ui/web", "ui/words", "node", "node/desk", "node/files", "node/oracle",
@@ -156,6 +156,7 @@ var layers = map[string][]string{
 		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "cmd/internal/delegate", "sync/wire",
 		"cmd/internal/letterbox", "cmd/internal/sample",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
+		"node/reminder",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},

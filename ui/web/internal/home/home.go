@@ -28,6 +28,7 @@ type dashboardPage struct {
 	Missing      *api.Error                   // a warning that a bug keeps a section from being shown, or nil
 	AwaitsLink   bool                         // whether the user has joined to take over an account without a device
 	Work         *workSummary                 // the user's hours and pay, where work is the main job
+	Keep         computer.KeepTask
 	ShowsBalance bool
 	Words        bool // whether the recovery phrase is stored here and no other copy is known
 	TypedPhrase  bool // whether a typed recovery phrase is stored here, and no task asks to delete it
@@ -41,7 +42,7 @@ type dashboardPage struct {
 var homeActions = kit.Actions{
 	"accept": shared.AcceptListed, "decline": shared.DeclineListed, "allow": computer.AllowDelayed,
 	"admit": people.ApproveRequest, "refuse": people.RefuseRequest,
-	"dismiss": dismissTask, "propose-guests": people.ProposeGuests,
+	"dismiss": dismissTask, "propose-guests": people.ProposeGuests, "keep-running": computer.AnswerKeepRunning,
 }
 
 // showHome shows the user's tasks, pending payments, balances and latest notifications.
@@ -87,6 +88,7 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.MovesSeat = v.Restored() && v.SeatMove().Step == desk.SeatBlocked
 	}
 	v.Section(func() { d.NewsA, err = latestNews(v) })
+	d.Keep = computer.KeepTaskOf(r)
 	d.Faces = findFaces(v, d.News)
 	if len(v.Bugs) > warned { // the status has the earlier ones
 		d.Missing = v.Error(v.Bugs[warned])

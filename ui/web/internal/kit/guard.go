@@ -162,7 +162,7 @@ func (s *Server) redeemTicket(w http.ResponseWriter, r *http.Request) {
 		s.showUnauthorized(w, r)
 		return
 	}
-	http.Redirect(w, r, "/", http.StatusSeeOther)
+	http.Redirect(w, r, localAddress(r.URL.Query().Get("to")), http.StatusSeeOther) // a reminder outlasts its ticket
 }
 
 // Entry returns the path of the first page to show: Home, or the join form filled in with an invitation code if one is
