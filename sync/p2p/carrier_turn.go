@@ -13,7 +13,7 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 )
 
-// Setting up a session takes about 15 kB, so sixteen at once never finish on a radio link. TCP's own handshake takes
+// Setting up a session takes about 7 kB, so sixteen at once never finish on a radio link. TCP's own handshake takes
 // three small packets and shows that the link is slow. A node goes further only when it has its site's turn.
 const (
 	turnDistance = 90 * time.Millisecond  // TCP's handshake takes longer than this at 9.6 kbit/s

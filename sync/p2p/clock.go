@@ -19,7 +19,8 @@ const dialStagger = 250 * time.Millisecond
 // handshake checks certificates against the clock and fails if two clocks differ by an hour,
 // whereas over TCP the nodes can at least compare their clocks. Over the internet QUIC comes first,
 // so that a relay sees the port to use for hole punching. A computer tries WebSockets after both,
-// and relay circuits after those. A fallback (see [isFallback]) waits until all others have failed.
+// and relay circuits after those. A fallback (see [isFallback]) waits until all others have failed,
+// or have been silent for answerTimeout.
 func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 	if inBrowser {
 		addrs = onePerPipe(addrs)
@@ -28,7 +29,7 @@ func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 	var fallbacks []network.AddrDelay
 	for _, a := range addrs {
 		if isFallback(a, addrs) {
-			fallbacks = append(fallbacks, network.AddrDelay{Addr: a, Delay: connectTimeout})
+			fallbacks = append(fallbacks, network.AddrDelay{Addr: a, Delay: answerTimeout})
 			continue
 		}
 		rank := 1

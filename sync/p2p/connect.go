@@ -18,6 +18,9 @@ const (
 	answerTimeout  = 5 * time.Second // for the first reply from an address
 	connectTimeout = time.Minute     // for securing a connection, and again for opening a stream
 
+	patientTimeout = 15 * time.Second // replaces answerTimeout in some dials, because packet radio takes longer
+	scoutTimeout   = 3 * time.Second  // for TCP's answer, before QUIC is dialled at a public address
+
 	// Another program that holds a peer's TCP port may accept a dial and say nothing. On a fast link such a dial is
 	// given up early, which leaves time for QUIC.
 	muteTimeout   = 8 * time.Second
@@ -30,8 +33,19 @@ type muteTimerKey struct{}
 // trackingUpgrader knows the dials that were answered and are now being secured.
 type trackingUpgrader struct {
 	transport.Upgrader
-	answered sync.Map                                         // the set of their *peer.AddrInfo
-	admit    func(context.Context, manet.Conn, peer.ID) error // decides whether one goes on; may be nil
+	answered sync.Map  // the set of their *peer.AddrInfo
+	admit    dialCheck // decides whether one begins its handshake
+	finish   dialCheck // decides whether one on a distant link finishes it
+}
+
+// A dialCheck ends a dial by returning an error. A nil one allows all.
+type dialCheck func(context.Context, manet.Conn, peer.ID) error
+
+func (check dialCheck) run(ctx context.Context, c manet.Conn, p peer.ID) error {
+	if check == nil {
+		return nil
+	}
+	return check(ctx, c, p)
 }
 
 // Upgrade implements [transport.Upgrader]. Listeners do not call it.
@@ -42,12 +56,14 @@ func (u *trackingUpgrader) Upgrade(
 	dial := &peer.AddrInfo{ID: p, Addrs: []ma.Multiaddr{c.RemoteMultiaddr()}}
 	u.answered.Store(dial, nil)
 	defer u.answered.Delete(dial)
-	if u.admit != nil {
-		if err := u.admit(ctx, c, p); err != nil {
-			_ = c.Close()
-			scope.Done()
-			return nil, err
-		}
+	if err := u.admit.run(ctx, c, p); err != nil {
+		_ = c.Close()
+		scope.Done()
+		return nil, err
+	}
+	if dir == network.DirOutbound && isDistant(c) {
+		eager := newEagerConn(c, func() error { return u.finish.run(ctx, c, p) })
+		return u.Upgrader.Upgrade(ctx, t, eager, dir, p, scope)
 	}
 	if lowest, _ := tcpRoundTrips(c); lowest > 0 && lowest < fastRoundTrip {
 		mute := time.AfterFunc(muteTimeout, func() { _ = c.Close() })
@@ -55,6 +71,16 @@ func (u *trackingUpgrader) Upgrade(
 		ctx = context.WithValue(ctx, muteTimerKey{}, mute)
 	}
 	return u.Upgrader.Upgrade(ctx, t, c, dir, p, scope)
+}
+
+// isSecuring reports whether a dial of a peer has been answered, and is not finished.
+func (u *trackingUpgrader) isSecuring(p peer.ID) bool {
+	for key := range u.answered.Range {
+		if key.(*peer.AddrInfo).ID == p {
+			return true
+		}
+	}
+	return false
 }
 
 // answering returns an address of each peer that is connected or has answered a dial.
@@ -76,6 +102,9 @@ type dialPlan struct {
 	exclusive bool          // whether to leave out the addresses that libp2p has learned from the peer
 	fallback  bool          // whether to try QUIC where TCP has failed; see [isFallback]
 	wait      time.Duration // how long to wait for the first reply
+
+	// hurry makes the dial patient if it is not nil: the wait lasts until patientTimeout, unless hurry is signalled.
+	hurry chan struct{}
 }
 
 // connect carries out a plan.
@@ -94,16 +123,34 @@ func (n *Net) connect(ctx context.Context, p peer.ID, plan dialPlan) error {
 	} else if slices.ContainsFunc(all, spare) {
 		plan.wait += answerTimeout
 	}
+	if slices.ContainsFunc(all, isPublicTCP) {
+		plan.wait += scoutTimeout
+	}
 	ctx, cancel := context.WithCancel(network.WithDialPeerTimeout(ctx, connectTimeout))
 	defer cancel()
 	silent := time.AfterFunc(plan.wait, func() {
-		if n.host.answering()[p] == nil {
+		if plan.hurry != nil {
+			select {
+			case <-plan.hurry:
+			case <-ctx.Done():
+			case <-time.After(patientTimeout - plan.wait):
+			}
+		}
+		isNeedless := n.host.wasDialledBy(p) && !n.host.upgrader.isSecuring(p)
+		if isNeedless || n.host.answering()[p] == nil {
 			cancel()
 		}
 	})
 	defer silent.Stop()
-	return n.host.Connect(ctx, peer.AddrInfo{ID: p, Addrs: addrs})
+	err := n.host.Connect(ctx, peer.AddrInfo{ID: p, Addrs: addrs})
+	if err != nil && n.host.wasDialledBy(p) {
+		return nil
+	}
+	return err
 }
+
+// isPublicTCP reports whether a is a TCP port at a public IP address or at a name.
+func isPublicTCP(a ma.Multiaddr) bool { return len(a) == 2 && isTCP(a) && manet.IsPublicAddr(a) }
 
 // Connecting returns an address, with the peer id, of each known peer that has answered and whose handshake is not
 // finished. On a slow link that can last a minute or two.

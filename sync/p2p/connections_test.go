@@ -243,7 +243,7 @@ func TestConnectionTimesOutOnlyWithoutSession(t *testing.T) {
 func TestTCPIsDialledFirstOnPrivateAddresses(t *testing.T) {
 	udp, tcp := ma.StringCast("/ip4/192.0.2.7/udp/4001/quic-v1"), ma.StringCast("/ip4/192.0.2.7/tcp/4001")
 	got := inOrder([]ma.Multiaddr{udp, tcp})
-	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != connectTimeout {
+	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != answerTimeout {
 		t.Errorf("both: %v", got)
 	}
 	if got := inOrder([]ma.Multiaddr{udp}); len(got) != 1 || got[0].Delay > 0 {

@@ -48,20 +48,21 @@ type dialTarget struct {
 	failed            int            // number of consecutive unsuccessful dials
 	moves             int            // pauses cut short by address changes since it was last met
 	pause             time.Duration
-	begun             time.Time // start of the last dial
-	stop              func()    // cancels that dial
-	next              time.Time // earliest time of the next dial
-	busy              bool      // whether a dial is in progress
-	last              contact   // the last connection since both sides said welcome
-	briefDials        int       // number of brief dials so far
-	fellBack          time.Time // when QUIC was last tried as a fallback, or zero if it is worth another try
-	announced         bool      // whether it has announced itself since its last full dial or connection
-	switched          time.Time // when its session last moved to a shortcut
-	distant           bool      // whether its link was slow when last measured
-	subnets           []string  // see [routedSubnets]
-	turn              turn      // of the dial in progress
-	yielded           bool      // whether that dial was given up for another crossing
-	waitsUntil        time.Time // when it stops waiting for the turn, or zero if it is not waiting
+	begun             time.Time     // start of the last dial
+	stop              func()        // cancels that dial
+	next              time.Time     // earliest time of the next dial
+	hurry             chan struct{} // see [dialPlan]; nil unless the last dial was patient
+	busy              bool          // whether a dial is in progress
+	last              contact       // the last connection since both sides said welcome
+	briefDials        int           // number of brief dials so far
+	fellBack          time.Time     // when QUIC was last tried as a fallback, or zero if it is worth another try
+	announced         bool          // whether it has announced itself since its last full dial or connection
+	switched          time.Time     // when its session last moved to a shortcut
+	distant           bool          // whether its link was slow when last measured
+	subnets           []string      // see [routedSubnets]
+	turn              turn          // of the dial in progress
+	yielded           bool          // whether that dial was given up for another crossing
+	waitsUntil        time.Time     // when it stops waiting for the turn, or zero if it is not waiting
 }
 
 // dialPriority says how a peer is known, which decides how eagerly it is dialled.
@@ -130,6 +131,7 @@ func (n *Net) dialAll() time.Duration {
 		limitBrowserDials(room, len(n.host.Network().Peers()))
 	}
 	wait := maxLocalPause
+	crowded := false
 	for p, c := range n.dialTargets { // random order, so that a flood of announcements starves nobody
 		addrs, b := slices.Concat(c.found, known[p], n.forwarded[p]), c.priority()
 		c.subnets = routedSubnets(addrs, links)
@@ -147,6 +149,13 @@ func (n *Net) dialAll() time.Duration {
 		case room[b] > 0 || n.alwaysOn.is(p):
 			room[b]--
 			n.dial(p, c, addrs, b, inLocalSubnet(addrs, links))
+		case b == knownPeer || len(n.host.Network().Peers()) < enoughPeers:
+			crowded = true
+		}
+	}
+	if crowded {
+		for _, c := range n.dialTargets {
+			wake(c.hurry)
 		}
 	}
 	return wait
@@ -192,8 +201,14 @@ func (n *Net) dial(p peer.ID, c *dialTarget, addrs []ma.Multiaddr, b dialPriorit
 	// The addresses that an unknown peer reported itself could point anywhere.
 	plan := dialPlan{addrs: addrs, exclusive: b != knownPeer, wait: answerTimeout}
 	plan.fallback = n.mayFallBack(c) && c.takeFallback()
+	if !plan.fallback && c.deservesPatience(near) {
+		plan.hurry = make(chan struct{}, 1)
+	}
 	n.startDial(p, c, plan, func(connected bool) {
 		c.noteResult(connected, b, near)
+		if !connected && time.Since(c.begun) >= patientTimeout {
+			c.failed = max(c.failed, fallbackAfter) // it took as long as that many, and must not put off QUIC
+		}
 		if connected && plan.fallback {
 			n.spawn(func() { n.leaveFallback(p, addrs) })
 		}
@@ -215,6 +230,7 @@ func (n *Net) startDial(p peer.ID, c *dialTarget, plan dialPlan, done func(conne
 	c.yielded = false
 	c.begun = time.Now()
 	c.stop = cancel
+	c.hurry = plan.hurry
 	n.spawn(func() {
 		defer cancel()
 		err := n.connect(ctx, p, plan)
@@ -292,6 +308,7 @@ func (n *Net) redialAll(restart bool) {
 	}
 	for p, c := range n.dialTargets {
 		c.resetBackoff(n.staggeredDialTime(p))
+		wake(c.hurry)
 		if restart {
 			c.fellBack, c.distant = time.Time{}, false
 		}

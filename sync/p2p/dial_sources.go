@@ -118,6 +118,7 @@ func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Add
 	case c.priority() != announcedPeer:
 		c.pause = 0
 		c.next = laterOf(n.staggeredDialTime(p), c.begun.Add(dialFirst))
+		wake(c.hurry)
 	}
 	for _, old := range c.found {
 		if !slices.ContainsFunc(addrs, old.Equal) {

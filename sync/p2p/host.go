@@ -43,7 +43,7 @@ type leanHost struct {
 func newHost(
 	seed [32]byte, limits network.ResourceManager, gate connmgr.ConnectionGater, announced ...ma.Multiaddr,
 ) (*leanHost, error) {
-	h := &leanHost{gate: gate, announced: announced, parts: []io.Closer{limits}}
+	h := &leanHost{gate: gate, announced: announced, sockets: new(udpSockets), parts: []io.Closer{limits}}
 	if err := h.assemble(seed, limits); err != nil {
 		return nil, errors.Join(err, h.Close())
 	}
@@ -67,10 +67,6 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	if err := errors.Join(peers.AddPrivKey(id, h.key), peers.AddPubKey(id, h.key.GetPublic())); err != nil {
 		return err
 	}
-	if h.sockets, err = newSockets(seed, limits); err != nil {
-		return err
-	}
-	h.parts = append(h.parts, h.sockets)
 	bus := eventbus.NewBus()
 	// The black-hole detectors are off. They take many failed dials for a network without UDP or IPv6, and
 	// then block both for minutes. Here most dials fail simply because members are offline.
@@ -85,11 +81,13 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	if err := h.addUpgrader(); err != nil {
 		return err
 	}
-	if err := h.addSocketTransports(); err != nil {
+	if err := h.addSocketTransports(seed); err != nil {
 		return err
 	}
+	// Identify's signed record would repeat the addresses, for third parties that Coop never shows it to.
 	h.BasicHost, err = basichost.NewHost(h.swarm, &basichost.HostOpts{
-		EventBus: bus, UserAgent: "coop", AddrsFactory: h.disclosedAddrs, NegotiationTimeout: connectTimeout})
+		EventBus: bus, UserAgent: "coop", AddrsFactory: h.disclosedAddrs, NegotiationTimeout: connectTimeout,
+		DisableSignedPeerRecord: true})
 	if err == nil {
 		h.parts = []io.Closer{h.sockets, h.BasicHost} // BasicHost closes the other parts
 	}

@@ -34,7 +34,12 @@ type meter struct {
 	lastRead   atomic.Int64  // nanoseconds after opened
 	unanswered atomic.Int64  // bytes read since the last write
 	receiptDue *time.Timer   // nil until yamux runs
+
+	proposedEagerly atomic.Bool // see [proposeEagerly]
 }
+
+// socket returns the connection as the transport has made it.
+func (m *meter) socket() net.Conn { return socketOf(m.Conn) }
 
 func (m *meter) Read(b []byte) (int, error) {
 	k, err := m.Conn.Read(b)
@@ -80,7 +85,7 @@ func (s meteredSecurity) SecureOutbound(ctx context.Context, c net.Conn, p peer.
 func secureMetered(
 	ctx context.Context, c net.Conn, p peer.ID, secure func(context.Context, net.Conn, peer.ID) (sec.SecureConn, error),
 ) (sec.SecureConn, error) {
-	if tcp, ok := c.(interface{ SetKeepAlive(bool) error }); ok {
+	if tcp, ok := socketOf(c).(interface{ SetKeepAlive(bool) error }); ok {
 		_ = tcp.SetKeepAlive(false) // libp2p sends one every 30 seconds; see probeIdle
 	}
 	m := &meter{Conn: c, opened: time.Now()}
@@ -98,7 +103,7 @@ type securedConn struct {
 	meter *meter
 }
 
-// meteredMuxer is yamux with receipts.
+// meteredMuxer is yamux with receipts. On a distant link it also gathers small writes.
 type meteredMuxer struct{ network.Multiplexer }
 
 // NewConn implements [network.Multiplexer].
@@ -111,7 +116,11 @@ func (x meteredMuxer) NewConn(c net.Conn, server bool, scope network.PeerScope) 
 			_, _ = c.Write(receipt[:])
 		}
 	})
-	muxed, err := x.Multiplexer.NewConn(c, server, scope)
+	out := c
+	if isDistant(m.socket()) {
+		out = &gatheringConn{Conn: c}
+	}
+	muxed, err := x.Multiplexer.NewConn(out, server, scope)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +161,7 @@ func distance(c network.Conn) time.Duration {
 		lowest, _ := quicRoundTrips(c)
 		return lowest
 	}
-	lowest, smoothed := tcpRoundTrips(m.Conn)
+	lowest, smoothed := tcpRoundTrips(m.socket())
 	if smoothed >= farDistance {
 		return smoothed
 	}

@@ -256,7 +256,9 @@ func (n *Net) startHost() error {
 	if n.host, err = newHost(n.cfg.Seed, limits, gate{n}, announced...); err != nil {
 		return err
 	}
-	n.mark, n.host.upgrader.admit = wire.MarkOf([]byte(n.host.ID())), n.admitDial
+	n.mark = wire.MarkOf([]byte(n.host.ID()))
+	n.host.upgrader.admit = n.admitDial
+	n.host.upgrader.finish = n.yieldToInbound
 	if n.pipes, err = n.host.addPipes(n.cfg.Secret); err != nil {
 		return errors.Join(err, n.host.Close())
 	}

@@ -102,6 +102,8 @@ func (n *Net) repairGossip() {
 }
 
 func (n *Net) offerGossip(p peer.ID) {
+	// Identify gives up after 5 s. Without its list of protocols, the subscription would wait for a round trip.
+	_ = n.host.Peerstore().AddProtocols(p, pubsub.GossipSubID_v12)
 	err := n.opened.Emit(event.EvtPeerProtocolsUpdated{Peer: p, Added: []protocol.ID{pubsub.GossipSubID_v12}})
 	if err != nil {
 		n.cfg.Log.Debug("gossip", "error", err)

@@ -35,6 +35,24 @@ func contactOf(c network.Conn) contact { return contact{c.RemoteMultiaddr(), rou
 
 func (c contact) isRecent() bool { return time.Since(c.ended) < recentContact }
 
+// deservesPatience reports whether a full dial that starts now should wait for patientTimeout. TCP repeats its first
+// packet ever more slowly, so only every other dial does, and none while a peer on a local link is dialled eagerly.
+func (c *dialTarget) deservesPatience(near bool) bool {
+	if inBrowser || c.priority() == announcedPeer || (near && c.failed < eagerDials) {
+		return false
+	}
+	return c.failed%2 == 0
+}
+
+// hurryDial ends the patience of a peer's dial, if one is in progress.
+func (n *Net) hurryDial(p peer.ID) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if c := n.dialTargets[p]; c != nil {
+		wake(c.hurry)
+	}
+}
+
 // takeFallback reports whether a full dial that starts now should try QUIC where TCP fails.
 func (c *dialTarget) takeFallback() bool {
 	due := c.failed >= fallbackAfter && time.Since(c.fellBack) >= fallbackEvery
@@ -86,7 +104,7 @@ func (n *Net) dialBriefly(p peer.ID, c *dialTarget, addrs []ma.Multiaddr) time.D
 	if c.last.isRecent() || n.guesses.Allow() {
 		c.briefDials++
 		plan := dialPlan{addrs: []ma.Multiaddr{addrs[c.briefDials%len(addrs)]}, exclusive: true,
-			wait: min(briefWait+c.last.roundTrip, answerTimeout)}
+			wait: min(briefWait+c.last.roundTrip, patientTimeout)}
 		n.startDial(p, c, plan, func(connected bool) {
 			if connected {
 				c.noteResult(true, knownPeer, false)

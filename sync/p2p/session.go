@@ -82,6 +82,7 @@ func (n *Net) connected(c network.Conn) {
 		}
 	}
 	n.noteLocal(c)
+	n.hurryDial(p)
 	wake(n.siteChanged)
 	n.open(p, anew)
 }
@@ -127,6 +128,9 @@ func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 	s, err := c.NewStream(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if eager, ok := proposeEagerly(s); ok {
+		return eager, nil
 	}
 	var agreed protocol.ID
 	if err = s.SetDeadline(time.Now().Add(connectTimeout)); err == nil {

@@ -8,6 +8,9 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
+	"net"
+	"slices"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
@@ -18,60 +21,110 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
 	ma "github.com/multiformats/go-multiaddr"
 	"github.com/quic-go/quic-go"
+	bucket "golang.org/x/time/rate"
 )
 
 // addSocketTransports adds the transports that a browser lacks.
-func (h *leanHost) addSocketTransports() error {
-	return errors.Join(h.addTCP(), h.addQUIC(h.sockets.ConnManager))
+func (h *leanHost) addSocketTransports(seed [32]byte) error {
+	return errors.Join(h.addTCP(), h.addQUIC(seed))
 }
 
 func (h *leanHost) addTCP() error {
 	// With port reuse, two nodes could share a TCP port and get each other's peers. QUIC keeps its
 	// socket reuse: it shares no port, and would otherwise leave a socket behind for each dial.
 	t, err := tcp.NewTCPTransport(h.upgrader, h.swarm.ResourceManager(), nil, tcp.DisableReuseport(),
-		tcp.WithConnectionTimeout(answerTimeout))
+		tcp.WithConnectionTimeout(patientTimeout)) // [Net.connect] mostly gives up sooner
 	if err != nil {
 		return err
 	}
 	return errors.Join(h.swarm.AddTransport(t), h.swarm.AddTransport(linkLocalTransport{t}))
 }
 
+// quicTransport is libp2p's QUIC transport, adapted to slow links and small MTUs.
+type quicTransport struct {
+	transport.Transport
+	host     *leanHost
+	settings quicSettings
+}
+
 // addQUIC adds QUIC with a short idle timeout. With the default, a killed node appears connected
 // for up to 45 seconds. The shorter timeout of the two ends applies to both.
-func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
-	sockets.ClientConfig().MaxIdleTimeout = idleTimeout
-	t, err := libp2pquic.NewTransport(h.key, sockets, nil, h.gate, h.swarm.ResourceManager())
+func (h *leanHost) addQUIC(seed [32]byte) error {
+	settings, err := newQUICSettings(seed, h.swarm.ResourceManager())
 	if err != nil {
 		return err
 	}
-	return h.swarm.AddTransport(t)
+	h.sockets.ConnManager, err = quicreuse.NewConnManager(settings.resetKey, settings.tokenKey,
+		quicreuse.ConnContext(settings.countHandshake), quicreuse.VerifySourceAddress(settings.mustVerify),
+		quicreuse.OverrideListenUDP(h.sockets.listen))
+	if err != nil {
+		return err
+	}
+	h.parts = slices.Insert(h.parts, 0, io.Closer(h.sockets))
+	h.sockets.ClientConfig().MaxIdleTimeout = idleTimeout
+	h.sockets.ClientConfig().InitialPacketSize = firstPacketBytes
+	t, err := libp2pquic.NewTransport(h.key, h.sockets.ConnManager, nil, h.gate, h.swarm.ResourceManager())
+	if err != nil {
+		return err
+	}
+	return h.swarm.AddTransport(&quicTransport{t, h, settings})
 }
 
-// newSockets returns the manager of QUIC's sockets. A handshake counts against limits from its
-// first packet. The keys are derived from seed, so that a restarted node can reset its peers' old
-// connections (RFC 9000, 10.3).
-func newSockets(seed [32]byte, limits network.ResourceManager) (*udpSockets, error) {
+// maxUnverifiedRate is how many QUIC handshakes a second may start from addresses that could be forged. libp2p has the
+// same limit for the endpoints that it makes itself.
+const maxUnverifiedRate = 1000
+
+// quicSettings is what the QUIC endpoints of all of a host's sockets have in common.
+type quicSettings struct {
+	resetKey   quic.StatelessResetKey
+	tokenKey   quic.TokenGeneratorKey
+	limits     network.ResourceManager
+	unverified *bucket.Limiter
+}
+
+// newQUICSettings derives the keys from seed, so that a restarted node can reset its peers' old connections (RFC 9000,
+// 10.3).
+func newQUICSettings(seed [32]byte, limits network.ResourceManager) (quicSettings, error) {
 	keys, err := hkdf.Key(sha256.New, seed[:], nil, "coop/quic", 64)
 	if err != nil {
-		return nil, err
+		return quicSettings{}, err
 	}
-	count := func(ctx context.Context, caller *quic.ClientInfo) (context.Context, error) {
-		from, err := quicreuse.ToQuicMultiaddr(caller.RemoteAddr, quic.Version1)
-		if err != nil {
-			return ctx, err
-		}
-		scope, err := limits.OpenConnection(network.DirInbound, false, from)
-		if err != nil {
-			return ctx, err
-		}
-		context.AfterFunc(ctx, scope.Done)
-		return network.WithConnManagementScope(ctx, scope), nil
+	return quicSettings{
+		resetKey:   quic.StatelessResetKey(keys[:32]),
+		tokenKey:   quic.TokenGeneratorKey(keys[32:]),
+		limits:     limits,
+		unverified: bucket.NewLimiter(maxUnverifiedRate, maxUnverifiedRate),
+	}, nil
+}
+
+// endpointOn returns an endpoint like those that libp2p makes from these settings.
+func (s quicSettings) endpointOn(socket net.PacketConn) *quic.Transport {
+	return &quic.Transport{
+		Conn:                socket,
+		StatelessResetKey:   &s.resetKey,
+		TokenGeneratorKey:   &s.tokenKey,
+		ConnContext:         s.countHandshake,
+		VerifySourceAddress: s.mustVerify,
 	}
-	u := new(udpSockets)
-	u.ConnManager, err = quicreuse.NewConnManager(quic.StatelessResetKey(keys[:32]), quic.TokenGeneratorKey(keys[32:]),
-		quicreuse.ConnContext(count), quicreuse.VerifySourceAddress(limits.VerifySourceAddress),
-		quicreuse.OverrideListenUDP(u.listen))
-	return u, err
+}
+
+// mustVerify reports whether a caller must prove its address before its handshake starts.
+func (s quicSettings) mustVerify(from net.Addr) bool {
+	return !s.unverified.Allow() || s.limits.VerifySourceAddress(from)
+}
+
+// countHandshake makes an inbound handshake count against the limits from its first packet.
+func (s quicSettings) countHandshake(ctx context.Context, caller *quic.ClientInfo) (context.Context, error) {
+	from, err := quicreuse.ToQuicMultiaddr(caller.RemoteAddr, quic.Version1)
+	if err != nil {
+		return ctx, err
+	}
+	scope, err := s.limits.OpenConnection(network.DirInbound, false, from)
+	if err != nil {
+		return ctx, err
+	}
+	context.AfterFunc(ctx, scope.Done)
+	return network.WithConnManagementScope(ctx, scope), nil
 }
 
 // quicRoundTrips returns the round-trip times of a QUIC connection, or zeros for any other.

@@ -12,11 +12,9 @@ import (
 // udpSockets is empty, because a browser has no sockets. It has no TCP or QUIC, and cannot listen.
 type udpSockets struct{}
 
-func newSockets([32]byte, network.ResourceManager) (*udpSockets, error) { return &udpSockets{}, nil }
-
 func (*udpSockets) Close() error { return nil }
 
-func (*leanHost) addSocketTransports() error { return nil }
+func (*leanHost) addSocketTransports([32]byte) error { return nil }
 
 func quicRoundTrips(network.Conn) (lowest, smoothed time.Duration) { return 0, 0 }
 

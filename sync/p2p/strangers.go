@@ -55,6 +55,8 @@ type connection struct {
 	end     *time.Timer   // closes the connection unless the peer is welcomed first
 	timeout time.Duration // the time that end allows for a session's handshake
 	streams *bucket.Limiter
+
+	securing bool // whether it has asked for the transport handshake
 }
 
 // connections is the table of all connections.
@@ -129,7 +131,21 @@ func (ls *connections) allowSecuring(c network.ConnMultiaddrs) {
 	defer ls.mu.Unlock()
 	if l := ls.all[connKey(c)]; l != nil && l.peer == "" {
 		l.end.Reset(connectTimeout)
+		l.securing = true
 	}
+}
+
+// isSecuringFrom reports whether a socket from a's host has asked for the transport handshake, and not finished it.
+func (ls *connections) isSecuringFrom(a ma.Multiaddr) bool {
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	from := origin(a)
+	for _, l := range ls.all {
+		if l.securing && l.peer == "" && l.from == from {
+			return true
+		}
+	}
+	return false
 }
 
 // makeRoom evicts a connection if rank r has too many, and returns it for closing.

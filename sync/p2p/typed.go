@@ -106,7 +106,11 @@ func (n *Net) connectTo(ctx context.Context, addr string) (peer.ID, error) {
 	}
 	n.countTypedDial(info.ID, 1)
 	defer n.countTypedDial(info.ID, -1)
-	if err := n.connect(ctx, info.ID, dialPlan{addrs: info.Addrs, fallback: true, wait: answerTimeout}); err != nil {
+	plan := dialPlan{addrs: info.Addrs, fallback: true, wait: answerTimeout}
+	if !inBrowser && slices.ContainsFunc(info.Addrs, isTCP) {
+		plan.hurry = make(chan struct{}) // nothing hurries it
+	}
+	if err := n.connect(ctx, info.ID, plan); err != nil {
 		return "", dialError(addr, err)
 	}
 	return info.ID, nil
