@@ -40,6 +40,7 @@ type computer struct {
 	*netlab.Host
 	t                  testing.TB
 	name, program, dir string
+	upFlags            []string  // for up
 	node               *exec.Cmd // what up started
 	down               func()    // stops it
 }

@@ -1,7 +1,11 @@
 package mesh
 
 import (
+	"context"
+	"encoding/json"
 	"fmt"
+	"net"
+	"net/http"
 	"os"
 	"slices"
 	"strconv"
@@ -9,7 +13,7 @@ import (
 )
 
 func (c *computer) up() {
-	c.node = c.command("up", "--no-browser")
+	c.node = c.command(append([]string{"up", "--no-browser"}, c.upFlags...)...)
 	_, c.down = c.spawn(c.node, "ready")
 }
 
@@ -25,6 +29,26 @@ func (c *computer) status() (s status) {
 	c.t.Helper()
 	c.query(&s, "status", "--full")
 	return s
+}
+
+// pending returns the number of acts that are not confirmed yet. Benchmarks ask many nodes often, so it starts no
+// process if the node's socket answers.
+func (c *computer) pending() int {
+	dial := func(ctx context.Context, _, _ string) (net.Conn, error) {
+		return new(net.Dialer).DialContext(ctx, "unix", c.path("data/node.sock"))
+	}
+	client := http.Client{Timeout: maxWait, Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true}}
+	response, err := client.Get("http://coop/v2/status")
+	if err != nil {
+		return c.status().Provisional
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		c.t.Fatalf("%s: the status is %s", c.name, response.Status)
+	}
+	var s status
+	check(c.t, json.NewDecoder(response.Body).Decode(&s))
+	return s.Provisional
 }
 
 func (c *computer) await(what string, done func() bool) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"flag"
 	"fmt"
+	"net/netip"
 	"os/exec"
 	"strings"
 	"sync"
@@ -37,9 +38,6 @@ var situations = []struct {
 	{"idle", "Idle hour, per peer", "60 kB", anyProgram, (*trial).idleHour},
 	{"absent", "Hour with an absent peer", "100 kB", anyProgram, (*trial).absentHour},
 	{"route", "A route returns after 20 s; 60 s; 150 s", "10 s", anyProgram, (*trial).returningRoute},
-	{"pay64", "Connect and pay: 64 kbit/s, 1 s", "30 s, 25 kB", anyProgram, connectAndPay(64000, 0)},
-	{"pay9", "The same: 9.6 kbit/s, 1 s, 10% loss", "90 s", anyProgram, connectAndPay(9600, 0.1)},
-	{"pay32", "The same: 32 kbit/s, 1 s, 20% loss", "120 s", anyProgram, connectAndPay(31000, 0.2)},
 	{"backlog", "Backlog at 9.6 kbit/s", "200 a minute", anyProgram, (*trial).backlog},
 	{"contacts", "Records kept from 10 s at 64 kbit/s", "Always over 50", anyProgram, (*trial).shortContacts},
 	{"addresses", "New addresses, no multicast", "10 s", anyProgram, (*trial).newAddresses},
@@ -99,12 +97,18 @@ const (
 )
 
 // connected leaves both programs running and in sync over a perfect link.
-func (r *trial) connected() *netlab.Link {
-	link := netlab.NewLink(r.ana.Host, nearIP, r.bo.Host, farIP, *lossSeed)
+func (r *trial) connected() *netlab.Link { return r.connectedAt(nearIP, farIP, *lossSeed) }
+
+func (r *trial) connectedAt(anaIP, boIP string, seed uint64) *netlab.Link {
+	link := netlab.NewLink(r.ana.Host, anaIP, r.bo.Host, boIP, seed)
 	for _, c := range []*computer{r.ana, r.bo} {
 		c.Shell("echo 1 > /proc/sys/net/ipv4/tcp_no_metrics_save") // or TCP would expect the link to stay perfect
 	}
-	r.introduce(nearIP)
+	if !netip.MustParseAddr(anaIP).IsPrivate() { // or the nodes would not tell each other their QUIC addresses
+		r.ana.upFlags = []string{"--listen", "0.0.0.0:4001", "--announce", anaIP + ":4001"}
+		r.bo.upFlags = []string{"--listen", "0.0.0.0:4001", "--announce", boIP + ":4001"}
+	}
+	r.introduce(anaIP)
 	return link
 }
 
@@ -159,17 +163,6 @@ func (r *trial) returningRoute() string {
 		time.Sleep(5 * time.Second)
 	}
 	return strings.Join(times, "; ")
-}
-
-func connectAndPay(rate int, loss float64) func(*trial) string {
-	return func(r *trial) string {
-		link := r.acquainted()
-		done, before := r.change(), link.Bytes()
-		link.Up(netlab.Quality{Rate: rate, Delay: time.Second, Loss: loss})
-		r.start(r.ana)
-		r.start(r.bo)
-		return fmt.Sprintf("%s, %.0f kB", timeUntil(done), float64(link.Bytes()-before)/1000)
-	}
 }
 
 // contact starts both programs, cuts the link after a time, and returns the number of items that arrived.

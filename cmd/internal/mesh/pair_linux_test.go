@@ -24,6 +24,11 @@ type coopPair struct{ ana, bo *computer }
 
 func (p coopPair) introduce(anaIP string) {
 	found(p.ana, p.bo)
+	p.meet(anaIP)
+}
+
+// meet starts two members' programs, and has Bo pay Ana.
+func (p coopPair) meet(anaIP string) {
 	p.ana.up()
 	p.bo.up()
 	if anaIP != "" {
@@ -36,7 +41,7 @@ func (coopPair) start(c *computer) { c.up() }
 
 func (p coopPair) change() func() bool {
 	p.bo.do("pay", "Ana", "1")
-	return func() bool { return p.bo.status().Provisional == 0 }
+	return func() bool { return p.bo.pending() == 0 }
 }
 
 func (p coopPair) write(n int) { p.bo.importListings(n) }

@@ -1,12 +1,15 @@
 package mesh
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"sync"
 	"testing"
 
+	"coop/cmd/internal/release"
 	"coop/internal/lab/coopbin"
+	"coop/node/nodetest/machine"
 )
 
 var buildDir string
@@ -33,6 +36,30 @@ func buildProgram(t testing.TB) string {
 	t.Helper()
 	check(t, buildOnce())
 	return filepath.Join(buildDir, "coop")
+}
+
+// measuredProgram returns the program that the flag -program names, or else that of the working tree.
+func measuredProgram(t testing.TB) string {
+	if *otherProgram != "" {
+		return *otherProgram
+	}
+	return buildProgram(t)
+}
+
+// The commits of releases.
+const (
+	release07 = "1453f42"
+	release08 = "97b918f"
+)
+
+func releasedProgram(t testing.TB, commit string) string {
+	t.Helper()
+	program, err := release.Program(commit)
+	if errors.Is(err, release.ErrNoHistory) {
+		machine.Lacks(t, "%v", err)
+	}
+	check(t, err)
+	return program
 }
 
 func check(t testing.TB, err error) {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"coop/internal/lab/netlab"
+	"coop/internal/target"
 	"coop/internal/tier"
 )
 
@@ -25,10 +26,7 @@ type sharedRadio struct {
 
 // newSharedRadio leaves all computers running and connected to each other over a perfect link.
 func newSharedRadio(t testing.TB, each int) *sharedRadio {
-	program := *otherProgram
-	if program == "" {
-		program = buildProgram(t)
-	}
+	program := measuredProgram(t)
 	routers := []*netlab.Host{netlab.NewHost(t), netlab.NewHost(t)}
 	r := &sharedRadio{Link: netlab.NewLink(routers[0], nearIP, routers[1], farIP, *lossSeed)}
 	names := strings.Fields("Ana Bo Chi Dee Eli Flo Gus Hal Ivy Jon Kim Lev Max Noor Otto Pia")
@@ -157,12 +155,7 @@ func (r *sharedRadio) awaitThumbnail(listing string) {
 func BenchmarkTargetSharedRadio(b *testing.B) {
 	for _, each := range []int{4, 1} {
 		b.Run(fmt.Sprint("each=", each), func(b *testing.B) {
-			figure := func(unit string, got, target float64) {
-				b.ReportMetric(got, unit)
-				if got > target {
-					b.Errorf("%s is %.1f, and the target %.0f", unit, got, target)
-				}
-			}
+			figure := func(unit string, got, limit float64) { target.AtMost(b, got, unit, limit) }
 			r := newSharedRadio(b, each)
 			r.restart(packetRadio)
 			figure("connect-kB", r.cost(func() { b.ReportMetric(r.valley[0].payAna(), "connect-s") }), 100)

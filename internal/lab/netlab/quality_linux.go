@@ -10,6 +10,7 @@ type Quality struct {
 	Rate  int           // in bits a second, or 0 for no limit
 	Delay time.Duration // one way
 	Loss  float64       // the share of packets that are lost, from 0 to 1
+	MTU   int           // the size above which a packet is lost without notice, or 0 for no limit
 }
 
 // A sender's queue holds the larger of these. Further packets are dropped.
@@ -33,6 +34,9 @@ type transmitter struct {
 
 // send returns when a packet arrives, or false if it does not. A packet that is lost on the way still takes its time.
 func (t *transmitter) send(q Quality, now time.Time, bytes int) (arrival time.Time, ok bool) {
+	if q.MTU > 0 && bytes > q.MTU {
+		return time.Time{}, false
+	}
 	wait := max(0, t.busyUntil.Sub(now))
 	if wait > max(queueTime, q.timeToSend(queueBytes)) {
 		return time.Time{}, false
