@@ -123,7 +123,7 @@ func (n *Net) connect(ctx context.Context, p peer.ID, plan dialPlan) error {
 	} else if slices.ContainsFunc(all, spare) {
 		plan.wait += answerTimeout
 	}
-	if slices.ContainsFunc(all, isPublicTCP) {
+	if !inBrowser && slices.ContainsFunc(all, isPublicTCP) {
 		plan.wait += scoutTimeout
 	}
 	ctx, cancel := context.WithCancel(network.WithDialPeerTimeout(ctx, connectTimeout))

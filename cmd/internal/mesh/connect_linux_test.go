@@ -29,10 +29,11 @@ var (
 const nearPublicIP, farPublicIP = "11.77.1.1", "11.77.2.1"
 
 const (
-	pairsAtOnce  = 10                     // of each program
-	maxConnect   = 3 * time.Minute        // after which a sample counts as that long
-	samplePoll   = 100 * time.Millisecond // the resolution of its time
-	settleBefore = 3 * time.Second        // for the rest of one sample's traffic, before the next
+	minRoundTrips = 4                      // neither program is done sooner
+	pairsAtOnce   = 10                     // of each program
+	maxConnect    = 3 * time.Minute        // after which a sample counts as that long
+	samplePoll    = 200 * time.Millisecond // the resolution of its time
+	settleBefore  = 3 * time.Second        // for the rest of one sample's traffic, before the next
 )
 
 // A sample is the cost of connecting and making one change.
@@ -78,6 +79,7 @@ func (r *trial) connectAndPay(link *netlab.Link, q netlab.Quality) sample {
 	r.start(r.ana)
 	r.start(r.bo)
 	began := time.Now()
+	time.Sleep(minRoundTrips * 2 * q.Delay) // asking many programs often would slow them down
 	var s sample
 	for !s.complete && time.Since(began) < maxConnect {
 		time.Sleep(samplePoll)
