@@ -106,6 +106,8 @@ type (
 		Record   record.ID `json:"record"`
 		Time     time.Time `json:"time"`
 		Outdated bool      `json:"outdated,omitempty"` // whether the text or the list has changed since
+
+		Since *MinutesChanges `json:"since,omitempty"` // what has changed, while the minutes can still be signed
 	}
 )
 
@@ -230,10 +232,14 @@ func fillMeetingTexts(v *View, out *Meeting, m meeting.Meeting) {
 	}
 	out.Signatures = []MeetingSignature{}
 	for _, s := range m.Signatures {
-		out.Signatures = append(out.Signatures, MeetingSignature{
+		signature := MeetingSignature{
 			By: v.who(s.By), Record: s.Record, Time: time.UnixMilli(v.recordTime(s.Record)).UTC(),
 			Outdated: !s.Agrees(current),
-		})
+		}
+		if signature.Outdated && m.Open() && noText == nil {
+			signature.Since = v.changesSince(s, text, current.Present)
+		}
+		out.Signatures = append(out.Signatures, signature)
 	}
 	describe := func(a meeting.Addendum) MeetingAddendum {
 		signed := time.UnixMilli(v.recordTime(a.Record)).UTC()

@@ -173,16 +173,18 @@ func meetingCancelCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-// confirmMinutes shows what final minutes would leave out. If the meeting cannot be read, signing gives the reason.
+// confirmMinutes shows what has changed since an earlier signature, and what final minutes would leave out. If the
+// meeting cannot be read, signing gives the reason.
 func (f *finalStep) confirmMinutes(ctx context.Context, id string) error {
 	m, err := cli.CallRoute(f.Terminal, ctx, api.MeetingR, api.IDQ{ID: id})
 	if err != nil {
 		return nil
 	}
+	changed := noteChangesSinceSigning(f.Terminal, m)
 	lapses := f.asks() && f.previewLapses(m) // otherwise the node's warnings say so
 	if warnOfWaitingCounts(f.Terminal, m) {
 		return f.confirm(cli.Msg("Final minutes leave out that count. Sign anyway?"))
-	} else if lapses {
+	} else if lapses || changed {
 		return f.confirm(cli.Msg("Sign anyway?"))
 	}
 	return nil

@@ -2,11 +2,11 @@ package market
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
 	"coop/ui/api"
 )
 
@@ -54,9 +54,9 @@ func printVersion(t *cli.Terminal, a api.TextA, words, since bool) {
 	case since:
 		for _, c := range a.Changes {
 			if c.Field != "text" {
-				t.PrintFields(c.Field, formatChange(c))
+				t.PrintFields(c.Field, shared.FormatChange(c))
 			} else {
-				fmt.Fprintln(t.Out, cli.Line(formatChange(c)))
+				fmt.Fprintln(t.Out, cli.Line(shared.FormatChange(c)))
 			}
 		}
 	default:
@@ -81,7 +81,7 @@ func printHistory(t *cli.Terminal, edits []api.Revision) {
 			switch {
 			case t.Quiet && i > 0:
 			case t.TTY && !t.Quiet:
-				t.PrintFields(c.Field, formatChange(c))
+				t.PrintFields(c.Field, shared.FormatChange(c))
 			default:
 				rows = append(rows,
 					[]string{id, when, who, cli.Line(e.Device), c.Field, cli.Line(c.Was), cli.Line(c.Is)})
@@ -91,13 +91,4 @@ func printHistory(t *cli.Terminal, edits []api.Revision) {
 	if rows != nil {
 		t.PrintTable(nil, rows)
 	}
-}
-
-// formatChange formats a change as "old → new", with the surrounding text if there is any.
-func formatChange(c api.Change) string {
-	text := strings.TrimSpace(c.Was + " → " + c.Is)
-	if c.Before+c.After == "" {
-		return text
-	}
-	return c.Before + "[" + text + "]" + c.After
 }

@@ -1,0 +1,33 @@
+package api
+
+import (
+	"slices"
+
+	"coop/crdt/document"
+	"coop/crdt/meeting"
+	"coop/crdt/record"
+)
+
+// MinutesChanges says how a meeting's minutes differ from those that an officer has signed.
+type MinutesChanges struct {
+	Text    []Change `json:"text"`
+	Added   []Who    `json:"added"`   // to the list of those present
+	Removed []Who    `json:"removed"` // from that list
+}
+
+// changesSince compares what s has signed with a text and a list. It returns nil if the signed text cannot be read.
+func (v *View) changesSince(s meeting.Signature, text string, present []record.ID) *MinutesChanges {
+	signed, err := v.MeetingText(s.Doc, s.Version)
+	if err != nil {
+		return nil
+	}
+	onlyIn := func(list, other []record.ID) []Who {
+		isInOther := func(id record.ID) bool { return slices.Contains(other, id) }
+		return append([]Who{}, v.whos(slices.DeleteFunc(slices.Clone(list), isInOther))...)
+	}
+	return &MinutesChanges{
+		Text:    describeChanges(document.Between(signed, text)),
+		Added:   onlyIn(present, s.Present),
+		Removed: onlyIn(s.Present, present),
+	}
+}
