@@ -13,11 +13,15 @@ type draftPage struct {
 	Writing  writing
 	Thread   *threadView
 	LastVote *round       // the latest vote on this text, if any
+	Replaced *round       // the vote whose text has taken the place of this one, if any
 	Meeting  *api.Meeting // the meeting whose minutes it is, if any
 }
 
-// AwaitsVote reports whether the next step is to put the draft to a vote: it has had none, or the last one failed.
-func (d draftPage) AwaitsVote() bool { return d.LastVote == nil || d.LastVote.Failed() }
+// AwaitsVote reports whether the next step is to put the draft to a vote: it has had none, or the last one failed and
+// no other text has replaced it.
+func (d draftPage) AwaitsVote() bool {
+	return d.LastVote == nil || (d.LastVote.Failed() && d.Replaced == nil)
+}
 
 func showDraft(v *api.View, r *kit.Visit) (kit.Page, error) {
 	now, err := api.DraftR.Answer(v, api.IDQ{ID: r.PathValue("id")})
@@ -29,12 +33,8 @@ func showDraft(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if v.State.People.Has(member.Discussions) {
 		d.Thread.Field = "comment"
 	}
-	for _, vote := range d.Thread.Rounds {
-		keepsOpen := d.LastVote != nil && d.LastVote.IsOpen() && !vote.IsOpen()
-		if vote.uses(now.ID) && !keepsOpen {
-			d.LastVote = vote
-		}
-	}
+	d.LastVote = d.Thread.lastVoteOn(now.ID)
+	d.Replaced = d.Thread.replacement(now.ID)
 	if id, ok := v.State.Meetings.Drafts.Get(now.ID); ok {
 		m, _ := api.MeetingR.Answer(v, api.IDQ{ID: id.String()}) // it exists
 		d.Meeting = &m

@@ -1,12 +1,10 @@
 package decide
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
-	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/internal/thread"
 	"coop/node/desk"
@@ -18,7 +16,7 @@ import (
 // [thread] for what belongs to it.
 type threadView struct {
 	Here    record.ID     // the item that the page shows
-	Entries []threadEntry // in causal order
+	Entries []threadEntry // see [sortByTime]
 	Rounds  []*round      // the votes among the entries
 	More    bool          // whether drafts or votes are left out
 	Field   string        // the name of the field for a new comment, or "" if the page takes none
@@ -34,7 +32,7 @@ type threadEntry struct {
 	Amendment *amendmentEntry
 	Rewrite   *rewrite
 
-	record record.ID // the record that gives it its place
+	at moment
 }
 
 // startEntry is the opening of a discussion.
@@ -77,7 +75,7 @@ func newThreadView(v *api.View, here record.ID) *threadView {
 		}
 	}
 	t.addRewrites(v)
-	slices.SortStableFunc(t.Entries, func(a, b threadEntry) int { return causalOrder(v, a.record, b.record) })
+	sortByTime(v, t.Entries, func(e threadEntry) moment { return e.at })
 	return t
 }
 
@@ -100,7 +98,7 @@ func (t *threadView) addComments(v *api.View, found thread.Thread) map[record.ID
 	comments := slices.DeleteFunc(v.CommentsOn(subjects...), func(c api.Comment) bool { return omitted[c.ID] })
 	comments = slices.DeleteFunc(comments, func(c api.Comment) bool { return t.addStart(v, c) })
 	for _, c := range shared.GroupComments(comments) {
-		t.Entries = append(t.Entries, threadEntry{Comment: &c, record: c.ID})
+		t.Entries = append(t.Entries, threadEntry{Comment: &c, at: momentOf(v, c.ID)})
 	}
 	return links
 }
@@ -115,7 +113,7 @@ func (t *threadView) addStart(v *api.View, c api.Comment) bool {
 	if text := strings.TrimSpace(strings.TrimPrefix(c.Text, start.Title)); !t.beganWith(v, text) {
 		start.Words = text
 	}
-	t.Entries = append(t.Entries, threadEntry{Start: start, record: c.ID})
+	t.Entries = append(t.Entries, threadEntry{Start: start, at: momentOf(v, c.ID)})
 	return true
 }
 
@@ -137,8 +135,8 @@ func (t *threadView) addDraft(v *api.View, id record.ID, link *api.Comment) {
 	if err != nil {
 		return
 	}
-	entry := &draftEntry{Draft: draft, Time: time.UnixMilli(headerOf(v, id).Time), Link: link}
-	t.Entries = append(t.Entries, threadEntry{Draft: entry, record: id})
+	at := momentOf(v, id)
+	t.Entries = append(t.Entries, threadEntry{Draft: &draftEntry{Draft: draft, Time: at.time, Link: link}, at: at})
 }
 
 // Open returns the votes that have not ended.
@@ -177,22 +175,39 @@ func (t *threadView) Own() *round {
 // UnproposedDraft returns the last draft that no vote uses, or nil.
 func (t *threadView) UnproposedDraft() *draftEntry {
 	for _, e := range slices.Backward(t.Entries) {
-		if e.Draft != nil && e.Draft.Proposal == nil {
+		if e.Draft != nil && e.Draft.Proposal == nil && t.replacement(e.Draft.ID) == nil {
 			return e.Draft
 		}
 	}
 	return nil
 }
 
-// headerOf returns the header of a record, or zero if this node does not hold it.
-func headerOf(v *api.View, id record.ID) history.Vertex {
-	if ref, held := v.Coop.History().Find(id); held {
-		return v.Coop.History().At(ref)
+// lastVoteOn returns the latest vote that uses a draft, or nil. An open one goes before those that have ended.
+func (t *threadView) lastVoteOn(draft record.ID) (last *round) {
+	for _, vote := range t.Rounds {
+		keepsOpen := last != nil && last.IsOpen() && !vote.IsOpen()
+		if vote.uses(draft) && !keepsOpen {
+			last = vote
+		}
 	}
-	return history.Vertex{}
+	return last
 }
 
-// causalOrder orders records so that each follows those that its author had seen. All nodes agree on it.
-func causalOrder(v *api.View, a, b record.ID) int {
-	return cmp.Or(cmp.Compare(headerOf(v, a).Depth, headerOf(v, b).Depth), a.Compare(b))
+// replacement returns the vote whose text has taken the place of a draft, or nil. That happens when a vote on the
+// draft is amended, or fails and is followed by a motion with another text.
+func (t *threadView) replacement(draft record.ID) *round {
+	own := t.lastVoteOn(draft)
+	if own == nil {
+		return nil
+	}
+	current := own
+	for _, later := range t.Rounds[own.Number:] {
+		if current.Failed() && later.TextID != nil && later.poll.Type.Motion() {
+			current = later
+		}
+	}
+	if current.stored.Doc == draft {
+		return nil
+	}
+	return current
 }

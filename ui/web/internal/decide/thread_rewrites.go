@@ -60,8 +60,9 @@ func (t *threadView) addRewrite(v *api.View, r *round, text string, version []re
 			continue
 		}
 		edit := h.At(ref)
-		entry.record = edit.ID
-		out.Time = time.UnixMilli(edit.Time)
+		if at := momentOf(v, edit.ID); editors == nil || !happenedBefore(v, at, entry.at) {
+			entry.at = at
+		}
 		if editor, _ := v.State.People.Person(edit.Owner); !slices.Contains(editors, editor.ID) {
 			editors = append(editors, editor.ID)
 		}
@@ -69,8 +70,9 @@ func (t *threadView) addRewrite(v *api.View, r *round, text string, version []re
 	if editors == nil { // the later vote is on an older version
 		return
 	}
-	if causalOrder(v, entry.record, r.poll.Began) < 0 { // the editor had not seen the vote
-		entry.record = r.poll.Began
+	out.Time = entry.at.time
+	if happenedBefore(v, entry.at, r.start()) { // the editor had not seen the vote, whose text lacks the edit
+		entry.at = r.start()
 	}
 	out.By = v.People(editors)
 	all := shared.CompareTexts(r.Text, text)

@@ -44,14 +44,14 @@ type amendmentEntry struct {
 	Anchor   bool // whether links to the amendments of the page's vote lead here
 }
 
-// loadRounds returns the votes of a thread in causal order.
+// loadRounds returns the votes of a thread in the order of their start.
 func loadRounds(v *api.View, found thread.Thread) (rounds []*round) {
 	for _, item := range found.Items {
 		if item.Kind == thread.Vote {
 			rounds = append(rounds, newRound(v, item.ID))
 		}
 	}
-	slices.SortFunc(rounds, func(a, b *round) int { return causalOrder(v, a.poll.Began, b.poll.Began) })
+	sortByTime(v, rounds, (*round).start)
 	for i, r := range rounds {
 		r.Number = i + 1
 		r.Only = len(rounds) == 1
@@ -93,13 +93,13 @@ func findObjections(v *api.View, p proposal.Proposal, poll proposal.Poll) (all [
 			changed = true
 		}
 	}
-	slices.SortFunc(all, func(a, b objection) int { return causalOrder(v, a.ID, b.ID) })
+	sortByTime(v, all, func(o objection) moment { return momentOf(v, o.ID) })
 	return all
 }
 
 // addRound adds a vote and its amendments.
 func (t *threadView) addRound(v *api.View, r *round) {
-	t.Entries = append(t.Entries, threadEntry{Round: r, record: r.poll.Began})
+	t.Entries = append(t.Entries, threadEntry{Round: r, at: r.start()})
 	if r.Poll == nil {
 		return
 	}
@@ -109,11 +109,21 @@ func (t *threadView) addRound(v *api.View, r *round) {
 		if anchor == nil || a.MayRule {
 			anchor = entry
 		}
-		t.Entries = append(t.Entries, threadEntry{Amendment: entry, record: a.ID})
+		t.Entries = append(t.Entries, threadEntry{Amendment: entry, at: momentOf(v, a.ID)})
 	}
 	if anchor != nil {
 		anchor.Anchor = r.ID == t.Here
 	}
+}
+
+func (r *round) start() moment { return moment{record: r.poll.Began, time: r.Opened} }
+
+// TextPath returns the page with the vote's text: its draft if that can be edited for another vote, or else its own.
+func (r *round) TextPath() string {
+	if r.Failed() && r.TextID != nil && r.TextUnread == nil {
+		return "/drafts/" + r.TextID.String()
+	}
+	return "/decisions/" + r.ID.String()
 }
 
 // IsOpen reports whether the vote still takes ballots.

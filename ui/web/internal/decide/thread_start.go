@@ -16,6 +16,7 @@ type threadStart struct {
 	Carried    bool            // whether the form starts with that discussion's text
 	Earlier    *round          // the vote that is repeated, or nil
 	Open       []*round        // the thread's votes that have not ended
+	Replaced   *round          // the vote whose text has taken the place of the chosen draft, or nil
 }
 
 // continuedItem returns the ID of the discussion or the vote that the address of a form names, or "".
@@ -50,7 +51,11 @@ func (p *proposePage) fillThread(v *api.View) error {
 	if from == (record.ID{}) {
 		return nil
 	}
-	for _, r := range loadRounds(v, findThread(v, from)) {
+	t := threadView{Rounds: loadRounds(v, findThread(v, from))}
+	if from == p.Draft.ID {
+		p.From.Replaced = t.replacement(from)
+	}
+	for _, r := range t.Rounds {
 		if r.IsOpen() {
 			p.From.Open = append(p.From.Open, r)
 		}

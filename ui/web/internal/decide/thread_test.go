@@ -334,3 +334,54 @@ func TestProposalsAndNoticesSayWhomTheyReached(t *testing.T) {
 	proceed(a, t, notice+"/edit", a.Get(notice+"/edit"), "", "day", "2031-04-08")
 	webtest.CheckPageTexts(t, a, notice, "Moved from", "Your notice: Not delivered yet")
 }
+
+func TestThreadHasOneCurrentText(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	ana, bo := c.people[0], c.people[1]
+	first := ana.Does(wish.DraftProposal{Title: "Guest room", Text: "It costs 20 euros."}).String()
+	vote := "/decisions/" + ana.Does(wish.OpenProposal{Draft: first}).String()
+	c.sync()
+	amendment := webtest.PagePath(bo.Post(vote+"/amend", "do", "amend", "text", "It costs 5 euros."))
+	c.sync()
+	proceed(ana, t, amendment, ana.Get(amendment), "accept")
+	wantReplacedBy := func(draft, current string) {
+		t.Helper()
+		page := ana.Get("/drafts/" + draft)
+		webtest.WantNoText(t, page, "Draft for the next vote", "Put it to a vote", "Already proposed")
+		if !strings.Contains(page, `href="`+current+`">Go to the current text`) {
+			t.Errorf("the page does not lead to %s:\n%s", current, webtest.MainText(page))
+		}
+	}
+	wantReplacedBy(first, vote)
+
+	c.closeAfter(30 * 24 * time.Hour)
+	amended := nodetest.Ask(ana.House, func(d *desk.Desk) string {
+		draft, _ := desk.FindText(d.State, path.Base(vote))
+		return draft.ID.String()
+	})
+	wantReplacedBy(first, "/drafts/"+amended)
+	webtest.CheckPageTexts(t, ana, "/drafts/"+amended, "Draft for the next vote", "It costs 5 euros.")
+
+	// The first wording can still be proposed, and is then the current one.
+	form := "/decisions/new?draft=" + first
+	webtest.WantText(t, proceed(ana, t, form, ana.Get(form), "look"), "This wording was later amended or replaced.")
+	wantReplacedBy(amended, startVote(t, ana, form))
+}
+
+func TestThreadIsInOrderOfTime(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	talk := ana.Does(wish.StartDiscussion{Title: "Shed"}).String()
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	for _, text := range []string{"Monday", "Tuesday", "Wednesday"} {
+		ana.Does(wish.Comment{About: talk, Text: text})
+	}
+	bo.Sleep(2 * time.Minute) // his clock stays ahead
+	bo.Does(wish.Comment{About: talk, Text: "Written offline"})
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	ana.Does(wish.Comment{About: talk, Text: "An answer to Bo"})
+	wantInOrder(t, webtest.OpenAsMember(t, ana), "/discussions/"+talk,
+		"Monday", "Tuesday", "Wednesday", "Written offline", "An answer to Bo")
+}
