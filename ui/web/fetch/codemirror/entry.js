@@ -3,4 +3,4 @@ export {ChangeSet, EditorState, StateEffect, StateField, Text, Transaction} from
 export {
   Decoration, EditorView, ViewPlugin, WidgetType, highlightSpecialChars, keymap, placeholder,
 } from '@codemirror/view'
-export {history, historyKeymap, standardKeymap} from '@codemirror/commands'
+export {history, historyKeymap, invertedEffects, standardKeymap} from '@codemirror/commands'

@@ -69,6 +69,22 @@ func (p meetingPage) Signed(who *api.Who) bool {
 	})
 }
 
+// minutesChanges is what an officer has yet to sign.
+type minutesChanges struct {
+	api.MinutesChanges
+	Excerpts []shared.Excerpt
+}
+
+// SinceSigned returns what has changed since someone signed, or nil if their signature is current or missing.
+func (p meetingPage) SinceSigned(who *api.Who) *minutesChanges {
+	for _, s := range p.Signatures {
+		if s.By.ID == who.ID && s.Since != nil {
+			return &minutesChanges{MinutesChanges: *s.Since, Excerpts: shared.ExcerptsOf(s.Since.Text, p.Text)}
+		}
+	}
+	return nil
+}
+
 // Base returns the version of the minutes that the page shows.
 func (p meetingPage) Base() string { return kit.FormatVersion(p.Version) }
 

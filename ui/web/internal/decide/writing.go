@@ -29,6 +29,7 @@ type writing struct {
 	Typed     string           // the text in the plain form
 	Base      string           // the version that Typed edits
 	Meanwhile []shared.Excerpt // concurrent edits that were merged when the plain form was saved
+	Later     []shared.Excerpt // the edits that signed minutes lack
 }
 
 // newWriting prepares the text of a draft for reading, or for editing if the address has the parameter "edit". The
@@ -63,6 +64,7 @@ func newWriting(v *api.View, r *kit.Visit, draft api.Draft) (writing, error) {
 		w.Mode = modeSigned
 		w.Text = meeting.Text
 		w.Apart = nil
+		w.Later = shared.CompareTexts(meeting.Text, draft.Text)
 	}
 	return w, err
 }

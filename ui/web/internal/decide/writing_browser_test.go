@@ -204,8 +204,12 @@ func TestPasteStaysLocalUntilItIsKept(t *testing.T) {
 	ana.Do(chromedp.KeyEvent(" now"))
 	wantUnsent("The code is 4711 now.")
 	checkEditor(t, ana, "writing-paste")
+	asked := ana.AcceptLeaving()
 	ana.Do(webtest.Navigate(ana.BaseURL + "/drafts/" + draft + "?edit"))
 	wantUnsent("The code is 4711 now.")
+	if asked.Load() != 1 {
+		t.Error("the page was reloaded without a question")
+	}
 	ana.Do(webtest.Activate("#editor-remove"))
 	ana.AwaitText("The code is secret now.")
 	ana.Do(undo)

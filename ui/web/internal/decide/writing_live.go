@@ -47,6 +47,7 @@ type editorAnswer struct {
 	Refusal *api.Said     `json:"refusal,omitempty"` // why the request had no effect
 	Writer  string        `json:"writer,omitempty"`
 	Update  *editorUpdate `json:"update,omitempty"`
+	Applied int           `json:"applied,omitempty"` // the client's last push that the node has
 }
 
 // editorUpdate is an update with its messages in the page's language.
@@ -101,6 +102,8 @@ func runEditorAction(v *kit.Visit) (answer editorAnswer, err error) {
 		err = hub.Choose(v.Context(), q.Writer, q.Choice)
 	case "flush":
 		err = flushDraft(v, q.Doc)
+	case "applied":
+		answer.Applied, err = findAppliedPush(v, q)
 	case "close":
 		hub.Close(q.Writer)
 	case "unlock":
@@ -131,6 +134,14 @@ func openEditor(v *kit.Visit, q editorRequest) (editorAnswer, error) {
 	}
 	writer, first, err := v.Backend.Node.Writing.Open(v.Context(), id, q.Client, q.Kept)
 	return editorAnswer{Writer: writer, Update: localizeUpdate(v, first)}, err
+}
+
+func findAppliedPush(v *kit.Visit, q editorRequest) (int, error) {
+	id, err := findDraft(v, q.Doc)
+	if err != nil {
+		return 0, err
+	}
+	return v.Backend.Node.Writing.Applied(v.Context(), id, q.Client)
 }
 
 // flushDraft signs the typing in a draft for someone who leaves its editor. Unless a clash is left, readers then see

@@ -182,6 +182,8 @@ type versionPage struct {
 	Base      string    // the current version, as the value of a form field
 	Latest    bool      // whether this is the current version
 	Meanwhile []Excerpt // concurrent edits that were kept when this version was restored
+
+	Choices []wordingChoice // for the conflicts in its text
 }
 
 // ShowVersion shows a listing or a draft as it was after one edit.
@@ -208,9 +210,16 @@ func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.By = by.Signed
 	d.Text = was.Text
 	d.Said = was.Fields
+	if d.Choices, err = findWordingChoices(v, d.ID, was.Version); err != nil {
+		return out, err
+	}
 	d.Base, d.Latest = kit.FormatVersion(now.Version), slices.Equal(now.Version, was.Version)
 	if r.PostForm != nil && r.Err == nil {
-		d.Meanwhile = CompareTexts(was.Text, now.Text)
+		restored, err := postedRestoredText(v, r, d.ID)
+		if err != nil {
+			return out, err
+		}
+		d.Meanwhile = CompareTexts(restored, now.Text)
 	}
 	other := now
 	if with != "" {
@@ -238,16 +247,29 @@ func RestoreVersion(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	keep, err := postedWordings(v)
+	if err != nil {
+		return "", err
+	}
 	if isListingPath(v) {
-		_, err := v.Do(wish.EditListing{ID: id, Restore: edit, Base: base})
+		_, err := v.Do(wish.EditListing{ID: id, Restore: edit, Keep: keep, Base: base})
 		return "/offers/" + id, kit.IgnoreUnchanged(err)
 	}
-	_, err = v.Do(wish.EditText{Draft: id, Restore: edit, Base: base})
+	_, err = v.Do(wish.EditText{Draft: id, Restore: edit, Keep: keep, Base: base})
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}
-	now, err := kit.Ask(v, api.TextR, api.TextQ{ID: id, Since: edit})
-	if err == nil && len(now.Changes) > 0 {
+	hasOtherEdits := false
+	err = v.ReadView(func(view *api.View) error {
+		now, err := api.DraftR.Answer(view, api.IDQ{ID: id})
+		if err != nil {
+			return err
+		}
+		restored, err := postedRestoredText(view, v, now.ID)
+		hasOtherEdits = restored != now.Text
+		return err
+	})
+	if err == nil && hasOtherEdits {
 		return kit.ShowAgain, nil
 	}
 	return "/drafts/" + id, err

@@ -3,9 +3,11 @@ package webtest
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/browse"
@@ -30,6 +32,23 @@ func OpenEditor(t testing.TB, browser context.Context, h *nodetest.House, draft 
 	e.Do(Navigate(e.BaseURL+e.Server.Ticket()), Navigate(e.BaseURL+"/drafts/"+draft+"?edit"))
 	e.AwaitTrue(browse.EditorSaved)
 	return e
+}
+
+// AcceptLeaving answers yes whenever the browser asks whether to leave the page, and returns how often it has asked.
+func (e Editor) AcceptLeaving() *atomic.Int32 {
+	asked := new(atomic.Int32)
+	chromedp.Listen(e.Ctx, func(event any) {
+		if _, opens := event.(*page.EventJavascriptDialogOpening); opens {
+			asked.Add(1)
+			go chromedp.Do(e.Ctx, chromedp.Func(acceptDialog)) // if it fails, the page stays and the test notices
+		}
+	})
+	return asked
+}
+
+func acceptDialog(ctx context.Context, _ *chromedp.Target) error {
+	_, err := chromedp.Call(ctx, page.HandleJavaScriptDialog, page.HandleJavaScriptDialogParams{Accept: true})
+	return err
 }
 
 // Do performs steps in the tab.

@@ -6,6 +6,13 @@ let sequenceStart = -sequenceTimeout
 
 const visible = element => element.checkVisibility?.() ?? element.offsetParent !== null
 
+// A page can stop a link, as the editor does while typing is not saved.
+const go = href => {
+  const link = document.body.appendChild(Object.assign(document.createElement('a'), {href}))
+  link.click()
+  link.remove()
+}
+
 const step = by => {
   const items = [...document.querySelectorAll('main :is(li h2, li h3, li, .rows li > div, td) > a, main li .name')]
     .filter(link => visible(link) && !link.closest('nav'))
@@ -16,9 +23,9 @@ const step = by => {
 const keys = {
   '/': () => {
     const field = [...document.querySelectorAll('main input[type=search], #q')].find(visible)
-    field ? field.focus() : location.assign('/find')
+    field ? field.focus() : go('/find')
   },
-  '?': () => location.assign('/settings#keys'),
+  '?': () => go('/settings#keys'),
   g: event => { sequenceStart = event.timeStamp },
   j: () => step(1),
   k: () => step(-1),
@@ -30,7 +37,7 @@ addEventListener('keydown', event => {
     event.composedPath()[0].closest?.('input, textarea, select, [contenteditable]')) return
   const place = event.timeStamp - sequenceStart < sequenceTimeout && places[event.key]
   sequenceStart = -sequenceTimeout
-  if (place) location.assign(place)
+  if (place) go(place)
   else if (keys[event.key]) keys[event.key](event)
   else return
   event.preventDefault()

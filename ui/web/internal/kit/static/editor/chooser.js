@@ -1,5 +1,6 @@
 // @ts-check
-// Offers the wordings of the clash in which the caret is. It follows the editor in the page, so Tab reaches it.
+// Offers the wordings of the clash at the caret, or in the selection. It follows the editor in the page, so Tab
+// reaches it.
 import {EditorView} from '../codemirror.min.js'
 import {clashesIn} from './others.js'
 import {listNames, part, say} from './page.js'
@@ -17,8 +18,8 @@ let shownWordings = ''
 
 /** @param {EditorView} view */
 function clashAtCaret({state}) {
-  const {head} = state.selection.main
-  return clashesIn(state).find(({from, to}) => from <= head && head <= to)
+  const selected = state.selection.main
+  return clashesIn(state).find(({from, to}) => from <= selected.to && selected.from <= to)
 }
 
 /**

@@ -5,6 +5,8 @@ import {
 } from '../codemirror.min.js'
 import {goToNextClash, refreshChooser} from './chooser.js'
 import {refreshFoot} from './foot.js'
+import {guardWords, refuses} from './guard.js'
+import {guardLeaving, maxSaveWait} from './leaving.js'
 import {Link, post} from './link.js'
 import {drawUpdate, drawWritten, hidePeople, showOthers} from './others.js'
 import {part, say, setText} from './page.js'
@@ -17,10 +19,9 @@ import {theme} from './theme.js'
  * @import {Arrival, Typing, Update} from './typing.js'
  */
 
-const maxSaveWait = 10_000 // milliseconds for which leaving the page waits
-
 const {doc = '', me} = part('text').dataset
 const remote = [Transaction.remote.of(true), Transaction.addToHistory.of(false)]
+const ended = new AbortController()
 
 /** @type {Link} */
 let link
@@ -55,7 +56,7 @@ function createView(typing) {
   const created = new EditorView({
     root, parent: root, doc: typing.text,
     extensions: [
-      theme, showOthers, holdPastes, history(), placeholder(say('placeholder')),
+      theme, showOthers, holdPastes, guardWords, history(), placeholder(say('placeholder')),
       keymap.of([{key: 'Enter', run: breakLine, shift: breakLine}, ...standardKeymap, ...historyKeymap]),
       EditorState.lineSeparator.of('\n'),
       // Restored typing cannot be added to before the node has said how much of it is signed.
@@ -66,6 +67,7 @@ function createView(typing) {
         'aria-label': say('label'), spellcheck: 'true', autocorrect: 'on', autocapitalize: 'sentences', dir: 'auto',
       }),
       EditorView.updateListener.of(update => {
+        if (ended.signal.aborted) return
         const own = update.transactions.filter(tr => !tr.annotation(Transaction.remote))
         const isKey = own.length > 0 && own.every(tr => tr.isUserEvent('input.type'))
         if (isKey && !document.hidden) link.typed()
@@ -74,7 +76,9 @@ function createView(typing) {
       }),
     ],
     dispatchTransactions(transactions, view) {
-      for (const tr of transactions) if (tr.docChanged && !tr.annotation(Transaction.remote)) typing.type(tr.changes)
+      const own = transactions.filter(tr => tr.docChanged && !tr.annotation(Transaction.remote))
+      if (own.some(tr => refuses(view, tr))) return
+      for (const tr of own) typing.type(tr.changes)
       view.update(transactions)
     },
   })
@@ -83,9 +87,37 @@ function createView(typing) {
   return created
 }
 
+/**
+ * Returns how far the caret is from the top of the window, or nothing unless the user can see it there.
+ * @param {EditorView} view
+ */
+function findCaretTop(view) {
+  const top = view.coordsAtPos(view.state.selection.main.head)?.top
+  return top !== undefined && top >= 0 && top < innerHeight ? top : undefined
+}
+
+/**
+ * Scrolls the page so that the caret stays where it was, although lines have come or gone above it.
+ * @param {EditorView} view
+ * @param {number} top
+ */
+function keepCaretAt(view, top) {
+  const {head} = view.state.selection.main
+  const now = view.coordsAtPos(head)?.top
+  if (now === undefined) view.dispatch({effects: EditorView.scrollIntoView(head, {y: 'center'}), annotations: remote})
+  else if (Math.abs(now - top) >= 1) scrollBy({top: now - top, behavior: 'instant'})
+}
+
+/** Whether the latest update had words that others are typing. */
+let showsPreviews = false
+
 /** @param {Arrival[]} arrivals @param {Update} update */
 function receive(arrivals, update) {
   if (!link.typing) return
+  const hasPreviews = !!update.people?.some(({words}) => words?.length)
+  const movesText = arrivals.length > 0 || hasPreviews || showsPreviews
+  const caretTop = movesText && view?.hasFocus ? findCaretTop(view) : undefined
+  showsPreviews = hasPreviews
   if (view) {
     for (const {changes, written} of arrivals) {
       view.dispatch({changes, effects: drawWritten(written.filter(({by}) => by.id !== me), view), annotations: remote})
@@ -93,13 +125,14 @@ function receive(arrivals, update) {
   }
   view ??= createView(link.typing)
   view.dispatch({effects: drawUpdate(update, link.typing), annotations: remote})
+  if (caretTop !== undefined) keepCaretAt(view, caretTop)
 }
 
 function refresh() {
   refreshFoot(link)
   if (!view) return
   refreshChooser(view, link)
-  if (link.lost) view.dispatch({effects: hidePeople(), annotations: remote})
+  if (!link.connected) view.dispatch({effects: hidePeople(), annotations: remote})
 }
 
 /**
@@ -116,20 +149,13 @@ function saveLeftover(slot) {
   leftover.start()
 }
 
-/**
- * Saves before a link is followed, so that the next page has the whole text. Done stays if something is in the way.
- * @param {MouseEvent} event
- */
-async function saveBeforeLeaving(event) {
-  const target = /** @type {Element} */ (event.target).closest('a')
-  const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || target?.origin !== location.origin
-  if (!target || opensElsewhere || target.hash) return
-  if (target !== part('done') && link.typing?.isSaved) return
-  event.preventDefault()
-  const saved = await link.save(maxSaveWait)
-  const explained = part('notes').offsetHeight > 0 || link.lost
-  if (!saved && explained && target === part('done')) part('notes').focus()
-  else location.assign(target.href)
+/** Closes the editor for minutes that were signed meanwhile, and shows the typing that they lack. */
+function closeIfSigned() {
+  if (ended.signal.aborted || !document.querySelector('#writing-text .signed')) return
+  ended.abort()
+  link.catchUp()
+  link.stop()
+  import('./leftovers.js')
 }
 
 /** @param {SubmitEvent} event */
@@ -169,8 +195,11 @@ async function start() {
   part('unlock').addEventListener('submit', unlock)
   part('chooser').addEventListener('keydown', event => { if (event.key === 'Escape') view?.focus() })
   document.getElementById('say')?.removeAttribute('action') // so that posting a comment returns to the editor
-  addEventListener('click', saveBeforeLeaving)
-  addEventListener('beforeunload', event => { if (!link.stored) event.preventDefault() })
+  guardLeaving(link, ended.signal)
+  new MutationObserver(closeIfSigned).observe(/** @type {Element} */ (part('live').parentElement), {
+    childList: true, subtree: true,
+  })
+  closeIfSigned()
   document.addEventListener('visibilitychange', () => link.catchUp())
   addEventListener('pagehide', () => {
     link.catchUp()
@@ -178,6 +207,7 @@ async function start() {
   })
   // A browser allows six connections to one server, so a hidden tab gives its stream back.
   document.addEventListener('visibilitychange', async () => {
+    if (ended.signal.aborted) return
     if (!document.hidden) return link.start()
     if (!link.typing?.isSaved) await link.save(maxSaveWait)
     if (document.hidden) link.stop()

@@ -21,8 +21,7 @@ const problemOf = link => link.refusal ?? link.update?.problem
 function findStatus(link) {
   const {typing, update} = link
   if (typing && !typing.isSaved) {
-    const stuck = link.lost || problemOf(link) || link.screen.pastes().length
-    if (!stuck) return 'saving'
+    if (!link.isStuck && !update?.problem) return 'saving'
     return link.stored ? 'kept' : 'unkept'
   }
   if (!update || link.lost) return 'connecting'
@@ -76,6 +75,7 @@ export function refreshFoot(link) {
   part('unlock').hidden = problem?.code !== 'keys/locked'
   part('unsynced').hidden = problem?.code !== 'teller/unsynced'
   part('paste').hidden = !link.screen.pastes().length
+  if (link.typing?.isSaved) part('leaving').hidden = true
 
   const here = link.connected ? link.update?.people ?? [] : []
   showFaces([...new Map(here.map(({person}) => [person.id, person])).values()])

@@ -1,6 +1,9 @@
 // @ts-check
 // Connects a tab's typing with the node: pushes go by POST, and updates come as server-sent events. Whatever goes wrong
 // with either, the link opens the document again with what the tab has kept.
+//
+// It does the same if someone changes a line in which typing has to wait, as behind a paste. The tab then stays on its
+// version, without a connection, until it can hand that typing in. The node signs it on that version.
 import {Typing} from './typing.js'
 
 /**
@@ -20,7 +23,7 @@ const minPushGap = 30 // milliseconds
 const maxSilence = 40_000 // milliseconds; a running node sends an event at least every 15 seconds
 
 /** The refusals that are about what a push contains. */
-const tooLong = ['writing/full', 'writing/paste-too-long']
+const tooLong = ['writing/full', 'writing/paste-too-long', 'writing/too-many-changes']
 
 /** @param {number} milliseconds */
 const sleep = milliseconds => new Promise(done => setTimeout(done, milliseconds))
@@ -29,7 +32,7 @@ const sleep = milliseconds => new Promise(done => setTimeout(done, milliseconds)
  * Posts to the node, and throws if the outcome is unknown.
  * @param {string} action
  * @param {object} body
- * @returns {Promise<{refusal?: Said, writer?: string, update?: Update}>}
+ * @returns {Promise<{refusal?: Said, writer?: string, update?: Update, applied?: number}>}
  */
 export async function post(action, body) {
   const response = await fetch('/writing/' + action, {
@@ -58,6 +61,8 @@ export class Link {
   #opening = false
   #pushing = false
   #awaitsPaint = false
+  #isBehind = false // whether an update was put off, so that the typing must be handed in by opening
+  #signedEarly = 0 // the latest push that was signed because a paste waits
   #staleRev = -1
   #sentCaret = -1
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -73,6 +78,9 @@ export class Link {
   }
 
   get connected() { return !!this.#connection }
+
+  /** Whether typing has to wait for the user or the node. */
+  get isStuck() { return this.lost || !!this.refusal || this.screen.pastes().length > 0 }
 
   start() {
     this.#wanted = true
@@ -91,7 +99,8 @@ export class Link {
   changed() {
     this.#store()
     this.screen.refresh()
-    this.#push()
+    if (this.#isBehind && !this.refusal && !this.lost) this.#open()
+    else this.#push()
   }
 
   /** Is like changed, but lets the browser paint a key before it stores and sends the typing. */
@@ -118,8 +127,7 @@ export class Link {
     let flushed = -1 // the latest push that a flush has covered
     while (this.typing) {
       const {isSaved, isConfirmed, seq} = this.typing
-      const stuck = this.lost || this.refusal || this.screen.pastes().length || performance.now() > deadline
-      if (stuck || (isSaved && flushed === seq)) return isSaved
+      if (this.isStuck || performance.now() > deadline || (isSaved && flushed === seq)) return isSaved
       if (isConfirmed && this.connected && flushed !== seq) {
         flushed = seq
         await Promise.race([this.#request('flush', {doc: this.doc}), sleep(patience)])
@@ -161,7 +169,12 @@ export class Link {
 
   async #open() {
     if (this.#opening || !this.#wanted) return
+    if (this.#isBehind && this.screen.pastes().length) return this.#reopenAfter(retryDelay)
     this.#disconnect()
+    if (this.#isBehind && this.typing && !this.typing.sent) {
+      this.typing.nextPush(-1)
+      this.#store()
+    }
     this.#opening = true
     const answer = await post('open', {doc: this.doc, client: this.slot.client, kept: this.typing?.snapshot().kept})
       .catch(() => null)
@@ -176,6 +189,12 @@ export class Link {
     }
     this.#listen(answer.writer)
     this.typing ??= new Typing(answer.update.text ?? '')
+    this.#isBehind = false
+    if (this.typing.collides(answer.update)) {
+      this.typing.acknowledge(answer.update)
+      this.#stayBehind()
+      return
+    }
     this.#show(this.typing.reopen(answer.update), answer.update)
     if (!this.#wanted) this.stop()
   }
@@ -192,8 +211,36 @@ export class Link {
       this.#reopenAfter(maxSilence)
       /** @type {Update | null} */
       const update = JSON.parse(data)
-      if (update && this.typing) this.#show(this.typing.receive(update), update)
+      if (!update || !this.typing) return
+      if (this.#mayCollide(this.typing) && this.typing.collides(update)) this.#stayBehind()
+      else this.#show(this.typing.receive(update), update)
     }
+  }
+
+  /**
+   * Reports whether typing must not be moved onto a change in its line. A key that crosses one on its way may be.
+   * @param {Typing} typing
+   */
+  #mayCollide(typing) { return this.isStuck || typing.hasLongReplacement }
+
+  #stayBehind() {
+    const wanted = this.#wanted
+    this.stop()
+    this.#wanted = wanted
+    this.#isBehind = true
+    this.refusal = undefined
+    this.changed()
+  }
+
+  /**
+   * Has the node sign what it got before a paste. A later record would include others' changes to the pasted lines, and
+   * every further edit of this device would then count as having seen them.
+   * @param {Typing} typing
+   */
+  #signBeforePaste(typing) {
+    if (this.#signedEarly === typing.seq || !typing.steps.some(step => step.seq)) return
+    this.#signedEarly = typing.seq
+    this.#request('flush', {doc: this.doc})
   }
 
   /** @param {Arrival[]} arrivals @param {Update} update */
@@ -206,7 +253,7 @@ export class Link {
   async #push() {
     const typing = this.typing
     if (!typing || !this.#connection || this.#pushing || typing.sent || typing.rev === this.#staleRev) return
-    if (this.screen.pastes().length) return
+    if (this.screen.pastes().length) return this.#signBeforePaste(typing)
     const caret = this.screen.caret()
     if (typing.unsent.empty && caret === this.#sentCaret) return
 

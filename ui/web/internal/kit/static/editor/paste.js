@@ -76,7 +76,7 @@ export function keepPastes(view) {
 /** @param {EditorView} view */
 export function removePastes(view) {
   const changes = undecidedPastes(view.state).map(({from, to, replaced}) => ({from, to, insert: replaced}))
-  view.dispatch({changes, userEvent: 'delete'})
+  view.dispatch({changes, userEvent: 'delete.pasted'})
   view.dispatch({effects: setPastes.of([])})
 }
 

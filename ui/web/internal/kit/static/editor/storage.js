@@ -48,13 +48,21 @@ export class Slot {
 }
 
 /**
+ * Returns the slots that any tab has written for a document.
+ * @param {string} doc
+ */
+export function listSlots(doc) {
+  const prefix = prefixOf(doc)
+  return Object.keys(localStorage).filter(key => key.startsWith(prefix))
+    .map(key => new Slot(doc, key.slice(prefix.length)))
+}
+
+/**
  * Takes over the slots that other tabs have left for a document, or a new one if there are none.
  * @param {string} doc
  */
 export async function takeSlots(doc) {
-  const prefix = prefixOf(doc)
-  const slots = Object.keys(localStorage).filter(key => key.startsWith(prefix))
-    .map(key => new Slot(doc, key.slice(prefix.length)))
+  const slots = listSlots(doc)
   const locked = await Promise.all(slots.map(slot => slot.lock()))
   const left = slots.filter((slot, i) => locked[i] && slot.read())
   if (left.length) return left

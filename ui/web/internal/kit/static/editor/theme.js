@@ -4,7 +4,7 @@ import {Decoration, EditorView, ViewPlugin, highlightSpecialChars} from '../code
 
 const styles = EditorView.theme({
   '&.cm-focused': {outline: 'none'},
-  '.cm-scroller': {font: '400 var(--editor-size, 1.0625rem)/1.75 var(--serif)', overflow: 'visible'},
+  '.cm-scroller': {font: '400 var(--editor-size, 1.0625rem)/2 var(--serif)', overflow: 'visible'},
   '.cm-content': {
     minHeight: 'var(--editor-height, 14rem)', padding: 'var(--s5) var(--inset)', caretColor: 'var(--ink) !important',
   },
@@ -20,10 +20,10 @@ const styles = EditorView.theme({
   '.preview': {color: 'var(--writer)', fontStyle: 'italic'},
   '.preview-deleted': {textDecoration: 'line-through 2px var(--writer)'},
   '.caret': {position: 'relative', margin: '0 -1px', borderLeft: '2px solid var(--writer)'},
-  '.caret::after': {
-    content: 'attr(data-name)', position: 'absolute', bottom: '90%', left: '-2px', maxWidth: '7rem', padding: '0 .3rem',
+  '.caret::after': { // it fits between two lines, and so covers no letters
+    content: 'attr(data-name)', position: 'absolute', bottom: 'calc(100% - 3px)', left: '-2px', maxWidth: '7rem', padding: '0 .3rem',
     overflow: 'hidden', textOverflow: 'ellipsis', whiteSpace: 'nowrap', pointerEvents: 'none',
-    font: '600 .6875rem/1.35 var(--sans)', color: 'var(--sheet)', background: 'var(--writer)', borderRadius: '3px',
+    font: '600 .6875rem/1.1 var(--sans)', color: 'var(--sheet)', background: 'var(--writer)', borderRadius: '3px',
   },
   '&': {overflowX: 'clip'}, // a name at the end of a line must not widen the page
 })

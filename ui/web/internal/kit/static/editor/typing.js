@@ -33,6 +33,27 @@ import {toChanges, toOffset, toPosition, toRanges, toSplices, toText} from './sp
  * @typedef {{changes: ChangeSet, written: {from: number, to: number, by: Person}[]}} Arrival a change for the editor
  */
 
+const maxKeyLength = 2 // UTF-16 units
+
+/**
+ * Returns the lines that a tab has changed after its push with the number applied.
+ * @param {Snapshot} snapshot
+ * @param {number} applied
+ */
+export function listLinesAfter({seq, kept, unsent}, applied) {
+  let text = toText(kept.text)
+  /** @type {{from: number, to: number}[]} */
+  let typed = []
+  for (const step of [...kept.steps, {seq: seq + 1, splices: unsent}]) {
+    const changes = toChanges(step.splices, text)
+    text = changes.apply(text)
+    typed = typed.map(({from, to}) => ({from: changes.mapPos(from, -1), to: changes.mapPos(to, 1)}))
+    if (step.seq > applied) changes.iterChangedRanges((_from, _to, from, to) => typed.push({from, to}))
+  }
+  const lines = Array.from({length: text.lines}, (_, i) => text.line(i + 1))
+  return lines.filter(line => typed.some(({from, to}) => from <= line.to && line.from <= to)).map(line => line.text)
+}
+
 export class Typing {
   rev = 0
   seq = 0 // of the latest push
@@ -89,6 +110,15 @@ export class Typing {
   /** Whether the node has signed it too. */
   get isSaved() { return this.isConfirmed && !this.steps.some(step => step.seq) }
 
+  /** Whether the node has yet to take a replacement that is longer than a key, such as a paste that was just kept. */
+  get hasLongReplacement() {
+    let found = false
+    for (const changes of [this.sent, this.unsent]) {
+      changes?.iterChangedRanges((from, to, start, end) => { found ||= from < to && end - start > maxKeyLength })
+    }
+    return found
+  }
+
   /** @param {ChangeSet} changes */
   type(changes) { this.unsent = this.unsent.compose(changes) }
 
@@ -116,20 +146,56 @@ export class Typing {
   }
 
   /**
+   * Reports whether an update changes a line with typing that the node has not taken. Typing that was moved onto that
+   * change would claim to have seen it, and a clash would go unmarked.
+   * @param {Update} update
+   */
+  collides(update) {
+    const isFirst = update.text !== undefined
+    if (isFirst && this.#hasOutdatedStorage(update)) return false
+    const trial = Object.assign(new Typing(''), this, {steps: []})
+    if (isFirst) trial.#confirm()
+    const arrivals = trial.receive(update)
+    const theirs = arrivals.reduce((sum, {changes}) => sum.compose(changes), ChangeSet.empty(this.unsent.newLength))
+    if (theirs.empty) return false
+    const text = trial.text
+    const mine = trial.sent?.compose(trial.unsent) ?? trial.unsent
+    let collides = false
+    theirs.iterChangedRanges((_from, _to, from, to) => {
+      collides ||= !!mine.invertedDesc.touchesRange(text.lineAt(from).from, text.lineAt(to).to)
+    })
+    return collides
+  }
+
+  /**
+   * A browser that was killed may have lost its last writes. The node then has what seems to be unsent.
+   * @param {Update} first
+   */
+  #hasOutdatedStorage(first) { return this.restored && first.seq > this.seq }
+
+  /**
+   * Notes that the node has every step of the snapshot, and stays on the version that this tab has seen.
+   * @param {Update} first the node's answer
+   */
+  acknowledge(first) {
+    this.#confirm()
+    this.restored = false
+    this.seq = Math.max(this.seq, first.seq)
+  }
+
+  /**
    * Handles the node's answer to the snapshot, after which it has every step.
    * @param {Update} first
    */
   reopen(first) {
     /** @type {Arrival[]} */
     const arrivals = []
-    this.#confirm()
-    // A browser that was killed may have lost its last writes. The node then has what seems to be unsent.
-    if (this.restored && first.seq > this.seq) {
+    const isOutdated = this.#hasOutdatedStorage(first)
+    this.acknowledge(first)
+    if (isOutdated) {
       arrivals.push({changes: this.unsent.invert(this.confirmed), written: []})
       this.unsent = ChangeSet.empty(this.confirmed.length)
     }
-    this.restored = false
-    this.seq = Math.max(this.seq, first.seq)
     return [...arrivals, ...this.receive(first)]
   }
 
