@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/internal/live"
+	"coop/internal/target"
 )
 
 const motion = "The deposit is 500 euros.\nPets are allowed.\nThe board meets monthly."
@@ -126,10 +127,7 @@ func BenchmarkTargetLargePush(b *testing.B) {
 		}
 		accepting, err := push(scattered(2048))
 		check(b, err)
-		b.ReportMetric(refusing.Seconds(), "s-refused")
-		b.ReportMetric(accepting.Seconds(), "s-accepted")
-		if max(refusing, accepting) > time.Second {
-			b.Errorf("refusing took %v and accepting %v, want at most 1s", refusing, accepting)
-		}
+		target.AtMost(b, refusing.Seconds(), "s-refused", 1)
+		target.AtMost(b, accepting.Seconds(), "s-accepted", 1)
 	}
 }

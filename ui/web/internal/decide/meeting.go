@@ -69,7 +69,7 @@ func (p meetingPage) Signed(who *api.Who) bool {
 	})
 }
 
-// minutesChanges is what an officer has yet to sign.
+// minutesChanges holds the changes since an officer's signature.
 type minutesChanges struct {
 	api.MinutesChanges
 	Excerpts []shared.Excerpt

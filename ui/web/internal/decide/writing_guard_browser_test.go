@@ -102,6 +102,8 @@ func TestWaitingPasteKeepsOthersEditsOrClashes(t *testing.T) {
 	ana.Do(webtest.Activate("#editor-keep"))
 	ana.AwaitText(depositOf("750", "weekly"))
 	awaitSigned(t, boNode, draft, depositOf("750", "weekly"))
+	ana.Do(undo) // which would bring back the old amount, and move Bo's to the end
+	ana.AwaitFoot("those words have been changed since")
 
 	pasteWhileBoWrites(depositOf("1", "daily"), depositOf("800", "weekly"))
 	ana.Do(webtest.Activate("#editor-remove"))

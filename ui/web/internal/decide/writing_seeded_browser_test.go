@@ -14,8 +14,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// takeStep is a script's function that makes one step in the editor, at the word that a number selects. Each word is one
-// letter. It returns the text before and after the step.
+// takeStep is a script's function that makes one step in the editor, at the word that a number selects. Each word is
+// one letter. It returns the text before and after the step.
 const takeStep = `((step, number, letter) => {
 	const view = ` + browse.EditorView + `, before = view.state.doc.toString()
 	const words = [...before.matchAll(/(?<!\S)\S /g)], at = words[number % words.length].index
@@ -56,6 +56,17 @@ const unmarkedText = `[...` + browse.EditorRoot + `.querySelectorAll('.cm-line')
 func TestTypistsInBrowsersLeaveOnlyTypedWords(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
+	reviseInBrowsers(t, 1)
+}
+
+func TestMoreTypistsInBrowsers(t *testing.T) {
+	tier.Repetition(t)
+	for seed := uint64(2); seed < 8; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { reviseInBrowsers(t, seed) })
+	}
+}
+
+func reviseInBrowsers(t *testing.T, seed uint64) {
 	const start = "a b c d \ne f g h \ni j k l \nm n o p \n"
 	browser := webtest.SlowBrowser(t)
 	street, anaNode, others := nodetest.Willow(t, true, "Bo")
@@ -69,7 +80,7 @@ func TestTypistsInBrowsersLeaveOnlyTypedWords(t *testing.T) {
 			browse.EditorSaved + `)`)
 	}
 
-	rng := rand.New(rand.NewPCG(1, 5))
+	rng := rand.New(rand.NewPCG(seed, 5))
 	steps := []string{"type", "type", "undo", "undo", "redo", "move", "paste all"}
 	letter := rune(0xAC00)
 	for round := range 10 {
@@ -99,6 +110,9 @@ func TestTypistsInBrowsersLeaveOnlyTypedWords(t *testing.T) {
 			if !strings.ContainsAny(touched, word) && strings.Count(merged, word) != strings.Count(first, word) {
 				t.Fatalf("round %d: nobody touched %q, but %q became %q", round, word, first, merged)
 			}
+		}
+		if !strings.HasSuffix(merged, "\n") { // nobody writes there
+			t.Fatalf("round %d: a word has moved behind the last line of %q", round, merged)
 		}
 		t.Logf("round %d: %q", round, merged)
 		if round%3 == 2 { // the rounds between have to live with their conflicts

@@ -64,13 +64,32 @@ const foreign = StateField.define({
 const madeAfter = /** @type {StateEffectType<number>} */ (StateEffect.define())
 
 /**
+ * Reports whether tr inserts text, and changes something on both sides of a span. Undoing a paste does that to an edit
+ * inside it: the old text comes back whole, and the edit's words end up behind it.
+ * @param {Transaction} tr
+ * @param {Span} span
+ */
+function replacesAround({changes}, span) {
+  let inserts = false, startsBefore = false, endsAfter = false
+  changes.iterChangedRanges((from, to, start, end) => {
+    inserts ||= start < end
+    startsBefore ||= from < span.from
+    endsAfter ||= to > span.to
+  })
+  return inserts && startsBefore && endsAfter
+}
+
+/**
  * Reports whether tr undoes or redoes a step in words that someone else has changed since.
  * @param {Transaction} tr
  */
 function disturbsLaterEdit(tr) {
   const seen = Math.min(...tr.effects.filter(effect => effect.is(madeAfter)).map(effect => effect.value))
-  return tr.startState.field(foreign).ranges.some(range => range.arrival > seen &&
-    wordsAround(tr.startState.doc, range) !== wordsAround(tr.newDoc, mapSpan(range, tr)))
+  return tr.startState.field(foreign).ranges.some(range => {
+    if (range.arrival <= seen) return false
+    const changesWords = wordsAround(tr.startState.doc, range) !== wordsAround(tr.newDoc, mapSpan(range, tr))
+    return changesWords || replacesAround(tr, range)
+  })
 }
 
 /**
