@@ -2,11 +2,11 @@ package node
 
 import (
 	"coop/crdt/member"
-	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/internal/reach"
 )
 
-// fromHome does nothing, because a browser has no socket for the DHT.
+// fromHome does nothing, because a browser has no socket for the DHT. A phone has a switch of its own.
 type fromHome struct{}
 
 func newFromHome(*Node) *fromHome { return nil }
@@ -17,10 +17,6 @@ func (*fromHome) offer(member.Invite)                     {}
 func (*fromHome) withdraw(member.Invite) error            { return nil }
 func (*fromHome) status() reach.Status                    { return reach.Status{State: reach.Phone} }
 func (*fromHome) prospect(member.Invite) reach.Invitation { return reach.InvitationSwitchOff }
+func (*fromHome) choose(reach.Choice) error               { return nil }
 
-func (*fromHome) choose(c reach.Choice) error {
-	if c.On {
-		return reason.New("from-home/phone")
-	}
-	return nil
-}
+func (*fromHome) openPorts() ([]reach.OpenPort, []record.Key) { return nil, nil }

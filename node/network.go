@@ -36,11 +36,15 @@ type Network interface {
 // [Reminders], and the daily checks of the documents and the store.
 func (n *Node) Attach(network Network) error {
 	n.writingHost.attach(network)
+	if ports, ok := network.(portsNetwork); ok && !n.cfg.Phone {
+		ports.ServePorts(n.answerPorts)
+	}
 	first := false
 	err := n.read(context.Background(), func() {
 		first = n.network == nil
 		n.network, n.attached = network, n.cfg.Now()
 		n.places.Attach(network, n.attached)
+		n.usePhonebook()
 	})
 	if err == nil {
 		n.fromHome.attach(network)
@@ -57,6 +61,9 @@ func (n *Node) Attach(network Network) error {
 	}
 	if sells, ok := network.(storefrontNetwork); ok {
 		go n.keepFetchingRequests(sells)
+	}
+	if n.cfg.Phone {
+		go n.keepLearningPorts()
 	}
 	n.verifier.Go(n.verifyInBackground)
 	return n.startPhotos()
@@ -117,6 +124,7 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 		case wire.End:
 			n.Reminders.wake()
 			notify(n.requestsDue)
+			notify(n.portsDue)
 		}
 		n.replica.Message(n.cfg.Now(), id, m)
 		return nil

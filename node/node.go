@@ -21,6 +21,7 @@ import (
 	"coop/node/desk"
 	"coop/node/eraser"
 	"coop/node/internal/outbox"
+	"coop/node/internal/phonebook"
 	"coop/node/keys"
 	"coop/node/once"
 	"coop/node/oracle"
@@ -121,6 +122,9 @@ type Node struct {
 
 	fromHome *fromHome // safe for concurrent use
 
+	phonebook *phonebook.Book // empty unless this is a phone; safe for concurrent use
+	portsDue  chan struct{}   // signals that a session may be ready to be asked for open ports
+
 	verifier sync.WaitGroup // counts the goroutine that verifies the store
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
@@ -215,6 +219,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n.writingHost.n = n
 	n.Writing = live.NewHub(&n.writingHost)
 	n.fromHome = newFromHome(n)
+	n.openPhonebook()
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
 	n.Oracle, err = oracle.Open(oracle.Config{

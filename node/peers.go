@@ -11,6 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/phoneaddr"
 	"coop/node/desk"
 	"coop/node/store"
 )
@@ -106,13 +107,16 @@ func (n *Node) awaitLive(ctx context.Context, addr string) error {
 
 // KnownAddrs returns the addresses at which peers may be found: those in the
 // invitation, as long as it is kept, followed by the remembered ones with the
-// most recent last.
-func (n *Node) KnownAddrs() []string {
+// most recent last. A phone adds those that only it keeps.
+func (n *Node) KnownAddrs() []string { return append(n.sharableAddrs(), n.phonebook.Addrs()...) }
+
+// sharableAddrs returns those of [Node.KnownAddrs] that a phone may put into an invitation.
+func (n *Node) sharableAddrs() []string {
 	addrs := n.cfg.Home.PeerAddrs()
 	if invite, err := member.ParseInvite(n.cfg.Home.Secrets().Invite); err == nil {
 		addrs = append(invite.Addrs, addrs...)
 	}
-	return addrs
+	return phoneaddr.Without(addrs)
 }
 
 // sightingsName is the name of the small value that holds the sightings.

@@ -54,6 +54,8 @@ type Status struct {
 	Peers   []Peer     // every other authorized device
 	Joining Invitation // while this computer asks to join, what its invitation can do; otherwise ""
 
+	Phones Phones
+
 	DHTBytes int64 // sent and received since the switch was turned on or the node started, with IP and UDP headers
 }
 
@@ -63,7 +65,7 @@ type State string
 // The values of [State].
 const (
 	Off       State = "off"
-	Phone     State = "phone"    // a phone cannot sync from home
+	Phone     State = "phone"    // a phone does not search; with the switch on, it dials [Phones.Through]
 	Unlisted  State = "unlisted" // the switch is on, but the node was started as unlisted
 	Stopped   State = "stopped"  // the switch is on, but the node has no network, or its user or device is out
 	NoUDP     State = "no-udp"   // the node does not listen for QUIC over IPv4

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/phoneaddr"
 	"coop/node/keys"
 	"coop/sync/replica"
 	"coop/sync/wire"
@@ -205,7 +206,7 @@ func (p *Places) remember(peers ...replica.Peer) {
 		if p.network == nil || !peer.Live {
 			continue
 		}
-		for _, a := range p.network.PeerAddrs(peer.Session) {
+		for _, a := range phoneaddr.Without(p.network.PeerAddrs(peer.Session)) {
 			addrs = append(addrs, keys.Met{Addr: a, Device: peer.Device})
 		}
 	}

@@ -50,6 +50,7 @@ type pipeTransport struct {
 	dials       func(ma.Multiaddr) bool // selects the addresses to dial over WebRTC
 	dialSocket  func(ctx context.Context, url string) (net.Conn, error)
 	sockets     chan *pipeConn // inbound WebSockets, on their way to the listener
+	permits     dialPermits
 
 	mu         sync.Mutex
 	handshakes map[peer.ID]chan struct{}         // those in progress; each is closed when it ends
@@ -75,7 +76,9 @@ func (*pipeTransport) Protocols() []int { return []int{ma.P_WEBRTC, ma.P_WSS} }
 
 func (*pipeTransport) Proxy() bool { return false }
 
-func (t *pipeTransport) CanDial(a ma.Multiaddr) bool { return isSocket(a) || t.dials(a) }
+func (t *pipeTransport) CanDial(a ma.Multiaddr) bool {
+	return isSocket(a) || t.dials(a) || t.permits.of(a) != nil
+}
 
 func (t *pipeTransport) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (c transport.CapableConn, err error) {
 	raw, err := t.open(ctx, a)
@@ -96,6 +99,9 @@ func (t *pipeTransport) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (c 
 func (t *pipeTransport) open(ctx context.Context, a ma.Multiaddr) (net.Conn, error) {
 	if isSocket(a) {
 		return t.dialSocket(ctx, socketURL(a))
+	}
+	if isPhoneAddr(a) {
+		return t.openPermitted(ctx, a)
 	}
 	return pipe.Dial(ctx, t.credentials, pipeTarget(a))
 }
