@@ -32,8 +32,12 @@ func (d *Desk) syncFromHomeTasks() (list TaskList) {
 	if !hasLooked || d.Sample || slices.ContainsFunc(d.Peers, d.isOtherPerson) || d.Solitary() {
 		return list
 	}
-	if d.isUnsyncedFor(offerFromHomeAfter) && d.FromHome().State == reach.Off &&
-		slices.ContainsFunc(d.Addrs(), reach.IsRouted) {
+	if !d.isUnsyncedFor(offerFromHomeAfter) {
+		return list
+	}
+	s := d.FromHome()
+	mayHaveInternet := s.State == reach.Phone || slices.ContainsFunc(d.Addrs(), reach.IsRouted)
+	if !s.On && mayHaveInternet {
 		list.add(Task{What: reason.New("task/sync-from-home"), Dismiss: dismissKey(TaskSyncFromHome)})
 	}
 	return list

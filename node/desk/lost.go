@@ -26,13 +26,15 @@ const (
 	codeRemovedDevice = "device/revoked"
 	codeOrderClosed   = "order/is-closed"
 	codeOrderSettled  = "order/is-settled"
+	codeNoOrder       = "order/none"
 
 	// maxLostPerDevice bounds the acts that are loaded, since a stolen device can write many.
 	maxLostPerDevice = 50
 )
 
-// lostCodes are the reasons for which an act counts as lost. An order or a sale is missing if it was a duplicate.
-var lostCodes = []string{codeRemovedDevice, codeOrderClosed, "order/none", "sale/none"}
+// lostCodes are the reasons for which any act counts as lost; a basket or a vote does for every reason. An order or a
+// sale is missing if it was a duplicate.
+var lostCodes = []string{codeRemovedDevice, codeOrderClosed, codeNoOrder, "sale/none"}
 
 // lostAct is an act whose rejection is committed, so that repeating it is safe.
 type lostAct struct {
@@ -49,7 +51,8 @@ func (d *Desk) lostActs() []lostAct {
 	return Derive(d, "lost acts", problems.Identity(), func() (all []lostAct) {
 		byDevice := map[record.Key][]history.Ref{}
 		for id, p := range problems.All() {
-			if (!slices.Contains(lostCodes, p.Reason.Code) && !missedSettlement(p)) || isAutomatic(p.Kind) {
+			isLost := slices.Contains(lostCodes, p.Reason.Code) || missedSettlement(p) || isChoice(p.Kind)
+			if !isLost || isAutomatic(p.Kind) {
 				continue
 			}
 			if ref, held := h.Find(id); held {
@@ -78,7 +81,8 @@ func isAutomatic(kind string) bool {
 // recentlyLost returns the lost acts that are still worth a task.
 func (d *Desk) recentlyLost() []lostAct {
 	return slices.DeleteFunc(slices.Clone(d.lostActs()), func(l lostAct) bool {
-		return l.why.Code == codeOrderClosed || d.Now.Sub(time.UnixMilli(l.Time)) > reversalTasksFor
+		harmless := l.why.Code == codeOrderClosed && !savesBasket(l.Kind)
+		return harmless || d.Now.Sub(time.UnixMilli(l.Time)) > reversalTasksFor
 	})
 }
 
@@ -110,7 +114,7 @@ func (d *Desk) actsSince(l lostAct, person record.ID) (refs []history.Ref) {
 	return refs
 }
 
-// isRedone reports whether l's author has since signed the same act, or saved the same basket.
+// isRedone reports whether l's author has since signed the same act, saved the same basket, or voted again.
 func (d *Desk) isRedone(l lostAct) bool {
 	h := d.Coop.History()
 	in, _ := order.NamedBy(l.Record)
@@ -120,8 +124,10 @@ func (d *Desk) isRedone(l lostAct) bool {
 		}
 		act, owner := coop.Unwrap(d.Load(ref))
 		id, _ := order.NamedBy(act)
+		sameBasket := savesBasket(l.Kind) && id == in
+		samePoll := castsVote(l.Kind) && proposal.VotedOn(act) == proposal.VotedOn(l.Record)
 		return act.Kind == l.Kind && cmp.Or(owner, l.by) == l.owner &&
-			(bytes.Equal(act.Body, l.Body) || (l.Kind == order.KindLines && id == in))
+			(bytes.Equal(act.Body, l.Body) || sameBasket || samePoll)
 	})
 }
 
@@ -163,19 +169,29 @@ func lostPaymentTasks(kind TaskKind) func(*Desk) TaskList {
 	}
 }
 
-// redoTasks lists the user's lost acts, except for their own payments.
+// redoTasks lists the user's lost acts, except for their own payments, and their votes that do not count.
 func (d *Desk) redoTasks() (list TaskList) {
+	var choices []lostAct
 	for _, l := range d.recentlyLost() {
 		key := dismissKey(TaskRedo, l.ID)
 		_, pays := l.payment()
-		if l.by != d.Me.ID || (pays && l.owner == l.by) || slices.Contains(d.Dismissed, key) || d.isRedone(l) {
+		if l.by != d.Me.ID || (pays && l.owner == l.by) {
 			continue
 		}
-		if l.why.Code != codeOrderSettled {
+		isRefusedChoice := isChoice(l.Kind) && l.why.Code != codeRemovedDevice && l.why.Code != codeNoOrder
+		switch {
+		case !isRefusedChoice && slices.Contains(d.Dismissed, key), d.isRedone(l):
+		case isRefusedChoice:
+			choices = append(choices, l) // even if dismissed, because it hides the earlier ones
+		case l.why.Code != codeOrderSettled:
 			list.add(Task{What: reason.New("task/redo", d.Says(d.Load(l.ref)), l.why), Dismiss: key})
-		} else if o, figures := d.lateFigures(l.Record); figures != nil {
-			list.add(Task{What: reason.New("task/after-settling", o.Title, figures), About: o.ID, Dismiss: key})
+		default:
+			if o, figures := d.lateFigures(l.Record); figures != nil {
+				list.add(Task{What: reason.New("task/after-settling", o.Title, figures), About: o.ID, Dismiss: key})
+			}
 		}
 	}
+	d.addRefusedChoices(&list, choices)
+	d.addOvertakenVotes(&list)
 	return list
 }
