@@ -154,10 +154,10 @@ func TestMembersSyncFromHomeInABrowser(t *testing.T) {
 		l.goHome(ana.computer), l.goHome(bo.computer, internet.Tracking), l.goHome(cy.computer, internet.ChangesPort),
 	}
 	ana.visit("/sync")
-	ana.awaitText("Connected to 1 device over the internet")
-	ana.awaitText("off, or not syncing from home")
+	ana.awaitText("From home · connected now")
 	ana.checkWidths("sync-one-missing")
 	cy.visit("/sync")
+	cy.activate("From home")
 	cy.wantText("Off. Turn it on")
 	cy.checkWidths("sync-off")
 	cy.press("Turn on")

@@ -47,7 +47,7 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 	} {
 		want(alex.get(path), append(texts, "Remove sample")...)
 	}
-	warning := regexp.MustCompile(`No one reachable|(is|are) waiting to sync[^.]|others? synced|saved only on|not seen for`)
+	warning := regexp.MustCompile(`No one reachable|not been delivered|others? synced|saved only on|not seen for`)
 	for _, path := range []string{"/", "/money", "/money/statement", "/sync"} {
 		if found := warning.FindString(alex.get(path)); found != "" {
 			t.Errorf("%s says %q", path, found)

@@ -49,7 +49,7 @@ func TestSecretVotingWorksWithoutNode(t *testing.T) {
 	run("", "status", "coop vote "+poll.Short()+" -", "coop meeting vote-for")
 	run(" \n", "vote ID -", "empty or too long")
 	run("", "vote ID Red=1", "shell's history")
-	if out := run("Red=3\r\nSky blue=1\n", "vote ID - --once k", "tracking code", "Not sent yet"); strings.Contains(out, "Red") {
+	if out := run("Red=3\r\nSky blue=1\n", "vote ID - --once k", "tracking code", "Not delivered yet"); strings.Contains(out, "Red") {
 		t.Errorf("the vote is repeated: %s", out)
 	}
 	run("Red=3,Sky blue=2", "meeting vote-for ID Ed -", "for Ed, cast by Ana")

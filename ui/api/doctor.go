@@ -61,6 +61,7 @@ var checks = []struct {
 	{"router", checkInView(checkRouter)},
 	{"relay", (*Server).checkRelay},
 	{"folder", (*Server).checkFolder},
+	{"phones", checkInView(checkPhones)},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/phoneaddr"
 	"coop/internal/reach"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
@@ -35,8 +36,9 @@ type (
 		State string `json:"state"`
 		// the port on the router: no-home, away, asking, refused, shared, opened or no-router
 		Port    string       `json:"port,omitempty"`
-		Sync    *Check       `json:"sync,omitempty"`   // how it is going; absent on a phone
+		Sync    *Check       `json:"sync,omitempty"`   // how it is going
 		Router  *Check       `json:"router,omitempty"` // what the router has done, once that is known
+		Phones  *Check       `json:"phones,omitempty"` // whether phones can connect from other networks
 		Devices []DevicePath `json:"devices"`          // the other devices of the co-op
 
 		RelayedToday int64 `json:"relayed_today"` // in bytes
@@ -65,6 +67,9 @@ func getFromHome(v *View, _ Nothing) (FromHomeA, error) {
 	out.Sync = v.check("from-home", health, says)
 	health, says = facts.Router(s)
 	out.Router = v.check("router", health, says)
+	if state, says := checkPhones(v.Desk); says != nil {
+		out.Phones = &Check{"phones", state, v.localize(says)}
+	}
 	for _, p := range s.Peers {
 		out.Devices = append(out.Devices, DevicePath{p.Device, string(p.Way)})
 	}
@@ -91,7 +96,12 @@ func (v *View) check(name string, health facts.Health, says *reason.Reason) *Che
 // if there is nothing to add, because the code names a computer that is reached without syncing from home.
 func (v *View) InvitationFromAfar(i member.Invite) *Check {
 	s := v.FromHome()
-	if !s.On && len(v.Addrs()) == 0 {
+	switch {
+	case phoneaddr.In(i) != "":
+		return v.check("invitation", facts.Unknown, reason.New("afar/invite-has-address"))
+	case s.State == reach.Phone:
+		return nil
+	case !s.On && len(v.Addrs()) == 0:
 		return nil // the node is not running, which is said elsewhere
 	}
 	health, says := facts.Inviting(s, v.FromAfar(i))

@@ -25,15 +25,24 @@ func TestFromHomeGivesTheStepThatHelps(t *testing.T) {
 		},
 		"symmetric, away": {
 			reach.Status{ChangesPorts: true, Port: reach.PortAway},
-			facts.Ill, "afar/strict-router", "afar/step-call-home",
+			facts.Unknown, "afar/strict-router", "afar/step-call-home",
 		},
 		"symmetric, no UPnP": {
 			reach.Status{ChangesPorts: true, Port: reach.PortRefused},
-			facts.Ill, "afar/strict-router", "afar/step-upnp",
+			facts.Unknown, "afar/strict-router", "afar/step-upnp",
 		},
 		"behind the provider's NAT": {
 			reach.Status{Port: reach.PortShared, Peers: peer(reach.PortsVary)},
-			facts.Ill, "afar/blocked", "afar/step-others",
+			facts.Unknown, "afar/blocked", "afar/step-others",
+		},
+		"connected, and another computer is off": {
+			reach.Status{Peers: []reach.Peer{{Way: reach.Direct}, {Way: reach.PortsVary}}},
+			facts.Well, "afar/connected", "",
+		},
+		"no answer": {reach.Status{Peers: peer(reach.Unanswered)}, facts.Unknown, "afar/no-answer", ""},
+		"behind one router": {
+			reach.Status{Peers: []reach.Peer{{Way: reach.Unanswered, SameAddress: true}}},
+			facts.Unknown, "afar/same-address", "",
 		},
 	} {
 		c.status.State = reach.Listed

@@ -44,6 +44,9 @@ type (
 		Of     string `json:"of,omitempty"`     // make it for this member, who has lost their keys
 		// make it for another device of the user's, on which they will enter their recovery phrase
 		WithPhrase bool `json:"with_phrase,omitempty"`
+
+		// add this computer's internet address, which a phone on another network needs; the code reveals it for good
+		WithAddress bool `json:"with_address,omitempty"`
 	}
 
 	// InviteA holds a new invitation code.
@@ -58,6 +61,8 @@ type (
 		AppLink string `json:"app_link,omitempty"`
 		// whether the code can be used from another network; absent if it names a computer that is reached anyway
 		FromAfar *Check `json:"from_afar,omitempty"`
+		// why a phone on another network cannot use the code; absent if it can, or from_afar says enough
+		ForPhones *Check `json:"for_phones,omitempty"`
 	}
 )
 
@@ -94,6 +99,10 @@ func (v *View) inviteState(i member.Invitation) string {
 }
 
 func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error) {
+	phoneAddr, err := s.phoneAddrFor(ctx, q)
+	if err != nil {
+		return out, err
+	}
 	var made node.Invited
 	lasts := time.Duration(q.Hours) * time.Hour
 	switch {
@@ -103,6 +112,9 @@ func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error)
 		made, err = s.node.InviteOne(ctx, lasts, q.Of)
 	default:
 		made, err = s.node.Invite(ctx, q.Uses, lasts, q.Asks)
+	}
+	if err == nil && phoneAddr != "" {
+		made.Code, err = WithPhoneAddr(made.Code, phoneAddr)
 	}
 	if err != nil {
 		return out, err
@@ -118,6 +130,7 @@ func (s *Server) describeInvited(ctx context.Context, made node.Invited) (out In
 	}
 	err = s.node.Read(ctx, func(d *desk.Desk) {
 		out.FromAfar = s.viewOf(d).InvitationFromAfar(code)
+		out.ForPhones = s.viewOf(d).InvitationForPhones(code)
 		out.ShutOut, out.AppLink = s.viewOf(d).localize(d.ShutOut), d.State.People.Bylaws.AppLink(made.Code)
 	})
 	return out, err

@@ -3,6 +3,8 @@ package words
 import (
 	"strings"
 	"sync"
+
+	"coop/crdt/reason"
 )
 
 // PhoneLanguages returns [Languages] for a node that runs on a phone.
@@ -18,6 +20,15 @@ func (l *Language) OnPhone() *Language {
 	adapted := *l
 	adapted.onPhone = true
 	return &adapted
+}
+
+// codeOnDevice returns the code whose wording explains a message on this kind of device. What a computer checks only
+// after a reboot, a phone checks whenever the app is opened.
+func (l *Language) codeOnDevice(code string) string {
+	if l.onPhone && code == "home/unasked" {
+		return reason.New("phone/starting").Code
+	}
+	return code
 }
 
 // deviceNouns holds, for each language, how its sentences change on a phone.

@@ -118,7 +118,7 @@ func (s Speaker) hint(r reason.Reason) string {
 // entry returns the wording of a message's code. An unknown code comes from a peer with another version, and is shown
 // raw.
 func (s Speaker) entry(r reason.Reason) Entry {
-	e, ok := s.Language.Says[explainSystemError(r)]
+	e, ok := s.Language.Says[s.Language.codeOnDevice(explainSystemError(r))]
 	if !ok {
 		e.Text = strings.ReplaceAll(r.Error(), "{", "(")
 		return e

@@ -38,6 +38,8 @@ join request.`,
 	c.Flags().StringVar(&expires, "until", "",
 		"how long the code is valid, such as 7d or 12h (default: set by the bylaws)")
 	c.Flags().BoolVar(&q.Asks, "ask", false, "require approval for each join request")
+	c.Flags().BoolVar(&q.WithAddress, "with-address", false,
+		"add this computer's internet address for a phone on another network; the code reveals it for good")
 	c.AddCommand(inviteListCmd(t), inviteRevokeCmd(t))
 	return c
 }
@@ -88,9 +90,12 @@ func printInvitationCode(t *cli.Terminal, out api.InviteA, next ...string) {
 		t.Note("  on a phone, open this link instead: %s", out.AppLink)
 	}
 	t.Note("  keep `coop up` running here until the code has been used")
-	if out.FromAfar != nil {
-		t.Note("  %s", out.FromAfar.Says.Text)
-		if hint := out.FromAfar.Says.Hint; hint != "" {
+	for _, check := range []*api.Check{out.FromAfar, out.ForPhones} {
+		if check == nil {
+			continue
+		}
+		t.Note("  %s", check.Says.Text)
+		if hint := check.Says.Hint; hint != "" {
 			t.Note("  next: %s", hint)
 		}
 	}

@@ -20,11 +20,12 @@ const (
 	Ill
 )
 
-// FromHome says how syncing from home is going, with the one step that helps. It returns nil on a phone.
+// FromHome says how syncing from home is going, with the one step that helps. A peer that does not answer is no fault,
+// because it is most often just off.
 func FromHome(s reach.Status) (Health, *reason.Reason) {
 	switch s.State {
 	case reach.Phone:
-		return Unknown, nil
+		return phoneFromHome(s)
 	case reach.Off:
 		return Unknown, reason.New("afar/off")
 	case reach.Unlisted:
@@ -36,20 +37,36 @@ func FromHome(s reach.Status) (Health, *reason.Reason) {
 	}
 	connected := devicesBy(s, reach.Direct, reach.Relayed, reach.Address)
 	blocked := devicesBy(s, reach.PortsVary)
-	isCutOff := s.ChangesPorts && s.ReachedFromAfar.IsZero() && len(connected) == 0
+	neighbours := silentNeighbours(s)
+	isCutOff := s.ChangesPorts && s.ReachedFromAfar.IsZero()
 	switch {
 	case s.State == reach.Silent && len(connected) == 0:
 		return Ill, reason.New("afar/silent")
-	case len(blocked) > 0:
-		return Ill, reason.New("afar/blocked", blocked, stepTowardsOpenPort(s))
 	case len(connected) > 0:
 		return Well, reason.New("afar/connected", len(connected))
+	case len(neighbours) > 0:
+		return Unknown, reason.New("afar/same-address", neighbours)
+	case len(blocked) > 0:
+		return Unknown, reason.New("afar/blocked", blocked, stepTowardsOpenPort(s))
 	case s.State == reach.Searching:
 		return Unknown, reason.New("afar/searching")
 	case isCutOff:
-		return Ill, reason.New("afar/strict-router", stepTowardsOpenPort(s))
+		return Unknown, reason.New("afar/strict-router", stepTowardsOpenPort(s))
+	}
+	if silent := devicesBy(s, reach.Unanswered); len(silent) > 0 {
+		return Unknown, reason.New("afar/no-answer", silent)
 	}
 	return Unknown, reason.New("afar/nobody")
+}
+
+// silentNeighbours returns the devices that do not answer, although their note has this computer's public address.
+func silentNeighbours(s reach.Status) (devices []record.Key) {
+	for _, p := range s.Peers {
+		if p.SameAddress && (p.Way == reach.Unanswered || p.Way == reach.PortsVary) {
+			devices = append(devices, p.Device)
+		}
+	}
+	return devices
 }
 
 func devicesBy(s reach.Status, ways ...reach.Way) (devices []record.Key) {
@@ -84,6 +101,9 @@ func Router(s reach.Status) (Health, *reason.Reason) {
 	case reach.PortAsking:
 		return Unknown, reason.New("router/asking")
 	case reach.PortRefused:
+		if s.RouterDeclined {
+			return Unknown, reason.New("router/declined")
+		}
 		return Unknown, reason.New("router/refused")
 	case reach.PortShared:
 		return Unknown, reason.New("router/shared")
@@ -142,6 +162,9 @@ var maxInvitationDays = int(reach.MaxInvitationLife.Hours() / 24)
 
 // Joining tells a newcomer who has reached nobody what their invitation can do, or returns nil.
 func Joining(s reach.Status) *reason.Reason {
+	if s.State == reach.Phone {
+		return phoneJoining(s)
+	}
 	switch s.Joining {
 	case reach.InvitationPending:
 		return reason.New("afar/join-looking")

@@ -21,7 +21,7 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-const notSentYet = "Not sent yet"
+const notSentYet = "Not delivered yet"
 
 // outboxCoop has an open order and an open proposal. Ana has a computer, and Bo has a phone.
 type outboxCoop struct {
@@ -162,7 +162,7 @@ func TestBasketAndVoteOutlastTheApp(t *testing.T) {
 
 	c.reopen()
 	webtest.WantText(t, c.phone.Get("/"), notSentYet, "A bell", "Week 20")
-	if header := c.phone.Get("/sync/header"); !strings.Contains(header, "2 changes have not left this phone yet") {
+	if header := c.phone.Get("/sync/header"); !strings.Contains(header, "2 changes have not been delivered yet") {
 		t.Errorf("the header is %s", header)
 	}
 	if got := c.form(c.pollPage(), "vote").Values.Get("option"); got != "yes" {
@@ -256,7 +256,7 @@ func TestOutboxAsksAgainAfterPricesChange(t *testing.T) {
 
 	c.reopen()
 	c.connect()
-	webtest.WantText(t, c.phone.Get("/"), "Your basket was not sent", "Week 20", why)
+	webtest.WantText(t, c.phone.Get("/"), "Your change to the basket did not count", "Week 20", why)
 	again := c.offeredPage()
 	webtest.WantText(t, c.phone.Get(again), "Not saved yet", "About €3.10")
 	webtest.WantText(t, c.phone.Submit(c.form(again, "save")), "Your basket is saved.")
@@ -283,7 +283,7 @@ func TestOutboxAsksAgainAfterAnAmendment(t *testing.T) {
 	c.ana.Does(wish.AcceptAmendment{Amendment: amendment.String()})
 	c.connect()
 	c.wantVotes()
-	webtest.WantText(t, c.phone.Get("/"), "Your vote was not sent", "The proposal has changed since you voted")
+	webtest.WantText(t, c.phone.Get("/"), "Your vote did not count", "The proposal has changed since you voted")
 	fields := c.form(c.offeredPage(), "vote").Values
 	if fields.Has("option") || fields.Get("reason") != "It is cheap" {
 		t.Errorf("the ballot is offered with %v", fields)

@@ -5,6 +5,7 @@ import (
 
 	"coop/node/desk"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/people"
 )
@@ -39,7 +40,7 @@ var settingsSubject = kit.Subject{
 			"from-home": switchFromHome, "home": callNetworkHome, "folder": chooseFolder,
 		}},
 		{Path: kit.ConnectPath, Show: showConnect, Actions: kit.Actions{
-			"": connectByCode, "look": checkCode, "scan": scanCode,
+			"": connectByCode, "look": checkCode, "scan": scanCode, "from-home": switchFromHome,
 		}},
 		{Path: drivePath, Show: showDrive, Actions: kit.Actions{
 			"": importSyncFiles, "save": downloadSyncFile, "admit": people.ApproveRequest,
@@ -68,11 +69,11 @@ var settingsSubject = kit.Subject{
 	StreamedFields: map[string]string{drivePath: "bundle", pastPath: "evidence"},
 	NeedsComputer: []string{
 		"/computer/guard", pastPath, drivePath, "/sync relay",
-		"/sync from-home", "/sync home", "/sync folder", "/wait from-home",
+		"/sync home", "/sync folder",
 		"/settings backup", "/settings stop", "/settings habits",
 		"/computer backup", "/computer stop", "/computer habits",
 	},
-	SkipsStartCheck: []string{kit.ConnectPath, qrSyncPath + " scan"},
+	SkipsStartCheck: []string{kit.ConnectPath, qrSyncPath + " scan", "/sync from-home", "/wait from-home"},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		lost := f.Say("Actions that did not count")
 		return map[desk.TaskKind]kit.TaskStyle{
@@ -84,7 +85,7 @@ var settingsSubject = kit.Subject{
 			},
 			desk.TaskEnteredApart: {Heading: f.Say("Entered on two devices")},
 			desk.TaskEnterAgain:   {Heading: lost, Path: kit.FixedPath("/trouble"), MorePath: "/trouble"},
-			desk.TaskRedo:         {Heading: lost, Path: kit.FixedPath("/trouble"), MorePath: "/trouble"},
+			desk.TaskRedo:         {Heading: lost, Path: lostActPath(f), MorePath: "/trouble"},
 			desk.TaskRemoveDevice: {
 				Heading: f.Say("Lost a device?"), MorePath: "/computer/lost", Describe: wordLostDeviceTask,
 			},
@@ -100,4 +101,14 @@ var settingsSubject = kit.Subject{
 			},
 		}
 	},
+}
+
+// lostActPath leads to the order or the proposal on which an action did not count, or else to the list of problems.
+func lostActPath(f kit.Frame) func(api.Task) string {
+	return func(t api.Task) string {
+		if t.About != nil {
+			return f.PathOf(t.About)
+		}
+		return "/trouble"
+	}
 }

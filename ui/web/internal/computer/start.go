@@ -5,6 +5,9 @@ import (
 	"time"
 
 	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/internal/phoneaddr"
+	"coop/internal/reach"
 	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -91,7 +94,12 @@ func (d joinPage) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
 func pastedCode(v *kit.Visit) string { return start.FindCode(v.Typed("code")) }
 
 func showJoinForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
-	return kit.Page{Template: "join", Title: "Join a co-op", Data: offeredCode(r)}, nil
+	d := offeredCode(r)
+	if d.Invite != nil && phoneaddr.IsLink(*d.Invite) {
+		d.Invite = nil
+		r.Err = r.LocalizeError(reason.New("connect/not-an-invitation"))
+	}
+	return kit.Page{Template: "join", Title: "Join a co-op", Data: d}, nil
 }
 
 // offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
@@ -150,6 +158,9 @@ const waitRefreshSeconds = "10"
 type waitPage struct {
 	CoopName string // according to the invitation
 	Refused  bool   // whether a member has refused the request
+	IsIn     bool   // whether it was refused because the person is in the co-op already
+
+	UsesInternet bool // whether it syncs from home, as it may for a while after its user has left
 
 	Admitted bool // whether a peer has accepted this node, and so is sending the records
 	Received int  // how many records have arrived
@@ -162,13 +173,16 @@ func showWaiting(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if status.Joined {
 		return kit.Page{Redirect: "/"}, nil
 	}
+	fromHome := v.FromHome()
+	d := waitPage{UsesInternet: fromHome.On && fromHome.State != reach.Stopped}
 	if status.Former != nil {
-		return kit.Page{Template: "wait", Title: "Final balance", Data: waitPage{}, Live: "door"}, nil
+		return kit.Page{Template: "wait", Title: "Final balance", Data: d, Live: "door"}, nil
 	}
-	d := waitPage{CoopName: r.Backend.Node.Knocks()}
+	d.CoopName = r.Backend.Node.Knocks()
 	if shut := v.ShutOut; shut != nil && len(shut.Args) > 1 { // the arguments are the peer and its reason
 		d.Refused = shut.Args[1].Reason().Code == "door/refused"
 	}
+	d.IsIn = kit.FindReason(status.ShutOut, "member/admitted-before") != nil
 	if v.Coop != nil {
 		d.Received = v.Coop.History().Len()
 	}

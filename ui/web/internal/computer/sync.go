@@ -2,10 +2,9 @@ package computer
 
 import (
 	"html/template"
-	"net/netip"
-	"slices"
-	"strings"
+	"time"
 
+	"coop/crdt/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -15,14 +14,19 @@ type syncPage struct {
 	api.PeersA
 	api.TellersA
 	Rows      []syncRow
-	MoreRows  int        // the number of devices that Rows leaves out
+	MoreRows  int        // the number of people that Rows leaves out
 	Uncertain bool       // whether the tellers may be reachable through others, although nothing shows that
 	Relay     *api.Check // nil unless this computer is set to be a relay
 	FromHome  fromHomeSection
 	Folder    *api.FolderA // nil if this process cannot use one
+	Hosted    bool         // whether the co-op has an always-on node
+	PhoneLink string       // the connection link to this computer, or ""
+
+	HasChanges      bool // whether the user has made any on this device
+	Holders, People int  // how many of the other people are known to have them all
 }
 
-// maxSyncRows limits the lists of absent devices and of unsynced changes.
+// maxSyncRows limits the lists of absent people and of unsynced changes.
 const maxSyncRows = 12
 
 // LatestKept returns the most recent of the user's unsynced changes.
@@ -45,16 +49,28 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.TellersA, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
-	d.Rows, d.MoreRows = listSyncRows(v, d.Peers, r.Query("all") != "")
 	if d.FromHome.FromHomeA, err = api.FromHomeR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
-	d.FromHome.explainAbsence(d.Rows)
+	rows := listSyncRows(v, d.Peers, d.FromHome.Devices)
+	_, d.HasChanges = v.LatestChange()
+	d.Holders, d.People = countHolders(rows)
+	d.Rows = shownSyncRows(v, rows, r.Query("all") != "")
+	d.MoreRows = len(rows) - len(d.Rows)
 	d.Folder = describeFolder(r)
+	noteFiles(d.Rows, d.Folder)
+	d.Hosted = v.State.People.Bylaws.Text(member.HostName) != ""
+	d.PhoneLink = v.PhoneLink()
 	d.Uncertain = v.PingDue() && d.Provisional == 0
-	live := "word warnings overview relay-state"
+	live := "word warnings overview confirming nearby-line host-line"
+	if !r.Server.Sample {
+		live += " from-home-line from-home"
+	}
+	if !r.Server.OnPhone() {
+		live += " relay-state"
+	}
 	if d.Folder != nil && d.Folder.Path != "" {
-		live += " folder-state"
+		live += " folder-line folder-state"
 	}
 	return kit.Page{Template: "sync", Title: "Sync", Data: d, Style: "sync", Live: live}, nil
 }
@@ -88,25 +104,16 @@ func advisedTellers(said *api.Said) (keys []string) {
 	return keys
 }
 
-// Route describes how a peer is connected, judging by its multiaddress. It returns "" if the address does not tell.
-func (f syncHelpers) Route(addr string) template.HTML {
-	parts := strings.Split(strings.TrimPrefix(addr, "/"), "/")
+// Briefly formats a time as its hour if that is today, and otherwise as its day.
+func (f syncHelpers) Briefly(t time.Time) template.HTML {
+	day := f.FormatDate("2 January 2006", t)
 	switch {
-	case slices.Contains(parts, "p2p-circuit"):
-		return f.Say("through a relay")
-	case len(parts) < 2:
-		return ""
+	case day == f.FormatDate("2 January 2006", f.Time):
+		return kit.TimeElement(t, f.FormatDate("15:04", t))
+	case t.Year() == f.Time.Year():
+		return kit.TimeElement(t, f.FormatDate("2 January", t))
 	}
-	ip, err := netip.ParseAddr(parts[1])
-	switch {
-	case err != nil:
-		return ""
-	case ip.IsLoopback():
-		return f.Say("on this computer")
-	case ip.IsPrivate(), ip.IsLinkLocalUnicast():
-		return f.Say("on your local network")
-	}
-	return f.Say("over the internet")
+	return kit.TimeElement(t, day)
 }
 
 // syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.

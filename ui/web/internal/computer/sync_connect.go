@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"coop/crdt/member"
+	"coop/internal/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -14,12 +15,22 @@ type connectPage struct {
 	joinPage
 	Unsent []api.Kept // the latest changes that no other device is known to hold
 	Hosted bool       // whether the co-op has an always-on node
+
+	FromHome fromHomeSection
+}
+
+// AsksFromHome reports whether the offered code has a phone address that may not be dialled yet.
+func (d connectPage) AsksFromHome() bool {
+	return d.FromHome.State == string(reach.Phone) && !d.FromHome.On && d.HasPhoneAddr()
 }
 
 func showConnect(v *api.View, r *kit.Visit) (kit.Page, error) {
 	peers, err := api.PeersR.Answer(v, api.Nothing{})
 	d := connectPage{joinPage: offeredCode(r), Unsent: syncPage{PeersA: peers}.LatestKept()}
 	d.Hosted = v.State != nil && v.State.People.Bylaws.Text(member.HostName) != ""
+	if err == nil {
+		d.FromHome.FromHomeA, err = api.FromHomeR.Answer(v, api.Nothing{})
+	}
 	return kit.Page{Template: "connect", Title: "Connect to your co-op", Data: d, Live: "connection"}, err
 }
 
@@ -27,6 +38,9 @@ func showConnect(v *api.View, r *kit.Visit) (kit.Page, error) {
 func connectByCode(v *kit.Visit) (string, error) {
 	code := pastedCode(v)
 	if _, err := member.ParseInvite(code); err != nil { // an empty code would sync with the known peers instead
+		return "", err
+	}
+	if err := applyFromHome(v); err != nil {
 		return "", err
 	}
 	return kit.AskAndConfirm(v, api.SyncR, api.SyncQ{Code: code}, v.Say("Connected to your co-op."), "/")

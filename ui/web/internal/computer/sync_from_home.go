@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"coop/crdt/member"
+	"coop/internal/phoneaddr"
 	"coop/internal/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
-// fromHomeSection is the data of the section "Sync from home" of the Sync page.
+// fromHomeSection is the data of the row "From home" of the Sync page.
 type fromHomeSection struct{ api.FromHomeA }
 
 // MayCallHome reports whether the router is not asked only because the user has not called this network home.
@@ -21,23 +22,27 @@ func (s fromHomeSection) MayCallHome() bool {
 // IsAtHome reports whether the user has called this network home.
 func (s fromHomeSection) IsAtHome() bool { return s.Router != nil && !s.MayCallHome() }
 
-// explainAbsence notes in each row why its device is not connected, if this computer is looking for it.
-func (s fromHomeSection) explainAbsence(rows []syncRow) {
-	if s.State != string(reach.Listed) {
-		return
-	}
-	for i, row := range rows {
-		at := slices.IndexFunc(s.Devices, func(p api.DevicePath) bool { return p.Device == row.key })
-		if at >= 0 && row.Peer == nil && !row.Reached {
-			rows[i].Way = s.Devices[at].Way
-		}
-	}
+// IsFailing reports whether something on this computer or its network keeps it from looking for others.
+func (s fromHomeSection) IsFailing() bool { return s.Sync != nil && s.Sync.State == api.CheckIll }
+
+// IsSearching reports whether the search has not had time to find anyone yet.
+func (s fromHomeSection) IsSearching() bool {
+	return s.State == string(reach.Searching) || s.hasDevice(reach.Trying)
+}
+
+// IsUnanswered reports whether someone's address is known, but nobody answers there.
+func (s fromHomeSection) IsUnanswered() bool {
+	return s.hasDevice(reach.Unanswered) || s.hasDevice(reach.PortsVary)
+}
+
+func (s fromHomeSection) hasDevice(way reach.Way) bool {
+	return slices.ContainsFunc(s.Devices, func(p api.DevicePath) bool { return p.Way == string(way) })
 }
 
 // switchFromHome turns syncing from home on or off.
 func switchFromHome(v *kit.Visit) (string, error) {
 	_, err := kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: v.Typed("on") != ""})
-	return "", err
+	return "#from-home", err
 }
 
 // callNetworkHome says whether the present network is the user's home.
@@ -46,10 +51,10 @@ func callNetworkHome(v *kit.Visit) (string, error) {
 	if err == nil {
 		_, err = kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: now.On, AtHome: new(v.Typed("on") != "")})
 	}
-	return "", err
+	return "#from-home", err
 }
 
-// applyFromHome turns syncing from home on if the user ticked it in the form that has just started the node. The
+// applyFromHome turns syncing from home on if the user ticked it in a form, which may have just started the node. The
 // network is not taken for their home, since most people create or join a co-op where it meets.
 func applyFromHome(v *kit.Visit) error {
 	if v.Typed("from-home") == "" {
@@ -62,6 +67,12 @@ func applyFromHome(v *kit.Visit) error {
 
 // LastsTooLong reports whether the code shows that it works only on its issuer's network.
 func (d joinPage) LastsTooLong() bool { return isLocalOnly(*d.Invite, d.now) }
+
+// HasPhoneAddr reports whether the code has the internet address of a member's computer, for phones.
+func (d joinPage) HasPhoneAddr() bool { return phoneaddr.In(*d.Invite) != "" }
+
+// NeedsWiFi reports whether the code has no address that a phone could reach from another network.
+func (d joinPage) NeedsWiFi() bool { return !slices.ContainsFunc(d.Invite.Addrs, reach.IsPublic) }
 
 func isLocalOnly(i member.Invite, now time.Time) bool {
 	return time.UnixMilli(i.Expires).Sub(now) > reach.MaxInvitationLife && !slices.ContainsFunc(i.Addrs, reach.IsPublic)

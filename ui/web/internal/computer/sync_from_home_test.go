@@ -1,7 +1,6 @@
 package computer_test
 
 import (
-	"net/http"
 	"testing"
 	"time"
 
@@ -33,12 +32,6 @@ func TestSyncPageSwitchesFromHome(t *testing.T) {
 	if syncsFromHome(others[0]) {
 		t.Error("the switch is still on")
 	}
-}
-
-func TestPhoneHasNoSwitchForHome(t *testing.T) {
-	phone := onPhone(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	webtest.CheckPageTexts(t, phone, "/sync", "!Sync from home")
-	phone.PostExpecting("/sync", http.StatusConflict, "do", "from-home", "on", "1")
 }
 
 func TestCreateAndJoinAskAboutHome(t *testing.T) {

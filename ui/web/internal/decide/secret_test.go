@@ -128,7 +128,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 
 	c.street.Part(c.dee.House)
 	c.street.Part(c.eli.House)
-	webtest.WantText(t, c.dee.Post(ballot, "do", "vote", "option", "no"), "Not sent yet. Keep the app open.")
+	webtest.WantText(t, c.dee.Post(ballot, "do", "vote", "option", "no"), "Not delivered yet. Keep the app open.")
 	for _, h := range c.houses {
 		h.Sleep(8 * 24 * time.Hour)
 	}

@@ -52,7 +52,8 @@ func (f Frame) Sync() syncStatus {
 	case peers.count == 0 && len(s.Connecting) > 0:
 		return syncStatus{Icon: "refresh-cw", Word: f.Say("Connecting…"), To: "/sync"}
 	case peers.count == 0 && s.Kept > 0:
-		return offline(f.SayCount("1 change is waiting to sync", "{0} changes are waiting to sync", s.Kept))
+		return offline(
+			f.SayCount("1 change has not been delivered yet", "{0} changes have not been delivered yet", s.Kept))
 	case peers.count == 0 && s.Alone == nil:
 		return offline(f.Say("changes will sync later"))
 	case peers.count == 0:
@@ -62,7 +63,7 @@ func (f Frame) Sync() syncStatus {
 		return syncing
 	case s.Kept > 0:
 		unsynced := f.SayCount("1 change", "{0} changes", s.Kept)
-		return syncStatus{f.DeviceIcon(), f.Say("Waiting to sync"), unsynced, "/sync", false}
+		return syncStatus{f.DeviceIcon(), f.Say("Not delivered yet"), unsynced, "/sync", false}
 	case peers.inSync == 0 || s.Delayed != nil:
 		return syncing
 	case s.Arrived.All > 0:

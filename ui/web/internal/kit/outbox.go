@@ -14,7 +14,8 @@ import (
 )
 
 // During a phone's [StartCheck], baskets and open votes go to the node's outbox, which signs them afterwards. Pages
-// say that they are not sent yet. If the node refuses one in the end, Home says why, and its form is filled in again.
+// say that they are not delivered yet. If the node refuses one in the end, Home says why, and its form is filled in
+// again.
 
 // DoOrKeep is like [Visit.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
 // to the outbox instead. Its action must be in [Subject.SkipsStartCheck].

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/parse"
+	"coop/internal/phoneaddr"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -43,7 +44,11 @@ type invitationCode struct {
 	Mine       bool          // whether that person is the user
 	Household  bool          // whether whoever joins with it shares the account of its issuer
 	FromAfar   *api.Check    // whether it can be used from another network, or nil
+	ForPhones  *api.Check    // why a phone on another network cannot use it, or nil
 }
+
+// MayBePoster reports whether the code may be shown in public.
+func (c invitationCode) MayBePoster() bool { return phoneaddr.In(c.Invite) == "" }
 
 // Until returns when the invitation expires.
 func (c invitationCode) Until() time.Time { return time.UnixMilli(c.Expires) }
@@ -73,7 +78,9 @@ func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		case "keep":
 			return kit.Page{Download: &kit.Download{Name: invitationFile, Body: []byte(code.Text + "\n")}}, nil
 		case "poster":
-			return kit.Page{Template: "poster", Title: "Poster", Data: code}, nil
+			if code.MayBePoster() {
+				return kit.Page{Template: "poster", Title: "Poster", Data: code}, nil
+			}
 		}
 		if code.For != nil || code.UsesLeft > 0 { // an approval may have used it up
 			d.Code = code
@@ -119,6 +126,7 @@ func readInvitation(v kit.Translator, view *api.View, code string) (*invitationC
 		d.For = new(shared.DisplayName(who))
 	}
 	d.FromAfar = view.InvitationFromAfar(i)
+	d.ForPhones = view.InvitationForPhones(i)
 	laws, label := view.State.People.Bylaws, v.Say("QR code of the invitation")
 	d.Hosted = laws.Text(member.HostName) != ""
 	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {

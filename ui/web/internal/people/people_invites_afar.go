@@ -11,6 +11,21 @@ func turnOnFromHome(v *kit.Visit) (string, error) {
 	return "", err
 }
 
+// addPhoneAddress puts this computer's internet address into the invitation on screen.
+func addPhoneAddress(v *kit.Visit) (string, error) {
+	return kit.ShowAgain, v.ReadView(func(view *api.View) error {
+		addr, err := view.PhoneAddr()
+		if err != nil {
+			return err
+		}
+		code, err := api.WithPhoneAddr(v.Typed("code"), addr)
+		if err == nil {
+			v.PostForm.Set("code", code)
+		}
+		return err
+	})
+}
+
 // makePoster shows the posted code as a poster. Anyone can photograph that, so it must not lead to the user's home.
 func makePoster(v *kit.Visit) (string, error) {
 	return kit.ShowAgain, v.Backend.Node.KeepInvitationLocal(v.Context(), v.Typed("code"))

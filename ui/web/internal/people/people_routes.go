@@ -18,8 +18,8 @@ var peopleSubject = kit.Subject{
 		{Path: "/invites", Show: showInvitations,
 			Actions: kit.Actions{"": createInvitation, "back": RevokeInvitation, "keep": kit.Redisplay,
 				"poster": makePoster, "household": inviteHousehold, "drive": writeDrive,
-				"from-home": keepingCode(turnOnFromHome),
-				"serve":     keepingCode(openDownloads), "stop": keepingCode(closeDownloads),
+				"from-home": keepingCode(turnOnFromHome), "address": addPhoneAddress,
+				"serve": keepingCode(openDownloads), "stop": keepingCode(closeDownloads),
 				"admit": keepingCode(ApproveRequest), "refuse": keepingCode(RefuseRequest)}},
 		{Path: "/trouble", Show: showProblems},
 		{Path: "/trouble/{id}", Show: showProblem},
@@ -31,7 +31,7 @@ var peopleSubject = kit.Subject{
 		"card": {"card"}, "invite/uses": {"uses"}, "member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
 		"member/several": {"to", "who", "with"}, "handout": {"drive"},
 	},
-	NeedsComputer: []string{"/invites drive", "/invites serve", "/invites from-home"},
+	NeedsComputer: []string{"/invites drive", "/invites serve", "/invites from-home", "/invites address"},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskAdmit: {

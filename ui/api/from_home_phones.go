@@ -1,0 +1,84 @@
+package api
+
+import (
+	"context"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/internal/phoneaddr"
+	"coop/internal/reach"
+	"coop/node/desk"
+	"coop/ui/api/internal/facts"
+)
+
+// needsOpenPort reports whether a co-op has the phone app, and no always-on node through which phones would sync.
+func needsOpenPort(d *desk.Desk) bool {
+	if d.State == nil {
+		return false
+	}
+	laws := d.State.People.Bylaws
+	return laws.Text(member.AppAddress) != "" && laws.Text(member.HostName) == ""
+}
+
+// checkPhones says whether phones can sync from home, if that matters in this co-op.
+func checkPhones(d *desk.Desk) (string, *reason.Reason) {
+	s := d.FromHome()
+	if s.State == reach.Phone || !needsOpenPort(d) {
+		return CheckUnknown, nil
+	}
+	health, says := facts.Phones(s)
+	return checkStates[health], says
+}
+
+// InvitationForPhones says why a phone on another network cannot use an invitation that was made here. It returns nil
+// if one can, or if [View.InvitationFromAfar] already says that nobody elsewhere can and there is no way round that.
+func (v *View) InvitationForPhones(i member.Invite) *Check {
+	s := v.FromHome()
+	if s.State == reach.Phone || !needsOpenPort(v.Desk) || phoneaddr.In(i) != "" || v.namesReachedComputer(s, i) {
+		return nil
+	}
+	if general := v.InvitationFromAfar(i); s.Phones.Addr == "" && (general == nil || general.State == CheckIll) {
+		return nil
+	}
+	health, says := facts.InvitingPhone(s)
+	return v.check("phones", health, says)
+}
+
+// PhoneLink returns the connection link to this computer, or "" unless the co-op has the phone app and this computer
+// an open port. The link reveals the computer's address.
+func (v *View) PhoneLink() string {
+	addr, people := v.FromHome().Phones.Addr, v.State.People
+	if addr == "" {
+		return ""
+	}
+	return people.Bylaws.AppLink(phoneaddr.Link(people.Coop, people.Name, addr).String())
+}
+
+// PhoneAddr returns the address at which a phone on another network reaches this computer.
+func (v *View) PhoneAddr() (string, error) {
+	addr := v.FromHome().Phones.Addr
+	if addr == "" {
+		return "", reason.New("phone/no-open-port")
+	}
+	return addr, nil
+}
+
+// phoneAddrFor returns the address that an invitation is to carry, or "" if it asks for none.
+func (s *Server) phoneAddrFor(ctx context.Context, q InviteQ) (addr string, err error) {
+	if !q.WithAddress {
+		return "", nil
+	}
+	if failed := s.node.Read(ctx, func(d *desk.Desk) { addr, err = s.viewOf(d).PhoneAddr() }); failed != nil {
+		return "", failed
+	}
+	return addr, err
+}
+
+// WithPhoneAddr returns the same invitation with a phone address from [View.PhoneAddr].
+func WithPhoneAddr(code, addr string) (string, error) {
+	i, err := member.ParseInvite(code)
+	if err != nil {
+		return "", err
+	}
+	return phoneaddr.Add(i, addr).String(), nil
+}
