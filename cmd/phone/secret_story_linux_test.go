@@ -200,7 +200,7 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 	bo.setWiFi(false)
 	bo.setInternet(false)
 	bosCode := vote(bo.tab, "Vote in secret", "Ed", "Gus")
-	bo.await("Not sent yet. Keep the app open.")
+	bo.await("Not delivered yet. Keep the app open.")
 	bo.screenshot("secret-unsent")
 	bo.setWiFi(true)
 	bo.restart()
