@@ -57,7 +57,7 @@ func (n *Net) AllowPhoneAddrs(addrs []string) {
 	}
 }
 
-// dialPermits holds the phone addresses that may be dialled. libp2p remembers addresses by itself, so leaving one out
+// dialPermits holds the phone addresses that may be dialled. libp2p keeps its own address book, so leaving one out
 // of a dial would not be enough.
 type dialPermits struct {
 	mu  sync.Mutex

@@ -31,7 +31,7 @@ type Computer struct {
 	Addr   string     `json:"addr"`
 }
 
-// An Answer is what a computer tells a phone that asks for open ports.
+// An Answer is a computer's response to a phone that asks for open ports.
 type Answer struct {
 	Open []Computer   `json:"open,omitempty"`
 	Off  []record.Key `json:"off,omitempty"` // devices that are known to have the switch off
