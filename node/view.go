@@ -76,7 +76,7 @@ func (n *Node) localStatus() desk.Here {
 	if n.network != nil {
 		h.Addrs, h.Relays = n.network.Addrs, n.network.Relays
 	}
-	h.FromHome = n.fromHome.status
+	h.FromHome = n.fromHomeStatus
 	h.FromAfar = n.fromHome.prospect
 	h.NotIn = reason.New("node/not-admitted")
 	if why := n.vigil.Why(); why != nil {

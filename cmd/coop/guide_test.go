@@ -422,10 +422,10 @@ func (p *guideUsers) readNotifications() {
 }
 
 func (p *guideUsers) sync() {
-	p.step("Select the status to see who is **Online now**.")
+	p.step("Select the status to see **Who has your changes**.")
 	p.bo.waitForText("Up to date")
 	p.bo.press("Up to date")
-	p.bo.wantText("Online now", "Who has your changes")
+	p.bo.wantText("connected now", "Who has your changes")
 
 	p.step("In **Settings**, open **Sync** and select **Sync by USB drive**.")
 	for _, r := range []*formUser{p.ana, p.bo} {

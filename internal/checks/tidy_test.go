@@ -105,7 +105,7 @@ var layers = map[string][]string{
 	"node/vigil":                      {"node/keys", "crdt/"},
 	"node/backup":                     {"node/files", "node/album", "node/desk", "node/keys", "node/store", "sync/bundle", "crdt/"},
 	"node/internal/trustee":           {"node/keys", "crdt/"},
-	"node":                            {"internal/live", "internal/portmap", "internal/reach", "internal/rendezvous", "internal/seal", "internal/health", "node/files", "node/customer", "node/internal/outbox", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
+	"node":                            {"internal/live", "internal/phoneaddr", "internal/portmap", "internal/reach", "internal/rendezvous", "internal/seal", "internal/health", "node/files", "node/customer", "node/internal/outbox", "node/internal/phonebook", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
 	"node/charset":                    {"crdt/reason"},
 	"node/pricelist":                  {"node/internal/tabular", "crdt/amount", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/order", "crdt/reason", "crdt/text", "node/charset", "node/sheet"},
 	"node/reconcile":                  {"node/reconcile/internal/", "node/desk", "node/statement", "crdt/"},
@@ -232,6 +232,8 @@ var layers = map[string][]string{
 	"node/cacher/internal/heaplimit": {},
 	"internal/confine":               {},
 	"node/desk/internal/wording":     {"crdt/reason", "crdt/record"},
+	"node/internal/phonebook":        {"crdt/member", "crdt/record"},
+	"internal/phoneaddr":             {"internal/reach", "crdt/member", "crdt/record"},
 	"node/internal/outbox":           {"node/desk", "node/store", "node/wish", "crdt/"},
 	"node/wish/internal/input":       {"crdt/"},
 
@@ -283,6 +285,7 @@ var layers = map[string][]string{
 var commonValues = []string{
 	"internal/alphabet", "internal/edition", "internal/health", "internal/iso4217", "internal/outside", "internal/parse",
 	"internal/reach", "internal/scale", "internal/thread", "internal/conflict", "internal/product",
+	"internal/phoneaddr",
 }
 
 // commandArea returns what every area of commands may import, and more.

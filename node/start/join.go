@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/phoneaddr"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"
@@ -81,6 +82,9 @@ func NewWords() string { return keys.NewPhrase().String() }
 // readCode parses an invitation code and rejects it if it has expired.
 func readCode(code string, now time.Time) (member.Invite, error) {
 	invite, err := member.ParseInvite(code)
+	if err == nil && phoneaddr.IsLink(invite) {
+		return invite, reason.New("connect/not-an-invitation")
+	}
 	if err == nil && invite.Expires != 0 && now.UnixMilli() > invite.Expires {
 		err = reason.New("join/code-ended", invite.CoopName, time.UnixMilli(invite.Expires))
 	}

@@ -24,6 +24,7 @@ var actionsWithoutInput = []string{
 	"/settings backup", "/settings clock", "/settings habits", "/settings keys", "/settings stop", "/settings theme",
 	"/settings trust", "/computer/guard lock", "/computer/past read", "/computer/past remove", "/sync relay",
 	"/sync from-home", "/sync home", "/wait from-home", "/invites from-home", "/invites poster",
+	"/invites address", "/sync/connect from-home",
 	"/decisions/{id} meet", // it only leads to another form, and has a test of its own
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",

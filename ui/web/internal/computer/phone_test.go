@@ -154,7 +154,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	street.Part(bo)
 	bo.Await("being alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
 	b := onPhone(t, bo)
-	const notice = "1 change has not left this phone yet"
+	const notice = "1 change has not been delivered yet"
 	for _, page := range []string{
 		b.Post("/decisions/"+poll.String(), "do", "vote", "option", "yes"), b.Get("/"), b.Get("/money/pay"),
 		b.Get("/sync/header"),
@@ -163,7 +163,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 			t.Errorf("%s lacks the notice", webtest.PagePath(page))
 		}
 	}
-	webtest.WantText(t, b.Get("/sync/connect"), "Not sent yet", "A bell", "saved only on this phone")
+	webtest.WantText(t, b.Get("/sync/connect"), "Not delivered yet", "A bell", "saved only on this phone")
 
 	other := nodetest.Found(t, nodetest.NewStreet(), "Zed")
 	webtest.WantText(t, b.PostExpecting("/sync/connect", http.StatusConflict, "code", other.Code(0)), "belongs to another co-op")

@@ -185,7 +185,7 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	others[0].Await("Ana's digest", func(d *desk.Desk) bool { return len(d.Peers) > 0 && d.Peers[0].Equal })
 	b := webtest.OpenAsMember(t, others[0])
-	webtest.WantText(t, b.Get("/sync"), "Your changes have reached Ana", "Has everything", "They can be confirmed now.")
+	webtest.WantText(t, b.Get("/sync"), "Connected to Ana", "Has them all", "They can be confirmed now.")
 	webtest.WantText(t, b.Post("/sync"), "Sync started")
 	others[0].Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")})
 	others[0].Await("that Ana has the bread", func(d *desk.Desk) bool { return d.Peers[0].Equal })
@@ -196,7 +196,7 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
 	others[0].Sleep(3 * time.Minute)
 	page := b.Get("/sync")
-	webtest.WantText(t, page, "No one reachable", "May lack 1 change", "1 h to Ana",
+	webtest.WantText(t, page, "1 change has not been delivered yet", "Leave Coop open", "As of", "1 h to Ana",
 		"They stay pending", "1 item is waiting for confirmation")
 	webtest.WantNoText(t, page, "coop ", "minutes", "Bread", "new co-op")
 	webtest.WantNoText(t, b.Post("/sync"), "Sync started")
@@ -222,13 +222,13 @@ func TestSyncIndicatorShowsTheMostUrgentStatus(t *testing.T) {
 		{"Needs attention another computer refused to sync", 0, api.Status{ShutOut: wrong, Alone: &since}},
 		{"No one reachable changes will sync later", 0, api.Status{}},
 		{"No one reachable since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
-		{"No one reachable 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
+		{"No one reachable 2 changes have not been delivered yet", 0, api.Status{Alone: &since, Kept: 2}},
 		{"Connecting…", 0, api.Status{Alone: &since, Kept: 2, Connecting: []api.Connecting{{}}}},
 		{"Saved on this computer", 0, api.Status{Solitary: true, Kept: 2}},
 		{"Up to date Just arrived: 1 message, 2 other changes", 0,
 			api.Status{Peers: busy.Peers[:1], Arrived: api.Arrived{Messages: 1, All: 3}}},
 		{"Syncing 3 changes left", 0, busy},
-		{"Waiting to sync 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
+		{"Not delivered yet 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
 		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},
 		{"Up to date with 1 computer", 0, api.Status{Peers: []api.Peer{peer(true, 0), peer(false, 0)}}},
 	} {
