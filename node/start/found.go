@@ -66,6 +66,10 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		if err != nil {
 			return "", err
 		}
+		if clause.Name == member.Purpose { // the founding record has a field of its own for it
+			terms.Purpose = clause.Text
+			continue
+		}
 		terms.Bylaws, chosen[clause.Name] = terms.Bylaws.With(clause), true
 	}
 	for _, clause := range template.laterBylaws(cmp.Or(in.Rules, member.Rules), terms.Bylaws.Number(member.Quorum)) {

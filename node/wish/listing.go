@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
+	"coop/crdt/lazy"
 	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -105,11 +106,23 @@ func (a *Author) createListing(d listing.Draft) ([]Statement, error) {
 // stands for the co-op's unit that it clearly means.
 func (a *Author) readPrice(typed string) (string, error) {
 	p, err := listing.ParseTypedPrice(typed, desk.Units(a.State))
+	if reason.Is(err, "price/goes-on") {
+		reworded := perArticle().ReplaceAllString(eachPiece().ReplaceAllString(typed, " per piece"), " per ")
+		if other, wrong := listing.ParseTypedPrice(reworded, desk.Units(a.State)); wrong == nil {
+			return other.String(), nil
+		}
+	}
 	if err != nil {
 		return "", reason.New("field/wrong", "price", err)
 	}
 	return p.String(), nil
 }
+
+// These match the everyday words for "per", as in "£3.50 a jar", "3,50 € das Glas" and "£2 each".
+var (
+	perArticle = lazy.Regexp(`(?i) (?:an?|for an?|das|der|die|cada) `)
+	eachPiece  = lazy.Regexp(`(?i) (?:each|apiece|ea\.?)\s*$`)
+)
 
 // readPhotos parses names, or returns were if names is nil. A new photo must be stored
 // on this computer, because otherwise nobody could ever fetch it.
