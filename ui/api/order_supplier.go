@@ -26,6 +26,7 @@ type (
 		Owed     string     `json:"owed"`              // what the co-op owes it
 		Own      bool       `json:"own,omitempty"`     // whether it stands for the co-op itself
 		Note     string     `json:"note,omitempty"`    // what each order tells it, such as a customer number
+		Email    string     `json:"email,omitempty"`   // where orders are sent
 	}
 
 	// SuppliersA lists all suppliers by name.
@@ -115,8 +116,9 @@ type (
 func describeSupplier(v *View, s order.Supplier) Supplier {
 	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
 	_, note := desk.SupplierNote(v.State, s.ID)
+	_, email := desk.SupplierEmail(v.State, s.ID)
 	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), v.amount(owed, s.Unit),
-		v.State.Orders.IsOwn(s.ID), note}
+		v.State.Orders.IsOwn(s.ID), note, email}
 }
 
 func listSuppliers(v *View, _ Nothing) (SuppliersA, error) {

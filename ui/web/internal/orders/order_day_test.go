@@ -318,6 +318,11 @@ func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
 	dairy := order.SupplierID(c.bo.See().State.People.Coop, "Village Dairy")
 	b.Post("/suppliers/"+dairy.String(), "do", "note", "email", "orders@dairy.example")
 	c.bo.Does(wish.SetSupplierNote{Supplier: "Village Dairy", Note: "Back door"}) // the address stays
+	c.view(func(v *api.View) {
+		if got, _ := api.CatalogueR.Answer(v, api.CatalogueQ{Supplier: "Village Dairy"}); got.Supplier.Email != "orders@dairy.example" {
+			t.Errorf("the API gives the address %q", got.Supplier.Email)
+		}
+	})
 	b.page = b.Get(c.day)
 	webtest.WantNoText(t, b.page, "Add their email address: Village Dairy")
 	emails := b.sendEmails()
