@@ -182,6 +182,7 @@ func TestTourShowsThreeMerges(t *testing.T) {
 	b.press(topFrame, "Plug Bo in")
 	b.awaitText(alexFrame, "Passed")
 	b.awaitText(boFrame, "Passed")
+	b.await(alexFrame, `!document.body.innerText.includes('Change vote')`)
 
 	b.press(topFrame, "Next step")
 	b.press(boFrame, "Send")
@@ -194,8 +195,30 @@ func TestTourShowsThreeMerges(t *testing.T) {
 		t.Errorf("the three steps take %d clicks, want at most 11", b.clicks)
 	}
 
-	b.press(topFrame, "Create your own co-op")
+	b.press(topFrame, "Create a co-op")
 	b.awaitText(topFrame, "Kind of co-op")
+}
+
+func TestTourCanBePlayedAgain(t *testing.T) {
+	tier.Long(t)
+	b := newTab(t)
+	b.openWelcome(1280, 800)
+	b.press(topFrame, "Take the one-minute tour")
+	b.press(topFrame, "Plug Bo in")
+	b.press(topFrame, "Next step")
+	b.press(alexFrame, "Submit vote")
+	b.press(boFrame, "Submit vote")
+	b.awaitText(boFrame, "You voted")
+	b.press(topFrame, "Plug Bo in")
+	b.awaitText(alexFrame, "Passed")
+	b.clickOn(topFrame, `[...document.links].find(link => link.innerText === 'Leave the tour')`)
+	b.press(topFrame, "Sample co-op: Take the tour")
+	b.press(topFrame, "Plug Bo in")
+	b.press(topFrame, "Next step")
+	for _, frame := range []string{alexFrame, boFrame} {
+		b.awaitText(frame, "Submit vote")
+		b.wantNoText(frame, "Passed")
+	}
 }
 
 // savePicture writes what is on the screen.

@@ -4,20 +4,61 @@ import (
 	"context"
 	"time"
 
+	"coop/crdt/ledger"
+	"coop/crdt/proposal"
 	"coop/node/desk"
 	"coop/node/keys"
 )
 
 // This file gives the tour in the pages what it needs of a sample: two windows, and the plug of the second.
 
-// StartTour opens the sample like OpenSample, and unplugs Bo.
+// StartTour opens the sample like OpenSample, and unplugs Bo. It replaces a sample whose tour was played.
 func (c computer) StartTour(ctx context.Context, language string) (address string, err error) {
 	s, err := c.openSample(ctx, "", language)
+	if err == nil && s.tourWasPlayed(ctx) {
+		s, err = c.replaceSample(ctx, s, language)
+	}
 	if err != nil {
 		return "", err
 	}
 	s.plug().setOnline(false)
 	return s.windows[0].address(""), nil
+}
+
+func (c sampleComputer) StartTour(ctx context.Context, language string) (address string, err error) {
+	return c.origin.StartTour(ctx, language)
+}
+
+func (c sampleComputer) WasPlayed(ctx context.Context) bool { return c.sample.tourWasPlayed(ctx) }
+
+// tourWasPlayed reports whether the tour's vote is decided or its request answered, on either member's node.
+func (s *runningSample) tourWasPlayed(ctx context.Context) (played bool) {
+	tour := s.coop.story.Tour
+	for _, p := range s.coop.people[:len(s.windows)] {
+		_ = p.node.Read(ctx, func(d *desk.Desk) { // a node that has stopped shows nothing
+			poll, _ := desk.FindProposal(d.State, tour.Poll)
+			request, _ := desk.FindPayment(d.State, tour.Request)
+			played = played || poll.Status != proposal.StatusOpen || request.Status != ledger.StatusPending
+		})
+	}
+	return played
+}
+
+// replaceSample starts a sample of the same kind as old. It does not wait for the removal of old, whose pages may be
+// asking.
+func (c computer) replaceSample(ctx context.Context, old *runningSample, language string) (*runningSample, error) {
+	slot := &c.group.sample
+	slot.mu.Lock()
+	defer slot.mu.Unlock()
+	if slot.current != old && slot.current != nil {
+		return slot.current, nil // the button was selected twice
+	}
+	fresh, err := c.startSample(ctx, old.template, language)
+	if err == nil {
+		slot.current = fresh
+		old.stop()
+	}
+	return fresh, err
 }
 
 // plug returns the port of Bo's node.

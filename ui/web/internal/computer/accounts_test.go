@@ -172,6 +172,7 @@ func (*fakeTour) OpenEmpty(context.Context) (string, error)    { return "", nil 
 func (*fakeTour) Tour() (draft, poll, request string)          { return "a", "b", "c" }
 func (s *fakeTour) Origins() [2]string                         { return [2]string{s.user.BaseURL, s.user.BaseURL} }
 func (s *fakeTour) OpenOther() string                          { return s.user.BaseURL + s.user.Server.Ticket() }
+func (*fakeTour) WasPlayed(context.Context) bool               { return false }
 func (s *fakeTour) IsOnline() bool                             { return s.online }
 func (s *fakeTour) SetOnline(_ context.Context, online bool)   { s.online = online }
 

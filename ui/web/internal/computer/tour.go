@@ -12,6 +12,8 @@ import (
 type Tour interface {
 	// Tour returns the IDs of a draft and a poll for both, and of Alex's request for a payment from Bo.
 	Tour() (draft, poll, request string)
+	// WasPlayed reports whether the vote or the payment of the tour is used up.
+	WasPlayed(context.Context) bool
 	// Origins returns the origins of Alex's pages, which include the tour, and of Bo's.
 	Origins() [2]string
 	// OpenOther returns an address that lets a browser into the other member's pages.
@@ -73,10 +75,10 @@ func showTour(v *kit.Visit, t Tour) kit.Page {
 	return kit.Page{Template: "tour", Title: "Tour", Style: "tour", Data: d}
 }
 
-// startTour opens a sample at the first step of its tour.
+// startTour opens a sample at the first step of its tour. A tour that was played needs a new sample.
 func startTour(v *kit.Visit) (string, error) {
 	c, _ := hostOf(v)
-	if c.Tour != nil {
+	if c.Tour != nil && !c.Tour.WasPlayed(v.Context()) {
 		return switchPlug(v)
 	}
 	if c.StartTour == nil {
