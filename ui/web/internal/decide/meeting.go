@@ -146,7 +146,7 @@ func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.SyncCaution = findSyncCaution(v, m.Polls)
 	}
 	return kit.Page{Template: "meeting", Title: "{0}", TitleArg: m.Title, Data: d,
-		Live: "head papers attendance polls comments"}, err
+		Live: "head papers attendance polls minutes-now comments"}, err
 }
 
 func findSyncCaution(v *api.View, polls []api.Proposal) *api.Said {

@@ -162,6 +162,7 @@ func checkPages(t testing.TB, ctx context.Context, p *User, pages map[string]str
 			}
 		}
 		checkNames(t, ctx, p, name)
+		checkTypingIsGuarded(t, ctx, name)
 		if *ShotsFolder != "" {
 			// A4
 			Run(t, ctx, EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}),

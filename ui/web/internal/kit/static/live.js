@@ -1,7 +1,9 @@
 // Keeps live updates from getting in the user's way. On "news" (see stream.js), htmx fetches the page again and swaps
-// its live regions. A region is skipped while it has the focus, an open <details> or typed text. Nothing is swapped
-// while the pointer moves, because a button that shifts under it could approve or pay the wrong person.
+// its live regions. A region is skipped while it has the focus, an open <details> or an edited field, but its forms
+// that no longer apply are taken away (see typed.js). Nothing changes while the pointer moves, because a button that
+// shifts under it could approve or pay the wrong person.
 const settleTime = 1000 // milliseconds
+const scriptAddress = document.currentScript.src
 let lastMove = -settleTime, retry
 for (const move of ['pointermove', 'pointerdown', 'pointerup']) {
   addEventListener(move, () => { lastMove = performance.now() }, {passive: true})
@@ -16,13 +18,17 @@ addEventListener('htmx:before:swap', event => {
     return
   }
   const inUse = region => region && (region.contains(document.activeElement) ||
-    region.querySelector('details[open]') ||
-    [...region.querySelectorAll('input, textarea')].some(field => field.value !== field.defaultValue))
+    region.querySelector('details[open]:not([hidden], [data-opens-itself], [data-opens-itself] *)') ||
+    [...region.querySelectorAll('input, textarea')].some(field =>
+      (field.value !== field.defaultValue || field.checked !== field.defaultChecked) && !field.closest('[hidden]')))
   for (let i = tasks.length - 1; i >= 0; i--) {
     const target = typeof tasks[i].target === 'string' ? document.querySelector(tasks[i].target) : tasks[i].target
     if (inUse(target)) tasks.splice(i, 1)
   }
   rememberButtons()
+  if (event.target.id === 'fresh' && document.querySelector('main form[method=post]')) {
+    import(new URL('typed.js', scriptAddress)).then(({retireForms}) => retireForms(event.detail.ctx.text))
+  }
 })
 
 // A resting pointer or an approaching finger gives no warning. So a click is ignored where a button with another

@@ -25,3 +25,8 @@ reveal()
 addEventListener('hashchange', reveal)
 
 if (document.querySelector('[data-keep]') || sessionStorage.unsent) import('./unsent.js')
+
+// A page is guarded from the first key on, and a refused form at once.
+const guardTyping = () => import('./typed.js')
+addEventListener('input', guardTyping, {once: true, capture: true})
+if (document.getElementById('errors')) guardTyping()
