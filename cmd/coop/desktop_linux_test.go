@@ -2,10 +2,12 @@ package main_test
 
 import (
 	"fmt"
+	"io"
 	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -50,6 +52,7 @@ func TestOneBoxKeepsAllCoopsRunning(t *testing.T) {
 	wantIn(t, welcome.get("/found"), tickedBox)
 	u.wantNoTraces("opening Coop for the first time")
 	u.create("garden")
+	wantIn(t, welcome.post("/join", url.Values{"do": {"look"}, "code": {u.mustRun("garden", "invite")}}), tickedBox)
 
 	wantNotIn(t, welcome.post("/found", foundingForm("Mill", "1")), "Keep Coop running")
 	placed := u.path(placedCoop)
@@ -92,6 +95,32 @@ func TestOneBoxKeepsAllCoopsRunning(t *testing.T) {
 	u.awaitRunning(placed, "default")
 }
 
+// TestEntryOfOneCoopWaitsForItsPassphrase sets the passphrase after the entry was written, on a computer without a
+// desktop. A script's command must still fail at once.
+func TestEntryOfOneCoopWaitsForItsPassphrase(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	if !isolated(t) {
+		return
+	}
+	u := newDesktopUser(t)
+	u.env = append(u.env, "DISPLAY=")
+	u.create("default")
+	u.run(u.program, "service", "install", "--", "--listen", "127.0.0.1:4747")
+	const passphrase = "lamp otter violin marsh"
+	protect := u.command(u.program, "keys", "protect", "passphrase")
+	protect.Stdin = strings.NewReader(passphrase + "\n")
+	check(t, protect.Run())
+	script := u.command(u.program, "up")
+	if err := script.Run(); script.ProcessState.ExitCode() != 4 {
+		t.Errorf("a script's command ends with %v", err)
+	}
+
+	list := openAddress(t, "", printedAddress(t, u.command("sh", "-c", "exec "+u.loginCommands()[0]+" 2>&1")))
+	list.postAndSwitch("/homes", url.Values{"do": {"open"}, "home": {u.home("default")}, "passphrase": {passphrase}})
+	wantIn(t, u.status("default").Addrs[0], "/4747/")
+}
+
 // TestNothingIsSetUpUnasked uses Coop from an archive in every way that does not ask for it to keep running.
 func TestNothingIsSetUpUnasked(t *testing.T) {
 	tier.Long(t)
@@ -113,6 +142,12 @@ func TestNothingIsSetUpUnasked(t *testing.T) {
 	_, _ = sample.browser.PostForm(sample.address+"/", url.Values{"do": {"keep-running"}, "keep-running": {"1"}})
 	u.wantNoTraces("the sample")
 
+	refused, err := welcome.browser.PostForm(welcome.address+"/found", foundingForm(""))
+	check(t, err)
+	again, err := io.ReadAll(refused.Body)
+	check(t, err)
+	refused.Body.Close()
+	wantIn(t, string(again), `name="keep-running" value="1"/>`) // the box stays empty
 	wantNotIn(t, welcome.post("/found", foundingForm("Mill")), "keep-running")
 	welcome.post("/settings", stopCoop)
 	u.awaitStopped("default")

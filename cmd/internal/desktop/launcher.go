@@ -32,7 +32,7 @@ const (
 	unitTemplate = "[Unit]\nDescription=Coop: %s\n\n[Service]\nExecStart=%s\nRestart=on-failure\nRestartSec=10\n\n" +
 		"[Install]\nWantedBy=default.target\n"
 
-	autostartTemplate = "[Desktop Entry]\nType=Application\nName=Coop\nComment=%s\nExec=%s\nIcon=coop\nTerminal=false\n"
+	autostartTemplate = "[Desktop Entry]\nType=Application\nName=Coop\nExec=%[2]s\nIcon=coop\nTerminal=false\n"
 
 	// KeepAlive restarts a node that failed, but not one that was stopped. The bundle identifier, which is that of
 	// tools/release/Info.plist, gives the agent the app's permission for the local network.
