@@ -4,7 +4,7 @@ package docs
 
 import "embed"
 
-// Help holds the index, the glossary, the guides and their pictures.
+// help holds the index, the glossary, the guides and their pictures.
 //
 //go:embed README.md glossary.md trust.md members organizers admin pictures
-var Help embed.FS
+var help embed.FS

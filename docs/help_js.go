@@ -2,7 +2,7 @@ package docs
 
 import "embed"
 
-// Help holds the index, the glossary and the members' guides. The rest would make a phone's download too large.
+// help holds the index, the glossary and the members' guides. The rest would make a phone's download too large.
 //
 //go:embed README.md glossary.md trust.md members
-var Help embed.FS
+var help embed.FS

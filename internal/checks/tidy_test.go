@@ -137,8 +137,9 @@ var layers = map[string][]string{
 	"ui/api/internal/mdfile":          {"crdt/text"},
 	"ui/api/internal/zipfile":         {},
 	"ui/api":                          {"ui/api/internal/", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"docs":                            {},
-	"ui/internal/help":                {"docs", "ui/internal/markdown"},
+	"docs":                            {"internal/guides"},
+	"internal/guides":                 {},
+	"ui/internal/help":                {"docs", "internal/guides", "ui/internal/markdown"},
 	"ui/internal/markdown":            {"crdt/lazy"},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/sheet", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
@@ -606,8 +607,26 @@ var publicPackages = strings.Fields(`
 func TestNewPackagesAreInternal(t *testing.T) {
 	for _, f := range parseAll(t) {
 		importable := !f.test && f.ast.Name.Name != "main" && !slices.Contains(strings.Split(f.dir, "/"), "internal")
+		if f.dir == "docs" { // only a package in that folder can embed the guides, and this one may export nothing
+			importable = exportsAnything(f.ast)
+		}
 		if importable && !slices.Contains(publicPackages, f.dir) {
 			t.Errorf("%s: the new package %s must be in an internal folder", f.path, f.dir)
 		}
 	}
+}
+
+func exportsAnything(f *ast.File) (exports bool) {
+	ast.Inspect(f, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.FuncDecl:
+			exports = exports || n.Name.IsExported()
+		case *ast.TypeSpec:
+			exports = exports || n.Name.IsExported()
+		case *ast.ValueSpec:
+			exports = exports || slices.ContainsFunc(n.Names, (*ast.Ident).IsExported)
+		}
+		return true
+	})
+	return exports
 }

@@ -12,7 +12,8 @@ import (
 	"strings"
 	"sync"
 
-	"coop/docs"
+	_ "coop/docs" // fills guides.Files
+	"coop/internal/guides"
 	"coop/ui/internal/markdown"
 )
 
@@ -71,7 +72,7 @@ type Part struct {
 }
 
 // Embedded returns the guides that are part of this program.
-var Embedded = sync.OnceValue(func() *Manual { return New(docs.Help) })
+var Embedded = sync.OnceValue(func() *Manual { return New(guides.Files) })
 
 // New reads the guides from files that are laid out like the folder docs. It leaves out those that are missing.
 func New(files fs.FS) *Manual {

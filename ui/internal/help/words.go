@@ -8,9 +8,10 @@ import (
 )
 
 // commonWords say nothing about the subject of a question.
-const commonWords = ` a about an and any are as at be been but by can coop could did do does doing for from get got had
+const commonWords = `a about an and any are as at be been but by can could did do does doing for from get got had
 has have how i if in into is it its me my of on or our should so some someone something than that the their them then
-there they this to too up us want was we were what when where which who why will with would you your `
+there they this to too up us want was we were what when where which who why will with would you your
+coop`
 
 var isCommon = sync.OnceValue(func() map[string]bool {
 	set := map[string]bool{}
@@ -23,7 +24,8 @@ var isCommon = sync.OnceValue(func() map[string]bool {
 // sameMeaning lists words that people use for one thing. Irregular forms belong here too.
 var sameMeaning = []string{
 	"pay paid payment", "buy bought purchase", "lose lost stolen forgot forgotten", "sell sold offer",
-	"computer laptop pc device", "phone iphone android mobile smartphone", "drive stick usb", "internet network offline",
+	"computer laptop pc device", "phone iphone android mobile smartphone", "drive stick usb",
+	"internet network offline",
 	"propose proposal motion", "invite invitation", "vote ballot", "join admit", "leave resign", "quit stop exit",
 	"borrow lend loan", "partner household spouse family", "help helper", "expense reimburse repay receipt",
 	"update upgrade", "deadline close closing", "swap cancel", "wrong mistake", "password passphrase",
