@@ -141,8 +141,7 @@ func (c *homeComputer) decide(title string, effects ...string) {
 // openPages shows the computer's pages in a browser with a laptop's screen.
 func (c *homeComputer) openPages(path string) *phone {
 	b := c.lab.browserOn(c.machine)
-	check(c.lab.t, chromedp.Do(b.ctx, chromedp.EmulateViewport(1280, 1000)))
-	b.open(c.link)
+	check(c.lab.t, chromedp.Do(b.ctx, chromedp.EmulateViewport(1280, 1000), chromedp.Navigate(c.link)))
 	b.awaitTrue("Home", `!!page.querySelector('#nav')`)
 	b.visit(path)
 	return b
@@ -239,7 +238,8 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	bo.kill()
 	ana.kill()
 	ana.router.Move()
-	bo.restart()
+	bo.start()
+	bo.launch("")
 	bo.awaitPeer("Cy", cy.router.IP)
 	bo.visit("/decisions/" + fridge)
 	bo.tap("Yes")
