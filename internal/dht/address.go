@@ -16,8 +16,8 @@ const (
 )
 
 // AskAddress pings nodes near the item, and returns this computer's address as each claims to see it. Some programs
-// tell that in replies to ping but not to get. It stops once it has the wanted number of claims, and asks the same nodes
-// first next time.
+// tell that in replies to ping but not to get. It stops once it has the wanted number of claims, and asks the same
+// nodes first next time.
 func (it *Item) AskAddress(ctx context.Context, wanted int) (claims []netip.AddrPort) {
 	p := &it.placement
 	waiting := slices.DeleteFunc(slices.Clone(p.neighbours), func(c contact) bool { return !p.believes(c) })

@@ -120,7 +120,9 @@ func TestLookupThatBeginsOfflineFindsTheNearestNodes(t *testing.T) {
 			}
 			return d.Handle(packet, from, to)
 		})
-		nearest := func() []netip.AddrPort { return c.place(t.Context(), ID{1}, placement{}, new(atomic.Int64)).nearest }
+		nearest := func() []netip.AddrPort {
+			return c.place(t.Context(), ID{1}, placement{}, new(atomic.Int64)).nearest
+		}
 		want := nearest()
 		for silentRounds := 1; silentRounds <= 3; silentRounds++ {
 			onlineAt = time.Now().Add(time.Duration(silentRounds) * replyTimeout)

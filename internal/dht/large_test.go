@@ -91,7 +91,7 @@ func TestItemLandsOnItsNearestNodes(t *testing.T) {
 					}
 				}
 				if found < items || nearest < 3*items*85/100 {
-					t.Errorf("of %d items %d were found, and %d of their 3 nearest nodes got them", items, found, nearest)
+					t.Errorf("%d items, %d found, on %d of their 3 nearest nodes", items, found, nearest)
 				}
 			})
 		})

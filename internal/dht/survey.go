@@ -57,8 +57,8 @@ func (l *lookup) survey(ctx context.Context) bool {
 	return len(find.nodes) > 0
 }
 
-// leadingWalk returns the fitting walk if liars may have captured the other: it has found enough nodes, and none of them
-// is among the nearest.
+// leadingWalk returns the fitting walk if liars may have captured the other: it has found enough nodes, and none of
+// them is among the nearest.
 func (l *lookup) leadingWalk() *walk {
 	fitting := l.storing(&l.fit, replicas)
 	if len(without(fitting, l.storing(&l.all, replicas))) == replicas {

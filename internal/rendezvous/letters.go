@@ -237,7 +237,8 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 		}
 	}
 	mayBeOn := since(c.offeredAt) < renewEvery
-	if mayBeOn && since(c.visitedAt) >= c.revisitPause && r.startVisit(c.device, visit{c.offered, wallNow(), c.visits}) {
+	isDue := since(c.visitedAt) >= c.revisitPause
+	if mayBeOn && isDue && r.startVisit(c.device, visit{c.offered, wallNow(), c.visits}) {
 		c.visits++
 		cost += visitBytes
 		c.visitedAt = wallNow()

@@ -12,6 +12,7 @@ import (
 const (
 	knockEvery = 10 * time.Second // routers forget an unanswered packet after 30 seconds
 	knocks     = 7                // for a minute
+	longKnocks = 4                // they arrive, and the other router must have forgotten them by the next attempt
 
 	// The TTLs of knocks. See [knockTTL].
 	pastOneRouter    = 2
@@ -41,7 +42,7 @@ const (
 type sighting struct {
 	entry
 	firstSeen time.Time // when the last attempts to meet it began
-	renewedAt time.Time // when it was seen to follow a recent entry, which shows that its writer was running; or zero
+	runningAt time.Time // when it was last seen to have written after this computer, or zero
 }
 
 // knockTTL returns how far the knocks of an attempt to meet go.
@@ -62,29 +63,30 @@ func (n *note) startKnocking(ctx context.Context) {
 	attempt := n.writes + n.earlierAttempts()
 	others := n.counterparts()
 	own := n.own
-	knock := func() {
+	knock := func(number int) {
 		for _, e := range others {
 			for _, to := range own.targets(e.place) {
 				ttl := knockTTL(attempt, own.V4.Addr(), to.Addr())
 				// Only a call that was not invited shows that an open port works.
 				provesPort := ttl != allTheWay && own.has(flagOpen) && to.Addr().Is4()
-				if !provesPort && !n.isDirect(e) {
+				isOver := ttl == allTheWay && number > longKnocks
+				if !provesPort && !isOver && !n.isDirect(e) {
 					n.network.Knock(to, ttl)
 				}
 			}
 		}
 	}
-	knock()
+	knock(1)
 	n.stopKnocking()
 	ctx, n.stopKnocking = context.WithCancel(ctx)
 	n.running.Go(func() {
-		for range knocks - 1 {
+		for number := 2; number <= knocks; number++ {
 			sleep(ctx, knockEvery, nil)
 			if ctx.Err() != nil {
 				return
 			}
 			n.mu.Lock()
-			knock()
+			knock(number)
 			n.mu.Unlock()
 		}
 	})
@@ -109,13 +111,13 @@ func (r *run) isDirect(e entry) bool {
 // follow acts on a new entry. It is dialled if its port is open, or if its writer saw this computer's entry and so has
 // knocked. The caller holds n.mu.
 func (n *note) follow(e entry) {
-	n.noteSighting(e)
+	isLater := n.own.turn > 0 && e.turn > n.own.turn
+	n.noteSighting(e, isLater)
 	device, isKnown := n.coop.Owners[e.peer]
 	if isKnown && n.origin == n.memory.Key.Secret && !e.has(flagVisitor) {
 		n.noteHolder(device)
 	}
 	_, stillListed := n.entries[n.peer]
-	isLater := n.own.turn > 0 && e.turn > n.own.turn
 	hasKnocked := isLater && (stillListed || e.turn-n.own.turn < maxEntries)
 	isNext := isLater && e.turn-n.own.turn <= nextTurns
 	if len(n.links) >= enoughLinks && !isNext && n.role != inviter {
@@ -131,18 +133,22 @@ func (n *note) follow(e entry) {
 }
 
 // noteSighting keeps an entry for the status. The caller holds r.mu.
-func (r *run) noteSighting(e entry) {
-	old, known := r.sighted[e.peer]
+func (r *run) noteSighting(e entry, isLater bool) {
+	seen, known := r.sighted[e.peer]
 	now := r.cfg.Now()
-	switch {
-	case known && old.written(now).After(e.written(now)):
-	case known && old.place == e.place && e.written(now).Sub(old.written(now)) <= maxAlonePause+time.Minute:
-		if e.turn != old.turn { // it keeps trying, as this computer does
-			r.sighted[e.peer] = sighting{e, old.firstSeen, wallNow()}
-		}
-	case known || len(r.sighted) < maxSighted:
-		r.sighted[e.peer] = sighting{entry: e, firstSeen: wallNow()}
+	pause := e.written(now).Sub(seen.written(now))
+	if (known && pause < 0) || (!known && len(r.sighted) >= maxSighted) {
+		return
 	}
+	keepsTrying := known && seen.place == e.place && pause <= maxAlonePause+time.Minute
+	if !keepsTrying {
+		seen.firstSeen = wallNow()
+	}
+	if isLater {
+		seen.runningAt = wallNow()
+	}
+	seen.entry = e
+	r.sighted[e.peer] = seen
 }
 
 // redialOpen dials the latest open entries again if none of the counterparts is connected. Behind a symmetric NAT,

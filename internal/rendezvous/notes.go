@@ -107,7 +107,7 @@ func (r *run) startNote(ctx context.Context, p purpose, day int64) *note {
 	n := &note{
 		run: r, role: p.role, origin: p.origin, day: day, secret: s, item: r.client.Item(s.signingSeed()),
 		retire: retire, stepDue: make(chan struct{}, 1), entries: map[record.Key]entry{},
-		schedule: schedule{moves: newBudget(movesAtOnce, movesPerHour), stopKnocking: func() {}},
+		schedule: schedule{joinedAt: time.Now(), moves: newBudget(movesAtOnce, movesPerHour), stopKnocking: func() {}},
 	}
 	r.running.Go(func() {
 		n.keepTending(tending)

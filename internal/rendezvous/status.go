@@ -101,13 +101,13 @@ func (s *Service) peers(coop Coop, links map[record.Key]Link) (peers []reach.Pee
 }
 
 // wayTo returns how the writer of an entry is connected, or what was observed of it. An entry outlasts its writer, so
-// a router is named only for one that keeps writing. The caller holds r.mu.
+// a router is named only for one that was lately seen to write. The caller holds r.mu.
 func (r *run) wayTo(e entry, links map[record.Key]Link) reach.Way {
 	link, connected := links[e.peer]
 	now := r.cfg.Now()
 	seen := r.sighted[e.peer]
 	isNew := since(seen.firstSeen) < tryingFor
-	isRunning := since(seen.renewedAt) < runningFor
+	isRunning := since(seen.runningAt) < runningFor
 	switch {
 	case connected:
 		return link.Way
@@ -123,7 +123,8 @@ func (r *run) wayTo(e entry, links map[record.Key]Link) reach.Way {
 
 // digestOf returns a text that changes whenever a page should be redrawn. It leaves out counters and times.
 func digestOf(s reach.Status) string {
-	digest := fmt.Sprint(s.State, s.ChangesPorts, s.Port, s.RouterDeclined, s.ReachedFromAfar.IsZero(), s.Relaying, s.Joining)
+	digest := fmt.Sprint(s.State, s.ChangesPorts, s.Port, s.ReachedFromAfar.IsZero(), s.Relaying, s.Joining)
+	digest += fmt.Sprint(" ", s.RouterDeclined)
 	for _, p := range s.Peers {
 		digest += fmt.Sprint(" ", p.Way, p.SameAddress)
 	}

@@ -14,6 +14,7 @@ import (
 const (
 	firstPoll     = 3 * time.Second // after a write, when others that started together are writing too; doubles
 	pollEvery     = 20 * time.Second
+	eagerFor      = 2 * time.Minute // after joining a note, pollEvery is halved: people agree on a time to open Coop
 	otherDayEvery = 3 * time.Minute // replaces pollEvery in a note that only wrong clocks need
 	watchEvery    = 5 * time.Minute // replaces pollEvery while a connected peer is listed instead
 
@@ -35,6 +36,7 @@ const (
 
 // schedule says when a note is next read or written. Only the note's goroutine uses it.
 type schedule struct {
+	joinedAt                    time.Time
 	polledAt, wroteAt, failedAt time.Time
 	pollPause, alonePause       time.Duration
 	retryPause                  time.Duration
@@ -127,7 +129,11 @@ func (n *note) noteResult(err error) {
 
 func (n *note) notePolled(pause time.Duration) {
 	n.polledAt = wallNow()
-	n.pollPause = jitter(min(pause, pollEvery))
+	longest := pollEvery
+	if time.Since(n.joinedAt) < eagerFor {
+		longest /= 2
+	}
+	n.pollPause = jitter(min(pause, longest))
 }
 
 // poll looks for new entries. If its nodes see another address, it asks all of them, because two may lie.

@@ -80,10 +80,11 @@ func TestNewcomerJoinsByACodeWithoutAnAddress(t *testing.T) {
 	until(t, "the invitation is used up", func() bool { return prospectOf(ana, code) == reach.InvitationExpired })
 }
 
-// targetsSince returns the items that were written from a time on.
+// targetsSince returns the items that were written from a time on, and not merely emptied.
 func targetsSince(d *dhttest.DHT, from time.Time) (targets []string) {
+	const emptyNoteLen = 28 // the nonce and the tag
 	for _, q := range d.Queries() {
-		if q.Method == "put" && q.Time.After(from) {
+		if q.Method == "put" && q.Time.After(from) && len(q.Value) > emptyNoteLen {
 			targets = append(targets, q.Target)
 		}
 	}

@@ -38,7 +38,7 @@ const (
 	Refusing        // it gives a token, and answers every put with an error
 	Routing         // it lacks BEP 44, and treats get like find_node
 	Deaf            // it lacks BEP 44, and ignores get
-	Lying           // like Forgetful, but it names only accomplices beside the target, and another address of the caller
+	Lying           // like Forgetful, but it names only its accomplices, and another address of the caller
 )
 
 // A DHT is a set of nodes. Its methods are safe for concurrent use.
