@@ -62,9 +62,12 @@ func TestKnocksFindTheRightDistance(t *testing.T) {
 				ana.Offer(i)
 				time.Sleep(time.Minute)
 				t.Log(w.awaitGroup(c.within, ana, w.newcomer("Dee", c.kinds[1]|tracking, i).turnOn()))
-
+			})
+			inWorld(t, smallDHT, func(w *world) {
+				w.lossless = true
+				w.distance = c.distance
 				pair := w.members(c.kinds[0]|tracking, c.kinds[1]|tracking)
-				t.Log(w.awaitGroup(2*c.within, pair[0].start(), pair[1].start()))
+				t.Log(w.awaitGroup(c.within, pair[0].start(), pair[1].start()))
 			})
 		})
 	}
