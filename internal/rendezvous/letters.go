@@ -26,8 +26,9 @@ const (
 	visitFor           = 150 * time.Second // for visitWrites, with a short and a long knock
 	visitWrites        = 2
 	firstRevisit       = 3 * time.Minute // after the start of a visit that met nobody; doubles
-	visitBytes         = 40_000          // what a visit is charged
-	letterBurst        = 200_000         // in bytes
+	visitsAtOnce       = 6               // each costs about 40 kB
+	visitsPerHour      = 6
+	letterBurst        = 200_000 // in bytes
 	letterPerHour      = 200_000
 )
 
@@ -220,7 +221,7 @@ func (r *run) writeLetter(ctx context.Context, c *correspondent, key noteKey) (c
 	return cost
 }
 
-// readLetter looks for a new letter from a device, visits its note, and returns the bytes that this takes.
+// readLetter looks for a new letter from a device, and visits its note. It returns the bytes that the reading took.
 func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 	for s, item := range r.letterItems(c, false) {
 		before := item.Bytes()
@@ -240,7 +241,6 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 	isDue := since(c.visitedAt) >= c.revisitPause
 	if mayBeOn && isDue && r.startVisit(c.device, visit{c.offered, wallNow(), c.visits}) {
 		c.visits++
-		cost += visitBytes
 		c.visitedAt = wallNow()
 		c.revisitPause = max(2*c.revisitPause, firstRevisit)
 	}
@@ -256,9 +256,10 @@ func (r *run) startVisit(from record.Key, v visit) bool {
 	if v.key != r.memory.Key {
 		delete(r.memory.Holders, from) // it may have been restored from a backup
 	}
-	if !r.mayVisit(from, v) || len(r.notesOf(v.key.Secret)) > 0 {
+	if !r.mayVisit(from, v) || len(r.notesOf(v.key.Secret)) > 0 || r.visitBudget.isSpent() {
 		return false
 	}
+	r.visitBudget.spend(1)
 	if len(r.visits) >= maxVisits {
 		oldest := slices.MinFunc(slices.Collect(maps.Keys(r.visits)), func(a, b record.Key) int {
 			return r.visits[a].began.Compare(r.visits[b].began)

@@ -49,6 +49,7 @@ type run struct {
 	sighted        map[record.Key]sighting   // by transport key
 	erasing        map[secret]time.Time      // when each trace may be tried again
 	dialBudget     budget
+	visitBudget    budget
 	port           reach.Port
 	routerAnswered bool // whether it told its outside address when it was last asked
 	atHome         bool
@@ -73,9 +74,10 @@ func (s *Service) startRun() *run {
 		ended: make(chan struct{}), stepDue: make(chan struct{}, 1), began: time.Now(), dhtState: reach.Searching,
 		notes: map[secret]*note{}, visits: map[record.Key]visit{}, offers: map[record.Key]*offer{},
 		following: map[record.Key]*following{}, sighted: map[record.Key]sighting{},
-		erasing:    map[secret]time.Time{},
-		dialBudget: newBudget(failedDialsAtOnce, failedDialsPerHour),
-		relayed:    s.memory.RelayBytes, relayDay: s.memory.RelayDay,
+		erasing:     map[secret]time.Time{},
+		dialBudget:  newBudget(failedDialsAtOnce, failedDialsPerHour),
+		visitBudget: newBudget(visitsAtOnce, visitsPerHour),
+		relayed:     s.memory.RelayBytes, relayDay: s.memory.RelayDay,
 	}
 	chosen := s.memory.FirstNodes
 	firstNodes := func(ctx context.Context) []netip.AddrPort {
