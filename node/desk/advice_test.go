@@ -332,6 +332,36 @@ func TestAlarmAllowsForTheUsualWait(t *testing.T) {
 	}
 }
 
+// TestBackdatedActsDoNotSilenceTheAlarm has Bo's neighbour pay with a clock that is 100 days behind.
+func TestBackdatedActsDoNotSilenceTheAlarm(t *testing.T) {
+	const day = 24 * time.Hour
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := others[0], others[1]
+	chi.Does(wish.Pay{Who: "Ana", Amount: "1"})
+	nodetest.AwaitSame(ana, bo, chi)
+	street.Part(chi)
+	for _, amount := range []string{"2", "3"} {
+		chi.Does(wish.Pay{Who: "Ana", Amount: amount})
+	}
+	street.Part(ana)
+	ana.Sleep(100 * day)
+	bo.Sleep(100 * day)
+	street.Meet(ana, bo, chi)
+	nodetest.AwaitSame(ana, bo, chi)
+	street.Part(ana)
+	bo.Await("only Chi", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	bo.Does(wish.Pay{Who: "Ana", Amount: "1"})
+	for wait, want := range map[time.Duration]bool{29 * day: false, 31 * day: true} {
+		got := nodetest.Ask(bo, func(d *desk.Desk) *reason.Reason {
+			d.Now = d.Now.Add(wait)
+			return d.Stuck()
+		})
+		if (got != nil) != want {
+			t.Errorf("after %v the advice is %v", wait, got)
+		}
+	}
+}
+
 // TestOwnerOfLostTellerIsTold checks that someone who lost the only teller device is told so, and not told to contact
 // themselves.
 func TestOwnerOfLostTellerIsTold(t *testing.T) {

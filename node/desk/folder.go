@@ -43,7 +43,7 @@ type FolderFile struct {
 func (d *Desk) FolderWaits() bool { return d.Folder.Busy || d.Folder.Records < d.Coop.History().Len() }
 
 // FilesKeepFor is how long sync files keep what another device may lack. Without a limit, one absent member would make
-// them grow for ever.
+// them grow without bound.
 const FilesKeepFor = 180 * 24 * time.Hour
 
 // maxDistant bounds the result of [Desk.DistantDevices].

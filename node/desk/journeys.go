@@ -41,6 +41,9 @@ const (
 
 	// maxNeighbourJourneys is how many neighbours' journeys show how long this node's acts usually wait.
 	maxNeighbourJourneys = 8
+
+	// maxOthersJourney limits, in days, how far other devices' timestamps can postpone the warning about absent tellers.
+	maxOthersJourney = 10
 )
 
 // A journey is the estimate for one device, in days.
@@ -260,7 +263,8 @@ func (d *Desk) usualConfirmation() time.Duration {
 	neighbours = slices.DeleteFunc(neighbours, func(device record.Key) bool { return !d.isNeighbour(device) })
 	slices.SortFunc(neighbours, record.Key.Compare)
 	neighbours = slices.Compact(neighbours)
-	days := d.usualJourney(d.Device, false, epochs).days
+	own := d.usualJourney(d.Device, false, epochs).days
+	days := own
 	for _, device := range neighbours[:min(len(neighbours), maxNeighbourJourneys)] {
 		days = max(days, d.usualJourney(device, false, epochs).days)
 	}
@@ -268,6 +272,7 @@ func (d *Desk) usualConfirmation() time.Duration {
 		viaNeighboursDrive := days > 0 && d.Parted[teller].IsZero()
 		days = max(days, d.usualJourney(teller, d.FilesTravel || viaNeighboursDrive, epochs).days)
 	}
+	days = min(days, max(own, maxOthersJourney))
 	return time.Duration(days) * journeysPerConfirmation * journeyDay
 }
 

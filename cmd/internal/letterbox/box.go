@@ -189,7 +189,8 @@ func (b *Box) run(ctx context.Context) {
 // pass syncs once, and publishes the folder's state before each slow step and at the end.
 func (b *Box) pass(ctx context.Context, f *folder) {
 	f.announce = func() { b.publish(ctx, f, nil) }
-	if err := f.sync(ctx); ctx.Err() == nil {
+	err := f.sync(ctx)
+	if ctx.Err() == nil {
 		b.publish(ctx, f, err)
 	}
 }

@@ -33,8 +33,8 @@ type folder struct {
 	visit
 }
 
-// A visit is what a node has learnt since the folder appeared. It is forgotten when the folder goes, because another
-// drive may appear in its place.
+// A visit holds the state that is valid while the folder stays. It is reset when the folder goes, because another drive
+// may appear in its place.
 type visit struct {
 	dir    string // the chosen path, or the one at which its drive was found
 	drive  bool   // whether the system says that it is on a removable drive

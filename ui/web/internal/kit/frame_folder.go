@@ -67,7 +67,7 @@ func (f Frame) folderLeads() bool {
 	return folder.State == api.FolderFailed || folder.Drive || !f.Connected()
 }
 
-// FolderHeadline is [Frame.FolderNews] if that is what the header shows, and otherwise nil.
+// FolderHeadline returns [Frame.FolderNews] while the header shows the folder, and otherwise nil.
 func (f Frame) FolderHeadline() *folderNews {
 	if !f.folderLeads() || f.Sync().Word != f.folderStatus().Word {
 		return nil
