@@ -302,7 +302,14 @@ func (d *Desk) NextTrip() (t Trip, ok bool) {
 		return t, false
 	}
 	now, committed := d.State.Proposals, d.State.Minuted.Proposals
+	var open []record.ID
+	for id := range committed.Undecided.All() { // a pending vote may seem to have decided one of these
+		open = append(open, id)
+	}
 	for id := range now.Undecided.All() {
+		open = append(open, id)
+	}
+	for _, id := range record.SortIDs(open) {
 		key := proposal.BallotKey{Proposal: id, Voter: d.Me.ID}
 		cast, _ := now.Ballots.Get(key)
 		confirmed, _ := committed.Ballots.Get(key)

@@ -87,8 +87,8 @@ func (v *View) nextTrip() *Trip {
 	return &Trip{Proposal: v.decision(trip.Proposal), By: trip.By.UTC(), Tellers: v.seats(trip.Tellers)}
 }
 
-// sharedFolder describes the shared folder and its files. Its path is empty if none is chosen.
-func (v *View) sharedFolder() FolderA {
+// SharedFolder describes the shared folder and its files. Its path is empty if none is chosen.
+func (v *View) SharedFolder() FolderA {
 	f := v.Folder
 	out := FolderA{
 		Path: f.Path, Saved: f.Saved, Problem: v.localize(f.Failure), Drive: f.Drive, FoundAt: f.FoundAt,
@@ -142,7 +142,7 @@ func (s *Server) folder(ctx context.Context, _ Nothing) (out FolderA, err error)
 	if s.process.Letterbox == nil {
 		return FolderA{Problem: localizeReason(s.plainSpeaker, reason.New("node/no-network"))}, nil
 	}
-	err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).sharedFolder() })
+	err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).SharedFolder() })
 	return out, err
 }
 

@@ -190,7 +190,7 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 	}
 	out.FilesTravel = v.FilesTravel
 	if v.Folder.Path != "" {
-		out.Folder = new(v.sharedFolder())
+		out.Folder = new(v.SharedFolder())
 	}
 	if !out.Joined {
 		out.CardWords = v.Card()

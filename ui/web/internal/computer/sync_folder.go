@@ -6,15 +6,11 @@ import (
 )
 
 // describeFolder returns the state of the shared folder, or nil if this process cannot use one.
-func describeFolder(v *kit.Visit) *api.FolderA {
-	if v.Backend.Letterbox == nil {
+func describeFolder(v *api.View, r *kit.Visit) *api.FolderA {
+	if r.Backend.Letterbox == nil {
 		return nil
 	}
-	folder, failure := v.Backend.Letterbox.Status()
-	if failure != nil {
-		folder.Problem = &v.LocalizeError(failure).Said
-	}
-	return &folder
+	return new(v.SharedFolder())
 }
 
 // chooseFolder sets the shared folder. Without a path, it stops using one.

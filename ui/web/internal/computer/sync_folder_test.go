@@ -51,6 +51,9 @@ func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	webtest.WantText(t, b.Get("/sync"), "Writing to the drive. Leave it in.")
 	webtest.WantNoText(t, b.Get("/sync"), "You can pull it")
 	wantHeader("Writing to the drive")
+	folder.Files = []desk.FolderFile{{Name: "a.bundle", Device: ana.See().Device, Modified: bo.Now()}}
+	written()
+	webtest.WantText(t, b.Get("/sync"), "You can pull it.", "Get the drive to Ana by", "A second water tank", "By drive")
 
 	folder.Drive = false
 	written()
