@@ -57,7 +57,7 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Holders, d.People = countHolders(rows)
 	d.Rows = shownSyncRows(v, rows, r.Query("all") != "")
 	d.MoreRows = len(rows) - len(d.Rows)
-	d.Folder = describeFolder(r)
+	d.Folder = describeFolder(v, r)
 	noteFiles(d.Rows, d.Folder)
 	d.Hosted = v.State.People.Bylaws.Text(member.HostName) != ""
 	d.PhoneLink = v.PhoneLink()
