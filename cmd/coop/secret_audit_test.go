@@ -60,6 +60,10 @@ func TestSecretPollCanBeRecounted(t *testing.T) {
 	for _, h := range all {
 		h.Sleep(8 * 24 * time.Hour)
 	}
+	ana.Await("the wait for Ed", func(d *desk.Desk) bool { return len(d.TellerHeard.Began) > 0 })
+	for _, h := range all {
+		h.Sleep(7 * 24 * time.Hour)
+	}
 	await("the result", func(s *proposal.State) bool { return s.Undecided.Len() == 0 })
 	open := openSecret("Sell the van")
 

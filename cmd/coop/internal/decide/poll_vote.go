@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/listing"
+	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -95,7 +96,7 @@ func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err erro
 		if unread != nil {
 			return unread
 		}
-		return reportVoteResult(t, ctx, c, p)
+		return reportVoteResult(t, ctx, c, p, m.ID)
 	})
 }
 
@@ -108,7 +109,7 @@ func describeBallot(t *cli.Terminal, v api.Vote) string {
 }
 
 // reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
-func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api.Proposal) error {
+func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api.Proposal, vote record.ID) error {
 	s, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
 	if err != nil {
 		return err
@@ -122,11 +123,12 @@ func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api
 		t.Note("! %s", text)
 	}
 	isMe := func(w api.Who) bool { return s.Me != nil && w.ID == s.Me.ID }
-	if p.Item != nil && p.Item.Meeting.Board != "" && slices.ContainsFunc(p.Item.Witnesses, isMe) {
+	listed := slices.ContainsFunc(p.Votes, func(v api.Vote) bool { return v.ID == vote }) // a signature is not
+	if p.Item != nil && !listed && slices.ContainsFunc(p.Item.Witnesses, isMe) {
 		t.Note("! your yes is a signature on the board's decision, and you cannot take it back")
 	}
 	for _, v := range p.Votes {
-		if isMe(v.Member) && v.Late {
+		if v.ID == vote && v.Late {
 			t.Note("! the proposal was already decided, so your vote is marked late and does not count")
 		}
 	}

@@ -32,7 +32,7 @@ func TestPagesSayForWhomTheSoleTellerWaits(t *testing.T) {
 	for _, at := range paths {
 		webtest.CheckPageTexts(t, b, at, "The computer of Ana waits", "It may still be waiting for: Bo and Cy",
 			"the deadline has passed", "With three tellers", "!Submit vote", "!Close voting")
-		webtest.CheckPageTexts(t, a, at, "Not heard from yet: Bo and Cy", "at the latest on", "!Submit vote")
+		webtest.CheckPageTexts(t, a, at, "Not heard from yet: Bo and Cy", "Otherwise it waits until", "!Submit vote")
 	}
 	webtest.CheckPageTexts(t, b, "/", "!Read and vote")
 
