@@ -12,7 +12,7 @@ import (
 // pulledPrecision is the least time between two saves of a pull from one device, unless a wait has begun since.
 const pulledPrecision = 24 * time.Hour
 
-// Heard is what a sole teller remembers for its [VoterWait], and no record shows. The driver saves [Output.Heard], and
+// Heard holds the local facts on which a sole teller's [VoterWait] depends. The driver saves [Output.Heard], and
 // passes the latest value to the next replica in [Config.Heard]. Its maps are replaced and never modified, so that
 // copies can share them. Times are Unix milliseconds.
 type Heard struct {

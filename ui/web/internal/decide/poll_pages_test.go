@@ -127,6 +127,7 @@ func TestLateVoteIsShownWithItsResult(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chiara)
 	street.Part(bo)
 	b.Post(at, "do", "vote", "mark-2", "5")
+	beginVoterWait(ana, bo, chiara)
 	for _, h := range []*nodetest.House{bo, chiara, ana} {
 		h.Sleep(8 * 24 * time.Hour)
 	}

@@ -1,6 +1,7 @@
 package decide_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -13,6 +14,15 @@ import (
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
+
+// beginVoterWait moves all clocks past the usual deadline, and returns once the teller, who comes first, waits for
+// someone who is absent.
+func beginVoterWait(houses ...*nodetest.House) {
+	for _, h := range slices.Backward(houses) {
+		h.Sleep(8 * 24 * time.Hour)
+	}
+	houses[0].Await("the wait", func(d *desk.Desk) bool { return len(d.TellerHeard.Began) > 0 })
+}
 
 func TestPagesSayForWhomTheSoleTellerWaits(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
