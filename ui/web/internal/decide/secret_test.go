@@ -156,6 +156,8 @@ func TestSecretPollSaysWhyItHasNoResult(t *testing.T) {
 	c.start("time", "title", "Party", "day", "2031-07-04", "day", "2031-07-05")
 	c.start("check", "title", "Mood")
 	othersVote(c.people[:3], few+"/secret-ballot", "option=yes")
+	c.sync()
+	beginVoterWait(c.houses...)
 	c.closeAll()
 	webtest.WantText(t, c.bo.Get(few), "No result", "Fewer than 4 people voted", "This vote was not counted")
 	webtest.WantText(t, c.bo.Get(unsupported), "no second member supported it")
