@@ -22,8 +22,8 @@ func isDistant(c net.Conn) bool {
 	return lowest >= farDistance
 }
 
-// noiseProposal is what multistream-select sends to propose Noise, and also the answer that accepts it. Each line
-// starts with its length.
+// noiseProposal is multistream-select's proposal of Noise, and also the answer that accepts it. Each line starts with
+// its length.
 var noiseProposal = []byte("\x13" + multistream.ProtocolID + "\n\x07" + noise.ID + "\n")
 
 var errNoNoise = errors.New("the peer does not speak Noise")

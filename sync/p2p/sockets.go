@@ -74,7 +74,7 @@ func (h *leanHost) addQUIC(seed [32]byte) error {
 // same limit for the endpoints that it makes itself.
 const maxUnverifiedRate = 1000
 
-// quicSettings is what the QUIC endpoints of all of a host's sockets have in common.
+// quicSettings holds the keys and limits that all of a host's QUIC endpoints share.
 type quicSettings struct {
 	resetKey   quic.StatelessResetKey
 	tokenKey   quic.TokenGeneratorKey

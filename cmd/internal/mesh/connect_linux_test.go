@@ -234,7 +234,8 @@ func (c *computer) peerAddr() string {
 func TestPublicAddressUsesQUICUnlessSlow(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	const dropTCP = `nft 'table inet f { chain i { type filter hook input priority 0; iif radio ip protocol tcp drop; }; }'`
+	const dropTCP = `nft 'table inet f { chain i { type filter hook input priority 0
+		iif radio ip protocol tcp drop; }; }'`
 	for name, c := range map[string]struct {
 		link         netlab.Quality
 		script, want string
