@@ -4,6 +4,7 @@ package p2p
 
 import (
 	"context"
+	"errors"
 	"net"
 	"slices"
 	"time"
@@ -17,6 +18,8 @@ import (
 
 // QUIC presumes a round trip of 100 ms. Over one of two seconds, both ends repeat their large first packets many
 // times. So a QUIC dial waits while TCP is making progress, and first measures a public address over TCP.
+
+var errJustStarted = errors.New("the peer has just begun to answer over TCP")
 
 // Dial implements [transport.Transport]. Hole punching needs QUIC and exact timing, so its dials never wait.
 func (t *quicTransport) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.CapableConn, error) {
@@ -35,7 +38,14 @@ func (t *quicTransport) awaitTCP(ctx context.Context, a ma.Multiaddr, p peer.ID)
 		return nil
 	}
 	if tcp := publicTCPBeside(a, all); tcp != nil {
+		began := time.Now()
 		roundTrip, answered := scout(ctx, tcp)
+		// A slow refusal is old news. A peer that has started since would answer QUIC, at ten times the cost.
+		if took := time.Since(began); !answered && took >= farDistance && took < scoutTimeout {
+			if _, answered := scout(ctx, tcp); answered {
+				return errJustStarted
+			}
+		}
 		if answered && roundTrip < farDistance {
 			return nil
 		}

@@ -260,6 +260,25 @@ func TestPublicAddressUsesQUICUnlessSlow(t *testing.T) {
 	}
 }
 
+// Ana's first dial is refused, and Bo is listening by the time that she hears of it.
+func TestPeerThatStartsDuringDialIsReachedOverTCP(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	r := coopTrial(t, measuredProgram(t), measuredProgram(t))
+	link := r.connectedAt(nearPublicIP, farPublicIP, 1)
+	time.Sleep(settleBefore)
+	r.ana.await("Ana connects over TCP", func() bool { // a busy machine may start Bo too late
+		r.stop()
+		link.Up(slowLink)
+		r.ana.up()
+		time.Sleep(slowLink.Delay * 3 / 2)
+		r.bo.up()
+		r.ana.await("they meet", func() bool { return r.ana.peerAddr() != "" })
+		t.Log(r.ana.peerAddr())
+		return strings.Contains(r.ana.peerAddr(), "/tcp/")
+	})
+}
+
 func TestQUICConnectsWithSmallMTU(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
