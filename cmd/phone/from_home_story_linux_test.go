@@ -237,6 +237,7 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	t.Log("Ana's address changes while the app is closed, and he votes through Cy")
 	bo.kill()
 	ana.kill()
+	formerHome := ana.router.IP
 	ana.router.Move()
 	bo.start()
 	bo.launch("")
@@ -252,9 +253,6 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	bo.visit("/sync")
 	bo.await("1 of 2 people has your changes")
 	bo.screenshot("from-home-sync")
-	ana.up()
-	bo.eventually("the vote at Ana's", hasVote(ana))
-	bo.awaitPeer("Ana", ana.router.IP)
 	own, err := member.ParseInvite(ask(t, bo.client(), api.InviteR, api.InviteQ{Device: true}).Code)
 	check(t, err)
 	if slices.ContainsFunc(own.Addrs, reach.IsPublic) || slices.ContainsFunc(own.Addrs, phoneaddr.Is) {
@@ -265,14 +263,13 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	bo.tap("From home")
 	bo.press("Turn off")
 	bo.await("Not connected to your co-op")
-	whileOn := sentTo(capture, ana.router.IP, cy.router.IP)
 	time.Sleep(time.Second) // for the packets that close the connections
-	closed := sentTo(capture, ana.router.IP, cy.router.IP)
+	closed := sentTo(capture, formerHome, cy.router.IP)
 	time.Sleep(quietFor)
 	bo.restart()
 	time.Sleep(quietFor)
-	if n := sentTo(capture, ana.router.IP, cy.router.IP) - closed; n > 0 || whileOn == 0 {
-		t.Fatalf("the phone has sent %d packets to members' homes with the switch off, and %d before", n, whileOn)
+	if n := sentTo(capture, formerHome, cy.router.IP) - closed; n > 0 || closed == 0 {
+		t.Fatalf("the phone has sent %d packets to members' homes with the switch off, and %d before", n, closed)
 	}
 	t.Logf("the phone sent %d packets to members' homes with the switch on, and none with it off", closed)
 
@@ -291,5 +288,9 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	bo.screenshot("from-home-pasted")
 	bo.run(`page.querySelector('main form.box button').click()`)
 	bo.await("Connected to your co-op.")
+
+	t.Log("Ana is back, and Cy tells the phone her new address")
+	ana.up()
+	bo.eventually("the vote at Ana's", hasVote(ana))
 	bo.awaitPeer("Ana", ana.router.IP)
 }
