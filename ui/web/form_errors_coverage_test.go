@@ -26,6 +26,7 @@ var actionsWithoutInput = []string{
 	"/sync from-home", "/sync home", "/wait from-home", "/invites from-home", "/invites poster",
 	"/invites address", "/sync/connect from-home",
 	"/decisions/{id} meet", // it only leads to another form, and has a test of its own
+	"/program serve", "/program stop",
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",
 	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",

@@ -25,5 +25,5 @@ var menuOrder = []string{
 	"correction", "supplier", "billing", "invoice",
 	"shelf", "client", "shift", "poll", "meeting", "proxy", "joining", "report",
 	"fund", "allowance", "movein", "upload", "category", "books", "year", "hours", "attachment", "helper",
-	"hosting", "reminder", "room", "board", "class", "sale", "rules", "start", "account", "help",
+	"hosting", "reminder", "room", "board", "class", "sale", "rules", "start", "account", "device", "program", "help",
 }

@@ -98,9 +98,12 @@ type replacementForm struct {
 	AsksPhrase bool // whether signing takes a recovery phrase that is not stored here
 }
 
+// newReplacementForm leaves out the user's own computer if that is the one to replace.
 func newReplacementForm(v *api.View, advised []record.Key) replacementForm {
+	missed, _ := v.MissedComputer()
+	keys := slices.DeleteFunc(v.ReplacementCandidates(advised), func(key record.Key) bool { return key == missed.Key })
 	form := replacementForm{
-		Candidates: describeSeats(v, v.ReplacementCandidates(advised)),
+		Candidates: describeSeats(v, keys),
 		AsksPhrase: !v.Words && !v.State.Minuted.People.Devices.Has(v.Device),
 	}
 	for i, row := range form.Candidates {

@@ -2,6 +2,7 @@ package computer_test
 
 import (
 	"context"
+	"fmt"
 	"html"
 	"net/http"
 	"regexp"
@@ -10,7 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp"
+
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -120,10 +124,10 @@ func TestSeatGoesOnlyToTheDeviceShown(t *testing.T) {
 		owner, _ := people.Members.Get(device.Member)
 		return owner.Name + " " + device.Name
 	}
-	for _, path := range []string{"/sync/others", "/computer/teller", "/decisions/new?what=tellers"} {
+	for path, want := range map[string]int{"/sync/others": 3, "/computer/teller": 3, "/decisions/new?what=tellers": 4} {
 		boxes := tellerBoxes(a.Get(path))
-		if len(boxes) != 4 {
-			t.Fatalf("%s offers %v, want four computers", path, boxes)
+		if len(boxes) != want {
+			t.Fatalf("%s offers %v, want %d computers", path, boxes, want)
 		}
 		for _, box := range boxes {
 			signed, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{box.value}, Again: true})
@@ -169,11 +173,11 @@ func TestSeatFollowsToARestoredComputer(t *testing.T) {
 	ana, bo := afterLosingTheTeller(t)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	home := a.Get("/")
-	webtest.WantText(t, home, "without your old computer", "Your recovery phrase is stored on this device for now")
+	webtest.WantText(t, home, "without your old device", "Your recovery phrase is stored on this device for now")
 	webtest.WantNoText(t, home, "Try to contact them", "Write down your recovery phrase")
 	webtest.WantText(t, b.Get("/"), "Ana has set up a new computer")
-	if boxes := tellerBoxes(a.Get("/computer/teller")); len(boxes) != 2 {
-		t.Errorf("want the two confirmed computers, got %v", boxes)
+	if boxes := tellerBoxes(a.Get("/computer/teller")); len(boxes) != 1 {
+		t.Errorf("want only Bo's computer, got %v", boxes)
 	}
 
 	text := signAsSuggested(t, a)
@@ -186,7 +190,7 @@ func TestSeatFollowsToARestoredComputer(t *testing.T) {
 
 	webtest.WantText(t, a.Get("/"), "A vote can give the role to this one")
 	form, _ := webtest.FillForm(t, "/computer/teller", a.Get("/computer/teller"), "tellers")
-	a.Submit(form)
+	webtest.WantText(t, a.Submit(form), "Ana · desk")
 	webtest.WantNoText(t, a.Get("/"), "Move teller role")
 	nodetest.AwaitSame(ana, bo)
 	vote := ana.See().Open()[0].ID
@@ -270,7 +274,7 @@ func TestAddedComputerIsNoLoss(t *testing.T) {
 	webtest.WantNoText(t, home, "Remove device", "lost", "Missing", "can’t be confirmed")
 	added.Sleep(10 * 24 * time.Hour)
 	home = a.Get("/")
-	webtest.WantText(t, home, "without your computer “laptop”", "Open Coop on it")
+	webtest.WantText(t, home, "without your device “laptop”", "Open Coop on it")
 	webtest.WantNoText(t, home, "Try to contact them", "Remove device")
 }
 
@@ -319,6 +323,12 @@ func TestPhraseTypedIntoACommandBecomesATask(t *testing.T) {
 	webtest.WantNoText(t, b.Get("/"), "still stored")
 }
 
+func TestHomeSaysWhoseComputerAPaymentWaitsFor(t *testing.T) {
+	home := webtest.OpenAsMember(t, withoutTeller(t)).Get("/")
+	webtest.WantText(t, home, "Waiting for Ana’s computer.")
+	webtest.WantNoText(t, home, "Replace the tellers")
+}
+
 func TestJoinPageNamesAnAccountOnThisComputer(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	p := webtest.OpenAsNewcomer(t)
@@ -338,4 +348,24 @@ func seatForms(t *testing.T, covered map[string]bool) {
 	a := webtest.NewFormCoop(t, covered)
 	nodetest.AwaitSame(a.House, addComputer(t, a.Street, a.House, "desk"))
 	a.Send("/computer/teller", "")
+}
+
+// TestRestoredTellerConfirmsPaymentsAgainInABrowser follows both members from Home.
+func TestRestoredTellerConfirmsPaymentsAgainInABrowser(t *testing.T) {
+	tier.Long(t)
+	ctx := webtest.Chromium(t)
+	ana, bo := afterLosingTheTeller(t)
+	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	tab := webtest.OpenTab(t, ctx, ana)
+	tab.Click("Move teller role")
+	tab.Click("Sign the replacement")
+	text := webtest.Evaluate[string](t, ctx, `document.querySelector('[data-copy]').dataset.copy`)
+
+	tab = webtest.OpenTab(t, ctx, bo)
+	tab.Click("Add your signature")
+	webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`document.querySelector('#text').value = %q`, text)))
+	tab.Click("Review the replacement")
+	tab.Click("Sign the replacement")
+	tab.WantText("Tellers replaced")
+	nodetest.AwaitSame(ana, bo)
 }

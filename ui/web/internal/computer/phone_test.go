@@ -116,7 +116,7 @@ func TestPosterLeadsToTheApp(t *testing.T) {
 	webtest.WantText(t, phone.Get(phone.Server.Entry("#"+strings.ToUpper(code))), "Join Willow Street")
 	webtest.WantText(t, phone.Post("/join", "do", "scan", "scanned", link), "Join Willow Street")
 	phone.Post("/join", "code", link, "as", "Chi")
-	if got, want := <-joins.asked, (start.JoinAs{Code: code, As: "Chi", Device: "phone"}); got != want {
+	if got, want := <-joins.asked, (start.JoinAs{Code: code, As: "Chi", Device: "phone", PhraseOnLoan: true}); got != want {
 		t.Errorf("it asks to join as %+v, want %+v", got, want)
 	}
 

@@ -82,7 +82,7 @@ func TestLossOfTheOnlyTellerIsExplained(t *testing.T) {
 	desktop.Sleep(time.Minute) // long enough to give up on the laptop
 	a := webtest.OpenAsMember(t, desktop)
 	page := a.Get("/")
-	webtest.WantText(t, page, "without your old computer", "Move teller role")
+	webtest.WantText(t, page, "without your old device", "Move teller role")
 	for i := 0; i < 3 && strings.Contains(page, `name="key"`); i++ { // the checklist would hide the reminder
 		page = a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key"))
 	}

@@ -34,8 +34,9 @@ type dashboardPage struct {
 	TypedPhrase  bool // whether a typed recovery phrase is stored here, and no task asks to delete it
 	PhraseOnLoan bool // whether Coop will delete it
 
-	OwnTellerAway string // the name of the user's computer, if it is the only teller that the warning misses
-	MovesSeat     bool   // whether a task takes the place of that warning
+	Awaited       []api.Who // the other people whose computers are unreachable tellers, if too few are left
+	OwnTellerAway string    // the name of the user's computer, if it is the only teller that the warning misses
+	MovesSeat     bool      // whether a task takes the place of that warning
 }
 
 // homeActions are the actions of the forms on Home.
@@ -83,6 +84,7 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Words = v.Words && !v.HasTypedPhrase()
 	d.PhraseOnLoan = v.Origin.PhraseOnLoan
 	d.TypedPhrase = v.HasTypedPhrase() && (d.PhraseOnLoan || v.NeedsPhrase())
+	d.Awaited = awaitedTellers(v)
 	if missed, ok := v.MissedComputer(); ok {
 		d.OwnTellerAway = missed.Name
 		d.MovesSeat = v.Restored() && v.SeatMove().Step == desk.SeatBlocked
@@ -99,6 +101,19 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	return kit.Page{Template: "home", Title: "Home", Data: d, Related: listings, Style: "home",
 		Live: "hello waiting yours new"}, err
+}
+
+// awaitedTellers returns the other people for whose computers confirmations wait.
+func awaitedTellers(v *api.View) (owners []api.Who) {
+	if v.Sample || v.Reachable() {
+		return nil
+	}
+	for _, teller := range v.Tellers() {
+		if seat, _ := v.DescribeSeat(teller.Device.Key); !teller.Reached && seat.Member.ID != v.Me.ID {
+			owners = append(owners, seat.Member)
+		}
+	}
+	return owners
 }
 
 // calendarLeaf is a day as a tear-off calendar shows it.
