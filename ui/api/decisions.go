@@ -178,6 +178,8 @@ type (
 		Accounts *ProposedAccounts `json:"accounts,omitempty"` // the year that it would adopt
 		Opening  *OpeningSheet     `json:"opening,omitempty"`  // the opening balance sheet
 		Upgrade  *Upgrade          `json:"upgrade,omitempty"`  // what it would change, until the co-op has those rules
+
+		Seats []Seat `json:"seats,omitempty"` // the computers in keys, with their names and owners
 	}
 
 	// Vote is one vote by a member.
@@ -675,9 +677,9 @@ func (v *View) effect(e proposal.Effect) Effect {
 	if len(e.Members) > 0 {
 		out.Who = v.whos(e.Members)
 	}
-	for _, key := range e.Keys {
-		d, _ := v.State.People.Devices.Get(key)
-		out.Who = append(out.Who, v.who(d.Member))
+	out.Seats = v.seats(e.Keys)
+	for _, seat := range out.Seats {
+		out.Who = append(out.Who, seat.Member)
 	}
 	if b, ok := v.State.Ledger.Budgets.Get(ledger.BudgetKey{Proposal: e.Proposal, Line: e.Line}); ok {
 		out.Who = []Who{v.who(b.Line.Payee)}

@@ -89,7 +89,7 @@ func TestOnlyTheOwnerRestoresAListing(t *testing.T) {
 // TestConflictsAreShownUntilResolved checks that conflicting edits from two devices are shown until the owner resolves them.
 func TestConflictsAreShownUntilResolved(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
-	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
+	phone := nodetest.JoinByPhone(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)
 	phone.Await("it is let in", nodetest.Joined)
 	a := webtest.OpenAsMember(t, ana)
