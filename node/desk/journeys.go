@@ -42,7 +42,7 @@ const (
 	// maxNeighbourJourneys is how many neighbours' journeys show how long this node's acts usually wait.
 	maxNeighbourJourneys = 8
 
-	// maxOthersJourney limits, in days, how far other devices' timestamps can postpone the warning about absent tellers.
+	// maxOthersJourney is the most days that other devices' timestamps count for in the warning about absent tellers.
 	maxOthersJourney = 10
 )
 
