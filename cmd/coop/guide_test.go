@@ -427,7 +427,7 @@ func (p *guideUsers) sync() {
 	p.bo.press("Up to date")
 	p.bo.wantText("connected now", "Who has your changes")
 
-	p.step("In **Settings**, open **Sync** and select **Sync by USB drive**.")
+	p.step("In **Settings**, open **Sync** and select **Sync by USB drive** in its menu.")
 	for _, r := range []*formUser{p.ana, p.bo} {
 		r.press("Settings")
 		r.press("Sync")
