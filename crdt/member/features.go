@@ -104,7 +104,7 @@ const (
 
 // The features of rules version 8.
 const (
-	SeenSignatures Feature = "seen-signatures" // a board's ballot signs only if it and the conclusion are not concurrent
+	SeenSignatures Feature = "seen-signatures" // a ballot that is concurrent with its conclusion signs nothing
 )
 
 // features has the version of the rules that introduced each feature.

@@ -27,7 +27,9 @@ func describeVoterWait(v *View, p proposal.Proposal) *VoterWait {
 	}
 	people := v.State.People
 	teller, _ := people.Author(people.Tellers[0])
-	out := &VoterWait{Teller: v.who(teller.ID), Here: v.IsSoleTeller(), Missing: v.whosByName(w.Missing), AnyOne: w.AnyOne}
+	out := &VoterWait{
+		Teller: v.who(teller.ID), Here: v.IsSoleTeller(), Missing: v.whosByName(w.Missing), AnyOne: w.AnyOne,
+	}
 	switch _, closing, _ := v.ItemTimes(p); {
 	case !w.Until.IsZero():
 		out.Until = w.Until.UTC()
