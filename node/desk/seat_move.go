@@ -121,8 +121,12 @@ func (d *Desk) MissedComputer() (member.Device, bool) {
 	return member.Device{}, false
 }
 
+// moveSeatTasks asks only on the new computer, so that the user answers once.
 func (d *Desk) moveSeatTasks() (list TaskList) {
 	move := d.SeatMove()
+	if move.To != d.Device {
+		return list
+	}
 	task := Task{Device: move.From, Dismiss: dismissKey(TaskMoveSeat, move.From, move.To, d.State.Reseated)}
 	switch {
 	case move.Step == SeatBlocked && d.Restored():

@@ -262,7 +262,10 @@ func addWithPhrase(t *testing.T) (street *nodetest.Street, laptop, added, bo *no
 // TestAddedComputerIsNoLoss checks that neither computer speaks of a loss, even while the first is off.
 func TestAddedComputerIsNoLoss(t *testing.T) {
 	street, laptop, added, bo, _ := addWithPhrase(t)
-	webtest.WantText(t, webtest.OpenAsMember(t, laptop).Get("/"), `"kitchen" was added to your account`)
+	first := webtest.OpenAsMember(t, laptop).Get("/")
+	webtest.WantText(t, first, `"kitchen" was added to your account`)
+	webtest.WantNoText(t, first, "Move teller role")
+	webtest.WantText(t, webtest.OpenAsMember(t, added).Get("/"), "Move teller role")
 	webtest.WantNoText(t, webtest.OpenAsMember(t, bo).Get("/"), "was added")
 	street.Part(laptop)
 	added.Reopen()
