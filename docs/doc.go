@@ -1,6 +1,2 @@
-// Package docs embeds the pages of the manual that the app shows as Help. It exports nothing.
+// Package docs embeds the pages of the manual that the app shows as Help.
 package docs
-
-import "coop/internal/guides"
-
-func init() { guides.Files = help }

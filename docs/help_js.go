@@ -2,7 +2,7 @@ package docs
 
 import "embed"
 
-// help holds the index, the glossary and the members' guides. The rest would make a phone's download too large.
+// Help holds the index, the glossary and the members' guides. The rest would make a phone's download too large.
 //
 //go:embed README.md glossary.md trust.md members
-var help embed.FS
+var Help embed.FS

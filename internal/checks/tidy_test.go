@@ -137,9 +137,8 @@ var layers = map[string][]string{
 	"ui/api/internal/mdfile":          {"crdt/text"},
 	"ui/api/internal/zipfile":         {},
 	"ui/api":                          {"ui/api/internal/", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"docs":                            {"internal/guides"},
-	"internal/guides":                 {},
-	"ui/internal/help":                {"docs", "internal/guides", "ui/internal/markdown"},
+	"docs":                            {},
+	"ui/internal/help":                {"docs", "ui/internal/markdown"},
 	"ui/internal/markdown":            {"crdt/lazy"},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/sheet", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
@@ -587,14 +586,14 @@ func TestLinesFitAPage(t *testing.T) {
 }
 
 // publicPackages are the packages that other modules can import. Their names are promised, so only rules
-// may join the list.
+// may join the list. The one exception is docs, because only a package in that folder can embed the guides.
 var publicPackages = strings.Fields(`
 	cmd/compat cmd/coop/locale cmd/phone/site cmd/phone/site/pack crdt/allowance crdt/amount crdt/arith
 	crdt/attachment crdt/bank crdt/blob crdt/books crdt/category crdt/client crdt/column crdt/coop crdt/deal crdt/document
 	crdt/fund crdt/history crdt/hours crdt/invoice crdt/lazy crdt/ledger crdt/listing crdt/lookalike crdt/meeting
 	crdt/member crdt/menu crdt/minutes crdt/network
 	crdt/order crdt/proposal crdt/reason crdt/record crdt/sale crdt/sealed crdt/shelf
-	crdt/shift crdt/table crdt/tally crdt/tally/blt crdt/text crdt/wage crdt/year node node/album node/attention node/backup
+	crdt/shift crdt/table crdt/tally crdt/tally/blt crdt/text crdt/wage crdt/year docs node node/album node/attention node/backup
 	node/cacher node/carry node/charset node/clock node/courier node/customer node/desk node/eraser node/files
 	node/format0 node/keys node/kv node/kvfs node/mail node/mail/mailtest node/movein node/nodetest
 	node/nodetest/belenios node/nodetest/internet node/nodetest/machine node/once node/oracle node/past node/photos
@@ -607,26 +606,8 @@ var publicPackages = strings.Fields(`
 func TestNewPackagesAreInternal(t *testing.T) {
 	for _, f := range parseAll(t) {
 		importable := !f.test && f.ast.Name.Name != "main" && !slices.Contains(strings.Split(f.dir, "/"), "internal")
-		if f.dir == "docs" { // only a package in that folder can embed the guides, and this one may export nothing
-			importable = exportsAnything(f.ast)
-		}
 		if importable && !slices.Contains(publicPackages, f.dir) {
 			t.Errorf("%s: the new package %s must be in an internal folder", f.path, f.dir)
 		}
 	}
-}
-
-func exportsAnything(f *ast.File) (exports bool) {
-	ast.Inspect(f, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.FuncDecl:
-			exports = exports || n.Name.IsExported()
-		case *ast.TypeSpec:
-			exports = exports || n.Name.IsExported()
-		case *ast.ValueSpec:
-			exports = exports || slices.ContainsFunc(n.Names, (*ast.Ident).IsExported)
-		}
-		return true
-	})
-	return exports
 }

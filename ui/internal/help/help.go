@@ -12,8 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	_ "coop/docs" // fills guides.Files
-	"coop/internal/guides"
+	"coop/docs"
 	"coop/ui/internal/markdown"
 )
 
@@ -72,7 +71,7 @@ type Part struct {
 }
 
 // Embedded returns the guides that are part of this program.
-var Embedded = sync.OnceValue(func() *Manual { return New(guides.Files) })
+var Embedded = sync.OnceValue(func() *Manual { return New(docs.Help) })
 
 // New reads the guides from files that are laid out like the folder docs. It leaves out those that are missing.
 func New(files fs.FS) *Manual {

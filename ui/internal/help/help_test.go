@@ -9,7 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"coop/internal/guides"
+	"coop/docs"
 	"coop/ui/internal/help"
 )
 
@@ -32,7 +32,7 @@ func pagesOf(m *help.Manual) map[string]string {
 }
 
 func TestEveryGuideIsInHelp(t *testing.T) {
-	files, err := fs.Glob(guides.Files, "*/*.md")
+	files, err := fs.Glob(docs.Help, "*/*.md")
 	if err != nil || len(files) < 30 {
 		t.Fatalf("found %d guides: %v", len(files), err)
 	}
@@ -51,10 +51,10 @@ func phoneFiles(t *testing.T) fs.FS {
 	}
 	files := fstest.MapFS{}
 	for _, root := range strings.Fields(string(regexp.MustCompile(`go:embed (.*)`).FindSubmatch(source)[1])) {
-		err := fs.WalkDir(guides.Files, root, func(name string, d fs.DirEntry, err error) error {
+		err := fs.WalkDir(docs.Help, root, func(name string, d fs.DirEntry, err error) error {
 			if err == nil && !d.IsDir() {
 				files[name] = &fstest.MapFile{}
-				files[name].Data, err = fs.ReadFile(guides.Files, name)
+				files[name].Data, err = fs.ReadFile(docs.Help, name)
 			}
 			return err
 		})
@@ -109,7 +109,7 @@ func TestHelpStaysSmall(t *testing.T) {
 	for device, c := range map[string]struct {
 		files fs.FS
 		most  int64
-	}{"computer": {guides.Files, 1_900_000}, "phone": {phoneFiles(t), 100_000}} {
+	}{"computer": {docs.Help, 1_900_000}, "phone": {phoneFiles(t), 100_000}} {
 		size := int64(0)
 		err := fs.WalkDir(c.files, ".", func(_ string, d fs.DirEntry, err error) error {
 			if info, _ := d.Info(); err == nil && !d.IsDir() {
