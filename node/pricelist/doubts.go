@@ -19,21 +19,23 @@ func cellOf(row listing.Row, field string) string {
 	return cell
 }
 
-// doubtCell notes a problem with a row's cell. The code's arguments are the row, its article, the column and the cell.
-func (r *rowReader) doubtCell(code string, row listing.Row, field string, more ...any) {
-	heading := cmp.Or(columnOf(r.Table, field).Heading, field)
-	args := []any{row.Row, Clip(row.Title, maxCellLen), Clip(heading, maxCellLen), Clip(cellOf(row, field), maxCellLen)}
-	r.doubts = append(r.doubts, reason.New(code, append(args, more...)...))
+// quoteCell returns a row's article, and the heading and the text of one of its cells, each short enough for a notice.
+func (r *rowReader) quoteCell(row listing.Row, field string) (article, heading, cell string) {
+	heading = cmp.Or(columnOf(r.Table, field).Heading, field)
+	return Clip(row.Title, maxCellLen), Clip(heading, maxCellLen), Clip(cellOf(row, field), maxCellLen)
 }
 
 // doubtUnread notes a cell that was not understood, or only in part.
 func (r *rowReader) doubtUnread(row listing.Row, field string) {
-	r.doubtCell("supplier/unread-cell", row, field)
+	article, heading, cell := r.quoteCell(row, field)
+	r.doubts = append(r.doubts, reason.New("supplier/unread-cell", row.Row, article, heading, cell))
 }
 
 // doubtAgainst notes a cell that contradicts a heading, or another cell of its row.
 func (r *rowReader) doubtAgainst(row listing.Row, field, other string) {
-	r.doubtCell("supplier/cell-contradicts", row, field, Clip(other, maxCellLen))
+	article, heading, cell := r.quoteCell(row, field)
+	r.doubts = append(r.doubts,
+		reason.New("supplier/cell-contradicts", row.Row, article, heading, cell, Clip(other, maxCellLen)))
 }
 
 // checkPricedUnit doubts a row whose contents cannot be converted to the quantity in the price's heading, such as
