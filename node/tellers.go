@@ -42,14 +42,16 @@ type tellerMemory struct {
 
 func (n *Node) loadTellerMemory() error {
 	var synced int64
+	var heard savedHeard
 	_, errReversals := n.cfg.Store.ReadSmall(reversalsName, &n.tellers.reversals)
 	_, errWait := n.cfg.Store.ReadSmall(leaderWaitName, &n.tellers.leaderWait)
-	_, errHeard := n.cfg.Store.ReadSmall(heardName, &n.tellers.heard)
+	_, errHeard := n.cfg.Store.ReadSmall(heardName, &heard)
 	_, errCompany := n.cfg.Store.ReadSmall(companyName, &n.company)
 	known, errSynced := n.cfg.Store.ReadSmall(syncedName, &synced)
 	if h := n.coop.History(); !known && h.Len() > 0 {
 		synced = min(h.At(history.Ref(h.Len()-1)).Time, n.cfg.Now().UnixMilli())
 	}
+	n.tellers.heard = heard.heard()
 	n.tellers.saved = known
 	n.tellers.synced.Store(synced)
 	return errors.Join(errReversals, errWait, errHeard, errCompany, errSynced)
@@ -97,7 +99,7 @@ func (n *Node) updateTellerMemory(out replica.Output) {
 func (n *Node) rememberHeard(out replica.Output) {
 	if out.Heard != nil {
 		n.tellers.heard = *out.Heard
-		n.remember(heardName, out.Heard)
+		n.remember(heardName, newSavedHeard(*out.Heard))
 		n.followers.wake()
 	}
 }

@@ -1,0 +1,28 @@
+package node_test
+
+import (
+	"fmt"
+	"testing"
+
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+)
+
+func TestSoleTellerRemembersManyDevices(t *testing.T) {
+	tier.Long(t)
+	var names []string
+	for i := range 18 {
+		names = append(names, fmt.Sprint("Guest ", i))
+	}
+	street, ana, others := nodetest.Willow(t, false, names...)
+	for _, other := range others {
+		street.Meet(ana, other)
+	}
+	heard := func(d *desk.Desk) int { return len(d.TellerHeard.Pulled) }
+	ana.Await("a pull from everyone", func(d *desk.Desk) bool { return heard(d) == len(names) })
+	ana.Reopen()
+	if got := nodetest.Ask(ana, heard); got != len(names) {
+		t.Errorf("after a restart it has heard %d devices, want %d", got, len(names))
+	}
+}
