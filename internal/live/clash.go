@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"time"
+	"unicode"
 
 	"coop/crdt/document"
 	"coop/crdt/reason"
@@ -77,12 +78,31 @@ func (h *Hub) Choose(ctx context.Context, id string, c Choice) error {
 		if c.Rev != s.rev || !slices.ContainsFunc(s.clashes(), isChosen) {
 			return reason.New(Stale)
 		}
-		if err := s.enter([]Splice{{At: c.From, Del: c.To - c.From, Text: c.Text}}, nil); err != nil {
+		if err := s.enter([]Splice{{At: c.From, Del: c.To - c.From, Text: s.spaceApart(c)}}, nil); err != nil {
 			return err
 		}
 		s.lastKey = time.Time{} // no key follows, so nothing need be held back
 		return s.flush()
 	})
+}
+
+// spaceApart returns the chosen wording, with a space wherever it would join a word that the range does not. A side
+// lacks that space if a later edit has replaced it.
+func (s *session) spaceApart(c Choice) string {
+	wording := []rune(c.Text)
+	if len(wording) == 0 || c.From == c.To {
+		return c.Text
+	}
+	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	followsWord := c.From > 0 && inWord(s.text[c.From-1]) && unicode.IsSpace(s.text[c.From])
+	if followsWord && inWord(wording[0]) {
+		c.Text = " " + c.Text
+	}
+	precedesWord := c.To < len(s.text) && inWord(s.text[c.To]) && unicode.IsSpace(s.text[c.To-1])
+	if precedesWord && inWord(wording[len(wording)-1]) {
+		c.Text += " "
+	}
+	return c.Text
 }
 
 // Settle prepares a draft for a vote or a signature, and returns the version to name there. It signs the typing, and
