@@ -23,6 +23,8 @@ type typist struct {
 	name  string
 	node  *exec.Cmd
 	typed []rune
+
+	deleted string // in the rounds in which the editor refused a key
 }
 
 func (w *typist) inPage(script string) string { return `(page => ` + script + `)(document)` }
@@ -40,11 +42,47 @@ func (w *typist) typeRound(round int) {
 	composed := string([]rune{rune(0x4e00 + len(w.typed)), rune(w.name[0]) + 0x5000})
 
 	w.waitFor(w.inPage(browse.SelectInEditor("We buy", "")))
+	w.isTrue(w.inPage(watchKeys))
 	w.do(chromedp.KeyEvent(word), browse.Compose(emoji), browse.Compose(composed, "に", "にほ"))
 	w.do(chromedp.KeyEvent(kb.End, chromedp.KeyModifiers(kb.ModifierCtrl)))
 	w.do(browse.Compose(composed, "に"), chromedp.KeyEvent(word+"x"+kb.Backspace), browse.Compose(emoji))
-	w.typed = append(w.typed, []rune(strings.Repeat(word+emoji+composed, 2))...)
+	meant := strings.Repeat(word+emoji+composed, 2)
+	taken, err := chromedp.Run(w.tab, chromedp.Evaluate[takenKeys](`taken`))
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if !taken.Refused {
+		w.typed = append(w.typed, []rune(meant)...)
+		return
+	}
+	w.t.Logf("%s was asked to choose a wording in round %d", w.name, round)
+	w.typed = append(w.typed, []rune(taken.Inserted)...)
+	w.deleted += taken.Deleted
 }
+
+// takenKeys is what an editor did with the keys of one round.
+type takenKeys struct {
+	Refused           bool // whether it asked to choose a wording first, as it does for a key in a conflict
+	Inserted, Deleted string
+}
+
+// watchKeys is a script that starts to collect [takenKeys] in window.taken.
+const watchKeys = `(view => {
+	const note = page.getElementById('editor-refused')
+	window.taken = {Refused: false, Inserted: '', Deleted: ''}
+	if (Object.hasOwn(view, 'update')) return true
+	new MutationObserver(() => { taken.Refused ||= !note.hidden }).observe(note, {attributes: true})
+	view.update = transactions => {
+		for (const tr of transactions.filter(tr => tr.isUserEvent('input') || tr.isUserEvent('delete'))) {
+			tr.changes.iterChanges((from, to, _from, _to, inserted) => {
+				taken.Inserted += inserted
+				taken.Deleted += tr.startState.sliceDoc(from, to)
+			})
+		}
+		Object.getPrototypeOf(view).update.call(view, transactions)
+	}
+	return true
+})(` + browse.EditorView + `)`
 
 // TestThreePeopleTypeThroughFaults has three people type in the same places, each with a real browser and node. One is
 // cut off, one reloads, and one's node is killed. All must end with the same text, which has every character once.
@@ -106,6 +144,10 @@ func TestThreePeopleTypeThroughFaults(t *testing.T) {
 	typeRounds(2)
 
 	want := slices.Sorted(slices.Values(slices.Concat([]rune(start), ana.typed, bo.typed, chi.typed)))
+	for _, char := range ana.deleted + bo.deleted + chi.deleted {
+		i := slices.Index(want, char)
+		want = slices.Delete(want, i, i+1)
+	}
 	for _, w := range all {
 		w.waitFor(w.inPage(browse.EditorSaved))
 	}

@@ -79,10 +79,23 @@ func (p *reviser) fetch() {
 	}
 }
 
-// choosesFirst settles a clash that a change of a range would touch, and reports whether there was one.
-func (s *revision) choosesFirst(p *reviser, from, to int) bool {
+// changesClash reports whether a splice of text changes the range of a clash, or attaches letters to it.
+func changesClash(text []rune, step live.Splice, c live.Clash) bool {
+	end := step.At + step.Del
+	if end < c.From || step.At > c.To {
+		from, to := wordsAround(text, c.From, c.To)
+		return step.At <= to && end >= from
+	}
+	before, after := string(text[:step.At])+step.Text, step.Text+string(text[end:])
+	staysBefore := end == c.From && strings.HasSuffix(before, " ") && strings.HasSuffix(string(text[:end]), " ")
+	staysAfter := step.At == c.To && strings.HasPrefix(after, " ") && strings.HasPrefix(string(text[c.To:]), " ")
+	return c.From == c.To || (!staysBefore && !staysAfter)
+}
+
+// choosesFirst settles a clash that a step would change, and reports whether there was one.
+func (s *revision) choosesFirst(p *reviser, step live.Splice) bool {
 	for _, c := range p.last.Clashes {
-		if start, end := wordsAround(p.text, c.From, c.To); from > end || to < start {
+		if !changesClash(p.text, step, c) {
 			continue
 		}
 		wording := c.Wordings[s.rng.IntN(len(c.Wordings))].Text
@@ -97,7 +110,7 @@ func (s *revision) choosesFirst(p *reviser, from, to int) bool {
 
 // replace makes one step, unless a clash is in the way. It returns what it has replaced.
 func (s *revision) replace(p *reviser, at, del int, text string) (was string, done bool) {
-	if s.choosesFirst(p, at, at+del) {
+	if s.choosesFirst(p, live.Splice{At: at, Del: del, Text: text}) {
 		return "", false
 	}
 	was = string(p.text[at : at+del])
@@ -125,7 +138,7 @@ func (s *revision) pickWord(p *reviser) (at int, found bool) {
 
 // pasteRevisedCopy replaces the whole text with a copy in which one word differs. The paste waits for a few turns.
 func (s *revision) pasteRevisedCopy(p *reviser, at int) {
-	if s.choosesFirst(p, 0, len(p.text)) {
+	if s.choosesFirst(p, live.Splice{Del: len(p.text)}) {
 		return
 	}
 	_, err := p.hub.Flush(s.t.Context(), s.doc)

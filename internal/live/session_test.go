@@ -295,3 +295,21 @@ func TestWordingsNeverContainAnOlderConflict(t *testing.T) {
 	w.devices[2].open().checkClashes(
 		" (Chiara)", "We pay 15 euro each month. (Ana)", "We pay 18 euro each month. (Ana) (Bo)")
 }
+
+// The browser's editor lets people write on beside a clash, as long as they attach nothing to its words.
+func TestClashSurvivesWritingBesideIt(t *testing.T) {
+	const from, to = 4, 10
+	for _, beside := range []live.Splice{
+		{At: to, Text: " more"}, {At: to, Text: "."}, {At: to, Text: ", or"}, {At: to, Text: "\n"}, {At: to, Text: "🙂"},
+		{At: to, Del: 5}, {At: to + 1, Del: 4, Text: "hours"},
+		{At: from, Text: "about "}, {At: from, Text: "("}, {At: from, Text: "\n"}, {Del: from},
+	} {
+		w, ana, _ := writeAtOnce(t, "Pay 500 euro.",
+			live.Splice{At: from, Del: 3, Text: "600"}, live.Splice{At: from, Del: 3, Text: "750"})
+		ana.splice(beside.At, beside.Del, beside.Text).sync()
+		w.wait(10 * time.Second)
+		if got := ana.clashes(); len(got) != 2 {
+			t.Errorf("%q has the wordings %q", string(ana.text), got)
+		}
+	}
+}

@@ -110,7 +110,8 @@ func TestOfficerWhoSignsAgainSeesWhatChanged(t *testing.T) {
 	bo.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
 	nodetest.AwaitSame(ana, bo)
 	page := a.Get("/meetings/" + id)
-	webtest.WantText(t, page, "Changed since you signed", "Now listed as present: Bo", "No longer listed as present: Chiara")
+	webtest.WantText(t, page, "Changed since you signed", "Now listed as present: Bo",
+		"No longer listed as present: Chiara")
 	if !strings.Contains(page, "The roof costs <del>900</del><ins>1900</ins> euros.") {
 		t.Errorf("the page does not mark the amount:\n%s", webtest.MainText(page))
 	}

@@ -28,8 +28,8 @@ func copyWith(event string) string {
 
 // showsUnsaved is a script that is true once the page shows some words as not saved.
 func showsUnsaved(words string) string {
-	return fmt.Sprintf(`(box => box?.checkVisibility() && box.value.includes(%q))(page.querySelector('#unsaved textarea'))`,
-		words)
+	return fmt.Sprintf(`(box => box?.checkVisibility() && box.value.includes(%q))(
+		page.querySelector('#unsaved textarea'))`, words)
 }
 
 func depositOf(amount, meets string) string {
@@ -55,7 +55,13 @@ func TestConflictSurvivesTypingUndoAndTheClipboard(t *testing.T) {
 
 	merged := ana.Evaluate(browse.EditorText)
 	ana.Replace("meets ", "monthly", "w") // the rest of the text can be edited
-	ana.Do(undo, selectAll, chromedp.KeyEvent("k k"))
+	ana.Do(undo)
+	amounts := merged[len("The deposit is "):strings.Index(merged, " euros")]
+	ana.Replace(amounts, "", "5,0 x") // writing on beside the conflict is fine, but no digit may join it
+	ana.AwaitText(strings.Replace(merged, amounts, amounts+", x", 1))
+	ana.Do(chromedp.KeyEvent(strings.Repeat(kb.Backspace, 4)))
+	ana.AwaitText(merged)
+	ana.Do(selectAll, chromedp.KeyEvent("k k"))
 	ana.AwaitFoot("Choose a wording for the conflict first")
 	ana.Paste(`'other words'`)
 	for _, event := range []string{"copy", "cut"} {

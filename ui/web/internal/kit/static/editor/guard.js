@@ -92,6 +92,41 @@ function disturbsLaterEdit(tr) {
   })
 }
 
+// What the node counts as part of a neighbouring word: letters and digits, and the punctuation between them.
+const letter = String.raw`[\p{L}\p{M}\p{N}$%]`
+const connectors = String.raw`[.,:;'’\-‐‑–/\\@_&=?#+~]{0,3}`
+const wordStart = new RegExp(`^(?:${connectors}${letter})*`, 'u')
+const wordEnd = new RegExp(`(?:${letter}${connectors})*$`, 'u')
+const maxWordLength = 64
+
+/**
+ * Returns what continues the first and the last word of a span.
+ * @param {Text} text
+ * @param {Span} span
+ */
+function findAttached(text, {from, to}) {
+  const inside = text.sliceString(from, to)
+  const before = text.sliceString(Math.max(0, from - maxWordLength), from)
+  const after = text.sliceString(to, to + maxWordLength)
+  const beginsWord = wordStart.exec(inside)?.[0]
+  const endsWord = wordEnd.exec(inside.slice(-maxWordLength))?.[0]
+  return `${beginsWord && wordEnd.exec(before)?.[0]} ${endsWord && wordStart.exec(after)?.[0]}`
+}
+
+/**
+ * Reports whether tr would end a clash: it changes the range, or the word that the range begins or ends with. Writing
+ * on beside it does not.
+ * @param {Transaction} tr
+ * @param {Span} clash
+ */
+function changesClash({changes, startState, newDoc}, clash) {
+  if (clash.from === clash.to) return !!changes.touchesRange(clash.from)
+  let overlaps = false
+  changes.iterChangedRanges((from, to) => { overlaps ||= from < clash.to && clash.from < to })
+  const moved = {from: changes.mapPos(clash.from, 1), to: changes.mapPos(clash.to, -1)}
+  return overlaps || findAttached(startState.doc, clash) !== findAttached(newDoc, moved)
+}
+
 /**
  * Shows why a step was refused, or nothing.
  * @param {'choose-first' | 'undo-stopped' | ''} key
@@ -102,7 +137,8 @@ function explain(key) {
 }
 
 /**
- * Offers a clash's wordings. The focus stays in the text, because the writer's next key would press a button.
+ * Asks for a choice, and scrolls to the clash if it is selected. The caret and the focus stay, because the writer's
+ * next key would land in the wrong place or press a button.
  * @param {EditorView} view
  * @param {Span} clash
  */
@@ -110,7 +146,7 @@ function askToChoose(view, {from, to}) {
   const selected = view.state.selection.main
   const isSelected = selected.from <= to && from <= selected.to
   explain('choose-first')
-  view.dispatch({selection: isSelected ? undefined : {anchor: to}, effects: EditorView.scrollIntoView(to)})
+  if (isSelected) view.dispatch({effects: EditorView.scrollIntoView(to)})
 }
 
 /**
@@ -120,10 +156,7 @@ function askToChoose(view, {from, to}) {
  */
 export function refuses(view, tr) {
   if (tr.isUserEvent('delete.pasted')) return false // or Remove would keep the paste
-  const clash = clashesIn(tr.startState).find(clash => {
-    const {from, to} = widenToWords(tr.startState.doc, clash)
-    return tr.changes.touchesRange(from, to)
-  })
+  const clash = clashesIn(tr.startState).find(clash => changesClash(tr, clash))
   if (clash) {
     askToChoose(view, clash)
     return true

@@ -21,7 +21,8 @@ const styles = EditorView.theme({
   '.preview-deleted': {textDecoration: 'line-through 2px var(--writer)'},
   '.caret': {position: 'relative', margin: '0 -1px', borderLeft: '2px solid var(--writer)'},
   '.caret::after': { // it fits between two lines, and so covers no letters
-    content: 'attr(data-name)', position: 'absolute', bottom: 'calc(100% - 3px)', left: '-2px', maxWidth: '7rem', padding: '0 .3rem',
+    content: 'attr(data-name)', position: 'absolute', bottom: 'calc(100% - 3px)', left: '-2px',
+    maxWidth: '7rem', padding: '0 .3rem',
     overflow: 'hidden', textOverflow: 'ellipsis', whiteSpace: 'nowrap', pointerEvents: 'none',
     font: '600 .6875rem/1.1 var(--sans)', color: 'var(--sheet)', background: 'var(--writer)', borderRadius: '3px',
   },
