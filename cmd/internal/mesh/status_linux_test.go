@@ -19,8 +19,9 @@ func TestDoctorAndSyncPageTellSlowLinkFromAbsentPeer(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const backlog = 1000
-	ana, bo := newComputer(t, buildProgram(t), "Ana"), newComputer(t, buildProgram(t), "Bo")
-	link := (&trial{coopPair{ana, bo}, ana, bo}).acquainted()
+	r := coopTrial(t, measuredProgram(t), measuredProgram(t))
+	ana, bo := r.ana, r.bo
+	link := r.acquainted()
 	bo.importListings(backlog)
 	ana.up()
 	bo.up()
