@@ -201,7 +201,7 @@ func (n *Net) dial(p peer.ID, c *dialTarget, addrs []ma.Multiaddr, b dialPriorit
 	// The addresses that an unknown peer reported itself could point anywhere.
 	plan := dialPlan{addrs: addrs, exclusive: b != knownPeer, wait: answerTimeout}
 	plan.fallback = n.mayFallBack(c) && c.takeFallback()
-	if !plan.fallback && c.deservesPatience(near) {
+	if !plan.fallback && c.deservesPatience(near) && !n.isPatientBeside(c) {
 		plan.hurry = make(chan struct{}, 1)
 	}
 	n.startDial(p, c, plan, func(connected bool) {

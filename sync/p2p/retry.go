@@ -44,6 +44,17 @@ func (c *dialTarget) deservesPatience(near bool) bool {
 	return c.failed%2 == 0
 }
 
+// isPatientBeside reports whether a patient dial is in progress in a routed subnet of c. One is enough to find a
+// distant link, and the repeated packets of many would fill it. The caller holds n.mu.
+func (n *Net) isPatientBeside(c *dialTarget) bool {
+	for _, other := range n.dialTargets {
+		if other.busy && other.hurry != nil && slices.ContainsFunc(c.subnets, other.isIn) {
+			return true
+		}
+	}
+	return false
+}
+
 // hurryDial ends the patience of a peer's dial, if one is in progress.
 func (n *Net) hurryDial(p peer.ID) {
 	n.mu.Lock()
