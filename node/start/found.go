@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -59,12 +60,18 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 	if err != nil {
 		return "", err
 	}
+	if !utf8.ValidString(in.Purpose) {
+		return "", reason.New("found/encoding", in.Purpose)
+	}
 	terms := member.Founding{Name: in.Name, Purpose: in.Purpose, Units: units, Bylaws: template.bylawsFor(units)}
 	chosen := map[string]bool{}
 	for _, typed := range in.Bylaws {
 		clause, err := desk.ReadClause(typed)
 		if err != nil {
 			return "", err
+		}
+		if !utf8.ValidString(clause.Text) {
+			return "", reason.New("found/encoding", clause.Text)
 		}
 		if clause.Name == member.Purpose { // the founding record has a field of its own for it
 			terms.Purpose = clause.Text

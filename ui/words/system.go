@@ -22,6 +22,10 @@ func explainSystemError(r reason.Reason) string {
 		return reason.New("disk/read-only", text).Code
 	case has("file too large"):
 		return reason.New("disk/file-too-large", text).Code
+	case has("not a directory"):
+		return reason.New("disk/not-a-folder", text).Code
+	case has("file name too long"):
+		return reason.New("disk/long-name", text).Code
 	case has("input/output error"), has("i/o device error"):
 		return reason.New("disk/failing", text).Code
 	}
