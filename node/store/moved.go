@@ -31,7 +31,14 @@ func (s *Store) closeBadger() error {
 		return err
 	}
 	l := s.db.Opts().Logger.(*logger)
-	l.closing.Store(true)
+	if l.closing.Swap(true) {
+		return nil // it was abandoned, and another store may have taken over its files
+	}
+	if s.dir != "" {
+		if err := s.checkFree(closeRoomBytes); err != nil {
+			return err // Badger would fault while it writes the table, and cannot close without doing so
+		}
+	}
 	err := s.db.Close()
 	return errors.Join(err, l.abandoned)
 }

@@ -11,9 +11,10 @@ import (
 
 // Badger writes through memory maps of sparse files, so a full disk would crash
 // the process. The store therefore needs enough free space for its logs in order
-// to open, and enough for a flush and a compaction in order to append or
-// compact.
+// to open or close, and enough for a flush and a compaction in order to append
+// or compact.
 const (
+	closeRoomBytes  = 3 * tableBytes // the tables that may still be in memory
 	openRoomBytes   = 32 << 20
 	appendRoomBytes = 96 << 20                // two logs to flush, maxUnmergedBytes and one more table
 	beginRoomBytes  = appendRoomBytes + 8<<20 // work begun with this much left can still be appended
@@ -44,6 +45,11 @@ func (s *Store) requireSpace(need uint64) error {
 	if err := s.checkInPlace(); err != nil {
 		return err
 	}
+	return s.checkFree(need)
+}
+
+// checkFree returns [Full] if fewer than need bytes are available to this user.
+func (s *Store) checkFree(need uint64) error {
 	switch free, err := files.Free(s.dir); {
 	case err == nil && free < need:
 		return reason.New(Full, s.dir, reason.New("disk/left", free>>20, need>>20))

@@ -165,6 +165,8 @@ type folder struct {
 	store  *store.Store
 	node   *node.Node
 	bridge *bridge.Bridge
+
+	observer Observer // told if the disk is full when the store closes
 }
 
 // close closes the parts that are open, each before the one it depends on.
@@ -177,7 +179,9 @@ func (f folder) close() {
 		f.node.Close()
 	}
 	if f.store != nil {
-		f.store.Close()
+		if err := f.store.Close(); reason.Is(err, store.Full) {
+			f.observer.Failed(f.home.Dir(), reason.New("store/closed-full", f.home.Dir()))
+		}
 	}
 	f.home.Close()
 }
@@ -200,6 +204,7 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	if start.IsUnfinished(dir) {
 		return f, reason.New("upgrade/unfinished", dir)
 	}
+	f.observer = h.Observer
 	stop := h.reportSlowKeyring(dir)
 	f.home, err = tryOpenKeys(dir, unlock)
 	stop()
