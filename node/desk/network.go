@@ -259,6 +259,8 @@ func (networkSubject) readNews(r *newsReader, n News, kind string, ref history.R
 		r.readChangedVote(n, kind, ref)
 	case network.KindOnce, network.KindFinish:
 		r.readArrival(n)
+	case network.KindRequest:
+		r.readRefundRequest(n, ref)
 	case network.KindAnswer:
 		r.readArrival(n)
 		r.readRequestAnswer(n, ref)

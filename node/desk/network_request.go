@@ -51,8 +51,68 @@ func (d *Desk) SoleDelegateWarning(delegates []record.ID) *reason.Reason {
 	return reason.New("caution/network-sole", delegates[0])
 }
 
-// readRequestAnswer tells all members of money that was paid on a delegate's word, and a delegate of a refusal.
+// RefusedApproval says why the payment that a record approved was refused nevertheless, and goes back to its payer.
+// It returns nil for any other record.
+func (d *Desk) RefusedApproval(answer record.ID) *reason.Reason {
+	_, why := d.refusedRequest(answer)
+	return why
+}
+
+// refusedRequest is like [Desk.RefusedApproval], and also returns the request's author and its payee.
+func (d *Desk) refusedRequest(answer record.ID) (concerned []record.ID, why *reason.Reason) {
+	h := d.Coop.History()
+	ref, held := h.Find(answer)
+	if !held || h.At(ref).Kind != network.KindAnswer {
+		return nil, nil
+	}
+	b, ok := decodeFields[network.AnswerBody](d.Load(ref))
+	request, held := h.Find(b.Request)
+	if !ok || !held || b.Decline {
+		return nil, nil
+	}
+	asked, ok := decodeFields[network.RequestBody](d.Load(request))
+	link, _ := d.State.Network.Link()
+	outcome, _ := d.State.Network.Outcomes.Get(network.Key(link.Account, asked.Key))
+	if !ok || outcome.Record != answer || outcome.Refusal == "" {
+		return nil, nil
+	}
+	cause := outside.Explain(outcome.Refusal)
+	if outcome.Refusal == network.Closed { // the usual explanation is for the payer's co-op
+		cause = reason.New("outside/closed")
+	}
+	author, _ := d.State.People.Person(h.At(request).Owner)
+	sum := reason.Amount{N: asked.Amount, Unit: link.Terms.Unit}
+	return []record.ID{author.ID, asked.To}, reason.New("outside/not-credited", sum, asked.To, cause)
+}
+
+// readRefundRequest tells a delegate that a payment has come back. Their computer asks for the refund automatically,
+// so they would otherwise not know until someone approves it.
+func (r *newsReader) readRefundRequest(n News, ref history.Ref) {
+	b, ok := decodeFields[network.RequestBody](r.Load(ref))
+	if _, void := r.State.Problem(n.ID); void || !ok || !b.IsRefund() {
+		return
+	}
+	if n.by != r.Me.ID && b.To != r.Me.ID {
+		return
+	}
+	if step, _ := r.State.Network.Steps.Get(b.Key); step.Finished { // readArrival reports the refund
+		return
+	}
+	p, _ := r.State.Ledger.Payments.Get(b.Key)
+	sum := reason.Amount{N: b.Amount, Unit: p.Unit}
+	payee := outside.Peers(&r.State.Acts).Format(outside.Address(p.For))
+	r.notify(n, WhyAccount, p.ID, reason.New("news/network-bounced", sum, b.To, payee, outside.Explain(b.Refusal)))
+}
+
+// readRequestAnswer tells all members of money that was paid on a delegate's word, and a delegate of a refusal. If the
+// rules refuse an approved payment, it tells the delegate, the payee and the approver.
 func (r *newsReader) readRequestAnswer(n News, ref history.Ref) {
+	if concerned, why := r.refusedRequest(n.ID); why != nil {
+		if n.by == r.Me.ID || slices.Contains(concerned, r.Me.ID) {
+			r.notify(n, WhyYours, outside.Topic, why)
+		}
+		return
+	}
 	if _, void := r.State.Problem(n.ID); void || n.by == r.Me.ID || !r.Me.Full() {
 		return
 	}

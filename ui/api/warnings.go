@@ -38,6 +38,9 @@ func (v *View) addWarnings(out *Made) {
 			out.Warnings = append(out.Warnings, v.localize(doubt))
 		}
 	}
+	if refused := v.RefusedApproval(out.ID); refused != nil {
+		out.Warnings = append(out.Warnings, v.localize(refused))
+	}
 	if late := v.PostedLate(out.ID); late != nil {
 		out.Warnings = append(out.Warnings, v.localize(late))
 	}
@@ -71,4 +74,14 @@ func (v *View) warnOfCreditNote(out *Made) {
 			return
 		}
 	}
+}
+
+// NotCredited returns the warning that an approved payment from the network was refused nevertheless, or nil.
+func (m Made) NotCredited() *Said {
+	for _, w := range m.Warnings {
+		if w.Code == "outside/not-credited" {
+			return w
+		}
+	}
+	return nil
 }

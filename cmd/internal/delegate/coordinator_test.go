@@ -71,6 +71,8 @@ func TestSoleCoordinatorIsPaidAndRefunded(t *testing.T) {
 	r.wantNews("news/network", hill.officer)
 
 	lost := hill.officer.Does(wish.Pay{Who: valley.address("Nobody"), Amount: "1"})
+	r.settle()
+	r.wantNews("news/network-bounced", hill.officer)
 	answer("task/network-refund", false)
 	r.wantEnd(hill, lost, network.NoAddress)
 
@@ -81,6 +83,37 @@ func TestSoleCoordinatorIsPaidAndRefunded(t *testing.T) {
 	r.wantBalance(hill, "Olga", 200)
 	r.wantBalance(valley, "Olga", -200)
 	r.checkMirrors()
+}
+
+func TestApprovalAboveTheMaximumBalanceIsReported(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	valley, hill := r.banks[0], r.banks[1]
+	r.makeSole(hill)
+	hill.pass(wish.OpenProposal{Title: "Maximum balance", Effects: []string{"bylaw:max-balance/hour=3"}})
+	dan := hill.delegates[0].home
+	approve := func(amount string) (paid record.ID, warning *api.Said) {
+		t.Helper()
+		paid = valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: amount})
+		r.settle()
+		made, err := client(dan).Do(t.Context(), wish.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.settle()
+		return paid, made.NotCredited()
+	}
+	if _, warning := approve("2"); warning != nil {
+		t.Errorf("a payment within the maximum has the warning %q", warning.Text)
+	}
+	paid, warning := approve("2")
+	if warning == nil {
+		t.Fatal("a payment above the maximum has no warning")
+	}
+	t.Log(warning.Text)
+	r.wantEnd(valley, paid, network.OverLimit)
+	r.wantNews("outside/not-credited", hill.officer, dan)
+	r.wantBalance(hill, "Olga", 200)
 }
 
 func TestPaymentIsNotBothReturnedAndCredited(t *testing.T) {

@@ -37,9 +37,7 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 				in.Required(&w.Payment)
 				in.BoolVar(&w.Return, "return", false, "return it to the payer instead")
 			}, "payment finished"),
-		cli.SignCmd(t, &cobra.Command{
-			Use: "approve ID", Short: "Approve money from the network for a delegate, on their word",
-		}, bindAnswer(false), "request approved"),
+		approveCmd(t),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID", Short: "Decline money for a delegate, so that it goes back to its payer",
 		}, bindAnswer(true), "request declined"),
@@ -87,6 +85,19 @@ func shareCmd(t *cli.Terminal, c *cobra.Command, shared bool) *cobra.Command {
 		w.Shared = &shared
 		in.Required(&w.ID)
 	}, "listing saved")
+}
+
+func approveCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "approve ID", Short: "Approve money from the network for a delegate, on their word",
+	}, bindAnswer(false), func(ctx context.Context, w wish.AnswerNetworkRequest) error {
+		return t.SignAndDescribe(ctx, w, func(m api.Made) string {
+			if m.NotCredited() != nil {
+				return t.Tr("request closed, and nothing was paid")
+			}
+			return t.Tr("request approved")
+		})
+	})
 }
 
 func bindAnswer(decline bool) func(*wish.AnswerNetworkRequest, *cli.Inputs) {

@@ -80,7 +80,11 @@ func passOn(v *kit.Visit) (string, error) {
 }
 
 func answerNetworkRequest(v *kit.Visit) (string, error) {
-	return v.Sign(wish.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
+	made, err := v.Do(wish.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
+	if refused := made.NotCredited(); refused != nil {
+		v.SetConfirmation("<b>" + kit.Isolated(v.Sentence(refused.Text)) + "</b>")
+	}
+	return "", err
 }
 
 func finishPayment(v *kit.Visit) (string, error) {
