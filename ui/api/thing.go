@@ -66,5 +66,11 @@ func (v *View) cause(p ledger.Payment) *Cause {
 	if label == "" {
 		return nil
 	}
-	return &Cause{Label: label, What: v.localize(what), About: v.thing(p.For), Goods: optionalList(v.GoodsPaidFor(p))}
+	said := v.localize(what)
+	if v.namesPlainly {
+		if levy := v.NameLevy(p); levy != nil {
+			said.Text = v.speaker.Text(*levy)
+		}
+	}
+	return &Cause{Label: label, What: said, About: v.thing(p.For), Goods: optionalList(v.GoodsPaidFor(p))}
 }

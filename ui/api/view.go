@@ -31,6 +31,7 @@ type View struct {
 	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
 	titleSpeakers map[*words.Language]words.Speaker // cache of [View.titleSpeaker]
 	inTasks       bool                              // tasks leave out a vote's turnout and forecast
+	namesPlainly  bool                              // see [View.namePlainly]
 	owed          desk.OwedCache
 }
 
@@ -52,15 +53,22 @@ func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 			return signedName(id)
 		}
 	}
+	if d.OnPages() {
+		v.namePlainly(d)
+	}
 	return v
 }
 
 func (s *Server) viewOf(d *desk.Desk) *View {
 	speaker := s.plainSpeaker
-	if s.process.ForPages {
-		speaker.Screen = messageScreen(d.Own().ForPages())
+	if !s.process.ForPages {
+		return ViewOf(d, speaker)
 	}
-	return ViewOf(d, speaker)
+	pages := d.Own().ForPages()
+	speaker.Screen = messageScreen(pages)
+	v := ViewOf(d, speaker)
+	v.namePlainly(pages)
+	return v
 }
 
 // coopSpeaker returns a speaker that uses the co-op's names and units.

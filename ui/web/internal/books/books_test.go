@@ -87,10 +87,12 @@ func TestBooksPagesShowAYearsFigures(t *testing.T) {
 	webtest.WantNoText(t, dividendForm, "2199-01")
 	webtest.WantText(t, bo.Get("/shares"), "€16.00 Your shares: 8 · €2.00 each", "Being returned: 1", "after 31 January 2200")
 	webtest.WantText(t, bo.Get("/money/levies"), "You will pay €5.00")
-	webtest.WantText(t, bo.Get("/money"), "Levy for period 2", "Dividend", "Purchase of shares",
-		"€5.00 a month")
-	webtest.WantText(t, bo.Get("/"), "Check and sign the books of period 2")
-	webtest.WantText(t, bo.Get("/news"), "received a dividend of €13.33", "charged €5.00 in dues and levies for period 2")
+	webtest.WantText(t, bo.Get("/money"), "Dues for February 2199", "Dividend", "Purchase of shares",
+		"€5.00 a month", "Fee on the payment of €20.00 from Bo to Ana on ")
+	webtest.WantNoText(t, bo.Get("/money"), "Levy for period")
+	webtest.WantText(t, bo.Get("/"), "Check and sign the books of period 2 (February 2199)")
+	webtest.WantText(t, bo.Get("/news"), "received a dividend of €13.33",
+		"charged €5.00 in dues and levies for period 2 (February 2199)")
 	webtest.WantText(t, bo.Get("/books/leavers"), "Propose to write off €16.00")
 	webtest.WantText(t, bo.Post("/money/pay", "do", "look", "to", "Dilnoza", "amount", "16", "unit", "euro"), "Send €16.00")
 	class, _ := c.Bo.See().State.Books.Classes.Get("basic")

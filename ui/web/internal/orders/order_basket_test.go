@@ -98,7 +98,7 @@ func TestBasketAboveItsMaximum(t *testing.T) {
 	nodetest.AwaitSame(house, others[0])
 	webtest.WantText(t, bo.Get(at), "€20.00/kg", "Total€14.00", "Charged to your account €12.00", "Above your maximum €2.00",
 		"Still owed€2.00")
-	webtest.WantText(t, bo.Get("/money"), "Order: Week 20", "Farm cheese")
+	webtest.WantText(t, bo.Get("/money"), `Goods from "Week 20"`, "Farm cheese")
 	webtest.WantText(t, bo.Get("/orders/"+webtest.OpenMillOrder(webtest.MillList, house, others[0])), "You are asked to pay €2.00 more")
 }
 

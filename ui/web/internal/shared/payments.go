@@ -172,7 +172,8 @@ func (paymentHelpers) MovementNote(m api.Movement) string {
 	}
 	isTitle := m.Cause != nil && m.Cause.About != nil && m.Note == m.Cause.About.Title
 	repeatsTitle := isTitle && strings.Contains(cause, m.Note)
-	if m.Note == m.Purpose || strings.EqualFold(m.Note, cause) || repeatsTitle {
+	namesLevy := m.Cause != nil && strings.HasPrefix(m.Cause.Label, "levy/") && strings.HasPrefix(cause, m.Note)
+	if m.Note == m.Purpose || strings.EqualFold(m.Note, cause) || repeatsTitle || namesLevy {
 		return ""
 	}
 	return m.Note
