@@ -41,11 +41,11 @@ type FolderA struct {
 	Unreadable int       `json:"unreadable"`        // the number of files that were saved for other devices
 	Problem    *Said     `json:"problem,omitempty"` // why the folder cannot be used at present
 
-	State   string       `json:"state,omitempty"`    // writing, written, absent or failed
-	Drive   bool         `json:"drive,omitempty"`    // whether the system says that it is on a removable drive
-	FoundAt string       `json:"found_at,omitempty"` // the path in use, if its drive is mounted elsewhere
-	Warning *Said        `json:"warning,omitempty"`  // what goes wrong although the folder can be used
-	Files   []FolderFile `json:"files,omitempty"`    // the other sync files
+	State   string        `json:"state,omitempty"`    // writing, written, absent or failed
+	Drive   bool          `json:"drive,omitempty"`    // whether the system says that it is on a removable drive
+	FoundAt string        `json:"found_at,omitempty"` // the path in use, if its drive is mounted elsewhere
+	Warning *Said         `json:"warning,omitempty"`  // what goes wrong although the folder can be used
+	Files   *[]FolderFile `json:"files,omitempty"`    // the other sync files, if there are any
 }
 
 // FolderFile is a sync file that another computer has left in the shared folder.
@@ -59,14 +59,22 @@ type FolderFile struct {
 // Name returns the last element of the path in use.
 func (f *FolderA) Name() string { return filepath.Base(cmp.Or(f.FoundAt, f.Path)) }
 
+// files returns the other sync files. The field is a pointer, because callers compare values of FolderA. f may be nil.
+func (f *FolderA) files() []FolderFile {
+	if f == nil || f.Files == nil {
+		return nil
+	}
+	return *f.Files
+}
+
 // Unusable returns the number of other sync files that have a problem.
-func (f *FolderA) Unusable() int { return len(f.Files) - f.Others }
+func (f *FolderA) Unusable() int { return len(f.files()) - f.Others }
 
 // FileOf returns the file of a device, or nil. f may be nil.
 func (f *FolderA) FileOf(device record.Key) *FolderFile {
-	for i := 0; f != nil && i < len(f.Files); i++ {
-		if from := f.Files[i].From; from != nil && from.Key == device {
-			return &f.Files[i]
+	for _, file := range f.files() {
+		if file.From != nil && file.From.Key == device {
+			return &file
 		}
 	}
 	return nil
@@ -110,7 +118,7 @@ func (v *View) SharedFolder() FolderA {
 		if v.State != nil && v.State.People.Devices.Has(file.Device) {
 			shown.From = new(v.seat(file.Device))
 		}
-		out.Files = append(out.Files, shown)
+		out.Files = new(append(out.files(), shown))
 		switch {
 		case file.ForOthers:
 			out.Unreadable++
