@@ -38,7 +38,7 @@ func membershipCodeOf(w wish.Wish) string {
 	switch w := w.(type) {
 	case wish.ProposeNetwork:
 		return w.Code
-	case wish.OpenProposal:
+	case checkedProposal:
 		for _, effect := range w.Effects {
 			if details, ok := strings.CutPrefix(effect, proposal.EffectNetwork+":"); ok {
 				code, _, _ := strings.Cut(details, ",")
