@@ -83,10 +83,10 @@ func TestSuspectClockClosesNoVote(t *testing.T) {
 		t.Fatal(err)
 	}
 	awaitClockDoubt(t, ana, "")
-	ana.Await("the poll is closed", func(*desk.Desk) bool { return status() != proposal.StatusOpen })
 	street.Part(ana)
-	meet()
+	meet() // a sole teller waits to hear every voter
 	ana.Await("all", func(d *desk.Desk) bool { return len(d.Peers) == 3 })
+	ana.Await("the poll is closed", func(*desk.Desk) bool { return status() != proposal.StatusOpen })
 	awaitClockDoubt(t, ana, "") // the user's confirmation still applies
 
 	street.Part(ana)
