@@ -121,10 +121,14 @@ func (s *Section) HTML(resolve func(destination string) string) template.HTML {
 		return ""
 	})
 	out = replaceMatches(renderedLink(), out, func(destination, label string) string {
-		if address := resolve(destination); address != "" {
-			return `<a href="` + template.HTMLEscapeString(address) + `">` + label + `</a>`
+		address := template.HTMLEscapeString(resolve(destination))
+		switch {
+		case address == "":
+			return label
+		case strings.HasPrefix(address, "/"):
+			return `<a href="` + address + `">` + label + `</a>`
 		}
-		return label
+		return `<a href="` + address + `" target="_blank" rel="noopener noreferrer">` + label + `</a>`
 	})
 	return template.HTML(adjustments.Replace(out))
 }

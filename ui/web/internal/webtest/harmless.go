@@ -31,7 +31,9 @@ func CheckHarmless(t *testing.T, path, page string) *html.Node {
 		if n.Type != html.ElementNode {
 			continue
 		}
-		if slices.Contains([]string{"img", "iframe", "style", "base", "object", "embed"}, n.Data) {
+		illustratesGuide := n.Data == "img" && strings.HasPrefix(path, "/help/") &&
+			strings.HasPrefix(Attribute(n, "src"), "/help-pictures/")
+		if slices.Contains([]string{"img", "iframe", "style", "base", "object", "embed"}, n.Data) && !illustratesGuide {
 			t.Errorf("%s has a <%s>", path, n.Data)
 		}
 		for _, attr := range n.Attr {
