@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -17,7 +18,8 @@ type correction struct {
 	needed  bool       // whether the story has run into it
 }
 
-// corrections lists the only differences that a frozen story may meet. docs/reference/releases.md explains each.
+// corrections lists the only differences that a frozen story may meet, besides that of [endVoterWait].
+// docs/reference/releases.md explains each.
 var corrections = []*correction{
 	{release: "056cc02", command: "period close 1 --early", code: "period/not-begun", instead: closeCurrentPeriod},
 	{release: "89b9a16", wait: "the delivery is overdue", code: "clock/set-back"},
@@ -55,6 +57,7 @@ func applyCorrection(l *lab, failed call) bool {
 
 // correctWait lets time pass where a story shortened a period by setting the teller's clock back.
 func correctWait(l *lab, what string, done func() bool) {
+	endVoterWait(l, what, done)
 	for _, c := range corrections {
 		if c.release == *frozenRelease && c.wait == what {
 			l.settle()
@@ -62,6 +65,24 @@ func correctWait(l *lab, what string, done func() bool) {
 			l.passDeadline("eva", what, done)
 		}
 	}
+}
+
+// voterWaitField names the corrected result that [endVoterWait] allows for.
+const voterWaitField = "voter_wait"
+
+// endVoterWait applies to the stories of all releases. Their sole tellers start long after a deadline while a voter is
+// away, and were wrong to close without her. Now they wait for a week, unless a command reads a sync file.
+func endVoterWait(l *lab, what string, _ func() bool) {
+	homes, waits := map[string]struct{ teller, other string }{
+		"the teller closes the proposal": {"ana", "bo"},
+		"the deadlines pass":             {"eva", "max"},
+	}[what]
+	if !waits {
+		return
+	}
+	file := filepath.Join(l.t.TempDir(), "votes")
+	l.do(homes.other, "bundle", "write", file)
+	l.do(homes.teller, "bundle", "read", file)
 }
 
 func checkCorrectionsWereNeeded(t *testing.T) {
@@ -79,7 +100,7 @@ func TestCorrectionsAreDocumented(t *testing.T) {
 			list += section
 		}
 	}
-	for _, c := range corrections {
+	for _, c := range append(corrections, &correction{code: voterWaitField}) {
 		if !strings.Contains(list, "`"+c.code+"`") {
 			t.Errorf("the list of corrected results lacks %s", c.code)
 		}

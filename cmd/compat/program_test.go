@@ -254,7 +254,7 @@ func (l *lab) down(homes ...string) {
 }
 
 // beforeWait runs at the start of [lab.await].
-var beforeWait = func(l *lab, what string, done func() bool) {}
+var beforeWait = endVoterWait
 
 func (l *lab) await(what string, done func() bool) {
 	l.t.Helper()

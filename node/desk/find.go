@@ -209,25 +209,8 @@ func FindAccount(s *coop.State, typed string) (record.ID, error) {
 		if parse.MatchesID(s.People.Coop, typed) {
 			return s.People.Coop, nil
 		}
-		if id, ok := namedWithoutAccents(s.People, typed); ok {
-			return id, nil
-		}
 	}
 	return m.ID, err
-}
-
-// namedWithoutAccents returns the only person whose name is typed once its accents are removed, as "Nunez" for "Núñez".
-// A name that is typed with other accents may mean someone else.
-func namedWithoutAccents(people *member.State, typed string) (found record.ID, ok bool) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
-	matches := 0
-	for id, m := range people.Members.All() {
-		if !m.Gone() && listing.Fold(m.Name) == typed {
-			found = id
-			matches++
-		}
-	}
-	return found, matches == 1
 }
 
 // FindOwner returns the only fund, supplier, bank account or cash box that has a name or an ID prefix. If any kinds are
