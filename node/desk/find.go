@@ -213,6 +213,18 @@ func FindAccount(s *coop.State, typed string) (record.ID, error) {
 	return m.ID, err
 }
 
+// FindRecipient is [FindAccount] for the other party of one payment or message, whose name the user then sees. It also
+// takes a name that fits one person apart from accents and punctuation.
+func FindRecipient(s *coop.State, typed string) (record.ID, error) {
+	id, err := FindAccount(s, typed)
+	if reason.Is(err, "member/resembles") {
+		if meant, ok := Respelled(s, typed); ok {
+			return meant, nil
+		}
+	}
+	return id, err
+}
+
 // FindOwner returns the only fund, supplier, bank account or cash box that has a name or an ID prefix. If any kinds are
 // given, it considers only those.
 func FindOwner(s *coop.State, typed string, kinds ...ledger.OwnerKind) (found ledger.Owner, ok bool) {

@@ -22,7 +22,7 @@ type SendMessage struct {
 }
 
 func (w SendMessage) Statements(a *Author) ([]Statement, error) {
-	to, nobody := desk.FindAccount(a.State, w.To)
+	to, nobody := desk.FindRecipient(a.State, w.To)
 	about, err := desk.FindMessageSubject(a.State, w.About)
 	if err := cmp.Or(nobody, err); err != nil {
 		return nil, err

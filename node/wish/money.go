@@ -111,7 +111,7 @@ type payment struct {
 
 func (a *Author) readPayment(who, typed, code, about string) (p payment, err error) {
 	s := a.State
-	if p.who, err = desk.FindAccount(s, who); err != nil {
+	if p.who, err = desk.FindRecipient(s, who); err != nil {
 		return p, err
 	}
 	u, n, err := readPositivePayment(s, typed, code)

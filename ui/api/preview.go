@@ -42,7 +42,7 @@ type (
 )
 
 func previewPayment(v *View, q PreviewQ) (out PreviewA, err error) {
-	who, err := desk.FindAccount(v.State, q.Who)
+	who, err := desk.FindRecipient(v.State, q.Who)
 	if err != nil {
 		return out, err
 	}
