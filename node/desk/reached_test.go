@@ -92,6 +92,7 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 		}
 	}
 	street.Meet(ana, bo)
+	chi.Sleep(time.Second) // a record from the millisecond of the parting does not count as later
 	chi.Does(pay("1"))
 	nodetest.AwaitSame(ana, bo, chi)
 	throughBo()
