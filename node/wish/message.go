@@ -108,7 +108,7 @@ func (n privateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 		l, _ := desk.FindListing(a.State, n.listing)
 		return []record.ID{desk.OwnerOf(a.State, l), a.Me.ID}, named
 	}
-	other, _ := desk.FindAccount(a.State, n.account)
+	other, _ := desk.FindRecipient(a.State, n.account)
 	return []record.ID{other, a.Me.ID}, named
 }
 
