@@ -147,7 +147,7 @@ var layers = map[string][]string{
 	"cmd/coop/internal/layout":        {},
 	"cmd/coop/locale":                 {},
 	"cmd/internal/desktop":            {"node/files", "crdt/reason"},
-	"cmd/internal/bridge/engine":      {"internal/confine", "crdt/document", "crdt/reason", "crdt/record"},
+	"cmd/internal/bridge/engine":      {"internal/confine", "internal/guess", "crdt/document", "crdt/reason", "crdt/record"},
 	"cmd/internal/bridge": {
 		"cmd/internal/bridge/engine", "ui/api", "ui/web", "ui/words", "node", "node/desk", "node/files", "node/oracle",
 		"node/wish", "internal/live", "crdt/",
@@ -251,7 +251,8 @@ var layers = map[string][]string{
 	"cmd/coop/internal/network": commandArea(),
 	"ui/web/internal/network":   pageArea("node", "node/sheet", "node/start"),
 
-	"internal/live":          {"crdt/document", "crdt/history", "crdt/reason", "crdt/record"},
+	"internal/guess":         {"crdt/document"},
+	"internal/live":          {"internal/guess", "crdt/document", "crdt/history", "crdt/reason", "crdt/record"},
 	"internal/conflict":      {"crdt/document", "crdt/reason"},
 	"internal/thread":        {"crdt/coop", "crdt/listing", "crdt/proposal", "crdt/record"},
 	"internal/reach":         {"crdt/record"},

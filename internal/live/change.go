@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/document"
+	"coop/internal/guess"
 	"coop/crdt/reason"
 )
 
@@ -202,20 +203,8 @@ func ascending(splices []Splice, by []Person) change {
 // compare guesses the change between two texts. The guess may place typing and carets, but is never signed.
 func compare(from, to []rune) change {
 	var splices []Splice
-	for _, op := range document.Diff(field, string(from), string(to)) {
+	for _, op := range guess.Splices(field, string(from), string(to)) {
 		splices = append(splices, Splice{At: int(op.At), Del: int(op.Del), Text: op.Text})
 	}
-	c := ascending(splices, nil)
-	for i := range c { // Diff replaces whole words
-		h := &c[i]
-		for h.from < h.to && len(h.text) > 0 && from[h.from] == h.text[0] {
-			h.from++
-			h.text = h.text[1:]
-		}
-		for h.from < h.to && len(h.text) > 0 && from[h.to-1] == h.text[len(h.text)-1] {
-			h.to--
-			h.text = h.text[:len(h.text)-1]
-		}
-	}
-	return c
+	return ascending(splices, nil)
 }

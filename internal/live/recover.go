@@ -2,6 +2,7 @@ package live
 
 import (
 	"slices"
+	"unicode"
 
 	"coop/crdt/document"
 	"coop/crdt/reason"
@@ -74,7 +75,7 @@ func (s *session) signLost(w *writer, seen []record.ID, original []rune, lost ch
 	}
 	text := []rune(value.Text(field))
 	unseen := compare(original, text) // the texts differ if this device has signed edits that the client lacks
-	if w.watches && lost.replacesSameText(unseen) {
+	if w.watches && lost.replacesSameText(unseen.joined(original)) {
 		lost = keepBothWordings(original, lost, text)
 	} else {
 		lost = lost.over(unseen, inFront)
@@ -87,6 +88,20 @@ func (s *session) signLost(w *writer, seen []record.ID, original []rune, lost ch
 	}
 	_, err = s.sign(base, lost.ops())
 	return err == nil, err
+}
+
+// joined returns c, which changes original, with one hunk for all that it does within a word.
+func (c change) joined(original []rune) (out change) {
+	for _, h := range c {
+		last := len(out) - 1
+		if last < 0 || slices.ContainsFunc(original[out[last].to:h.from], unicode.IsSpace) {
+			out = append(out, h)
+			continue
+		}
+		out[last].text = slices.Concat(out[last].text, original[out[last].to:h.from], h.text)
+		out[last].to = h.to
+	}
+	return out
 }
 
 // replacesSameText reports whether c and other, which have the same original, replace some of the same characters.

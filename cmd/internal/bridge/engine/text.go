@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/document"
+	"coop/internal/guess"
 )
 
 // textField is the only string that is written as collaborative text, which costs an operation per character.
@@ -252,17 +253,22 @@ func (v view) spliced(splices []Splice) view {
 	return v
 }
 
-// become returns v as it reads after a change to text. It follows the splices if they lead there. Otherwise nobody
-// knows what was typed, as with a file or after a crash, and it compares the words.
-func (v view) become(text string, splices []Splice) view {
-	if after := v.spliced(splices); after.String() == text {
+// become returns v as it reads after a change to Coop's text. It follows the splices if they lead there. Otherwise
+// nobody knows what was typed, as after a crash, and it guesses.
+func (v view) become(t *Text) view {
+	if after := v.spliced(t.Splices); after.String() == t.Value {
 		return after
 	}
-	return v.spliced(compare(v.String(), text))
+	return v.spliced(fromOps(guess.Splices(textField, v.String(), t.Value)))
 }
 
-func compare(from, to string) (splices []Splice) {
-	for _, op := range document.Diff(textField, from, to) {
+// reworded returns v with the words of a whole string that has replaced it.
+func (v view) reworded(text string) view { return v.spliced(compare(v.String(), text)) }
+
+func compare(from, to string) []Splice { return fromOps(document.Diff(textField, from, to)) }
+
+func fromOps(ops []document.Op) (splices []Splice) {
+	for _, op := range ops {
 		splices = append(splices, Splice{At: int(op.At), Del: int(op.Del), Text: op.Text})
 	}
 	return splices

@@ -113,6 +113,19 @@ func TestKeysInFlightStayWithTheirSentence(t *testing.T) {
 	}
 }
 
+func TestBackspaceCountsAfterUnknownTypingOnBothSides(t *testing.T) {
+	s := newStory("Notes. ")
+	app := must(s.am.Fork())
+	edit(app, 7, 0, "b")
+	s.receive(app, nil)
+	s.text = "Notes. abc" // a crash has lost the splices
+	edit(app, 7, 1, "")
+	s.receive(app, nil)
+	if want := "Notes. ac"; s.text != want {
+		t.Errorf("Coop has %q, want %q", s.text, want)
+	}
+}
+
 func TestOnlyEditsThatCouldConflictGoBackToTheirVersion(t *testing.T) {
 	const text = "Pay 12 euro.\nAsk Bo."
 	for _, test := range []struct {

@@ -14,9 +14,9 @@ import (
 // expected returns the text that the caller has, with the identity that each character has in the document.
 func (d *doc) expected(settled []bool, t *Text) view {
 	if d.pending != nil {
-		return d.pending.become(t.Value, t.Splices)
+		return d.pending.become(t)
 	}
-	return d.texts.at(settled).become(t.Value, t.Splices)
+	return d.texts.at(settled).become(t)
 }
 
 // typeRuns returns what the spans do to the text t. It stops before one that must be signed on an older version,
@@ -144,10 +144,10 @@ type merge struct {
 
 func newMerge(before, after, theirs view, origins []int) *merge {
 	if after.object != before.object { // the app assigned a whole string
-		after = before.become(after.String(), nil)
+		after = before.reworded(after.String())
 	}
 	if theirs.object != before.object {
-		theirs = before.become(theirs.String(), nil)
+		theirs = before.reworded(theirs.String())
 	}
 	kept := make([]cell, len(theirs.chars))
 	places := make(map[*element]int, len(kept))
