@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -26,6 +27,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 		l.by.do(t, wish.AddListing{Listing: wish.Listing{
 			Kind: new("offer"), Title: &l.title, Category: &l.category, Price: &l.price,
 		}})
+		l.by.Sleep(time.Second) // so that no two have the same time
 	}
 	nodetest.AwaitSame(ana.House, bo.House)
 	for q, want := range map[api.ListingsQ]string{
