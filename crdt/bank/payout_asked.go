@@ -31,7 +31,7 @@ func (c Correction) NeedsThird(people *member.State) bool {
 
 func cannotAnswer(people *member.State, who record.ID) bool {
 	m, _ := people.Members.Get(who)
-	return m.Gone() || m.WithoutDevice()
+	return people.HasLeft(m) || m.WithoutDevice()
 }
 
 // MayAnswer reports whether a person can accept or dispute c on behalf of its debtor.
@@ -55,8 +55,8 @@ func (x act) needsAnswer(c Correction) bool {
 	if !c.NeedsThird(x.people) {
 		return true
 	}
-	for id := range x.people.Members.All() {
-		if id != c.Debtor && c.MayAnswer(x.people, id) {
+	for id, m := range x.people.Members.All() {
+		if id != c.Debtor && !x.people.HasLeft(m) && c.MayAnswer(x.people, id) {
 			return true
 		}
 	}

@@ -32,8 +32,13 @@ func (e Env) Settle(b EstateBody) error {
 	if err := e.checkUnit(b.Unit); err != nil {
 		return err
 	}
-	if m, ok := e.People.Members.Get(b.Member); !ok || !m.Gone() {
+	m, _ := e.People.Members.Get(b.Member)
+	if !e.People.HasLeft(m) {
 		return reason.New("estate/not-gone", b.Member)
+	}
+	// A sole teller can record everyone else as dead, and is then the only voter.
+	if !m.Gone() && e.Deciders < 2 && b.PayTo != (record.ID{}) {
+		return reason.New("estate/one-voter", b.Member)
 	}
 	k := ledger.AccountKey{Unit: b.Unit, Owner: b.Member}
 	reserved := e.Ledger.Account(k).Reserved

@@ -12,7 +12,7 @@ func (s *State) LeaverDebt(people *member.State, k AccountKey) int64 {
 	if !people.Has(member.Bookkeeping) {
 		return 0
 	}
-	if m, ok := people.Members.Get(k.Owner); !ok || !m.Gone() {
+	if m, ok := people.Members.Get(k.Owner); !ok || !people.HasLeft(m) {
 		return 0
 	}
 	return max(0, -s.Account(k).Balance)

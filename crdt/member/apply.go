@@ -419,6 +419,7 @@ func (s *State) remove(m Member, status Status) {
 			s.Turnover++
 		}
 		s.endHelping(m.ID)
+		s.forgetDeparture(m)
 		m.Offices = nil
 		s.Members.Put(m.ID, s.setStatus(m, status))
 		s.Removals++

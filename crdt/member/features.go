@@ -105,6 +105,9 @@ const (
 // The features of rules version 8.
 const (
 	SeenSignatures Feature = "seen-signatures" // a ballot that is concurrent with its conclusion signs nothing
+	Departures     Feature = "departures"      // a vote records a death or a resignation by letter
+	Renaming       Feature = "renaming"        // a vote changes the co-op's name
+	LateWeights    Feature = "late-weights"    // a late weight is a quantity, and an adjustment keeps its article
 )
 
 // features has the version of the rules that introduced each feature.
@@ -130,7 +133,7 @@ var features = map[Feature]int64{
 
 	BoardConsents: 7, OwnPosts: 7, NetworkRequests: 7, NetworkUnits: 7, NetworkChanges: 7, FiledReturns: 7,
 
-	SeenSignatures: 8,
+	SeenSignatures: 8, Departures: 8, Renaming: 8, LateWeights: 8,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

@@ -27,7 +27,7 @@ func TidyName(typed string) (string, error) {
 
 // TidyCoopName is like [TidyName], for the name of a co-op.
 func TidyCoopName(typed string) (string, error) {
-	return tidy(typed, nameOfCoop, func(s string) error { return checkName(nameOfCoop, s) }, text.Line)
+	return tidy(typed, nameOfCoop, CheckCoopName, text.Line)
 }
 
 // TidyDeviceName is like [TidyName], for the name of a device.

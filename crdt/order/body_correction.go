@@ -156,6 +156,8 @@ type AdjustBody struct {
 	Restores int64 `field:"7,since=5"`
 	// Missed has what the new price would change for goods that are refunded. No rule reads it.
 	Missed []Change `field:"8,since=5"`
+	// Weight is 0, or the grams or millilitres that the only member's portion of that article turned out to have.
+	Weight int64 `field:"9,since=8"`
 }
 
 // AnswerBody pays or disputes one of its author's debts.

@@ -47,7 +47,7 @@ func (d Debt) Payment() record.ID { return ledger.DerivedID(d.Order, LabelCharge
 // beside the buyer who asked for it.
 func (d Debt) MayCollect(people *member.State, m member.Member) bool {
 	debtor, _ := people.Members.Get(d.Member)
-	return debtor.Gone() && d.Status == DebtOpen && people.Has(member.SettledOrders) &&
+	return people.HasLeft(debtor) && d.Status == DebtOpen && people.Has(member.SettledOrders) &&
 		(people.IsOfficer(m) || people.MayBuy(m)) && people.Independent(m.ID, d.By)
 }
 

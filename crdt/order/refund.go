@@ -192,13 +192,20 @@ func (x act) restoreItem(key Key, amount int64, r repricing) error {
 	receipt[i].Empties = 0
 	receipt[i].Refunded = 0
 	x.receipts.Put(key, encodeRow(receipt))
-	stored, _ := x.repriced.Get(key)
-	all := append(slices.Clone(stored.All), r) // even without an amount, for the unpaid part
-	for j := range all {
-		if all[j].Article == r.Article {
-			all[j].Quantity = receipt[i].Quantity
+	x.spreadRepricings(key, receipt[i], r) // even without an amount, for the unpaid part
+	return nil
+}
+
+// spreadRepricings adds some repricings to those of an item, and makes all of them count for its whole quantity.
+func (s *State) spreadRepricings(key Key, item Item, added ...repricing) {
+	stored, _ := s.repriced.Get(key)
+	all := slices.Concat(stored.All, added)
+	for i := range all {
+		if all[i].Article == item.Article {
+			all[i].Quantity = item.Quantity
 		}
 	}
-	x.repriced.Put(key, repricings{All: all})
-	return nil
+	if len(all) > 0 {
+		s.repriced.Put(key, repricings{All: all})
+	}
 }

@@ -19,8 +19,8 @@ type Item struct {
 	_        struct{} `cbor:",toarray"`
 	Article  uint32
 	Wanted   int64 // the count in the basket
-	Quantity int64 // what the member got
-	Charge   int64
+	Quantity int64 // what the member got; see also [State.LateWeightOf]
+	Charge   int64 // at the settlement
 	Spoiled  int64 // the quantity that was refunded
 	Empties  int64 // the number of deposits that were refunded
 	Refunded int64 // the amount of both kinds of refund; at most Charge and any later charges for it
@@ -269,6 +269,7 @@ func (x act) credit(b CreditBody) error {
 	if err := x.refund(o, &t, d, 0); err != nil {
 		return err
 	}
+	x.noteArticle(o.ID, d.Party, b.Article)
 	x.noteCredit(ledger.DerivedID(o.ID, LabelRefund, d.Party), before, receipt[at], debts)
 	if corrections {
 		x.tabs.Put(key, t)

@@ -148,7 +148,8 @@ func (x act) placeStanding(o *Order) {
 		if x.Baskets.Has(Key{In: o.ID, Of: who}) || len(x.Suspended(o.ID, who)) > 0 { // o has joined the series late
 			continue
 		}
-		if !x.isPaused(*o, Key{In: series, Of: who}) {
+		owner, _ := x.People.Members.Get(who)
+		if !x.isPaused(*o, Key{In: series, Of: who}) && x.People.Departed(owner) == "" {
 			queue = append(queue, owned{who, standing})
 		}
 	}

@@ -203,6 +203,11 @@ func (x act) adjust(b AdjustBody) error {
 	if err != nil {
 		return err
 	}
+	if b.Weight != 0 {
+		if err := x.applyWeight(b, article); err != nil {
+			return err
+		}
+	}
 	if b.Replaces != (record.ID{}) {
 		if err := x.waive(WaiveBody{Order: o.ID, Debt: b.Replaces, Note: b.Note}); err != nil {
 			return err
@@ -240,6 +245,9 @@ func (x act) adjust(b AdjustBody) error {
 		}
 		if err != nil {
 			return err
+		}
+		if repriced {
+			x.noteArticle(o.ID, d.Party, article)
 		}
 		if b.Restores != 0 {
 			r := repricing{Article: article, Amount: c.Amount - b.Restores, Party: d.Party}

@@ -85,7 +85,7 @@ type effectSpec struct {
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects,
-	wageEffects, networkEffects,
+	wageEffects, networkEffects, departureEffects, nameEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {

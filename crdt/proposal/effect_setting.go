@@ -9,8 +9,8 @@ import (
 	"coop/crdt/wage"
 )
 
-// ShareSetting reports whether two lists of effects set the same bylaw, credit limit, levy, pay rate or term of a
-// network. The later decision then replaces the earlier.
+// ShareSetting reports whether two lists of effects set the same bylaw, name, credit limit, levy, pay rate or term of
+// a network. The later decision then replaces the earlier.
 func ShareSetting(a, b []Effect) bool {
 	own := settingsOf(a)
 	return own != nil && slices.ContainsFunc(settingsOf(b), func(s setting) bool { return slices.Contains(own, s) })
@@ -26,7 +26,7 @@ type setting struct {
 func settingsOf(effects []Effect) (all []setting) {
 	for _, e := range effects {
 		switch e.Kind {
-		case EffectBylaw, EffectCreditLimit:
+		case EffectBylaw, EffectCreditLimit, EffectName:
 			all = append(all, setting{kind: e.Kind, name: e.Name + "/" + e.Unit, who: e.Member})
 		case EffectNetwork:
 			t := BodyOf[network.Terms](e)

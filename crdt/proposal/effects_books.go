@@ -38,6 +38,7 @@ func booksEffect[B interface{ Check() error }](
 			env.Years = on.Years.Years
 			env.Hours = on.Hours
 			env.Opened = p.Since
+			env.Deciders = len(p.Voters)
 			env.Accounts = on.Years
 			if on.Wages != nil {
 				env.Suffrage = on.Wages

@@ -36,6 +36,7 @@ type Orders struct {
 	Correctable     bool // a buyer corrects an order at every stage, and debts are recorded
 	Catalogues      bool // an order can offer a whole catalogue, and a list's layout is remembered
 	BindsArticles   bool // baskets and adjustments name the article that they mean
+	LateWeights     bool // a weight after the settlement is a quantity
 	QuotedDeposits  bool // an article keeps a deposit that was quoted with tax
 	QuotedPrices    bool // an article keeps the price that its supplier quoted
 	LooseGoods      bool // goods without a step are sold in any weight
@@ -60,6 +61,7 @@ func ordersIn(rules int64) Orders {
 		Correctable:     member.OrderCorrections.In(rules),
 		Catalogues:      member.CatalogueOrders.In(rules),
 		BindsArticles:   member.OrderSeries.In(rules),
+		LateWeights:     member.LateWeights.In(rules),
 		QuotedDeposits:  member.SettledOrders.In(rules),
 		QuotedPrices:    member.OrderSeries.In(rules),
 		LooseGoods:      member.CustomerBaskets.In(rules),

@@ -45,6 +45,9 @@ var upgradeSummaries = []struct {
 	{member.NetworkRequests, reason.New("adopt/network-requests")},
 	{member.NetworkUnits, reason.New("adopt/network-units")},
 	{member.FiledReturns, reason.New("adopt/filed-returns")},
+	{member.Departures, reason.New("adopt/departures")},
+	{member.Renaming, reason.New("adopt/renaming")},
+	{member.LateWeights, reason.New("adopt/late-weights")},
 }
 
 // gains reports whether adopting a version of the rules would give the co-op f.

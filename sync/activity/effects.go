@@ -95,6 +95,13 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 	proposal.EffectExpel:   func(a *Actor) any { return effect{Member: a.dispensable()} },
 	proposal.EffectReadmit: func(a *Actor) any { return effect{Member: a.somebodyWho(member.Member.Gone).ID} },
 	proposal.EffectRest:    func(a *Actor) any { return effect{Member: a.randomPerson()} },
+	proposal.EffectDeparted: func(a *Actor) any {
+		return effect{Member: a.randomPerson(), Name: oneOf(a, member.ChangeDied, member.ChangeResigned)}
+	},
+	proposal.EffectEndMembership: func(a *Actor) any {
+		return effect{Member: a.dispensable(), Name: member.ChangeDied}
+	},
+	proposal.EffectName:    func(a *Actor) any { return effect{Text: oneOf(a, "Willow", "Larder")} },
 	proposal.EffectSuspend: func(a *Actor) any { return effect{Member: a.randomPerson(), Days: 30} },
 	proposal.EffectReinstate: func(a *Actor) any {
 		return effect{Member: a.somebodyWho(func(m member.Member) bool { return a.People.Suspensions.Has(m.ID) }).ID}

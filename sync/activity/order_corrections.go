@@ -88,6 +88,12 @@ func adjustment(a *Actor, o order.Order) any {
 			return b
 		}
 	}
+	if a.People.Has(member.LateWeights) && a.chance(3) {
+		sold, _ := pick(a, slices.Values(a.Orders.Sold(o.ID)))
+		b.Code = sold.Code
+		b.Weight = 1 + a.Int64N(3000)
+		return b
+	}
 	if other := a.customer(o); other != b.Changes[0].Member && a.chance(2) {
 		b.Changes = append(b.Changes, order.Change{Member: other, Amount: -1 - a.Int64N(30)})
 	}
