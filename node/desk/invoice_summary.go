@@ -93,7 +93,8 @@ func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 	for who, receipt := range a.Orders.Receipts(o.ID) {
 		for _, item := range receipt {
 			excess := a.Orders.Excess(o.ID, who, item.Article, articles[item.Article])
-			s.addPortion(&a.Orders, o, articles[item.Article], item.Quantity, excess, item.Charge)
+			quantity := a.Orders.SettledQuantity(order.Key{In: o.ID, Of: who}, item)
+			s.addPortion(&a.Orders, o, articles[item.Article], quantity, excess, item.Charge)
 			ofMembers[item.Article] += excess
 		}
 	}

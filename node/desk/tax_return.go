@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"slices"
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
@@ -87,12 +88,81 @@ func (t TaxBooks) Corrections(days invoice.ReturnDays) (all []invoice.Correction
 		for _, corrected := range made[r.ID] {
 			change = report.Subtract(change, corrected)
 		}
-		if change.Due != 0 || len(change.Sales)+len(change.Purchases) > 0 {
+		if !isEmpty(change) {
 			all = append(all, invoice.Correction{Return: r.ID, Figures: change})
 		}
 	}
 	return all
 }
+
+// PaidAfter returns what was paid to the tax office after a return's days, until the next return's ended.
+func (t TaxBooks) PaidAfter(r invoice.Return) int64 {
+	last := bank.Day(bank.MaxDay)
+	for _, later := range slices.Backward(t.Returns) {
+		if later.Filed.Days.First > r.Filed.Days.Last {
+			last = later.Filed.Days.Last
+		}
+	}
+	return t.books.TaxPaid(r.Filed.Days.Last+1, last)
+}
+
+// Breaks says what a return for some days would count twice or never, if its days or its basis do not continue those
+// of the return before it.
+func (t TaxBooks) Breaks(days invoice.ReturnDays) (all []*reason.Reason) {
+	if filed, ok := t.overlapping(days); ok {
+		return t.overlapBreak(days, filed.Filed.Days)
+	}
+	var before invoice.ReturnDays
+	for _, r := range t.Returns {
+		if r.Filed.Days.Last < days.First {
+			before = r.Filed.Days
+		}
+	}
+	if before.Last == 0 {
+		return nil
+	}
+	gap := days
+	gap.First, gap.Last = before.Last+1, days.First-1
+	if gap.First <= gap.Last {
+		if f := t.Figures(gap); !isEmpty(f) {
+			all = append(all, reason.New("tax/gap", gap.First.String(), gap.Last.String(), t.amount(f.Due)))
+		}
+	}
+	if before.ByPayment == days.ByPayment {
+		return all
+	}
+	byInvoice := invoice.ReturnDays{Unit: t.unit, First: 1, Last: before.Last}
+	byPayment := byInvoice
+	byPayment.ByPayment = true
+	switch unpaid := report.Subtract(t.Figures(byInvoice), t.Figures(byPayment)); {
+	case isEmpty(unpaid):
+	case days.ByPayment:
+		all = append(all, reason.New("tax/basis-twice", t.amount(unpaid.Due), before.Last.String()))
+	default:
+		all = append(all, reason.New("tax/basis-never", t.amount(unpaid.Due), before.Last.String()))
+	}
+	return all
+}
+
+// overlapBreak names the days that a filed return has too, unless no others are left to file.
+func (t TaxBooks) overlapBreak(days, filed invoice.ReturnDays) []*reason.Reason {
+	if _, endsFiled := t.Covering(days.Last); endsFiled && filed.First <= days.First {
+		return nil
+	}
+	both := days
+	both.First = max(days.First, filed.First)
+	for _, r := range t.Returns {
+		if r.Filed.Days.Overlaps(days) {
+			both.Last = min(days.Last, r.Filed.Days.Last)
+		}
+	}
+	due := t.amount(t.Figures(both).Due)
+	return []*reason.Reason{reason.New("tax/overlap", both.First.String(), both.Last.String(), due)}
+}
+
+func (t TaxBooks) amount(n int64) reason.Amount { return reason.Amount{N: n, Unit: t.unit} }
+
+func isEmpty(f invoice.Figures) bool { return f.Due == 0 && len(f.Sales)+len(f.Purchases) == 0 }
 
 // UsesPaymentDays reports whether the latest return went by day of payment.
 func (t TaxBooks) UsesPaymentDays() bool {

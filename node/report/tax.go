@@ -18,7 +18,8 @@ import (
 // Other add up to the income plus Booked.
 type Sales struct {
 	Rates []RateSales // the goods of orders, and the income that states its tax, lowest rate first
-	// Adjustments is the rest of the income from orders: delivery charges, refunds, later charges and unpaid amounts.
+	// Adjustments is the rest of the income from orders: delivery charges, unpaid amounts, and refunds and later
+	// charges that are for no article.
 	Adjustments int64
 	Other       int64 // income that is not from orders
 	Booked      int64 // the tax in Rates that the books keep out of the income
@@ -99,7 +100,7 @@ func (r dayRange) Contains(day bank.Day) bool { return r.first <= day && day <= 
 func (b Books) addRates(s *Sales, y dayRange, basis saleBasis) {
 	gross := map[int64]int64{}
 	for _, o := range b.acts.Orders.Orders.All() {
-		if o.Unit != b.unit || o.Status != order.Settled || !b.chargedIn(o, y) {
+		if o.Unit != b.unit || o.Status != order.Settled || !y.Contains(b.chargedOn(o)) {
 			continue
 		}
 		rates := map[uint32]int64{}
@@ -112,8 +113,8 @@ func (b Books) addRates(s *Sales, y dayRange, basis saleBasis) {
 			}
 		}
 	}
-	for rate, refunded := range b.refundedByRate(y) {
-		gross[rate] -= refunded
+	for rate, corrected := range b.correctedByRate(y) {
+		gross[rate] += corrected
 	}
 	moveFromOther := func(byRate map[int64]int64) {
 		for rate, paid := range byRate {
@@ -136,14 +137,14 @@ func (b Books) addRates(s *Sales, y dayRange, basis saleBasis) {
 	}
 }
 
-// chargedIn reports whether the charges of a settled order count in some days. They all have the same day.
-func (b Books) chargedIn(o order.Order, y dayRange) bool {
+// chargedOn returns the day on which the charges of a settled order count, or 0 if it has none.
+func (b Books) chargedOn(o order.Order) bank.Day {
 	for who := range b.acts.Orders.Receipts(o.ID) {
 		if p, ok := b.acts.Ledger.Payments.Get(ledger.DerivedID(o.ID, order.LabelCharge, who)); ok {
-			return y.Contains(b.years.DateOf(p).Counts)
+			return b.years.DateOf(p).Counts
 		}
 	}
-	return false
+	return 0
 }
 
 func (b Books) rateOf(o order.Order, l sale.Line) int64 {

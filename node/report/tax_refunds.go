@@ -1,6 +1,7 @@
 package report
 
 import (
+	"iter"
 	"slices"
 
 	"coop/crdt/ledger"
@@ -9,16 +10,65 @@ import (
 	"coop/crdt/table"
 )
 
-// refundedByRate sums the refunds of members' goods and empties that count in some days. One that was taken back has no
-// rate, like the charge that took it back. Nor do those of earlier rules, whose reports may have been filed.
-func (b Books) refundedByRate(during dayRange) map[int64]int64 {
+// correctedByRate sums what members paid or got back for articles after their settlement, as far as it counts in some
+// days.
+func (b Books) correctedByRate(during dayRange) map[int64]int64 {
 	orders, sums := &b.acts.Orders, map[int64]int64{}
 	refunding := map[record.ID]order.Order{}
+	recorded := map[record.ID]bool{}
 	for id, o := range orders.Orders.All() {
-		if o.Unit == b.unit && o.Status == order.Settled && orders.KeepsSettled(o) && hasRefunds(orders, id) {
+		if o.Unit != b.unit || o.Status != order.Settled || !orders.KeepsSettled(o) {
+			continue
+		}
+		unrecorded := refundsOf(orders, id)
+		for p, rate := range b.articlePayments(o) {
+			recorded[p.ID] = true
+			paid := p.Amount
+			if p.From == o.Fund {
+				unrecorded -= p.Amount
+				paid = -paid
+			}
+			if during.Contains(b.years.DateOf(p).Counts) {
+				sums[rate] += paid
+			}
+		}
+		if unrecorded > 0 {
 			refunding[id] = o
 		}
 	}
+	for rate, refunded := range b.refundedByNote(refunding, recorded, during) {
+		sums[rate] -= refunded
+	}
+	return sums
+}
+
+// articlePayments iterates over the payments of [order.State.ArticlePayments] that exist, each with its tax rate.
+func (b Books) articlePayments(o order.Order) iter.Seq2[ledger.Payment, int64] {
+	return func(yield func(ledger.Payment, int64) bool) {
+		var sold []order.Sold
+		for id, article := range b.acts.Orders.ArticlePayments(o.ID) {
+			p, ok := b.acts.Ledger.Payments.Get(id)
+			if !ok {
+				continue
+			}
+			if sold == nil {
+				sold = b.acts.Orders.Sold(o.ID)
+			}
+			i := slices.IndexFunc(sold, func(s order.Sold) bool { return s.Number == article })
+			if !yield(p, sold[i].Tax) {
+				return
+			}
+		}
+	}
+}
+
+// refundedByNote sums the refunds of goods and empties whose article the rules did not record, and finds it by their
+// note. One that was taken back has no rate, like the charge that took it back. Nor do the adjustments of those rules,
+// whose reports may have been filed.
+func (b Books) refundedByNote(
+	refunding map[record.ID]order.Order, recorded map[record.ID]bool, during dayRange,
+) map[int64]int64 {
+	orders, sums := &b.acts.Orders, map[int64]int64{}
 	if len(refunding) == 0 {
 		return sums
 	}
@@ -29,7 +79,7 @@ func (b Books) refundedByRate(during dayRange) map[int64]int64 {
 	counted := map[itemKey]int64{}
 	for _, p := range table.Scan(b.acts.Ledger.Payments) {
 		o, ok := refunding[p.For]
-		if !ok || p.From != o.Fund || p.Status != ledger.StatusAccepted {
+		if !ok || p.From != o.Fund || p.Status != ledger.StatusAccepted || recorded[p.ID] {
 			continue
 		}
 		receipt := orders.Receipt(o.ID, p.To)
@@ -49,11 +99,9 @@ func (b Books) refundedByRate(during dayRange) map[int64]int64 {
 	return sums
 }
 
-func hasRefunds(orders *order.State, id record.ID) bool {
+func refundsOf(orders *order.State, id record.ID) (sum int64) {
 	for tab := range orders.Tabs(id) {
-		if tab.Refunded > 0 {
-			return true
-		}
+		sum += tab.Refunded
 	}
-	return false
+	return sum
 }

@@ -25,8 +25,9 @@ type TaxItem struct {
 
 	PartRefund bool // whether it is assumed to take back a part of an earlier payment for an asset or a liability
 
-	income category.Code // the category of an entry, if it is income
-	held   category.Code // likewise if it is on the balance sheet
+	income   category.Code // the category of an entry, if it is income
+	spending category.Code // likewise if it is spending
+	held     category.Code // likewise if it is on the balance sheet
 }
 
 // Tax has the figures for a tax return.
@@ -36,10 +37,33 @@ type Tax struct {
 	Owed  int64     // the liability in the books, over all time
 
 	Unrated []Unrated // the income that Items leaves out
+	LeftOut []LeftOut // the sales and purchases that Items leaves out, by day
 	Unpaid  int64     // what customers owed on the last day for goods that they had
 
 	// The tax of orders and the shop, from the start through the last day, that no entry has moved to the liability.
 	InIncome, InSpending int64
+}
+
+// A TaxMove is an entry between two categories. A negative amount exchanges them.
+type TaxMove struct {
+	Amount        int64
+	Credit, Debit category.Code
+}
+
+// Moves returns the entries that would take [Tax.InIncome] and [Tax.InSpending] to the liability.
+func (r Tax) Moves() []TaxMove {
+	all := []TaxMove{
+		{r.InIncome, category.TaxOffice, category.Sales}, {r.InSpending, category.Goods, category.TaxOffice},
+	}
+	return slices.DeleteFunc(all, func(m TaxMove) bool { return m.Amount == 0 })
+}
+
+// Positive returns the same entry with an amount that is not negative.
+func (m TaxMove) Positive() TaxMove {
+	if m.Amount < 0 {
+		return TaxMove{-m.Amount, m.Debit, m.Credit}
+	}
+	return m
 }
 
 // PaidByDay returns what was paid for an invoice on each day, with the sign of its total, and the one of those days
@@ -51,6 +75,7 @@ type PaidByDay func(invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day)
 func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) Tax {
 	b = b.forTax(paid, local)
 	r := b.taxItems(dayRange{first, last})
+	r.LeftOut = b.leftOut(r, dayRange{max(first, b.acts.Invoices.Tax().From), last})
 	r.Unpaid, _ = b.OpenSales(last, local)
 	r.InIncome, r.InSpending = b.unmovedTax(dayRange{b.acts.Invoices.Tax().From, last})
 	r.Owed = -b.balances(endOfTime)[b.categoryAccount(category.TaxOffice)]
@@ -69,13 +94,7 @@ func (b Books) forTax(paid PaidByDay, local *time.Location) Books {
 func (b Books) taxItems(during dayRange) (r Tax) {
 	for v := range b.acts.Invoices.From(record.ID{}) {
 		switch {
-		case v.Unit != b.unit:
-		case v.Direct.Category == category.TaxOffice:
-			for l, n := range b.acts.Bank.LinesNaming(v.ID) {
-				if during.Contains(l.Day) {
-					r.Paid -= n
-				}
-			}
+		case v.Unit != b.unit, v.Direct.Category == category.TaxOffice:
 		case b.paid == nil || (isBillForZero(v) && during.Contains(v.Day)):
 			b.addInvoicedTax(&r, v, during)
 		case len(b.postedTaxes(v)) > 0 && b.acts.Invoices.DebtOf(v.ID) == v.ID:
@@ -83,6 +102,7 @@ func (b Books) taxItems(during dayRange) (r Tax) {
 		}
 	}
 	slices.Reverse(r.Items)
+	r.Paid = b.paidOnAssessments(during)
 	b.addBookedTax(&r, during)
 	basis := b.dueThrough(b.zone)
 	if b.paid != nil {
@@ -93,6 +113,21 @@ func (b Books) taxItems(during dayRange) (r Tax) {
 	r.add(TaxItem{Day: during.last}, b.goodsTaxes(taxed, basis), 1)
 	slices.SortStableFunc(r.Items, byDay)
 	return r
+}
+
+// paidOnAssessments returns what was paid in some days for the tax office's invoices.
+func (b Books) paidOnAssessments(during dayRange) (paid int64) {
+	for v := range b.acts.Invoices.From(record.ID{}) {
+		if v.Unit != b.unit || v.Direct.Category != category.TaxOffice {
+			continue
+		}
+		for l, n := range b.acts.Bank.LinesNaming(v.ID) {
+			if during.Contains(l.Day) {
+				paid -= n
+			}
+		}
+	}
+	return paid
 }
 
 func byDay(x, y TaxItem) int { return cmp.Compare(x.Day, y.Day) }

@@ -105,7 +105,9 @@ func (b Books) addBeside(r *Tax, item TaxItem, beside category.Code, t invoice.T
 	section := b.categoryAccount(beside).Section
 	if section == Income {
 		item.income = beside
-	} else if section != Spending {
+	} else if section == Spending {
+		item.spending = beside
+	} else {
 		item.held = beside
 	}
 	if item.Purchase = section == Spending || (section != Income && sign*t.Net > 0); !item.Purchase {

@@ -15,6 +15,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
+	"coop/internal/outside"
 )
 
 // Trader has the totals of one person's statement, and says whether they traded. Imported balances are in Opening.
@@ -31,6 +32,11 @@ type Trader struct {
 // Unless a person has had a refund, it reads their payments only back to their last trade.
 func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
 	imports, irregular := importsIn(a, unit), corrected(a, unit)
+	returnOf := outside.FindReturns(a).Of
+	for id := range returnOf {
+		p, _ := a.Ledger.Payments.Get(id)
+		irregular[p.From], irregular[p.To] = true, true
+	}
 	for id := range a.People.Members.All() {
 		x := d.sum(a.Ledger, account{AccountKey: ledger.AccountKey{Unit: unit, Owner: id}})
 		if x.count() == 0 && ledger.CheckPerson(a.People, id) != nil {
@@ -38,7 +44,7 @@ func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
 		}
 		x = x.withoutImported(a.Ledger, imports[id])
 		if irregular[id] {
-			x.spent -= x.undone(a)
+			x.spent -= x.undone(a, returnOf)
 		}
 		t := Trader{Person: id, Opening: x.opening + x.brought, Out: x.spent, Closing: x.closing}
 		t.In = t.Closing - t.Opening + t.Out

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/outside"
 	"coop/internal/parse"
 )
 
@@ -17,6 +18,11 @@ import (
 // In a unit of time, it also finds how much of that was a gift or went to the co-op.
 func netting(a *coop.Acts, unit string) func(account) account {
 	irregular, imports := corrected(a, unit), importsIn(a, unit)
+	sentBack := outside.FindReturns(a).Undone
+	for id := range sentBack {
+		p, _ := a.Ledger.Payments.Get(id)
+		irregular[p.From] = true
+	}
 	if amount.IsHour(unit) {
 		for gift := range a.Ledger.Gifts() {
 			irregular[gift.From] = true
@@ -39,13 +45,13 @@ func netting(a *coop.Acts, unit string) func(account) account {
 			x = x.withoutImported(a.Ledger, imports[x.Owner])
 			if irregular[x.Owner] || x.class == FormerMembers {
 				byOwner := func(p ledger.Payment) bool { return p.From == x.Owner }
-				x.spent, x.collected, x.others = x.netPaid(a, irregular, byOwner)
+				x.spent, x.collected, x.others = x.netPaid(a, irregular, sentBack, byOwner)
 			}
 		case !amount.IsHour(unit):
 		case x.class == Network:
-			x.received, _, x.others = x.netPaid(a, irregular, toPerson)
+			x.received, _, x.others = x.netPaid(a, irregular, sentBack, toPerson)
 		default:
-			x.collected, _, x.others = x.netPaid(a, irregular, byPerson)
+			x.collected, _, x.others = x.netPaid(a, irregular, sentBack, byPerson)
 		}
 		return x
 	}
@@ -57,8 +63,9 @@ type paymentSides map[record.ID][2]record.ID
 // netPaid adds up those of an account's payments that count, less what went back at any time. Imported
 // balances and estates are no payments. It also returns the gifts to people in that sum, and the entries that are no
 // exchange between two people. It looks for corrections only if the payer is irregular; see [corrected].
+// sentBack is [outside.Returns.Undone].
 func (x account) netPaid(
-	a *coop.Acts, irregular map[record.ID]bool, counts func(ledger.Payment) bool,
+	a *coop.Acts, irregular map[record.ID]bool, sentBack map[record.ID]int64, counts func(ledger.Payment) bool,
 ) (sum, gifts int64, others paymentSides) {
 	others = paymentSides{}
 	for _, p := range x.entries(a.Ledger) {
@@ -71,7 +78,7 @@ func (x account) netPaid(
 		if target != (record.ID{}) {
 			was, corrects = a.Ledger.Payments.Get(target)
 		}
-		left := unrefunded(a.Ledger, p)
+		left := unrefunded(a.Ledger, p) - sentBack[p.ID]
 		if irregular[p.From] {
 			left -= correctedPart(a, p)
 		}
@@ -128,11 +135,12 @@ func feeReturnedBy(l *ledger.State, p ledger.Payment) record.ID {
 }
 
 // undone returns how much of an account's payments, in either direction, went back among the same entries.
-func (x account) undone(a *coop.Acts) (sum int64) {
+// returnOf is [outside.Returns.Of].
+func (x account) undone(a *coop.Acts, returnOf map[record.ID]record.ID) (sum int64) {
 	left := map[record.ID]int64{} // negative for money out
 	for e, p := range x.entries(a.Ledger) {
 		decided, _ := a.Books.Corrections.Get(p.ID)
-		target := cmp.Or(p.Reverses, decided, feeReturnedBy(a.Ledger, p))
+		target := cmp.Or(p.Reverses, decided, feeReturnedBy(a.Ledger, p), returnOf[p.ID])
 		back := within(-e.Change, left[target])
 		sum, left[target] = sum+max(back, -back), left[target]-back
 		if label, _ := a.Ledger.Labels.Get(p.ID); label != books.LabelOpening && target == (record.ID{}) {

@@ -41,7 +41,8 @@ type EnterInvoice struct {
 	Additional bool      `json:"additional,omitempty"` // whether it comes on top of a similar invoice of its orders
 	Attached
 
-	// the tax that the total includes: a rate such as "19", or amounts such as "19=3.80 7=0.70"
+	// the tax that the total includes: a rate such as "19", or amounts such as "19=3.80 7=0.70". The rates of the
+	// delivery alone, such as "19 7", divide the total as its goods are divided
 	Tax *string `json:"tax,omitempty"`
 }
 
@@ -102,7 +103,7 @@ func (w EnterInvoice) Body(d *desk.Desk) (b invoice.EnterBody, err error) {
 	}
 	b.DeliverySharing = readSharing(w.DeliverySharing, sum.Delivery, old.DeliverySharing, old.Sum().Delivery, orders)
 	b.DiscountSharing = readSharing(w.DiscountSharing, sum.Discount, old.DiscountSharing, old.Sum().Discount, orders)
-	if b.Taxes, err = a.readInvoiceTaxes(w.Tax, old, b.Unit, sum.Total); err != nil {
+	if b.Taxes, err = w.readTaxes(a, old, orders, sum.Total); err != nil {
 		return b, err
 	}
 	b.Parts, err = divideInvoice(sum, b.Unit, orders)

@@ -20,22 +20,39 @@ type RecordTaxReturn struct {
 	Unit  string `json:"unit,omitempty"`  // defaults to that of the bank account
 	// the amount that was filed, with its corrections, and negative for a refund; defaults to that of the report
 	Amount string `json:"amount,omitempty"`
+	// whether to sign the entries that move the tax of orders and the shop out of the surplus
+	Book bool `json:"book,omitempty"`
+}
+
+// Doubts says what the return would count twice or never. It has none if w is invalid.
+func (w RecordTaxReturn) Doubts(d *desk.Desk) []*reason.Reason {
+	days, err := w.days(d)
+	if err != nil {
+		return nil
+	}
+	return d.TaxBooks(days.Unit).Breaks(days)
+}
+
+func (w RecordTaxReturn) days(d *desk.Desk) (invoice.ReturnDays, error) {
+	days, err := (&Author{Desk: d}).readReturnDays(w.From, w.Until, w.Unit)
+	switch {
+	case err != nil:
+	case w.Basis == "":
+		days.ByPayment = d.TaxBooks(days.Unit).UsesPaymentDays()
+	case w.Basis == "invoice", w.Basis == "payment":
+		days.ByPayment = w.Basis == "payment"
+	default:
+		err = reason.New("request/field", "basis")
+	}
+	return days, err
 }
 
 func (w RecordTaxReturn) Statements(a *Author) ([]Statement, error) {
-	days, err := a.readReturnDays(w.From, w.Until, w.Unit)
+	days, err := w.days(a.Desk)
 	if err != nil {
 		return nil, err
 	}
 	books := a.TaxBooks(days.Unit)
-	switch w.Basis {
-	case "":
-		days.ByPayment = books.UsesPaymentDays()
-	case "invoice", "payment":
-		days.ByPayment = w.Basis == "payment"
-	default:
-		return nil, reason.New("request/field", "basis")
-	}
 	if days.Last > a.Today() {
 		return nil, reason.New("tax/not-ended", days.Last.String())
 	}
@@ -47,7 +64,16 @@ func (w RecordTaxReturn) Statements(a *Author) ([]Statement, error) {
 		}
 		b.Figures.Due += filed - b.Total()
 	}
-	return fieldStatement(invoice.KindReturn, b), nil
+	all := fieldStatement(invoice.KindReturn, b)
+	if !w.Book {
+		return all, nil
+	}
+	for _, move := range books.Report(days).Moves() {
+		m := move.Positive()
+		entry := bank.EntryBody{Day: days.Last, Unit: days.Unit, Debit: m.Debit, Credit: m.Credit, Amount: m.Amount}
+		all = append(all, fieldStatement(bank.KindEntry, entry)...)
+	}
+	return all, nil
 }
 
 // WithdrawTaxReturn takes back the record of a filed return.
