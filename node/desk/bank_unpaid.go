@@ -45,7 +45,7 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	for _, u := range untransferredClaims(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		m, _ := s.People.Members.Get(u.Party)
-		if inBalance := m.Gone() && edition.Of(s.People).Books.PaysAnyone; free > 0 && !inBalance {
+		if inBalance := s.People.HasLeft(m) && edition.Of(s.People).Books.PaysAnyone; free > 0 && !inBalance {
 			all = append(all, u)
 		}
 	}
@@ -159,7 +159,7 @@ func unpaidOfPeople(s *coop.State) (all []Unpaid) {
 		leaving[k] += n
 	}
 	for id, m := range s.People.Members.All() {
-		if !m.Gone() || !edition.Of(s.People).Books.PaysAnyone {
+		if !s.People.HasLeft(m) || !edition.Of(s.People).Books.PaysAnyone {
 			continue
 		}
 		for _, unit := range Units(s) {

@@ -29,6 +29,8 @@ func (d *Desk) hearingTasks() (list TaskList) {
 		switch p.Effects[0].Kind {
 		case proposal.EffectExpel:
 			what = reason.New("task/hearing-expel", p.Author, p.ID)
+		case proposal.EffectEndMembership:
+			what = reason.New("task/hearing-end", p.Author, p.ID)
 		case proposal.EffectClassDemote:
 			what = reason.New("task/hearing-demote", p.Author, p.ID)
 		}

@@ -112,8 +112,9 @@ func (d *Desk) NetworkWarnings() (all []*reason.Reason) {
 // LeavingWarning says what closing the outside account would leave unsettled, or returns nil.
 func (d *Desk) LeavingWarning() *reason.Reason {
 	link, _ := d.State.Network.Link()
+	unit, _ := d.State.People.Unit(link.Terms.Unit)
 	switch owes := link.Balance(d.State.Ledger); {
-	case owes == 0 || !d.SeesAll():
+	case outside.IsRemainder(owes, unit, uint32(unit.Scale)) || !d.SeesAll():
 		return nil
 	case owes > 0:
 		return reason.New("caution/network-owes", reason.Amount{N: owes, Unit: link.Terms.Unit})

@@ -168,8 +168,16 @@ func (d *Desk) buysFor(o order.Order) bool {
 func (d *Desk) deliverOrderTask(o order.Order) (t Task) {
 	if o.Status == order.Closed && !o.BelowMinimum() && d.buysFor(o) {
 		t.What = reason.New("task/deliver-order", o.Title)
+		if NobodyOrdered(o) {
+			t.What = reason.New("task/order-empty", o.Title)
+		}
 	}
 	return t
+}
+
+// NobodyOrdered reports whether an order has closed with nothing to buy, so that no delivery is coming.
+func NobodyOrdered(o order.Order) bool {
+	return o.Status == order.Closed && o.Baskets == 0 && o.Net == 0
 }
 
 func (d *Desk) orderMinimumTask(o order.Order) (t Task) {

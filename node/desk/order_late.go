@@ -156,7 +156,7 @@ func (d *Desk) oversold(o order.Order) (names []string) {
 	}
 	for t := range d.State.Orders.Tabs(o.ID) {
 		for _, item := range d.State.Orders.Receipt(o.ID, t.Member) {
-			given[item.Article] += item.Quantity
+			given[item.Article] += d.State.Orders.SettledQuantity(order.Key{In: o.ID, Of: t.Member}, item)
 		}
 	}
 	for _, s := range d.State.Orders.Sold(o.ID) {

@@ -8,8 +8,8 @@ import (
 	"coop/internal/scale"
 )
 
-// A settled order keeps the weights that it charged. A later one is an adjustment for the difference in price, whose
-// reason states that weight.
+// A weight after the settlement is an adjustment for the difference in price, whose reason states that weight. Before
+// [member.LateWeights], that reason is its only record.
 
 func reweighedPrefix(a order.Article) string { return a.Name + " (" + a.Code + "): " }
 
@@ -24,6 +24,14 @@ func PortionUnit(a order.Article) string {
 // ReweighedNote returns the reason of the adjustment for a portion of n grams or millilitres.
 func ReweighedNote(a order.Article, n int64) string {
 	return reweighedPrefix(a) + scale.Format(n, PortionUnit(a)) + " " + PortionUnit(a)
+}
+
+// LatestWeight returns the number of [PortionUnit] that a member's portion was given after the settlement, or "".
+func LatestWeight(orders *order.State, key order.Key, sold order.Sold) string {
+	if w, ok := orders.LateWeightOf(key, sold.Number); ok {
+		return scale.Format(w.Actual, PortionUnit(sold.Article()))
+	}
+	return Reweighed(orders.TabOf(key.In, key.Of), sold.Article())
 }
 
 // Reweighed returns the number of [PortionUnit] in a tab's latest [ReweighedNote] for an article, or "".

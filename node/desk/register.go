@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"math"
 	"sort"
 	"time"
 
@@ -13,6 +14,37 @@ type Standing struct {
 	member.Change           // the change that led to it
 	Since         time.Time // the time of that change, by its signer's clock
 	Joined        time.Time // when they last joined
+}
+
+// CauseOf returns [member.ChangeDied] or [member.ChangeResigned] if that is recorded as the cause of a change, by a
+// decision or by two officers. Otherwise it returns "".
+func (d *Desk) CauseOf(c member.Change) string {
+	if p, decided := d.State.Proposals.Proposals.Get(c.Decision); decided && c.Status != member.StatusMember {
+		return p.CauseOfDeparture(c.Member)
+	}
+	m, _ := d.State.People.Members.Get(c.Member)
+	if c.Status != member.StatusLeft || !m.WithoutDevice() {
+		return ""
+	}
+	ref, _ := d.Coop.History().Find(c.Act)
+	var b member.DevicelessChange
+	if d.State.People.DecodeBody(d.Load(ref), &b) != nil || member.CheckCause(b.What) != nil {
+		return ""
+	}
+	return b.What
+}
+
+// CauseOfStatus is [Desk.CauseOf] for the present status of m.
+func (d *Desk) CauseOfStatus(m member.Member) string {
+	if m.Status != member.StatusLeft {
+		return d.State.People.Departed(m)
+	}
+	for _, c := range d.State.People.Register.Down(math.MaxUint64) {
+		if c.Member == m.ID {
+			return d.CauseOf(c)
+		}
+	}
+	return ""
 }
 
 // Register returns the register of members just after the operation asOf, or the current one if asOf is zero. The

@@ -344,7 +344,7 @@ func (d *Desk) finalBalanceTasks() (list TaskList) {
 		return list
 	}
 	for id, m := range d.State.People.Members.All() {
-		if !m.Gone() {
+		if !d.State.People.HasLeft(m) {
 			continue
 		}
 		for _, u := range d.State.People.Units {
@@ -400,7 +400,7 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 func (d *Desk) statusUnderVote(guest record.ID) bool {
 	return d.underVote(func(e proposal.Effect) bool {
 		switch e.Kind {
-		case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel:
+		case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel, proposal.EffectEndMembership:
 			return e.Member == guest || slices.Contains(e.Members, guest)
 		}
 		return false

@@ -315,7 +315,8 @@ func leaverChoices(d *desk.Desk) []Choice {
 		holds := func(u member.Unit) bool {
 			return d.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: m.ID}).Balance != 0
 		}
-		return m.Gone() && (!d.State.People.Linked(m.ID) || slices.ContainsFunc(d.State.People.Units, holds))
+		people := d.State.People
+		return people.HasLeft(m) && (!people.Linked(m.ID) || slices.ContainsFunc(people.Units, holds))
 	})
 }
 

@@ -245,7 +245,7 @@ func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 		switch e := effects[i]; {
 		case e.Kind == proposal.EffectMembers && !slices.ContainsFunc(e.Members, a.State.People.MustAgree):
 			return reason.New("effect/not-associates", why)
-		case e.Kind == proposal.EffectExpel && a.State.People.IsTeller(e.Member):
+		case removes(e) && a.State.People.IsTeller(e.Member):
 			return reason.New("effect/of-a-teller", why, a.ChangeTellers(e.Member))
 		case e.Kind == proposal.EffectRecover && a.State.People.IsTeller(e.Member):
 			card, err := member.ParseCard(e.Card)
@@ -257,6 +257,10 @@ func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 		return why
 	}
 	return nil
+}
+
+func removes(e proposal.Effect) bool {
+	return e.Kind == proposal.EffectExpel || e.Kind == proposal.EffectEndMembership
 }
 
 // Vote casts this member's vote on a proposal, replacing any earlier one.

@@ -47,7 +47,7 @@ var (
 var effectSpecs = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects, linkEffects, wageEffects,
-	networkEffects,
+	networkEffects, departureEffects, nameEffects,
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.
@@ -122,6 +122,10 @@ var firstEffects = []effectSpec{
 		fields: []field{versionField()},
 	},
 }
+
+var nameEffects = []effectSpec{{
+	kind: proposal.EffectName, group: rulesGroup, title: reason.New("propose/name"), fields: []field{coopNameField()},
+}}
 
 func findEffectSpec(kind string) (effectSpec, bool) {
 	i := slices.IndexFunc(effectSpecs, func(s effectSpec) bool { return s.kind == kind })

@@ -71,6 +71,7 @@ func TestFormsOfferValidTargets(t *testing.T) {
 	rest := map[string]wish.Values{
 		"office": {"office": {"treasurer"}}, "credit-limit": {"amount": {"5"}}, "budget": {"amount": {"5"}, "for": {"tea"}},
 		"suspend": {"length": {"30"}}, "task": {"work": {"Sweep"}},
+		"departed": {"cause": {"died"}}, "end-membership": {"cause": {"resigned"}},
 	}
 	for _, kind := range wish.EffectKinds() {
 		form, _ := wish.EffectForm(ana.desk(), kind.Kind, nil)

@@ -73,6 +73,22 @@ func (w Pay) toAddress(a *Author) ([]Statement, error) {
 	}), nil
 }
 
+// sendBack is [Reverse.Statements] for a payment from another co-op, whose return address is at.
+func (w Reverse) sendBack(a *Author, p ledger.Payment, at outside.Address) ([]Statement, error) {
+	returns := outside.FindReturns(&a.State.Acts)
+	left := returns.Left(&a.State.Acts, p)
+	if _, isReturn := returns.Of[p.ID]; isReturn || left <= 0 {
+		return nil, reason.New("outside/sent-back")
+	}
+	unit, _ := a.State.People.Unit(p.Unit)
+	typed := cmp.Or(w.Amount, ledger.FormatAmount(left, unit))
+	if _, n, err := readPositivePayment(a.State, typed, p.Unit); err == nil && n > left {
+		return nil, reason.New("outside/send-back-less", reason.Amount{N: left, Unit: p.Unit})
+	}
+	address := outside.Peers(&a.State.Acts).Format(at)
+	return Pay{Who: address, Amount: typed, Unit: p.Unit, Note: w.Note, Message: w.Message}.toAddress(a)
+}
+
 // payByHand signs the second step for a group that keeps its own books with other software.
 func (a *Author) payByHand(p payment) ([]Statement, error) {
 	if a.State.Network.Homes.Has(a.Me.ID) {
@@ -142,8 +158,14 @@ func (w AnswerNetworkRequest) Statements(a *Author) ([]Statement, error) {
 // checkNetworkSettled keeps a co-op from leaving a network while it has money there.
 func (a *Author) checkNetworkSettled() error {
 	s := a.State
-	balance := s.Ledger.Account(ledger.AccountKey{Unit: s.People.Units[0].Code, Owner: a.Me.ID}).Balance
-	if s.People.IsNetwork() && (balance != 0 || s.Network.HasOpen(a.Me.ID) || s.Minuted.Network.HasOpen(a.Me.ID)) {
+	if !s.People.IsNetwork() {
+		return nil
+	}
+	unit := s.People.Units[0]
+	balance := s.Ledger.Account(ledger.AccountKey{Unit: unit.Code, Owner: a.Me.ID}).Balance
+	own, _ := outside.Peers(&s.Acts).Find(outside.At(a.Me.ID, outside.Code(a.Me.ID)))
+	hasOpen := s.Network.HasOpen(a.Me.ID) || s.Minuted.Network.HasOpen(a.Me.ID)
+	if hasOpen || !outside.IsRemainder(balance, unit, own.Scale) {
 		return reason.New("outside/unsettled")
 	}
 	return nil

@@ -120,7 +120,7 @@ func (w AdjustOrder) byArticle(
 				continue
 			}
 			a, kept := sold[i].Article(), item.Quantity-item.Spoiled
-			excess := s.Orders.Excess(o.ID, who, item.Article, a)
+			excess := s.Orders.LatestExcess(order.Key{In: o.ID, Of: who}, item, a)
 			amounts[who] = a.CostByMeasure(kept, excess*kept/max(1, item.Quantity), each, 0)
 			missed := a.CostByMeasure(item.Quantity, excess, each, 0) - amounts[who]
 			if w.RefundEach != "" {

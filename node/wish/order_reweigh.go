@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"slices"
 
+	"coop/crdt/arith"
+	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/edition"
 	"coop/node/desk"
 )
 
 // ReweighOrder enters or corrects the weights of members' portions in a settled order. Each member is charged or
-// refunded the difference at the price of the settlement, as by [AdjustOrder].
+// refunded the difference at the price of the settlement, with its corrections, as by [AdjustOrder].
 type ReweighOrder struct {
 	Order   string          `json:"order"`
 	Weights []PortionWeight `json:"weights"`
@@ -37,10 +40,14 @@ func (w ReweighOrder) Statements(a *Author) (all []Statement, err error) {
 		if p.change == 0 {
 			continue
 		}
-		all = append(all, fieldStatement(order.KindAdjust, order.AdjustBody{
+		body := order.AdjustBody{
 			Order: o.ID, Code: p.article.Code, Note: desk.ReweighedNote(p.article, p.grams), Seen: seen,
 			Changes: []order.Change{{Member: p.member, Amount: p.change}},
-		})...)
+		}
+		if edition.Of(a.State.People).Orders.LateWeights {
+			body.Weight = p.grams
+		}
+		all = append(all, fieldStatement(order.KindAdjust, body)...)
 		seen++
 	}
 	if len(all) == 0 {
@@ -77,7 +84,7 @@ func (w ReweighOrder) resolve(d *desk.Desk) (o order.Order, all []reweighing, er
 		if err := cmp.Or(badCode, badWho); err != nil {
 			return o, nil, err
 		}
-		p, err := reweigh(&d.State.Orders, o, sold[i], desk.BasketOwner(d.State, o, who), typed.Weight)
+		p, err := reweigh(d.State, o, sold[i], desk.BasketOwner(d.State, o, who), typed.Weight)
 		if err != nil {
 			return o, nil, err
 		}
@@ -91,7 +98,9 @@ func (w ReweighOrder) resolve(d *desk.Desk) (o order.Order, all []reweighing, er
 }
 
 // reweigh prices a typed weight of a member's portion.
-func reweigh(orders *order.State, o order.Order, sold order.Sold, who record.ID, typed string) (reweighing, error) {
+func reweigh(s *coop.State, o order.Order, sold order.Sold, who record.ID, typed string) (reweighing, error) {
+	orders := &s.Orders
+	key := order.Key{In: o.ID, Of: who}
 	a := sold.Article()
 	p := reweighing{article: a, member: who}
 	receipt := orders.Receipt(o.ID, who)
@@ -120,17 +129,29 @@ func reweigh(orders *order.State, o order.Order, sold order.Sold, who record.ID,
 		}
 		return a.CostByMeasure(0, grams, price, deposit) + a.Cost(item.Quantity, min(deposit, price))
 	}
-	charged := a.CostByMeasure(item.Quantity, orders.Excess(o.ID, who, sold.Number, a), price, deposit)
+	settled := orders.SettledQuantity(key, item)
+	charged := a.CostByMeasure(settled, orders.Excess(o.ID, who, sold.Number, a), price, deposit)
+	atSettlement := charged
 	p.before = item.Quantity
 	if !a.Weighed() {
 		p.before = cmp.Or(orders.Measured(o.ID, who, sold.Number), item.Quantity*size.N)
 	}
-	if number := desk.Reweighed(orders.TabOf(o.ID, who), a); number != "" {
+	if number := desk.LatestWeight(orders, key, sold); number != "" {
 		if p.before, err = readMeasured(a, size, number); err != nil {
 			return p, err
 		}
 		charged = cost(p.before)
 	}
 	p.change = cost(p.grams) - charged
+	if edition.Of(s.People).Orders.LateWeights {
+		repriced := orders.Corrected(order.Env{Allowances: &s.Allowances}, key, item) - (charged - atSettlement)
+		p.change += scaleSigned(repriced, p.grams, p.before) - repriced
+	}
 	return p, nil
+}
+
+// scaleSigned returns n×a/b for a positive a and b, rounded half away from zero.
+func scaleSigned(n, a, b int64) int64 {
+	size, _ := arith.MulDiv(max(n, -n), a, b, arith.HalfUp)
+	return size * int64(cmp.Compare(n, 0))
 }

@@ -14,6 +14,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/outside"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -292,6 +293,9 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	p, err := desk.FindPayment(a.State, w.Payment)
 	if err != nil {
 		return nil, err
+	}
+	if at, ok := outside.ReturnAddress(&a.State.Acts, p); ok && p.To == a.Me.ID {
+		return w.sendBack(a, p, at)
 	}
 	if a.State.Network.Steps.Has(p.ID) || a.State.Ledger.KindOf(p.From) == ledger.OwnerNetwork {
 		return nil, reason.New("outside/no-refund")

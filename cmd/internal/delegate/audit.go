@@ -89,8 +89,17 @@ func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
 	wasReceived := other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner
 	sameAmount := exact && n == paid.Amount
 	reachesCoop := at.In(paid.To) && paid.For == cause.For
-	reachesPayee := paid.From == p.link.Account && at.Code() == outside.Code(paid.To)
+	reachesPayee := paid.From == p.link.Account && p.isPayee(paid.To, outside.At(cause.From, at.Code()))
 	return wasReceived && sameAmount && (reachesCoop || reachesPayee)
+}
+
+// isPayee reports whether a payment from another co-op with this address is for an account.
+func (p *pass) isPayee(account record.ID, from outside.Address) bool {
+	if from.Code() == outside.Code(account) {
+		return true
+	}
+	payee, known := outside.Payee(&p.home.State.Acts, from)
+	return known && payee == account
 }
 
 // settled returns an account's confirmed balance without the money that it only holds on its way.

@@ -115,12 +115,13 @@ func (p *pass) secondStep(first ledger.Payment) network.OnceBody {
 // thirdStep is like secondStep. Its address names the paying co-op.
 func (p *pass) thirdStep(second ledger.Payment) network.OnceBody {
 	code := outside.Address(second.For).Code()
-	switch payee, known := outside.Owner(&p.home.State.Acts, code); {
+	from := outside.At(second.From, code)
+	switch payee, known := outside.Payee(&p.home.State.Acts, from); {
 	case p.link.Closed:
 		return network.OnceBody{Refusal: network.Closed}
 	case !known:
 		return network.OnceBody{Refusal: network.NoAddress}
 	default:
-		return network.OnceBody{To: payee, For: record.ID(outside.At(second.From, code))}
+		return network.OnceBody{To: payee, For: record.ID(from)}
 	}
 }
