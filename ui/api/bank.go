@@ -14,6 +14,7 @@ import (
 	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile"
+	"coop/ui/api/internal/facts"
 )
 
 type (
@@ -29,6 +30,15 @@ type (
 
 		Wages   []Unpaid       `json:"wages,omitempty"`   // the pay and deductions to transfer
 		Credits []SupplierDebt `json:"credits,omitempty"` // clients who have paid more than they owe
+		Leavers []LeaverCredit `json:"leavers,omitempty"` // former members whose credit can be paid out
+	}
+
+	// LeaverCredit is what the co-op can transfer to a former member.
+	LeaverCredit struct {
+		Who       Who    `json:"who"`
+		Amount    string `json:"amount"`
+		Unit      string `json:"unit"`
+		Reference string `json:"reference"` // by which the import recognizes the transfer
 	}
 
 	// BankAccount is a bank account or a cash box.
@@ -171,7 +181,23 @@ func getBank(v *View, _ Nothing) (BankA, error) {
 			out.Credits = append(out.Credits, SupplierDebt{v.who(c.ID), v.amount(n, c.Unit), c.Unit})
 		}
 	}
+	out.Leavers = leaverCredits(v)
 	return out, nil
+}
+
+func leaverCredits(v *View) (all []LeaverCredit) {
+	for id, m := range v.State.People.Members.All() {
+		if !v.State.People.HasLeft(m) {
+			continue
+		}
+		for _, unit := range desk.Units(v.State) {
+			if n := facts.PayableToLeaver(v.Desk, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 {
+				all = append(all, LeaverCredit{v.who(id), v.amount(n, unit), unit, reconcile.Reference(id)})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b LeaverCredit) int { return compareNames(a.Who, b.Who) })
+	return all
 }
 
 func proposedBankAccounts(v *View) []ProposedBankAccount {

@@ -123,22 +123,29 @@ func (k bookkeeping) events() []func() {
 	)
 }
 
-// hledgerBalances returns the balances that hledger finds in the export of all years.
-func (k bookkeeping) hledgerBalances(t *testing.T) string {
+// hledger returns what that program prints for a journal.
+func hledger(t *testing.T, journal *bytes.Buffer, args ...string) string {
+	t.Helper()
 	if _, err := exec.LookPath("hledger"); err != nil {
 		machine.Lacks(t, "hledger is not installed: apt-get install hledger")
 	}
-	var journal bytes.Buffer
-	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileR, api.AccountsFileQ{}, &journal); err != nil {
-		t.Fatal(err)
-	}
-	c := exec.CommandContext(t.Context(), "hledger", "-f", "-", "balance", "-N", "--format", "%(account) %(total)")
-	c.Stdin, c.Env = &journal, append(os.Environ(), "LC_ALL=C.UTF-8")
+	c := exec.CommandContext(t.Context(), "hledger", append([]string{"-f", "-"}, args...)...)
+	c.Stdin, c.Env = journal, append(os.Environ(), "LC_ALL=C.UTF-8")
 	out, err := c.CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	return strings.Join(strings.Fields(strings.ReplaceAll(string(out), "euro", "")), " ")
+	return string(out)
+}
+
+// hledgerBalances returns the balances that hledger finds in the export of all years.
+func (k bookkeeping) hledgerBalances(t *testing.T) string {
+	var journal bytes.Buffer
+	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileR, api.AccountsFileQ{}, &journal); err != nil {
+		t.Fatal(err)
+	}
+	out := hledger(t, &journal, "balance", "-N", "--format", "%(account) %(total)")
+	return strings.Join(strings.Fields(strings.ReplaceAll(out, "euro", "")), " ")
 }
 
 // figures returns the balance sheet, and the income and spending of this year and the last together.

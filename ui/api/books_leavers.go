@@ -37,6 +37,10 @@ type (
 		Slips      []Payment `json:"slips,omitempty"`      // those that they declined or left unanswered
 		// the part of their credit that repays a debt which was written off
 		Recovered []Amount `json:"recovered,omitempty"`
+		// the part of a former member's credit that the treasurers can transfer to them now
+		Payable []Amount `json:"payable,omitempty"`
+		// when their shares under notice can be repaid
+		Notices []ShareNotice `json:"notices,omitempty"`
 		// set if their leaving could make private notes unreadable
 		Warning *Said `json:"warning,omitempty"`
 	}
@@ -60,7 +64,7 @@ func listLeavers(v *View, _ Nothing) (LeaversA, error) {
 	isRecent := func(p Payment) bool { return v.Now.Sub(p.Time) < maxSlipAge }
 	out := LeaversA{Leavers: []Unsettled{}}
 	for id, m := range v.State.People.Members.All() {
-		if !m.Gone() {
+		if !v.State.People.HasLeft(m) {
 			continue
 		}
 		if u := describeUnsettled(v, id); !u.IsSettled() || slices.ContainsFunc(u.Slips, isRecent) {
@@ -131,10 +135,14 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 		if other := a.Reserved - pending[u.Code]; other > 0 {
 			out.Committed = append(out.Committed, v.amountOf(other, u.Code))
 		}
+		if n := facts.PayableToLeaver(v.Desk, k); n > 0 {
+			out.Payable = append(out.Payable, v.amountOf(n, u.Code))
+		}
 	}
 	for _, c := range v.State.Books.Classes.All() {
 		if h := describeHolding(v, c, who); h.Count > 0 {
 			out.Shares = append(out.Shares, h)
+			out.Notices = append(out.Notices, shareNotices(v, c, who)...)
 		}
 	}
 	return out

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"time"
 
 	"coop/crdt/listing"
@@ -153,11 +154,19 @@ func describeAdmission(v *View, m member.Member) *Admission {
 // Suspended is the status that people are shown for a suspended member. Scripts get "resting".
 const Suspended = "suspended"
 
-// ShownStanding returns the person's status for people to read, which tells suspended members from inactive ones.
-func (m Member) ShownStanding() string { return shownStanding(m.Standing, m.Suspension != nil) }
+// ShownStanding returns the person's status for people to read. That is its cause, if they died or resigned, and it
+// tells suspended members from inactive ones.
+func (m Member) ShownStanding() string {
+	return cmp.Or(m.Cause, shownStanding(m.Standing, m.Suspension != nil))
+}
 
 // ShownStanding is like [Member.ShownStanding].
-func (r Registered) ShownStanding() string { return shownStanding(r.Standing, r.Suspended) }
+func (r Registered) ShownStanding() string {
+	return cmp.Or(r.Cause, shownStanding(r.Standing, r.Suspended))
+}
+
+// ShownStanding is like [Member.ShownStanding].
+func (b Became) ShownStanding() string { return cmp.Or(b.Cause, b.Standing) }
 
 // ShownStanding is like [Member.ShownStanding].
 func (s Status) ShownStanding() string { return shownStanding(s.Standing, s.Suspended) }

@@ -31,6 +31,8 @@ type (
 		// their status changes in order; only in a single-member response
 		Became []Became `json:"became,omitempty"`
 
+		Cause string `json:"cause,omitempty"` // died or resigned, if that is why their standing is resting or left
+
 		Suspension  *Suspension  `json:"suspension,omitempty"`  // a suspended member's standing is resting
 		Class       string       `json:"class,omitempty"`       // a full member's class, if the co-op has classes
 		Profile     *Profile     `json:"profile,omitempty"`     // only in a single-member response
@@ -47,6 +49,7 @@ type (
 		Time     *time.Time `json:"time"`               // by the signer's clock
 		Act      record.ID  `json:"act"`                // the record that made the change
 		Decision *Decision  `json:"decision,omitempty"` // the decision behind it, if any
+		Cause    string     `json:"cause,omitempty"`    // died or resigned, if one of them was recorded
 	}
 
 	// Former is a name that a person used to have.
@@ -146,7 +149,7 @@ func getMember(v *View, q WhoQ) (Member, error) {
 	for _, c := range v.State.People.Register.All() {
 		if c.Member == m.ID {
 			out.Became = append(out.Became,
-				Became{c.Status.String(), timeOf(v.recordTime(c.Act)), c.Act, v.decision(c.Decision)})
+				Became{c.Status.String(), timeOf(v.recordTime(c.Act)), c.Act, v.decision(c.Decision), v.CauseOf(c)})
 		}
 	}
 	return out, nil
@@ -169,7 +172,8 @@ func (v *View) member(m member.Member) Member {
 		out.Sponsor = &sponsor
 	}
 	out.Since = timeOf(m.Since)
-	if m.Gone() {
+	out.Cause = v.CauseOfStatus(m)
+	if v.State.People.HasLeft(m) {
 		out.Owes = v.debtsOf(m.ID)
 	}
 	for _, f := range m.Former {

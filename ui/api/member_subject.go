@@ -16,7 +16,8 @@ func memberSubject() subject {
 		effects: []string{
 			proposal.EffectMembers, proposal.EffectOffice, proposal.EffectRest, proposal.EffectExpel,
 			proposal.EffectReadmit, proposal.EffectRecover, proposal.EffectArchive, proposal.EffectTellers,
-			proposal.EffectBylaw, proposal.EffectRules,
+			proposal.EffectBylaw, proposal.EffectRules, proposal.EffectDeparted, proposal.EffectEndMembership,
+			proposal.EffectName,
 		},
 		tables: []subjectTable{
 			{name: "people", title: "People", like: Member{}, read: peopleRows, hasSection: true,
@@ -60,12 +61,13 @@ type registerRow struct {
 	Time     time.Time `json:"time"`
 	Act      record.ID `json:"act"`
 	Decision *Decision `json:"decision,omitempty"`
+	Cause    string    `json:"cause,omitempty"`
 }
 
 func registerRows(v *View, p *rowPage) error {
 	for _, c := range v.State.People.Register.All() {
 		at := time.UnixMilli(v.recordTime(c.Act)).UTC()
-		p.add(registerRow{v.who(c.Member), c.Status.String(), at, c.Act, v.decision(c.Decision)})
+		p.add(registerRow{v.who(c.Member), c.Status.String(), at, c.Act, v.decision(c.Decision), v.CauseOf(c)})
 	}
 	return nil
 }
@@ -73,7 +75,7 @@ func registerRows(v *View, p *rowPage) error {
 func (r registerRow) cells() []cell {
 	return []cell{
 		personColumn.with(r.Who), statusColumn.with(r.Standing), timeColumn.with(r.Time),
-		decisionColumn.with(r.Decision), forPrograms("person_id", r.Who.ID),
+		decisionColumn.with(r.Decision), forPrograms("person_id", r.Who.ID), forPrograms("cause", r.Cause),
 	}
 }
 

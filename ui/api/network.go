@@ -243,6 +243,23 @@ func payeeAddress(v *View, p ledger.Payment) string {
 	return peers.Format(at)
 }
 
+// addReturns adds what was sent back of the step p, and what still can be.
+func (out *Payment) addReturns(v *View, p ledger.Payment) {
+	acts := &v.State.Acts
+	returns := outside.FindReturns(acts)
+	if first, isReturn := returns.Of[p.ID]; isReturn {
+		out.SendsBack = &first
+		return
+	}
+	if n := returns.Undone[p.ID]; n > 0 {
+		out.SentBack = v.amount(n, p.Unit)
+	}
+	if at, ok := outside.ReturnAddress(acts, p); ok && returns.Left(acts, p) > 0 {
+		out.ReturnAddress = outside.Peers(acts).Format(at)
+		out.Left = v.amount(returns.Left(acts, p), p.Unit)
+	}
+}
+
 // doubtSharedVote says that the vote just cast in a network has replaced another delegate's, or returns nil.
 func (v *View) doubtSharedVote(typed string) *reason.Reason {
 	if !v.State.People.IsNetwork() {

@@ -129,8 +129,10 @@ type (
 		Measured   string `json:"measured,omitempty"`    // the weight or volume by which pieces are billed
 		MeasuredIn string `json:"measured_in,omitempty"` // kg, l, lb or oz
 		Reweighed  string `json:"reweighed,omitempty"`   // a weight or volume from after the settlement
-		Variety    string `json:"variety,omitempty"`     // on a packing list, what tells it from others of its name
-		Reference  string `json:"reference,omitempty"`   // of the sale, for a customer
+		// the quantity that charge is for, if it was weighed again since; a correction has the difference
+		ChargedFor string `json:"charged_for,omitempty"`
+		Variety    string `json:"variety,omitempty"`   // on a packing list, what tells it from others of its name
+		Reference  string `json:"reference,omitempty"` // of the sale, for a customer
 	}
 
 	// OrderMember is one member's part of an order.

@@ -113,7 +113,11 @@ func (r *orderReport) addSettled() {
 		for _, item := range orders.Receipt(r.o.ID, t.Member) {
 			at := index[item.Article]
 			a := sold[at].Article()
-			share := Share{Tolerance: "0", Reweighed: desk.Reweighed(t, a)}
+			key := order.Key{In: r.o.ID, Of: t.Member}
+			share := Share{Tolerance: "0", Reweighed: desk.LatestWeight(orders, key, sold[at])}
+			if settled := orders.SettledQuantity(key, item); settled != item.Quantity {
+				share.ChargedFor = quantityOf(a, settled)
+			}
 			if share.Reweighed != "" {
 				share.MeasuredIn = desk.PortionUnit(a)
 			}

@@ -52,6 +52,11 @@ type (
 		Doubt *Said `json:"doubt,omitempty"`
 		// the recipient's address if they are in another co-op; To is then the account with the network
 		Address string `json:"address,omitempty"`
+		// Only a single payment between co-ops has these: where its recipient can send it back, how much of it was sent
+		// back, and the payment that it sends back.
+		ReturnAddress string     `json:"return_address,omitempty"`
+		SentBack      string     `json:"sent_back,omitempty"`
+		SendsBack     *record.ID `json:"sends_back,omitempty"`
 
 		Delivery Delivery `json:"delivery,omitzero"`
 	}
@@ -156,6 +161,9 @@ func getPayment(v *View, q IDQ) (Payment, error) {
 	}
 	out := v.payment(p)
 	out.ReversedBy, out.Counts = v.State.Ledger.Reversals(p), acceptedLater(v, p)
+	if v.State.Network.Steps.Has(p.ID) {
+		out.addReturns(v, p)
+	}
 	return out, nil
 }
 

@@ -34,7 +34,8 @@ type (
 		Act      record.ID `json:"act"`      // the record that gave them this status
 		Decision *Decision `json:"decision,omitempty"`
 
-		Suspended bool `json:"suspended,omitempty"` // a suspended member's standing is resting
+		Suspended bool   `json:"suspended,omitempty"` // a suspended member's standing is resting
+		Cause     string `json:"cause,omitempty"`     // died or resigned, if that is why they have this status
 	}
 )
 
@@ -63,6 +64,7 @@ func getRegister(v *View, q RegisterQ) (out RegisterA, err error) {
 		return Registered{
 			ID: m.ID, Name: m.Name, Standing: s.Status.String(), Joined: s.Joined.UTC(), Since: s.Since.UTC(),
 			Act: s.Act, Decision: v.decision(s.Decision), Suspended: suspendedAt(v, s, out.AsOf == nil),
+			Cause: v.CauseOf(s.Change),
 		}
 	}
 	out.People, out.Next = convertPage(page, show, func(row Registered) record.ID { return row.ID })

@@ -50,6 +50,12 @@ type (
 		// the entries that would move the tax of orders and the shop out of income and spending
 		Moves   []wish.AddBookEntry `json:"moves,omitempty"`
 		Unrated []UnratedIncome     `json:"unrated,omitempty"` // the income that sales leaves out
+		// what those entries would take from the surplus
+		Unbooked string `json:"unbooked,omitempty"`
+		// the sales and purchases that have no tax rate; its sales add up to unrated
+		LeftOut          []LeftOut `json:"left_out,omitempty"`
+		LeftOutSales     string    `json:"left_out_sales,omitempty"`
+		LeftOutPurchases string    `json:"left_out_purchases,omitempty"`
 
 		Filed []TaxReturn `json:"filed,omitempty"` // the recorded returns that cover any of these days
 		// the changes to earlier returns that no recorded return has corrected; absent if filed has any
@@ -145,6 +151,10 @@ func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
 	for _, item := range r.Items {
 		out.Items = append(out.Items, taxItem(v, item, q.Unit))
 	}
+	if len(out.Moves) > 0 {
+		out.Unbooked = v.amount(r.InIncome-r.InSpending, q.Unit)
+	}
+	out.addLeftOut(v, r, min(last, v.Today()))
 	return out, nil
 }
 
@@ -189,7 +199,7 @@ func taxItem(v *View, item report.TaxItem, unit string) TaxItem {
 		Purchase: item.Purchase, Assumed: item.Assumed,
 	}
 	if in, ok := v.State.Invoices.Invoices.Get(item.ID); ok {
-		out.Kind, out.Text = "invoice", strings.TrimSpace(v.name(in.Supplier)+" "+desk.InvoiceNumber(v.State, in))
+		out.Kind, out.Text = "invoice", invoiceText(v, in)
 	} else if item.ID != (record.ID{}) {
 		booking, _ := v.State.Bank.Bookings.Get(item.ID)
 		entry, _ := v.State.Bank.Entries.Get(item.ID)
@@ -198,37 +208,45 @@ func taxItem(v *View, item report.TaxItem, unit string) TaxItem {
 	return out
 }
 
-func taxMoves(v *View, r report.Tax, unit string, day bank.Day) []wish.AddBookEntry {
-	return append(taxEntry(v, r.InIncome, category.TaxOffice, category.Sales, unit, day),
-		taxEntry(v, r.InSpending, category.Goods, category.TaxOffice, unit, day)...)
+func invoiceText(v *View, in invoice.Invoice) string {
+	return strings.TrimSpace(v.name(in.Supplier) + " " + desk.InvoiceNumber(v.State, in))
 }
 
-// taxEntry returns the entry that moves n between two categories, or none if n is 0.
-func taxEntry(v *View, n int64, credit, debit category.Code, unit string, day bank.Day) []wish.AddBookEntry {
-	if n == 0 {
-		return nil
-	} else if n < 0 {
-		n, credit, debit = -n, debit, credit
+func taxMoves(v *View, r report.Tax, unit string, day bank.Day) (all []wish.AddBookEntry) {
+	for _, m := range r.Moves() {
+		all = append(all, taxEntry(v, m, unit, day))
 	}
-	return []wish.AddBookEntry{
-		{Amount: v.amount(n, unit), Unit: unit, From: string(credit), To: string(debit), Day: day.String()},
+	return all
+}
+
+func taxEntry(v *View, m report.TaxMove, unit string, day bank.Day) wish.AddBookEntry {
+	m = m.Positive()
+	return wish.AddBookEntry{
+		Amount: v.amount(m.Amount, unit), Unit: unit, From: string(m.Credit), To: string(m.Debit), Day: day.String(),
 	}
 }
 
 func unratedIncome(v *View, u report.Unrated, unit string, day bank.Day) UnratedIncome {
 	out := UnratedIncome{Category: v.category(u.Category), Amount: v.amount(u.Amount, unit), Waiting: u.Waiting}
 	out.Fund = v.optionalWho(u.Fund)
-	if u.Waiting {
-		return out
-	}
-	for _, rate := range v.State.Invoices.Tax().Rates {
-		tax := invoice.Including(u.Amount, rate).Tax
-		for _, e := range taxEntry(v, tax, category.TaxAt(rate), u.Category, unit, day) {
-			if out.Fund != nil {
-				e.Fund = u.Fund.String()
-			}
-			out.Offers = append(out.Offers, RateOffer{category.Percent(rate), e})
-		}
+	if !u.Waiting {
+		out.Offers = rateOffers(v, u.Part, u.Fund, unit, day)
 	}
 	return out
+}
+
+// rateOffers returns the entries that would take the tax at each rate out of some income. Spending is negative income.
+func rateOffers(v *View, income category.Part, fund record.ID, unit string, day bank.Day) (all []RateOffer) {
+	for _, rate := range v.State.Invoices.Tax().Rates {
+		tax := invoice.Including(income.Amount, rate).Tax
+		if tax == 0 {
+			continue
+		}
+		e := taxEntry(v, report.TaxMove{Amount: tax, Credit: category.TaxAt(rate), Debit: income.Category}, unit, day)
+		if fund != (record.ID{}) {
+			e.Fund = fund.String()
+		}
+		all = append(all, RateOffer{category.Percent(rate), e})
+	}
+	return all
 }

@@ -22,6 +22,11 @@ type (
 		Total       string          `json:"total"`                 // due, with the corrections
 		By          Who             `json:"by"`                    // who recorded it
 		Time        time.Time       `json:"time"`
+
+		// Only the report for exactly its days has these.
+		Paid   string `json:"paid,omitempty"`    // to the tax office after its days, until the next return's ended
+		IsPaid bool   `json:"is_paid,omitempty"` // whether that covers its total
+		Change string `json:"change,omitempty"`  // by how much its tax has changed since
 	}
 
 	// TaxFigures are the amounts of a tax return, or a change to them.
@@ -79,12 +84,20 @@ func (out *TaxReportA) addReturns(v *View, books desk.TaxBooks, days invoice.Ret
 		if !r.Filed.Days.Overlaps(days) {
 			continue
 		}
-		out.Filed = append(out.Filed, taxReturn(v, r))
+		filed := taxReturn(v, r)
+		if r.Filed.Days == days {
+			paid, total := books.PaidAfter(r), r.Filed.Total()
+			filed.Paid = v.amount(paid, days.Unit)
+			filed.IsPaid = (0 < total && total <= paid) || (paid <= total && total < 0)
+		}
 		if r.Filed.Days == days && now.Due != r.Filed.Figures.Due {
 			change := reason.Amount{N: now.Due - r.Filed.Figures.Due, Unit: days.Unit}
+			filed.Change = v.amount(change.N, days.Unit)
 			out.Warnings = append(out.Warnings, v.localize(reason.New("tax/changed-since", change)))
 		}
+		out.Filed = append(out.Filed, filed)
 	}
+	out.Warnings = appendEach(out.Warnings, books.Breaks(days), v.localize)
 	next := invoice.ReturnBody{Figures: now, Corrections: books.Corrections(days)}
 	out.Corrections = taxCorrections(v, next.Corrections, days.Unit)
 	out.Total = v.amount(next.Total(), days.Unit)

@@ -87,6 +87,8 @@ func (s *Server) doubtsBefore(ctx context.Context, w wish.Wish) (all []*reason.R
 		find = func(d *desk.Desk) []*reason.Reason { return facts.ReopensYear(d, w.Entry) }
 	case wish.ReverseBookEntry:
 		find = func(d *desk.Desk) []*reason.Reason { return facts.ReopensYear(d, w.Entry) }
+	case wish.RecordTaxReturn:
+		find = w.Doubts
 	case wish.ProposeJournal:
 		find = w.Doubts
 	case wish.CollectOrder:

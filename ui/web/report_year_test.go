@@ -205,9 +205,10 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 	y.chi.WantText("Assets €0.00 €611.10 Current account €0.00 €606.10 Members' debts €0.00 €5.00",
 		"Liabilities €0.00 €118.10 Members' credit €0.00 €118.10 Equity €0.00 €493.00",
 		"Income €29.90 Sales from orders €9.90 Dues €20.00",
-		"Spending €30.90 Goods from suppliers €9.00 Expense claims €12.00 Debts written off €5.00",
+		"Spending €30.90 Goods and materials €9.00 Expense claims €12.00 Debts written off €5.00",
 		"Bank and cash entries €4.90 Surplus or deficit −€1.00", "balances €500.00 Dividends −€6.00",
-		"Owed to the co-op €5.00 Ana €5.00", "Owed by the co-op €118.10 Bo €84.40 Chi €33.70",
+		"Owed by members, clients and suppliers €5.00 Ana €5.00",
+		"Owed to members, clients and suppliers €118.10 Bo €84.40 Chi €33.70",
 		"Pay, tax and loans are not in these lists")
 	if printed := webtest.Evaluate[string](t, ctx, `document.body.innerText`); strings.Contains(printed, "Download") ||
 		strings.Contains(printed, "Annual accounts") {

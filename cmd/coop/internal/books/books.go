@@ -119,4 +119,14 @@ func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
 		return
 	}
 	t.PrintTable([]string{"NAME", cli.PipeOnly, "ITEM", "AMOUNT", "CURRENCY"}, rows)
+	for _, u := range all {
+		for _, a := range u.Payable {
+			t.Note("Transfer %s to %s, and book that bank entry to them.", t.Sum(a.Amount, a.Unit), u.Who.Name)
+		}
+		for _, n := range u.Notices {
+			if n.Day != "" && !n.Gift {
+				t.Note("Shares of %s that are due on %s: %d", u.Who.Name, n.Day, n.Count)
+			}
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package books
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -36,6 +37,7 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 			in.StringVar(&w.Basis, "basis", "", "invoice or payment (default: as in the last return, or invoice)")
 			in.OneOf("basis", "invoice", "payment")
 			in.StringVar(&w.Amount, "amount", "", "the amount that you filed, if the report now has another")
+			in.BoolVar(&w.Book, "book", false, "also book the tax from orders and the shop")
 			cli.UnitFlag(in.Cmd, &w.Unit)
 		}, t.Tr("return recorded")),
 		cli.SignCmd(t, &cobra.Command{
@@ -103,6 +105,12 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
 		printTexts(t, t.Tr("Left out, because it has no tax rate: %s", what+", "+t.Sum(u.Amount, r.Unit)))
 		for _, o := range u.Offers {
 			t.Note("If all of it includes %s: %s", t.Number(o.Rate)+"%", entryCommand(o.Entry))
+		}
+	}
+	for _, l := range r.LeftOut {
+		if l.Purchase {
+			what := cmp.Or(l.Text, l.Category.Name) + ", " + t.Sum(l.Amount, r.Unit)
+			printTexts(t, t.Tr("Purchase left out, because it has no tax rate: %s", what))
 		}
 	}
 	t.Note("Reverse charge on purchases is not included. Add it to your return yourself.")

@@ -250,6 +250,8 @@ var memberWords = cli.WordTable{
 	"associate":   cli.Msg("guest"),
 	"resting":     cli.Msg("inactive"),
 	api.Suspended: cli.Msg("suspended"),
+	"died":        cli.Msg("deceased"),
+	"resigned":    cli.Msg("resigned"),
 	"founder":     cli.Msg("founder"),
 	"sponsor":     cli.Msg("membership admin"),
 	"teller":      cli.Msg("teller"),

@@ -3,9 +3,11 @@ package facts
 import (
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sealed"
+	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -26,4 +28,22 @@ func SoleHelper(d *desk.Desk, helper record.ID) *reason.Reason {
 		return nil
 	}
 	return reason.New("leave/sole-helper", helped)
+}
+
+// PayableToLeaver returns how much of a former member's credit can be transferred to them now. It keeps back whatever
+// else may still take from their account, and is 0 if no bank account or cash box has the unit.
+func PayableToLeaver(d *desk.Desk, k ledger.AccountKey) int64 {
+	s := d.State
+	m, _ := s.People.Members.Get(k.Owner)
+	account := s.Ledger.Account(k)
+	if !s.People.HasLeft(m) || account.Balance <= 0 {
+		return 0
+	}
+	if !edition.Of(s.People).Books.PaysAnyone || !s.Bank.Holds(s.Ledger, k.Unit) {
+		return 0
+	}
+	missedDues, _ := desk.MissedDues(d, k)
+	writtenOff, _ := s.Books.WrittenOff.Get(k)
+	kept := account.Reserved + desk.BeingCorrected(s)[k] + OwedForOrders(d, k) + missedDues + writtenOff
+	return max(0, account.Balance-kept)
 }

@@ -139,7 +139,8 @@ func showBank(v *api.View, r *kit.Visit) (kit.Page, error) {
 	unpaid, err := api.UnpaidR.Answer(v, api.Nothing{})
 	d.Unpaid = slices.DeleteFunc(slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages), func(u api.Unpaid) bool {
 		listedElsewhere := slices.Contains([]string{"payout", "sale", "dues", "wage"}, u.Kind)
-		return u.MaybePaid == nil && listedElsewhere
+		isPaidOut := func(c api.LeaverCredit) bool { return c.Who.ID == u.ID && c.Unit == u.Unit }
+		return u.MaybePaid == nil && (listedElsewhere || slices.ContainsFunc(d.Leavers, isPaidOut))
 	})
 	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
 }

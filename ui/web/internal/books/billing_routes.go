@@ -34,7 +34,7 @@ var billingSubject = kit.Subject{
 		{Path: "/billing/reminder/{id}", Show: showPaymentReminder},
 		{Path: taxPath, Show: showTax, Actions: kit.Actions{
 			"save": saveTax, "move": moveTax, "id": saveTaxNumber,
-			"filed": recordTaxReturn, "withdraw": withdrawTaxReturn,
+			"filed": recordTaxReturn, "withdraw": withdrawTaxReturn, "rate": setTaxRate,
 		}},
 	},
 	Tab: kit.ManageTab,

@@ -65,8 +65,8 @@ func billingForms(t *testing.T, covered map[string]bool) {
 	c := newBillingCoop(t)
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.House), T: t, Covered: covered}
 	f.Send("/billing/setup", "save", "footer", "Thank you")
-	f.Send("/invoices/tax", "save", "rates", "19 7 5.5")
-	f.Send("/invoices/tax", "id", "party", "Bakery", "tax_number", "DE999")
+	f.Send("/invoices/tax?show=settings", "save", "rates", "19 7 5.5")
+	f.Send("/invoices/tax?show=settings", "id", "party", "Bakery", "tax_number", "DE999")
 	filed := "/invoices/tax?first=" + c.day(0) + "&last=" + c.day(27)
 	f.Send(filed, "filed", "filed", "12.50")
 	f.Send(filed, "withdraw")
@@ -78,7 +78,11 @@ func billingForms(t *testing.T, covered map[string]bool) {
 	f.Send("/billing/credit/W-0042", "sign", "amount", "5")
 	c.work("1", 20)
 	f.Send("/billing/draft/Surgery?waive=1", "waive")
-	f.User = webtest.OpenAsMember(t, taxedFoodCoop(t))
+	house := taxedFoodCoop(t)
+	house.Does(wish.BookInvoice{Party: "Skips", New: true, Total: "10.70", Category: new("repairs")})
+	f.User = webtest.OpenAsMember(t, house)
+	f.Send("/invoices/tax?first=2020-01-01", "rate", "rate", "7%")
+	house.Does(wish.RecordTaxReturn{From: "2020-01-01", Until: house.See().Today().String()})
 	f.Send("/invoices/tax?first=2020-01-01", "move")
 }
 
@@ -104,11 +108,31 @@ func sendBillingForm(t *testing.T, user *webtest.User, at, page, do string, fiel
 func TestTaxOfOrdersIsOfferedOnce(t *testing.T) {
 	const at = "/invoices/tax?first=2020-01-01"
 	ana := webtest.OpenAsMember(t, taxedFoodCoop(t))
-	webtest.WantText(t, ana.Get(at), "Sales at 7%€34.58€2.42", "Purchases at 7%€35.00€2.45", "€2.42 of tax", "€2.45 of tax")
-	sendBillingForm(t, ana, at, ana.Get(at), "move")
-	sendBillingForm(t, ana, at, ana.Get(at), "move")
+	const sales = "Sales at 7%on €34.58 (€37.00 with tax) €2.42"
+	webtest.WantText(t, ana.Get(at), "To claim back", sales, "Purchases at 7%on €35.00 (€37.45 with tax) −€2.45",
+		"also books €0.03 from orders and the shop as tax, which raises the surplus")
+	webtest.WantText(t, sendBillingForm(t, ana, at, ana.Get(at), "filed"), "confirm its bookings", sales)
 	webtest.WantNoText(t, ana.Get(at), "still counts in the surplus")
-	webtest.WantText(t, ana.Get(at), "Sales at 7%€34.58€2.42")
+}
+
+func TestTaxPageOffersTheDeliverysRateForAnInvoiceWithoutOne(t *testing.T) {
+	const at = "/invoices/tax?first=2020-01-01"
+	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	house.Does(wish.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
+	id := deliveredRolls(house)
+	ana := webtest.OpenAsMember(t, house)
+	for _, page := range []string{"/invoice", "/review"} {
+		do := map[string]string{"/invoice": "look", "/review": "invoice"}[page]
+		if form, _ := webtest.FillForm(t, page, ana.Get("/orders/"+id+page), do); form.Values.Get("tax") != "7%" {
+			t.Errorf("%s starts with the tax %q, want the delivery's 7%%", page, form.Values.Get("tax"))
+		}
+	}
+	house.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("37.45")})
+	house.Does(wish.SettleOrder{Order: id})
+	webtest.WantText(t, ana.Get(at), "1 entry is left out", "Purchases €37.45 · Sales €0.00", "Use 7%")
+	page := sendBillingForm(t, ana, at, ana.Get(at), "rate")
+	webtest.WantText(t, page, "Purchases at 7%on €35.00")
+	webtest.WantNoText(t, page, "left out")
 }
 
 func TestBillingDraftKeepsInputAndPrintsInTheClientsLanguage(t *testing.T) {
@@ -228,9 +252,9 @@ func TestTaxPageRemembersTheAmountThatItShowed(t *testing.T) {
 	shown := ana.Get(at)
 	house.Does(wish.BookInvoice{Party: "Skips", New: true, Total: "48", Day: "2024-12-20", Category: new("repairs"),
 		Tax: new("20")})
-	webtest.WantText(t, sendBillingForm(t, ana, at, shown, "filed"), "Return filed: €200.00", "€192.00")
+	webtest.WantText(t, sendBillingForm(t, ana, at, shown, "filed"), "€200.00 Recorded as filed", "A later change of −€8.00")
 	webtest.WantNoText(t, ana.Get(at), "Record as filed")
-	webtest.WantText(t, ana.Get(next), "Total with corrections−€8.00")
+	webtest.WantText(t, ana.Get(next), "Total with corrections −€8.00")
 	sendBillingForm(t, ana, at, ana.Get(at), "withdraw")
 	webtest.WantNoText(t, ana.Get(next), "Total with corrections")
 }

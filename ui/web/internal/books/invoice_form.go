@@ -35,6 +35,7 @@ type invoiceForm struct {
 	Shared bool // whether one of Orders is in progress, so that its baskets can share charges
 	Photos []api.Photo
 	HasTax bool
+	Rates  string // the tax rates of the order's delivery, with which a new invoice starts
 
 	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
 	Review        *api.InvoiceA
@@ -99,6 +100,7 @@ func showOrderInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d := invoiceForm{Summary: new(v.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
 	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []api.InvoicePart{{Order: o.ID}}
+	d.Rates = desk.DeliveryRates(v.State, o)
 	all, err := api.InvoicesR.Whole(v, api.InvoicesQ{Order: o.ID.String()})
 	d.Invoices = all.Invoices
 	if err == nil && d.Summary.MayEnter {

@@ -63,6 +63,9 @@ func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	refused := d.Reverses != nil && edition.Of(v.State.People).Books.Kept // also under rules that would accept it
 	forFund := v.State.CheckSlipRefund(v.Me, stored)
 	d.CanRefund = d.Left != "" && (d.To.ID == me || (forFund == nil && v.Own() == v.Desk)) && !refused
+	if v.State.Network.Steps.Has(d.ID) {
+		d.CanRefund = d.ReturnAddress != "" && d.To.ID == me
+	}
 	d.AskRefund = d.Left != "" && reason.Is(forFund, "slip/not-refunder")
 	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
 	if d.CanAnswer && d.Asked {

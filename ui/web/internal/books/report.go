@@ -54,6 +54,7 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.ReportA, err = api.ReportR.Answer(v, q); err != nil {
 		return out, err
 	}
+	relabelReport(v, r.Translator, &d.ReportA)
 	d.Views = financialReportViews(v, d.ReportA, isDefault)
 	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
 	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.Language)

@@ -41,6 +41,7 @@ func yearReportQuery(v *kit.Visit) api.YearReportQ {
 
 func showAnnualAccounts(v *api.View, r *kit.Visit) (kit.Page, error) {
 	a, err := api.YearReportR.Answer(v, yearReportQuery(r))
+	relabelAnnual(r.Translator, &a)
 	d := newAnnualPage(v, a.ReportScope, a)
 	d.Views = newReportViews(v, annualPath, a.Year.Name, a.Unit)
 	return kit.Page{Template: "report-annual", Title: "Annual accounts", Data: d, Style: "report"}, err

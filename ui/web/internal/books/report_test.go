@@ -26,8 +26,8 @@ func TestReportCoversARangeOfPeriods(t *testing.T) {
 	webtest.WantText(t, ana.Get("/books?unit=euro"), "no confirmed payments")
 	playYear(c)
 	c.Do(c.Bo, wish.Pay{Who: "treasury", Amount: "1 euro"})
-	webtest.WantText(t, ana.Get("/books?unit=euro&from=1&to=1"), "Period 1, in", "Audited", "Dues€20.00", "Share capital (basic)",
-		"A late entry can change these figures")
+	webtest.WantText(t, ana.Get("/books?unit=euro&from=1&to=1"), "Period 1, in", "Audited", "Membership fees€20.00",
+		"Share capital (basic)", "Treasury: net worth", "A late entry can change these figures")
 	webtest.WantText(t, ana.Get("/books?from=2"), "Period 2 to date", "Dividends", "Former members' debts")
 	webtest.WantText(t, ana.Get("/books?from=2&to=1"), "Periods 1 to 2")
 

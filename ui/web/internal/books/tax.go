@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -96,9 +97,90 @@ type taxPage struct {
 	Rates  string
 	Report *api.TaxReportA
 
-	Quarters []quarter // the latest, newest first
+	Quarters []taxQuarter // the latest, newest first
 	Parties  []taxParty
 	CanFile  bool // whether the user can record a return for the report's days
+	HasEnded bool // whether those days are over
+	Settings bool // whether the page shows the settings in place of the report
+
+	Filed       *api.TaxReturn // the return for exactly those days, or nil
+	Warnings    []*api.Said    // without those that the status shows
+	ToRate      int            // how many of the rows that are left out probably need a rate
+	RateOptions []rateOption
+}
+
+// rateChoice is something that a report leaves out, with the rates that a correction can give it.
+type rateChoice struct {
+	api.LeftOut
+	Options []rateOption
+}
+
+// RateChoice offers the options if l is an invoice or an entry that can be corrected.
+func (booksHelpers) RateChoice(l api.LeftOut, options []rateOption) rateChoice {
+	if l.Final || (l.Kind != "invoice" && l.Kind != "entry") {
+		options = nil
+	}
+	return rateChoice{l, options}
+}
+
+// Negated returns an amount with the other sign.
+func (booksHelpers) Negated(amount string) string {
+	if positive, wasNegative := strings.CutPrefix(amount, "-"); wasNegative || !kit.IsNonzero(amount) {
+		return positive
+	}
+	return "-" + amount
+}
+
+// taxQuarter is a tab of the tax page.
+type taxQuarter struct {
+	quarter
+	IsFiled bool
+}
+
+// showsSettings reports whether a request is for the settings, or has posted one of their forms.
+func showsSettings(r *kit.Visit) bool {
+	return r.Query("show") == "settings" || r.Typed("do") == "save" || r.Typed("do") == "id"
+}
+
+// fillReport adds the report for the days of q, and its status.
+func (d *taxPage) fillReport(v *api.View, r *kit.Visit, q api.TaxReportQ) error {
+	report, err := api.TaxReportR.Answer(v, q)
+	if err != nil {
+		return err
+	}
+	d.Report = &report
+	d.HasEnded = report.Until <= v.Today().String()
+	mayFile := v.Me.Holds(member.Treasurer) && v.State.People.Has(member.FiledReturns)
+	d.CanFile = mayFile && d.HasEnded && len(report.Filed) == 0
+	d.RateOptions = taxRateOptions(r.Translator, v.Categories())
+	if len(report.Filed) == 1 && report.Filed[0].Paid != "" {
+		d.Filed = &report.Filed[0]
+	}
+	d.Warnings = slices.DeleteFunc(slices.Clone(report.Warnings), func(w *api.Said) bool {
+		return w.Code == "tax/changed-since"
+	})
+	books := v.TaxBooks(report.Unit)
+	for i := range 4 {
+		q := quarterOf(v.Today().Time()).Add(-i)
+		_, isFiled := books.Covering(bank.DayOf(q.start))
+		d.Quarters = append(d.Quarters, taxQuarter{q, isFiled})
+	}
+
+	texts := map[record.ID]*string{}
+	for i, item := range report.Items {
+		if item.Text == "" {
+			texts[item.ID] = &report.Items[i].Text
+		}
+	}
+	for i, l := range report.LeftOut {
+		if l.Text == "" {
+			texts[l.ID] = &report.LeftOut[i].Text
+		}
+		if l.Kind != "category" || l.Purchase || l.Category.Code == string(category.Sales) { // dues are mostly exempt
+			d.ToRate++
+		}
+	}
+	return useBankTexts(v, r, texts)
 }
 
 // taxParty is a supplier or customer.
@@ -109,14 +191,14 @@ type taxParty struct {
 
 func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	q := api.TaxReportQ{From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit")}
-	if unit, _ := desk.FindTaxUnit(v.State, q.Unit); q.Basis == "" && v.TaxBooks(unit).UsesPaymentDays() {
+	if q.Basis == "" && usesPaymentDays(v, q) {
 		q.Basis = "payment"
 	}
 	if r.Query("save") != "" {
 		return downloadTax(v, r, q)
 	}
-	now, numbers := quarterOf(v.Today().Time()), v.TaxNumbers()
-	d := taxPage{Quarters: []quarter{now, now.Add(-1), now.Add(-2), now.Add(-3)}}
+	numbers := v.TaxNumbers()
+	d := taxPage{Settings: showsSettings(r)}
 	for _, who := range ownersOfKind(v, ledger.OwnerSupplier) {
 		d.Parties = append(d.Parties, taxParty{who, numbers[who.ID]})
 	}
@@ -125,20 +207,20 @@ func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	for _, rate := range d.TaxRates {
 		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate) + "%")
 	}
-	if err == nil && d.TaxFrom != "" {
-		d.Report = new(api.TaxReportA)
-		*d.Report, err = api.TaxReportR.Answer(v, q)
-		isOpen := len(d.Report.Filed) == 0 && d.Report.Until <= v.Today().String()
-		d.CanFile = isOpen && v.Me.Holds(member.Treasurer) && v.State.People.Has(member.FiledReturns)
-		texts := map[record.ID]*string{}
-		for i, item := range d.Report.Items {
-			if item.Text == "" {
-				texts[item.ID] = &d.Report.Items[i].Text
-			}
-		}
-		err = cmp.Or(err, useBankTexts(v, r, texts))
+	if err == nil && d.TaxFrom != "" && !d.Settings {
+		err = d.fillReport(v, r, q)
 	}
 	return kit.Page{Template: "tax", Title: "Tax", Data: d, Style: billingStyle}, err
+}
+
+// usesPaymentDays reports whether the return for the first day of q went by day of payment, or else the latest one.
+func usesPaymentDays(v *api.View, q api.TaxReportQ) bool {
+	unit, _ := desk.FindTaxUnit(v.State, q.Unit)
+	books := v.TaxBooks(unit)
+	if filed, err := books.Find(cmp.Or(q.From, v.UsualBillingDay().String())); err == nil {
+		return filed.Filed.Days.ByPayment
+	}
+	return books.UsesPaymentDays()
 }
 
 func downloadTax(v *api.View, r *kit.Visit, q api.TaxReportQ) (kit.Page, error) {
@@ -168,9 +250,23 @@ func saveTax(v *kit.Visit) (string, error) {
 func recordTaxReturn(v *kit.Visit) (string, error) {
 	w := wish.RecordTaxReturn{
 		From: v.Typed("filed_from"), Until: v.Typed("filed_until"), Basis: v.Typed("basis"), Unit: v.Typed("unit"),
-		Amount: v.Typed("filed"),
+		Amount: v.Typed("filed"), Book: v.Typed("book") != "",
 	}
-	return v.SignAndConfirm(w, v.Say("Return recorded."), v.URL.RequestURI())
+	done := v.Say("Return recorded.")
+	if w.Book {
+		done = v.Say("Return recorded. Home asks a second person to confirm its bookings.")
+	}
+	return v.SignAndConfirm(w, done, v.URL.RequestURI())
+}
+
+// setTaxRate corrects an invoice or an entry that has no tax rate.
+func setTaxRate(v *kit.Visit) (string, error) {
+	rate := v.Typed("rate")
+	if id := v.Typed("invoice"); id != "" {
+		return v.SignAndConfirm(wish.BookInvoice{Corrects: id, Tax: &rate}, v.Say("Rate saved."), v.URL.RequestURI())
+	}
+	w := wish.CorrectBookEntry{Entry: v.Typed("entry"), EntryPurpose: wish.EntryPurpose{Categories: &[]string{rate}}}
+	return v.SignAndConfirm(w, v.Say("Rate saved. Home asks a second person to confirm it."), v.URL.RequestURI())
 }
 
 func withdrawTaxReturn(v *kit.Visit) (string, error) {

@@ -34,12 +34,19 @@ type dayOrder struct {
 	Email        string // see [orderEmail]
 	HasRecipient bool   // whether that has one
 	Cost         string
+	IsEmpty      bool // see [desk.NobodyOrdered]
 	NeedsInvoice bool
+	TaxRates     string // those of the delivery, with which its invoice starts
 }
 
 // With returns the day's orders that have a status.
 func (d supplyDayPage) With(status string) []dayOrder {
 	return slices.DeleteFunc(slices.Clone(d.Orders), func(o dayOrder) bool { return o.Status != status })
+}
+
+// ToReceive returns the day's orders that wait for a delivery.
+func (d supplyDayPage) ToReceive() []dayOrder {
+	return slices.DeleteFunc(d.With("closed"), func(o dayOrder) bool { return o.IsEmpty })
 }
 
 // Unweighed returns the articles whose weights customers' totals still depend on.
@@ -135,6 +142,7 @@ func showSupplyDay(v *api.View, r *kit.Visit, first order.Order) (out kit.Page, 
 		}
 		part := dayOrder{deliveryPage: newDeliveryPage(v, all[i]), Name: supplierName(v, o)}
 		part.Prefix = o.ID.String() + ":"
+		part.IsEmpty = desk.NobodyOrdered(o) && !v.State.Orders.SellsOwn(o)
 		if o.Status == order.Closed {
 			part.Email = orderEmail(v, r, all[i])
 			part.HasRecipient = supplierEmail(v, all[i].Order) != ""
@@ -178,6 +186,9 @@ func (d *supplyDayPage) addMargin(v *api.View, orders []order.Order) {
 		sales, cost, included[o.ID] = sales+s.Members, cost+s.Supplier, true
 		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(v, s.Supplier),
 			!s.Invoiced && s.Estimate > 0 && o.Supplier != record.ID{}
+		if d.HasTax && d.Orders[i].NeedsInvoice {
+			d.Orders[i].TaxRates = desk.DeliveryRates(v.State, o)
+		}
 	}
 	for _, c := range d.Customers {
 		x, _ := v.State.Sales.Sales.Get(c.ID)

@@ -453,3 +453,17 @@ func hubPages(t *testing.T, ctx context.Context) {
 	b.press("settle", nil)
 	webtest.CheckPages(t, ctx, b.User, map[string]string{"order-day-settled": c.day})
 }
+
+func TestOrderWithoutBasketsWaitsForNoDelivery(t *testing.T) {
+	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	file := wish.SupplierFile{Supplier: "Farm", File: []byte("code,name,price\nrye,Rye,2 euro\n")}
+	pickup := house.Now().AddDate(0, 0, 2).Format("2006-01-02 15:04")
+	id := house.Does(wish.OpenOrder{SupplierFile: file, Title: "Flour", Pickup: pickup}).String()
+	house.Does(wish.CloseOrder{Order: id})
+	ana := webtest.OpenAsMember(t, house)
+	webtest.WantText(t, ana.Get("/"), "Nobody has ordered from")
+	day := ana.Get("/sales/day/" + id)
+	webtest.WantNoText(t, day, "Record the delivery")
+	form, _ := webtest.FillForm(t, "/sales/day/"+id, day, "cancel")
+	webtest.WantText(t, ana.Submit(form), "The order is cancelled")
+}

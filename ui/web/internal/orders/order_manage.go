@@ -39,6 +39,7 @@ type orderReviewPage struct {
 	Invoiced     string
 	Summary      *api.InvoiceSummary // set for a delivered order, if the rules have invoices
 	HasTax       bool                // whether the co-op accounts for tax
+	TaxRates     string              // those of the delivery, with which its invoice starts
 }
 
 func showOrderReview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -62,6 +63,9 @@ func showOrderReview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 	}
 	d.HasTax = v.State.Invoices.Tax().From != 0
+	if stored, _ := v.State.Orders.Orders.Get(o.ID); d.HasTax && d.Summary != nil {
+		d.TaxRates = desk.DeliveryRates(v.State, stored)
+	}
 	return kit.Page{Template: "order-review", Title: "Review {0}", TitleArg: o.Title, Data: d, Redirect: to,
 		Style: orderStyle}, err
 }

@@ -45,7 +45,7 @@ func (d personPage) Trades() bool { return d.Current() && d.Standing != "archive
 // changesStanding has the effects that change a person's status.
 var changesStanding = map[string]bool{
 	proposal.EffectMembers: true, proposal.EffectExpel: true, proposal.EffectReadmit: true,
-	proposal.EffectArchive: true,
+	proposal.EffectArchive: true, proposal.EffectDeparted: true, proposal.EffectEndMembership: true,
 }
 
 // setDecisions keeps the effects that concern this person, except those that the status history already shows.
@@ -149,6 +149,11 @@ func (f peopleHelpers) ProposalLinks(d personPage) (links []proposalLink) {
 	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectOffice, f.Say("Propose a role change"))
 	offer(d.Trades(), proposal.EffectCreditLimit, f.Say("Propose a new credit limit"))
 	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectRest, f.Say("Propose marking as inactive"))
+	hasDevices := d.Trades() && !d.WithoutDevice && f.Supports(member.Departures)
+	isGuest := d.Standing == "associate"
+	offer(hasDevices && !isGuest && d.Cause == "", proposal.EffectDeparted, f.Say("Record a death or resignation"))
+	mayEnd := hasDevices && (isGuest || d.Cause != "")
+	offer(mayEnd, proposal.EffectEndMembership, f.Say("Remove their devices for good"))
 	offer(d.Standing == "member" && f.Supports(member.Profiles), proposal.EffectSuspend, f.Say("Propose a suspension"))
 	offer(d.Suspension != nil && d.Current(), proposal.EffectReinstate, f.Say("Propose ending the suspension"))
 	offer(d.Standing == "associate", proposal.EffectArchive, f.Say("Propose as an archive"))

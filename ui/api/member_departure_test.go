@@ -1,0 +1,88 @@
+package api_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestDeathIsRecordedInACoopOfTwo(t *testing.T) {
+	tier.Long(t)
+	k := newBookkeeping(t)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Other: "Bo"})
+	k.bo.Close()
+	k.ana.Refuses(wish.ChangeMember{Who: "Bo", What: "died"}, "deviceless/has-device")
+	k.ana.Refuses(wish.OpenProposal{Title: "Bo", Effects: []string{"departed:Bo,vanished"}}, "departure/cause")
+	k.ana.Refuses(wish.OpenProposal{Title: "Bo", Effects: []string{"end-membership:Bo,died"}}, "member/few-decided")
+	nodetest.Decide([]string{"departed:Bo,died"}, k.ana.House)
+	k.ana.Sleep(31 * 24 * time.Hour)
+	if err := k.ana.ClockOK(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	k.ana.Await("the wait for Bo", func(d *desk.Desk) bool { return len(d.Open()) == 1 })
+	k.ana.Does(wish.CloseProposal{Proposal: k.ana.See().Open()[0].ID.String()})
+	k.ana.Await("the result", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+
+	var register []string
+	for _, p := range askBank(k.ana, api.RegisterR, api.RegisterQ{}).People {
+		register = append(register, fmt.Sprint(p.Name, ": ", p.Standing, ", ", p.ShownStanding()))
+	}
+	k.wantBilled("the register", register, "[Ana: member, member Bo: resting, died]")
+	credits := askBank(k.ana, api.BankR, api.Nothing{}).Leavers
+	if len(credits) != 1 || credits[0].Amount != "70.00" {
+		t.Errorf("the transfers to make are %+v, want Bo's 70.00", credits)
+	}
+}
+
+func TestLeaversCreditIsPaidOutWithoutAVote(t *testing.T) {
+	tier.Long(t)
+	k := newBookkeeping(t)
+	chi := nodetest.Join(t, k.ana.street, k.ana.Code(0), "Chi")
+	k.ana.street.Meet(k.ana.House, k.bo.House, chi)
+	chi.Await("joined", nodetest.Joined)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Other: "Chi"})
+	nodetest.AwaitSame(k.ana.House, chi)
+	chi.Does(wish.Leave{Coop: chi.See().State.People.Name})
+	k.ana.Await("the departure", func(d *desk.Desk) bool { return d.State.Minuted.People.Removals > 0 })
+	payable := askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers[0].Payable
+	if len(payable) != 1 || payable[0].Amount != "70.00" {
+		t.Fatalf("%+v can be paid out, want 70.00", payable)
+	}
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "Chi"})
+	k.wantBilled("the transfers to make", askBank(k.ana, api.BankR, api.Nothing{}).Leavers, "[]")
+	k.wantBilled("what is left to settle", askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers, "[]")
+}
+
+func TestRenamedCoopKeepsItsInvitationsMinutesAndInvoices(t *testing.T) {
+	tier.Long(t)
+	k := newBilling(t)
+	was := k.ana.See().State.People.Name
+	code := k.ana.Code(0)
+	invoice := k.do(extraInvoice("10"))
+	start := k.ana.Now().Add(time.Hour).Format("2006-01-02 15:04")
+	meeting := k.do(wish.CallMeeting{Title: "General", Start: start, Agenda: "Name", Secretary: "Bo"})
+	k.ana.Sleep(5 * time.Hour)
+	k.bo.Sleep(5 * time.Hour)
+	k.do(wish.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
+	k.bo.Does(wish.SignMinutes{Meeting: meeting})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+
+	k.ana.Refuses(wish.OpenProposal{Title: "Name", Effects: []string{"name:" + was}}, "coop/name-kept")
+	nodetest.Decide([]string{"name:Corner Pantry, North"}, k.ana.House, k.bo.House)
+	k.wantBilled("the old invoice", k.printed(invoice).Seller.Name, was)
+	k.wantBilled("a new invoice", k.printed(k.do(extraInvoice("20"))).Seller.Name, "Corner Pantry, North")
+	minutes := askBank(k.ana, api.MeetingMinutesR, api.IDQ{ID: meeting}).Markdown
+	if !strings.Contains(minutes, was) || strings.Contains(minutes, "Corner Pantry") {
+		t.Errorf("the signed minutes must keep the name %s:\n%s", was, minutes)
+	}
+	chi := nodetest.Join(t, k.ana.street, code, "Chi")
+	k.ana.street.Meet(k.ana.House, chi)
+	k.wantBilled("the newcomer's co-op", chi.Await("joined", nodetest.Joined).State.People.Name, "Corner Pantry, North")
+}

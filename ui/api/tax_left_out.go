@@ -1,0 +1,96 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/report"
+)
+
+// LeftOut is a sale or a purchase that a tax report leaves out, because it has no tax rate.
+type LeftOut struct {
+	ID record.ID `json:"id,omitzero"`
+	// invoice, entry, payment, order for one without an invoice, or category for the rest of one
+	Kind     string   `json:"kind"`
+	Text     string   `json:"text"`
+	Day      string   `json:"day,omitempty"`
+	Purchase bool     `json:"purchase"`
+	Amount   string   `json:"amount"`
+	Category Category `json:"category"`
+
+	Final   bool        `json:"final,omitempty"`   // whether it is an invoice that Coop wrote, and so cannot change
+	Rates   string      `json:"rates,omitempty"`   // those of an invoice's delivery, such as "19% 7%"
+	Waiting bool        `json:"waiting,omitempty"` // whether a change to it lacks the second signature
+	Offers  []RateOffer `json:"offers,omitempty"`  // only for a category
+}
+
+// addLeftOut adds what r leaves out. The entries that it offers are dated day.
+func (out *TaxReportA) addLeftOut(v *View, r report.Tax, day bank.Day) {
+	var sales, purchases int64
+	for _, l := range r.LeftOut {
+		one := describeLeftOut(v, l, out.Unit)
+		income := category.Part{Category: l.Category, Amount: l.Amount}
+		if l.Purchase {
+			purchases += l.Amount
+			income.Amount = -l.Amount
+		} else {
+			sales += l.Amount
+		}
+		if one.Kind == "category" {
+			one.Waiting = slices.ContainsFunc(r.Unrated, func(u report.Unrated) bool {
+				return u.Waiting && u.Category == l.Category && u.Fund == l.Fund
+			})
+			if !one.Waiting {
+				one.Offers = rateOffers(v, income, l.Fund, out.Unit, day)
+			}
+		}
+		out.LeftOut = append(out.LeftOut, one)
+	}
+	if len(out.LeftOut) > 0 {
+		out.LeftOutSales = v.amount(sales, out.Unit)
+		out.LeftOutPurchases = v.amount(purchases, out.Unit)
+	}
+}
+
+func describeLeftOut(v *View, l report.LeftOut, unit string) LeftOut {
+	s := v.State
+	out := LeftOut{ID: l.ID, Purchase: l.Purchase, Amount: v.amount(l.Amount, unit), Category: v.category(l.Category)}
+	if l.ID == (record.ID{}) {
+		out.Kind, out.Text = "category", out.Category.Name
+		if l.Fund != (record.ID{}) {
+			out.Text += " (" + v.name(l.Fund) + ")"
+		}
+		return out
+	}
+	out.Day = l.Day.String()
+	if in, ok := s.Invoices.Invoices.Get(l.ID); ok {
+		var orders []order.Order
+		for _, part := range in.Parts {
+			o, _ := s.Orders.Orders.Get(part.Order)
+			orders = append(orders, o)
+		}
+		out.Kind, out.Text = "invoice", invoiceText(v, in)
+		out.Final = s.Invoices.Bills.Has(in.ID)
+		out.Rates = desk.DeliveryRates(s, orders...)
+		return out
+	}
+	if o, ok := s.Orders.Orders.Get(l.ID); ok {
+		out.Kind, out.Text = "order", v.name(o.Supplier)+", "+o.Title
+		return out
+	}
+	p, _ := s.Ledger.Payments.Get(l.ID)
+	booking, isBooked := s.Bank.Bookings.Get(l.ID)
+	out.Kind, out.Text = "payment", cmp.Or(v.Attached(booking.Document).Text(), p.Note)
+	if isBooked {
+		out.Kind = "entry"
+	}
+	for c := range s.Bank.CorrectionsOf(l.ID) {
+		out.Waiting = out.Waiting || c.Open()
+	}
+	return out
+}
