@@ -150,7 +150,7 @@ var layers = map[string][]string{
 	"cmd/internal/bridge/engine":      {"internal/confine", "internal/guess", "crdt/document", "crdt/reason", "crdt/record"},
 	"cmd/internal/bridge": {
 		"cmd/internal/bridge/engine", "ui/api", "ui/web", "ui/words", "node", "node/desk", "node/files", "node/oracle",
-		"node/wish", "internal/live", "crdt/",
+		"node/wish", "internal/guess", "internal/live", "crdt/",
 	},
 	"cmd/internal/host": {
 		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "cmd/internal/delegate", "sync/wire",

@@ -131,7 +131,7 @@ func (c *content) fillText(v *api.View, id record.ID, last shown) {
 	value, _ := library.Value(id)
 	c.shown = shown{Version: c.label.Version, TextVersion: c.label.Version, OwnEdit: library.Usage(v.Device, id).Last}
 	c.text = &engine.Text{Value: value.Text(textField)}
-	spliced, _ := library.Splices(id, last.TextVersion, nil, textField) // without them, the engine compares words
+	spliced, _ := library.Splices(id, last.TextVersion, nil, textField) // without them, the engine guesses
 	for _, s := range spliced {
 		c.text.Splices = append(c.text.Splices, engine.Splice{At: int(s.At), Del: int(s.Del), Text: s.Text})
 	}

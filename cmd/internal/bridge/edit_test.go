@@ -55,6 +55,31 @@ func TestEditIsSignedOnTheVersionThatTheAppSaw(t *testing.T) {
 	awaitDraft(t, bo, id, barnWith("old", "red", "12", "60"))
 }
 
+// Automerge puts Bo's words before the app's, and Coop puts them behind.
+func TestBackspaceCountsWhereTheCopyHasAnotherOrder(t *testing.T) {
+	t.Parallel()
+	_, ana, rest := nodetest.Willow(t, true, "Bo")
+	r, bo := newRig(t, ana).serve(), rest[0]
+	id := ana.Does(wish.DraftProposal{Title: "Barn", Text: "Notes\nWe buy "})
+	a, watcher := r.open(drafts, id), r.open(drafts, id)
+	a.disconnect()
+	awaitDraft(t, bo, id, "Notes\nWe buy ")
+	rewrite(bo, id, "Notes", "All the minutes")
+	watcher.await("All the minutes")
+	rewrite(bo, id, "buy ", "buy something longer ")
+	watcher.await("longer")
+	watcher.disconnect()
+
+	a.splice(len("Notes\nWe buy "), 0, "xqz ")
+	must(a.doc.Merge(watcher.doc))
+	a.replace("xqz", "xz")
+	rewrite(bo, id, "We", "Now We")
+	watcher.connect()
+	watcher.await("Now")
+	a.connect()
+	awaitDraft(t, bo, id, "All the minutes\nNow We buy xz something longer ")
+}
+
 func TestKeysAreSignedAsTheyWereTyped(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, alone(t)).serve()

@@ -8,6 +8,8 @@ import (
 
 	"coop/cmd/internal/bridge/engine"
 	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/guess"
 	"coop/internal/live"
 	"coop/ui/api"
 )
@@ -146,15 +148,9 @@ func (c *docCopy) useWriter(now *content) {
 // typeRuns types the first of the accepted runs.
 func (b *Bridge) typeRuns(c *docCopy) error {
 	j := c.journal
-	r, err := b.call(c, engine.Request{Op: engine.Type, Settled: j.Settled, Spans: j.Untyped, Text: c.takeText()})
+	typing, err := b.nextTyping(c)
 	if err != nil {
 		return err
-	}
-	typing := r.Typing
-	if typing.Base != nil {
-		if err := b.rewind(c, typing.Base); err != nil {
-			return err
-		}
 	}
 	var splices []live.Splice
 	for _, s := range typing.Splices {
@@ -180,6 +176,47 @@ func (b *Bridge) typeRuns(c *docCopy) error {
 	return b.flushWriter(c)
 }
 
+// nextTyping returns what the first of the accepted runs do to the writer's text, which it may rewind for them.
+func (b *Bridge) nextTyping(c *docCopy) (engine.Typing, error) {
+	q := engine.Request{Op: engine.Type, Settled: c.journal.Settled, Spans: c.journal.Untyped, Text: c.takeText()}
+	r, err := b.call(c, q)
+	if err != nil || r.Typing.Base == nil {
+		return r.Typing, err
+	}
+	if _, err := b.cfg.Node.Writing.Flush(context.Background(), c.key.id()); err != nil {
+		return r.Typing, err // only the old writer could repeat its typing after a crash
+	}
+	if !b.isReordered(c, r.Typing.Base) {
+		b.rewind(c, r.Typing.Base)
+		return r.Typing, nil
+	}
+	q.Again = true
+	q.Text = &engine.Text{Value: q.Text.Value}
+	r, err = b.call(c, q)
+	return r.Typing, err
+}
+
+// isReordered reports whether Coop's text at a version has characters elsewhere than the copy has. The two order
+// concurrent insertions differently until the next checkpoint, so positions in such a base would be wrong.
+func (b *Bridge) isReordered(c *docCopy, base *engine.Text) bool {
+	var deletes, inserts bool
+	b.report(b.read(func(v *api.View) error {
+		library := v.Coop.Library()
+		version := slices.Clone(base.Version)
+		if own := library.Usage(v.Device, c.key.id()).Last; own != (record.ID{}) {
+			version = append(version, own)
+		}
+		if value, err := library.ValueAt(c.key.id(), version); err == nil { // otherwise the session uses the latest
+			for _, op := range guess.Splices(textField, base.Value, value.Text(textField)) {
+				deletes = deletes || op.Del > 0
+				inserts = inserts || op.Text != ""
+			}
+		}
+		return nil
+	}))
+	return deletes && inserts
+}
+
 func countChanged(splices []live.Splice) (n int) {
 	for _, s := range splices {
 		n += s.Del + utf8.RuneCountInString(s.Text)
@@ -187,15 +224,12 @@ func countChanged(splices []live.Splice) (n int) {
 	return n
 }
 
-// rewind replaces the writer by one that has been away since base, so that the session signs its typing on that.
-func (b *Bridge) rewind(c *docCopy, base *engine.Text) error {
-	if _, err := b.cfg.Node.Writing.Flush(context.Background(), c.key.id()); err != nil {
-		return err // only the old writer could repeat its typing after a crash
-	}
+// rewind replaces the writer, whose typing must be signed, by one that has been away since base. The session then
+// signs its typing on that.
+func (b *Bridge) rewind(c *docCopy, base *engine.Text) {
 	b.closeWriter(c)
 	c.journal.Writer = live.NewClient()
 	c.journal.Writer.Kept = live.Kept{Text: base.Value, Version: base.Version}
-	return nil
 }
 
 // flushWriter has the session sign now.

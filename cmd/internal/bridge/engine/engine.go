@@ -46,6 +46,7 @@ type Request struct {
 	Spans   []Span   `json:",omitempty"`
 	Text    *Text    `json:",omitempty"`
 	Label   Label    `json:",omitzero"`
+	Again   bool     `json:",omitempty"` // for Type: forget the last [Typing], whose Base the caller could not use
 }
 
 // Splice replaces Del characters at a position with Text. Those of a list apply in order.

@@ -39,6 +39,7 @@ type doc struct {
 
 	texts   *texts
 	pending *view // the text after the runs that were typed since it was last shown, or nil
+	untyped *view // the text before the last runs that were typed, or nil
 }
 
 type change struct {

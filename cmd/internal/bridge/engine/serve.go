@@ -79,6 +79,9 @@ func (all documents) answer(q Request) (r Reply) {
 	case Runs:
 		r.Runs, r.More = d.runs(q.Settled)
 	case Type:
+		if q.Again {
+			d.pending = d.untyped
+		}
 		r.Typing = d.typeRuns(q.Settled, q.Spans, q.Text)
 	case Show:
 		r.Data = d.show(q.Settled, q.Fields, q.Text, q.Label)

@@ -24,6 +24,7 @@ func (d *doc) expected(settled []bool, t *Text) view {
 func (d *doc) typeRuns(settled []string, spans []Span, t *Text) (out Typing) {
 	done := d.without(d.settled(settled), spans)
 	text := d.expected(done, t)
+	d.untyped = new(text)
 	origins := countTo(len(text.chars))
 	length := len(text.chars)
 	for _, s := range spans {
