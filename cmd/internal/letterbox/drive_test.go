@@ -177,6 +177,16 @@ func TestDriveIsFoundUnderANumberedName(t *testing.T) {
 	}
 }
 
+func TestCopyOfAMissingFolderIsNotUsed(t *testing.T) {
+	dir, all := neverMet(t, "Bo")
+	ana, bo := all[0], all[1]
+	ana.look()
+	bo.look()
+	check(t, os.CopyFS(dir+"10", os.DirFS(dir)))
+	check(t, os.Rename(dir, dir+" pulled"))
+	nodetest.Refuse(t, bo.pass(), absent)
+}
+
 // attach proposes something with an attachment of the given size, and returns a test for whether a member has that.
 func (m *member) attach(size int) (isWith func(*member) bool) {
 	file, attached := m.Uploads("quote.pdf", nodetest.PDF(size))

@@ -77,11 +77,19 @@ func (f *folder) locate() (dir string, err error) {
 	rest := strings.TrimPrefix(f.chosen, missing)
 	for _, root := range otherMounts(missing) {
 		dir = filepath.Join(root, rest)
+		if mountOf(root) != resolve(root) && f.isAnotherDirectory(dir) {
+			continue // it is no drive, so it is probably a copy
+		}
 		if entries, _ := os.ReadDir(dir); slices.ContainsFunc(entries, f.isDevicesFile) {
 			return dir, nil
 		}
 	}
 	return "", err
+}
+
+// isAnotherDirectory reports whether dir is known not to be the chosen directory under a new name.
+func (f *folder) isAnotherDirectory(dir string) bool {
+	return f.place.Inode != 0 && inodeOf(dir) != f.place.Inode
 }
 
 // isMountPoint reports whether the chosen path, which has the given entries, leads to what a drive has left behind.
