@@ -95,6 +95,26 @@ func (d *Desk) taxGaps(y year.Year) (gaps []Gap) {
 		if n := report.BooksOf(&d.State.Acts, unit).PartlyRated(y); n > 0 {
 			gaps = append(gaps, Gap{Kind: GapTax, What: reason.New("gap/tax", reason.Amount{N: n, Unit: unit})})
 		}
+		if n := d.unbookedTax(unit, y); n != 0 {
+			what := reason.New("gap/unbooked-tax", reason.Amount{N: max(n, -n), Unit: unit})
+			gaps = append(gaps, Gap{Kind: GapTax, What: what})
+		}
 	}
 	return gaps
+}
+
+// unbookedTax returns the tax of orders and the shop that counts in the surplus at a year's end.
+func (d *Desk) unbookedTax(unit string, y year.Year) int64 {
+	if from := d.State.Invoices.Tax().From; from == 0 || from > y.LastDay() {
+		return 0
+	}
+	books := d.TaxBooks(unit)
+	days := invoice.ReturnDays{Unit: unit, First: y.LastDay(), Last: y.LastDay()}
+	for _, r := range books.Returns {
+		if r.Filed.Days.First <= days.Last {
+			days.ByPayment = r.Filed.Days.ByPayment
+		}
+	}
+	r := books.Report(days)
+	return r.InIncome - r.InSpending
 }

@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"coop/internal/tier"
@@ -68,6 +69,38 @@ func TestOrdersInvoiceTakesTheRatesOfItsDelivery(t *testing.T) {
 	k.wantLeftOut(wholeTime, "[]")
 	r := askBank(k.ana, api.TaxReportR, wholeTime)
 	k.wantBilled("the purchases", r.Purchases, "[{7 30.00 2.10 32.10} {19 20.00 3.80 23.80}]")
+}
+
+func TestInvoiceIsDividedByTheSumsOfNetPrices(t *testing.T) {
+	k := newBilling(t)
+	nodetest.Decide([]string{"credit-limit:Bo,500 euro"}, k.ana.House, k.bo.House)
+	list := "code,name,price,deposit,tax\noil,Oil,26.00 euro,,7\nbeer,Beer,1.00 euro,0.10,19\n"
+	id := k.do(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Farm", File: []byte(list)}, Title: "Week"})
+	k.bo.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "oil", Count: "2"}, {Code: "beer", Count: "20"}}})
+	k.countersign()
+	k.do(wish.CloseOrder{Order: id})
+	k.do(wish.DeliverOrder{Order: id})
+	k.do(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("81.82"), Tax: new("7% 19%")})
+	r := askBank(k.ana, api.TaxReportR, wholeTime)
+	k.wantBilled("the purchases", r.Purchases, "[{7 52.00 3.64 55.64} {19 22.00 4.18 26.18}]")
+}
+
+func TestYearEndListsTaxThatIsNotBooked(t *testing.T) {
+	tier.Long(t)
+	k := newBilling(t)
+	k.do(wish.SettleOrder{Order: k.deliveredGoods()})
+	today := k.ana.See().Today().String()
+	unbooked := func() (amounts []string) {
+		for _, gap := range askBank(k.ana, api.YearR, api.YearQ{Year: today[:len("2006")]}).Missing {
+			if gap.What.Code == "gap/unbooked-tax" {
+				amounts = append(amounts, strings.Fields(gap.What.Text)[0])
+			}
+		}
+		return amounts
+	}
+	k.wantBilled("the unbooked tax", unbooked(), "[5.90]")
+	k.do(wish.RecordTaxReturn{From: "2024-01-01", Until: today, Book: true})
+	k.wantBilled("the unbooked tax", unbooked(), "[]")
 }
 
 func TestPriceThatIsCorrectedAfterFilingReachesTheNextReturn(t *testing.T) {
