@@ -43,7 +43,8 @@ func (d *Desk) Checklist() Checklist {
 	if d.Me.Holds(member.Sponsor) {
 		steps = append(steps, d.foundingSteps()...)
 	}
-	if !d.HasTypedPhrase() { // there is nothing to write down, and it is too early to tick the step
+	isLaterDevice := slices.Index(d.Me.Devices, d.Device) > 0 // which cannot know what was done on the first
+	if !d.HasTypedPhrase() && (d.Words || !isLaterDevice) {   // a typed phrase needs no writing down
 		steps = append(steps, Step{Name: StepPhrase, Done: !d.Words})
 	}
 	steps = append(steps, last...)

@@ -137,14 +137,24 @@ const (
 
 // Kept returns the records that the user signed on this device and that no other device is known to hold, latest
 // first. Of a stretch of typing in drafts, it returns only the last edit. Its cost is linear in the co-op's devices.
-func (d *Desk) Kept() (ids []record.ID) {
+func (d *Desk) Kept() (ids []record.ID) { return d.heldOnlyBy([]record.Key{d.Device}) }
+
+// Undelivered is like [Desk.Kept] for the records that no other person is known to hold. It is empty if there is none.
+func (d *Desk) Undelivered() []record.ID {
+	if d.Solitary() {
+		return nil
+	}
+	return d.heldOnlyBy(append([]record.Key{d.Device}, d.Own().Me.Devices...))
+}
+
+func (d *Desk) heldOnlyBy(devices []record.Key) (ids []record.ID) {
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
 	if len(tips) != 1 {
 		return nil
 	}
 	back := func(n int) history.Ref { return h.Back(tips[0], uint64(n)) }
-	alone := int(h.At(tips[0]).Seq) - d.countHeld(d.Device, []record.Key{d.Device})
+	alone := int(h.At(tips[0]).Seq) - d.countHeld(d.Device, devices)
 	var typed time.Time // the time of the next record, if that edits a draft
 	for n := 0; n < min(alone, maxScannedRecords) && len(ids) < maxKept; n++ {
 		at := h.At(back(n))

@@ -47,6 +47,8 @@ type (
 		Connecting  []Connecting `json:"connecting,omitempty"`
 		Heard       *Said        `json:"heard,omitempty"` // how many other people were heard from lately
 		Alone       *time.Time   `json:"alone,omitempty"` // since when no peer has been connected
+		// own records that no other person is known to hold, up to 99
+		Undelivered int `json:"undelivered,omitempty"`
 		// own records that no other computer is known to hold, up to 99
 		Kept      int        `json:"kept,omitempty"`
 		Trouble   int        `json:"trouble"`    // number of problem reports
@@ -254,6 +256,7 @@ func (v *View) fillSync(out *Status) {
 	out.HostAway = v.localize(facts.HostAway(v.Desk))
 	kept := v.Desk.Kept()
 	out.Kept, out.Backup = len(kept), v.localize(v.BackupDue(kept))
+	out.Undelivered = len(v.Desk.Undelivered())
 	if apart := v.Apart(); !apart.IsZero() {
 		out.Alone = timeOf(apart.UnixMilli())
 	}

@@ -181,6 +181,9 @@ func printPending(t *cli.Terminal, s api.Status) {
 	pending := t.Tr(cli.Pluralize(s.Provisional, "%d change", "%d changes"), s.Provisional)
 	if s.Waiting != nil { // nil if they were confirmed while the status was being read
 		pending += " (" + cli.FormatMessage(s.Waiting) + ")"
+		if s.Undelivered > 0 && s.Provisional > 1 { // the tellers may have only the oldest
+			pending += "   " + t.Tr("not delivered yet: %d", s.Undelivered)
+		}
 		if s.Stuck != nil {
 			pending += "   " + t.Tr("if the tellers are permanently unavailable: coop tellers")
 		}

@@ -19,6 +19,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -57,6 +58,40 @@ func addComputer(t *testing.T, street *nodetest.Street, owner *nodetest.House, n
 	added.Await("joined", nodetest.Joined)
 	awaitConfirmed(added)
 	return added
+}
+
+func TestOwnDevicesAreNotTheCoop(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	laptop := addComputer(t, street, bo, "laptop")
+	webtest.WantNoText(t, webtest.OpenAsMember(t, laptop).Get("/"), "Write down your recovery phrase")
+
+	street.Part(ana)
+	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	bo.Await("the laptop's copy", func(*desk.Desk) bool { return len(nodetest.Ask(bo, (*desk.Desk).Kept)) == 0 })
+	page := webtest.OpenAsMember(t, bo).Get("/offers")
+	if !strings.Contains(page, "Not delivered yet") || strings.Contains(page, "Up to date") {
+		t.Error("the status takes Bo's laptop for another member")
+	}
+}
+
+func TestRemovedComputerCanDeleteTheCoop(t *testing.T) {
+	street, _, others := nodetest.Willow(t, true, "Bo")
+	desktop := others[0]
+	laptop := addComputer(t, street, desktop, "laptop")
+	b := webtest.OpenAsMember(t, desktop)
+	removed := false
+	b.Server.Attach(b.Node, api.Process{Down: func() {}, Remove: func() { removed = true }})
+	laptop.Does(wish.RevokeDevice{Device: desktop.See().Device.String()})
+	desktop.Await("its removal", func(d *desk.Desk) bool { return d.Broken != nil })
+
+	page := b.Get("/remove")
+	webtest.WantText(t, page, "Your recovery phrase will be deleted too", "I understand what will be lost")
+	webtest.WantNoText(t, page, "nothing is lost")
+	b.Post("/remove", "coop", "Willow Street", "sure", "1")
+	if !removed {
+		t.Error("it was not removed")
+	}
 }
 
 // restoreOnNewComputer closes a computer for good, and restores its backup as the page does.

@@ -83,7 +83,7 @@ func TestPhoneKeepsALinksAddressToItself(t *testing.T) {
 	phone = onPhone(t, bo)
 	webtest.CheckPageTexts(t, phone, "/sync", "No answer yet from the 1 computer")
 	phone.Post("/sync", "do", "from-home")
-	webtest.WantText(t, phone.Post("/sync", "do", "from-home", "on", "1"), "knows no computer")
+	webtest.WantText(t, phone.Post("/sync", "do", "from-home", "on", "1"), "has told this phone its address")
 	if dialsAna(bo) {
 		t.Error("turning the switch off has not forgotten the address")
 	}

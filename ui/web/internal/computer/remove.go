@@ -14,6 +14,7 @@ type removeCoopPage struct {
 	Devices  deviceList
 	Open     openItems
 	OnlyHere bool // whether no other computer has the co-op
+	IsOut    bool // whether this computer was in the co-op, and has lost its access
 }
 
 func showRemoveCoop(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
@@ -24,6 +25,8 @@ func showRemoveCoop(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 		}
 		d.OnlyHere = v.OnlyHere()
 		d.Open, err = listOpenItems(v)
+	} else {
+		d.IsOut = v.State != nil && v.Known && v.Joined
 	}
 	return kit.Page{Template: "remove", Title: "Remove from this computer", Data: d}, err
 }

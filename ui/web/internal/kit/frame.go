@@ -61,8 +61,8 @@ func (f Frame) Sync() syncStatus {
 	case peers.incoming > 0:
 		syncing.More = f.SayCount("1 change left", "{0} changes left", int(min(peers.incoming, math.MaxInt32)))
 		return syncing
-	case s.Kept > 0:
-		unsynced := f.SayCount("1 change", "{0} changes", s.Kept)
+	case s.Kept > 0 || s.Undelivered > 0:
+		unsynced := f.SayCount("1 change", "{0} changes", max(s.Kept, s.Undelivered))
 		return syncStatus{f.DeviceIcon(), f.Say("Not delivered yet"), unsynced, "/sync", false}
 	case peers.inSync == 0 || s.Delayed != nil:
 		return syncing
