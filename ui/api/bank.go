@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -38,7 +39,8 @@ type (
 		Who       Who    `json:"who"`
 		Amount    string `json:"amount"`
 		Unit      string `json:"unit"`
-		Reference string `json:"reference"` // by which the import recognizes the transfer
+		Reference string `json:"reference"`      // by which the import recognizes the transfer
+		Died      bool   `json:"died,omitempty"` // whether the money goes to their estate
 	}
 
 	// BankAccount is a bank account or a cash box.
@@ -192,7 +194,8 @@ func leaverCredits(v *View) (all []LeaverCredit) {
 		}
 		for _, unit := range desk.Units(v.State) {
 			if n := facts.PayableToLeaver(v.Desk, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 {
-				all = append(all, LeaverCredit{v.who(id), v.amount(n, unit), unit, reconcile.Reference(id)})
+				died := v.CauseOfStatus(m) == member.ChangeDied
+				all = append(all, LeaverCredit{v.who(id), v.amount(n, unit), unit, reconcile.Reference(id), died})
 			}
 		}
 	}

@@ -36,7 +36,7 @@ func TestDeathIsRecordedInACoopOfTwo(t *testing.T) {
 	}
 	k.wantBilled("the register", register, "[Ana: member, member Bo: resting, died]")
 	credits := askBank(k.ana, api.BankR, api.Nothing{}).Leavers
-	if len(credits) != 1 || credits[0].Amount != "70.00" {
+	if len(credits) != 1 || credits[0].Amount != "70.00" || !credits[0].Died {
 		t.Errorf("the transfers to make are %+v, want Bo's 70.00", credits)
 	}
 }

@@ -107,7 +107,7 @@ func bankPayoutCmd(t *cli.Terminal) *cobra.Command {
 func bankDueCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "due", Short: "List the payouts and suppliers that the co-op has to pay", Args: cli.Args(cobra.NoArgs),
-		Annotations: cli.ListOf("Payouts", "Suppliers"),
+		Annotations: cli.ListOf("Payouts", "Leavers", "Suppliers"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := cli.CallRoute(t, c.Context(), api.BankR, api.Nothing{})
 			if err != nil {
@@ -127,6 +127,15 @@ func printBankDue(t *cli.Terminal, out api.BankA, known api.BankNotesA) {
 	for _, p := range out.Payouts {
 		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,
 			known.IBANs[p.Who.ID.String()]})
+	}
+	for _, l := range out.Leavers {
+		iban := known.IBANs[l.Who.ID.String()]
+		if l.Died {
+			iban = ""
+			t.Note("%s has died. Ask their estate where to send the money", cli.Line(l.Who.Name))
+		}
+		rows = append(rows, []string{t.ID(l.Who.ID.String()), cli.Line(l.Who.Name), t.Amount(l.Amount, l.Unit),
+			l.Reference, iban})
 	}
 	for _, s := range out.Suppliers {
 		rows = append(rows, []string{t.ID(s.Who.ID.String()), cli.Line(s.Who.Name), t.Amount(s.Amount, s.Unit), "", ""})
