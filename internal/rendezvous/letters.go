@@ -29,7 +29,7 @@ const (
 	visitsAtOnce       = 6               // each costs about 40 kB
 	visitsPerHour      = 6
 	letterBurst        = 200_000 // in bytes
-	letterPerHour      = 200_000
+	letterPerHour      = 160_000
 )
 
 // A visit is a short stay in the note of another key, whose residents then dial. The key is never adopted or passed on.
