@@ -210,6 +210,8 @@ func TestRefundFollowsALateWeight(t *testing.T) {
 		d := l.bo.See()
 		return d.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Balance
 	}
+	*p.price -= 100
+	l.ana.Does(wish.AdjustOrder{Order: p.order, Reason: "Cheaper", Article: p.code, RefundEach: "1.00"})
 	weight := wish.PortionWeight{Code: p.code, Who: "Bo", Weight: p.typed(p.quantity + 250)}
 	reweigh := wish.ReweighOrder{Order: p.order, Weights: []wish.PortionWeight{weight}}
 	l.ana.Does(reweigh)
