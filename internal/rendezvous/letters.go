@@ -92,7 +92,9 @@ func (r *run) keepCorresponding(ctx context.Context) {
 		if writes {
 			allowance.spend(r.writeLetter(ctx, c, key))
 		}
-		allowance.spend(r.readLetter(ctx, c))
+		if !allowance.isSpent() {
+			allowance.spend(r.readLetter(ctx, c))
+		}
 	}
 }
 
