@@ -115,6 +115,13 @@ func gatherBehindNewRouters(b *testing.B, in *internet.Internet, all []*computer
 	for i, c := range all {
 		c.startOn(machines[i])
 	}
+	defer func() {
+		for i, c := range all {
+			if b.Failed() {
+				b.Logf("computer %d: %+v", i, c.ask(""))
+			}
+		}
+	}()
 	until(b, "they form one group", func() bool {
 		time.Sleep(time.Second)
 		return areOneGroup(all)
