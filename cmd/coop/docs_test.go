@@ -427,8 +427,8 @@ func TestEffectsTableMatchesProgram(t *testing.T) {
 			s.run("Ana", `coop vote "$(coop member propose Bo Chi)" yes`)
 		}
 		typed := fill.Replace(form)
-		if form == "expel:NAME" {
-			typed = "expel:Dee" // Dee is a guest; expelling a member takes three others
+		if form == "expel:NAME" || strings.HasPrefix(form, "end-membership:") {
+			typed = strings.Replace(form, "NAME", "Dee", 1) // Dee is a guest; removing a member takes three others
 		}
 		kind, _, _ := strings.Cut(form, ":")
 		if example, ok := added[kind]; ok {
