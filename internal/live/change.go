@@ -5,8 +5,8 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/document"
-	"coop/internal/guess"
 	"coop/crdt/reason"
+	"coop/internal/guess"
 )
 
 // A hunk inserts text at the position from of an original text, and deletes the original up to the position to.

@@ -204,7 +204,7 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 	webtest.Run(t, ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
 	y.chi.WantText("Assets €0.00 €611.10 Current account €0.00 €606.10 Members' debts €0.00 €5.00",
 		"Liabilities €0.00 €118.10 Members' credit €0.00 €118.10 Equity €0.00 €493.00",
-		"Income €29.90 Sales from orders €9.90 Dues €20.00",
+		"Income €29.90 Sales from orders €9.90 Membership fees €20.00",
 		"Spending €30.90 Goods and materials €9.00 Expense claims €12.00 Debts written off €5.00",
 		"Bank and cash entries €4.90 Surplus or deficit −€1.00", "balances €500.00 Dividends −€6.00",
 		"Owed by members, clients and suppliers €5.00 Ana €5.00",
