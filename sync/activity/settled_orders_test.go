@@ -75,6 +75,9 @@ func correctsPortion(_, _ *coop.Acts, act *record.Record, key any) bool {
 	case order.KindHandOut:
 		return slices.ContainsFunc(orderBody[order.PortionsBody](act).Portions,
 			func(p order.MemberPortion) bool { return p.Member == k.who })
+	case order.KindAdjust:
+		b := orderBody[order.AdjustBody](act)
+		return b.Weight != 0 && b.Changes[0].Member == k.who
 	case order.KindDeliver:
 		return slices.ContainsFunc(orderBody[order.DeliverBody](act).Weights,
 			func(w order.Weight) bool { return w.Member == k.who })
