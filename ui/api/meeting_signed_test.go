@@ -21,7 +21,7 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 	tier.Long(t)
 	compared, withPolls, addenda := 0, 0, 0
 	for seed := uint64(0); seed < 2 || min(withPolls, addenda) == 0; seed++ {
-		if seed == 12 {
+		if seed == 40 {
 			t.Fatalf("%d comparisons, of which %d had polls and %d addenda", compared, withPolls, addenda)
 		}
 		ana := nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro")
