@@ -338,6 +338,7 @@ func TestDayIsSignedWholeOrNotAtAll(t *testing.T) {
 	c := newHub(t)
 	c.fill(c.chi, c.farm, "1")
 	c.fill(c.chi, c.bees, "1")
+	c.fill(c.chi, c.dairy, "1")
 	c.sync(c.bo)
 	b := c.atHome(c.bo)
 	b.page = b.Get(c.day)
