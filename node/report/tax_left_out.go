@@ -79,7 +79,8 @@ func (b Books) explainUnrated(r Tax, sales []LeftOut) (all []LeftOut) {
 func (b Books) withoutEntered(r Tax, purchases []LeftOut) (all []LeftOut) {
 	rest, rounding := map[category.Code]int64{}, map[category.Code]int64{}
 	for _, item := range r.Items {
-		if code := cmp.Or(item.spending, item.held); item.Purchase && b.acts.Bank.Entries.Has(item.ID) {
+		if item.Purchase && b.acts.Bank.Entries.Has(item.ID) {
+			code := cmp.Or(item.spending, item.held)
 			rest[code] -= item.Gross()
 			rounding[code] += arith.Million/item.Rate + 1
 		}

@@ -63,7 +63,8 @@ func showOrderReview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 	}
 	d.HasTax = v.State.Invoices.Tax().From != 0
-	if stored, _ := v.State.Orders.Orders.Get(o.ID); d.HasTax && d.Summary != nil {
+	if d.HasTax && d.Summary != nil {
+		stored, _ := v.State.Orders.Orders.Get(o.ID)
 		d.TaxRates = desk.DeliveryRates(v.State, stored)
 	}
 	return kit.Page{Template: "order-review", Title: "Review {0}", TitleArg: o.Title, Data: d, Redirect: to,
