@@ -1,10 +1,8 @@
 package rendezvous
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"maps"
 	"slices"
 	"time"
@@ -22,6 +20,7 @@ const (
 	maxLonePause       = 2 * time.Minute  // between two reads of a letter while no peer with the switch on is connected
 	maxTellerPause     = time.Minute      // between two reads of a teller's letter
 	rewriteLetterAfter = 20 * time.Second // a failure
+	awaitAnswerFor     = 2 * time.Minute  // after writing a letter, even if the budget is spent
 	maxVisits          = 3
 	visitFor           = 150 * time.Second // for visitWrites, with a short and a long knock
 	visitWrites        = 2
@@ -77,14 +76,21 @@ type correspondent struct {
 	visits       int // since that letter was read
 }
 
+// awaitsAnswer reports whether the device was lately sent a letter, and the nodes of its own letter are known. Reading
+// that again costs little. A device that started a moment later depends on it, because the key that it was sent may
+// have been replaced since.
+func (c *correspondent) awaitsAnswer() bool {
+	return !c.readAt.IsZero() && since(c.wroteAt) < awaitAnswerFor
+}
+
 // keepCorresponding writes the key to the devices that may lack it, and reads the letters of those that are not
 // connected. In a large co-op the budget decides how far it gets.
 func (r *run) keepCorresponding(ctx context.Context) {
 	all := map[record.Key]*correspondent{}
 	allowance := newBudget(letterBurst, letterPerHour)
 	for ctx.Err() == nil {
-		c, key, writes := r.nextCorrespondent(all)
-		if c == nil || allowance.isSpent() {
+		c, key, writes := r.nextCorrespondent(all, allowance.isSpent())
+		if c == nil {
 			sleep(ctx, stepEvery, nil)
 			continue
 		}
@@ -92,14 +98,17 @@ func (r *run) keepCorresponding(ctx context.Context) {
 		if writes {
 			allowance.spend(r.writeLetter(ctx, c, key))
 		}
-		if !allowance.isSpent() {
+		if !writes || !allowance.isSpent() {
 			allowance.spend(r.readLetter(ctx, c))
 		}
 	}
 }
 
 // nextCorrespondent returns the device whose turn is most overdue, or nil, and whether it needs a letter with the key.
-func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *correspondent, key noteKey, writes bool) {
+// While the budget is spent, it returns only those whose answer is awaited.
+func (r *run) nextCorrespondent(
+	all map[record.Key]*correspondent, isSpent bool,
+) (next *correspondent, key noteKey, writes bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key = r.memory.Key
@@ -118,7 +127,7 @@ func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *corres
 		if connected[device] {
 			c.rereadPause = 0 // it is most likely to have news just after a session
 		}
-		if connected[device] || time.Now().Before(c.firstTurn) {
+		if connected[device] || time.Now().Before(c.firstTurn) || (isSpent && !c.awaitsAnswer()) {
 			continue
 		}
 		pause := c.rereadPause // also in company, which may be a device whose removal is unknown here
@@ -130,7 +139,7 @@ func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *corres
 		}
 		days := daysAround(r.cfg.Now())
 		isStale := c.wroteKey != key || c.wroteDay != days[len(days)-1] || since(c.wroteAt) >= renewEvery
-		needsLetter := isStale && !r.memory.Holders[device]
+		needsLetter := isStale && !r.memory.Holders[device] && !isSpent
 		overdue := since(c.readAt) - pause
 		if c.readAt.IsZero() {
 			overdue = time.Since(c.firstTurn)
@@ -146,37 +155,45 @@ func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *corres
 	return next, key, writes
 }
 
-// reviewCorrespondents brings all in line with the authorized devices. Active devices get their first turn first. Among
-// them the order is the same from both sides of a pair, so that two computers attend to each other at the same time.
-// The caller holds r.mu.
+// reviewCorrespondents brings all in line with the authorized devices. Active devices get their first turn first. The
+// caller holds r.mu.
 func (r *run) reviewCorrespondents(all map[record.Key]*correspondent) {
 	maps.DeleteFunc(all, func(device record.Key, _ *correspondent) bool {
 		_, authorized := r.coop.Devices[device]
 		return !authorized
 	})
-	var added []record.Key
-	for device := range r.coop.Devices {
+	if len(all) == len(r.coop.Devices) {
+		return
+	}
+	var active, inactive []record.Key
+	for key, device := range r.coop.Devices {
+		if device.Active {
+			active = append(active, key)
+		} else {
+			inactive = append(inactive, key)
+		}
+	}
+	own := r.cfg.Device.Public()
+	turn := time.Now().Add(letterDelay)
+	for _, device := range slices.Concat(inRounds(own, active), inRounds(own, inactive)) {
 		if all[device] == nil {
-			added = append(added, device)
+			all[device] = &correspondent{device: device, firstTurn: turn}
+			turn = turn.Add(letterGap)
 		}
 	}
-	rank := func(device record.Key) []byte {
-		pair := r.cfg.Device.Public()
-		for i := range pair {
-			pair[i] ^= device[i]
-		}
-		sum := sha256.Sum256(pair[:])
-		if r.coop.Devices[device].Active {
-			return append([]byte{0}, sum[:]...)
-		}
-		return append([]byte{1}, sum[:]...)
+}
+
+// inRounds orders the other devices as in a round-robin tournament: of n devices in the order of their keys, the i-th
+// and the j-th are paired in round (i+j) mod n. Computers that start together thus attend to each other at the same
+// time, and the first two rounds link them all.
+func inRounds(own record.Key, others []record.Key) []record.Key {
+	others = slices.SortedFunc(slices.Values(others), record.Key.Compare)
+	i, _ := slices.BinarySearchFunc(others, own, record.Key.Compare)
+	first := len(others) + 1 - i // the partner in round 0, counted with own
+	if first > i {
+		first--
 	}
-	slices.SortFunc(added, func(a, b record.Key) int { return bytes.Compare(rank(a), rank(b)) })
-	for i, device := range added {
-		all[device] = &correspondent{
-			device: device, firstTurn: time.Now().Add(letterDelay + time.Duration(i)*letterGap),
-		}
-	}
+	return slices.Concat(others[first:], others[:first])
 }
 
 // letterItems returns the items of the days around now for one direction, by their secrets.
