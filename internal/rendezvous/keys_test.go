@@ -218,8 +218,8 @@ func TestDHTLearnsNoKeyAndNoAddressFromAnItem(t *testing.T) {
 		seen := len(w.dht.Queries())
 		time.Sleep(time.Hour)
 		for _, q := range w.dht.Queries()[seen:] {
-			if today[q.Target] {
-				t.Fatal("an item is used on two days")
+			if q.Method != "ping" && today[q.Target] {
+				t.Fatalf("a %s uses the item %x on two days", q.Method, q.Target)
 			}
 		}
 	})

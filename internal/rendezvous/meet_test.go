@@ -123,6 +123,7 @@ func TestDeadSessionDoesNotSpoilTheRouterOfAPeerWhoStayed(t *testing.T) {
 func TestClocksMayDifferAroundMidnight(t *testing.T) {
 	for _, lead := range []time.Duration{25 * time.Minute, 3 * time.Hour, maxClockLead} {
 		inWorld(t, smallDHT, func(w *world) {
+			w.lossless = true // each poll of tomorrow's note that misses takes another three minutes
 			time.Sleep(12*time.Hour - lead*3/5)
 			pair := w.members(strict, strict)
 			pair[1].clockAhead = lead
