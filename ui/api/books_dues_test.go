@@ -11,6 +11,7 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/proposal"
+	"coop/crdt/reason"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -136,6 +137,22 @@ func TestDuesThatWillSurpriseAreNamedBeforeTheVote(t *testing.T) {
 	wantStrings(t, k.cautions("bylaw:period-first=202401"), "caution/past-periods")
 }
 
+func TestDuesForPeriodsThatAreOverAreNamedInAnyOrder(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	const dues, past = "levy:Dues,dues,5 euro", "bylaw:period-first=202401"
+	wantStrings(t, newBookkeeping(t).cautions(past, dues), "caution/past-periods")
+
+	k := newBookkeeping(t)
+	wantStrings(t, k.cautions(past), "")
+	wantStrings(t, k.cautions(dues+",from=2099-01"), "")
+	wantStrings(t, k.cautions(dues), "caution/past-dues")
+
+	k = newBookkeeping(t)
+	wantStrings(t, k.cautions(dues), "")
+	wantStrings(t, k.cautions(past), "caution/past-dues")
+}
+
 func TestLevyWithTheNameOfAClassLeavesItsDues(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -216,6 +233,22 @@ func TestAdmissionWarnsOfAPeriodThatIsOver(t *testing.T) {
 	older.People = older.People.Clone()
 	older.People.Rules, d.State = 4, &older
 	k.wantBilled("after it", facts.Cautions(d, admit)[0].Code, "caution/overdue-period")
+}
+
+func TestNewDuesWarnOfAPeriodThatIsOver(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.startDues()
+	levy := books.LevyBody{Name: "Roof", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}
+	dues := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{proposal.NewEffect(proposal.EffectLevy, levy)}}
+	warns := func(d *desk.Desk) bool {
+		return slices.ContainsFunc(facts.Cautions(d, dues), func(r *reason.Reason) bool { return r.Code == "caution/past-dues" })
+	}
+	d := k.ana.See()
+	k.wantBilled("during the period", warns(d), "false")
+	d.Now = d.Now.AddDate(0, 0, 35)
+	k.wantBilled("after it", warns(d), "true")
 }
 
 func TestArrearsAndBillsAreNotForgotten(t *testing.T) {

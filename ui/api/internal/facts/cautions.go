@@ -172,18 +172,6 @@ func moveCautions(d *desk.Desk, e proposal.Effect) []*reason.Reason {
 	return []*reason.Reason{reason.New("caution/class-move", e.Name, bank.DayOf(open.Until.Start()).String())}
 }
 
-// pastPeriodCautions warns that periods which begin in the past charge today's members for all of that time.
-func pastPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
-	for _, e := range effects {
-		first := books.MonthOf(e.Amount)
-		if e.Kind == proposal.EffectBylaw && e.Name == member.PeriodFirst && e.Amount > 0 &&
-			d.State.Books.Closed() == 0 && (first + 1).Start().Before(d.Now) && chargesDues(d) {
-			return []*reason.Reason{reason.New("caution/past-periods", first.Start().Format("2006-01"))}
-		}
-	}
-	return nil
-}
-
 func chargesDues(d *desk.Desk) bool {
 	return slices.ContainsFunc(d.State.People.Voters(), func(who record.ID) bool { return desk.PaysDues(d.State, who) })
 }

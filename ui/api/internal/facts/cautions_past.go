@@ -1,0 +1,63 @@
+package facts
+
+import (
+	"slices"
+
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// pastPeriodCautions warns that periods which are over would charge today's members for all of that time. Each charges
+// the dues that are in force when it closes, so another open vote can bring that about.
+func pastPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
+	var underVote []proposal.Effect
+	for _, p := range d.Open() {
+		underVote = append(underVote, p.Effects...)
+	}
+	first, backdates := backdatedStart(d, effects)
+	setsDues := slices.ContainsFunc(effects, setsDuesAtOnce)
+	switch {
+	case backdates && (setsDues || chargesDues(d)):
+		return []*reason.Reason{reason.New("caution/past-periods", first.Start().Format("2006-01"))}
+	case backdates && slices.ContainsFunc(underVote, setsDuesAtOnce):
+		return pastDuesCaution(first)
+	case !setsDues:
+		return nil
+	}
+	if open, ok := d.State.Books.Open(d.State.People); ok && open.Until.Start().Before(d.Now) {
+		return pastDuesCaution(open.First)
+	}
+	if first, backdates := backdatedStart(d, underVote); backdates {
+		return pastDuesCaution(first)
+	}
+	return nil
+}
+
+func pastDuesCaution(since books.Month) []*reason.Reason {
+	return []*reason.Reason{reason.New("caution/past-dues", since.Start().Format("2006-01"))}
+}
+
+// backdatedStart returns the month in which effects start the periods, if that month is over.
+func backdatedStart(d *desk.Desk, effects []proposal.Effect) (first books.Month, ok bool) {
+	for _, e := range effects {
+		first = books.MonthOf(e.Amount)
+		startsPeriods := e.Kind == proposal.EffectBylaw && e.Name == member.PeriodFirst && e.Amount > 0
+		if startsPeriods && d.State.Books.Closed() == 0 && (first + 1).Start().Before(d.Now) {
+			return first, true
+		}
+	}
+	return 0, false
+}
+
+// setsDuesAtOnce reports whether an effect sets dues that have no first month.
+func setsDuesAtOnce(e proposal.Effect) bool {
+	if e.Kind != proposal.EffectLevy {
+		return false
+	}
+	l := proposal.BodyOf[books.LevyBody](e)
+	return l.Kind == ledger.LevyDues && l.From == 0
+}
