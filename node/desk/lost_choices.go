@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/history"
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -93,7 +92,7 @@ func (d *Desk) overtakenVote(p proposal.Proposal) (newest proposal.Vote, why *re
 	s := d.State.Proposals
 	ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: d.Me.ID})
 	for i, v := range ballot.Votes {
-		if i == 0 || v.Time >= newest.Time || d.follows(v.ID, newest.ID) {
+		if i == 0 || v.Time >= newest.Time || d.inPast(newest.ID, v.ID) {
 			newest = v
 		}
 	}
@@ -108,18 +107,4 @@ func (d *Desk) overtakenVote(p proposal.Proposal) (newest proposal.Vote, why *re
 		why = reason.New("task/vote-replaced", p.ID)
 	}
 	return newest, why
-}
-
-// follows reports whether the author of one record had seen another.
-func (d *Desk) follows(later, earlier record.ID) bool {
-	h := d.Coop.History()
-	var refs [2]history.Ref
-	for i, id := range []record.ID{earlier, later} {
-		ref, held := h.Find(id)
-		if !held {
-			return false
-		}
-		refs[i] = ref
-	}
-	return h.InPast(refs[0], refs[1])
 }

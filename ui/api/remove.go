@@ -29,10 +29,12 @@ func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
 	return Nothing{}, nil
 }
 
-// checkRemoval returns what the user must confirm before the data directory is deleted. A node that is not admitted
-// has nothing to lose.
+// WasAdmitted reports whether this device is or was in the co-op. Otherwise it has nothing to lose.
+func (v *View) WasAdmitted() bool { return v.State != nil && v.Known && v.Joined }
+
+// checkRemoval returns what the user must confirm before the data directory is deleted.
 func (v *View) checkRemoval(q RemoveQ) error {
-	if v.State == nil || !v.Known || !v.Joined {
+	if !v.WasAdmitted() {
 		return nil
 	}
 	kept := len(v.Kept())

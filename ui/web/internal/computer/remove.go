@@ -26,7 +26,7 @@ func showRemoveCoop(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 		d.OnlyHere = v.OnlyHere()
 		d.Open, err = listOpenItems(v)
 	} else {
-		d.IsOut = v.State != nil && v.Known && v.Joined
+		d.IsOut = v.WasAdmitted()
 	}
 	return kit.Page{Template: "remove", Title: "Remove from this computer", Data: d}, err
 }
