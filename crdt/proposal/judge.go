@@ -85,7 +85,7 @@ func (s *State) markDeparted(people *member.State, p *Proposal, departed []recor
 func (s *State) countMembers(people *member.State, p Proposal, poll Poll) There {
 	members := s.electorate(people, p, poll)
 	t := There{Members: len(members)}
-	if poll.Conduct.Applies && s.Items.Has(p.ID) { // someone who joins after the conclusion does not raise the bar
+	if poll.Conduct.Applies && s.Items.Has(p.ID) { // someone who has joined since it opened does not raise the bar
 		t.Members = countAmong(members, p.Voters)
 	}
 	if poll.Simple() && p.Rule.Poll() {

@@ -175,7 +175,7 @@ func (n *Node) checkCloses(stored []*record.Record) {
 
 // checkMandates checks that every passed proposal other than a poll got yes votes from more than half of the members
 // at the time. It counts members by the register, omitting those whose status the deciding operation changed and the
-// target of an expulsion.
+// target of an expulsion. A meeting's item leaves out those who joined after it was put on the agenda.
 func (n *Node) checkMandates(s *coop.State) {
 	h := n.coop.History()
 	for _, p := range s.Minuted.Proposals.Proposals.All() {
@@ -185,20 +185,21 @@ func (n *Node) checkMandates(s *coop.State) {
 		if _, delegated := proposal.DelegationOf(p.Effects); delegated {
 			continue // package activity checks the majority, powers and limits of a board
 		}
-		if how := s.Minuted.Proposals.PollOf(p.ID).Procedure; how.InRoom || how.Bar.Set() {
+		poll := s.Minuted.Proposals.PollOf(p.ID)
+		if poll.Procedure.InRoom || poll.Procedure.Bar.Set() {
 			continue // and what a meeting may decide
 		}
 		decided, _ := h.Find(p.Decided)
-		item, _ := s.Minuted.Proposals.Items.Get(p.ID)
-		conclusion, concluded := h.Find(item.Close.Record)
+		began, _ := h.Find(poll.Began)
+		keepsVoters := poll.Conduct.Applies && s.Minuted.Proposals.Items.Has(p.ID)
 		members := map[record.ID]bool{}
 		for _, row := range s.Minuted.People.Register.All() {
 			act, _ := h.Find(row.Act)
 			if act != decided && !n.coop.Precedes(act, decided) {
 				break
 			}
-			if concluded && n.coop.Precedes(conclusion, act) && !members[row.Member] {
-				continue // they joined after the meeting had ended the vote
+			if keepsVoters && n.coop.Precedes(began, act) && !members[row.Member] {
+				continue // see "A vote in the app" in docs/protocol/results.md
 			}
 			delete(members, row.Member)
 			if row.Status == member.StatusMember && row.Act != p.Decided {
