@@ -29,6 +29,27 @@ func TestLiveUpdatesKeepTypedText(t *testing.T) {
 		chromedp.Focus(chromedp.CSS(`button[value="say"]`)), chromedp.KeyEvent(" "), chromedp.WaitVisible(`//*[contains(text(), "Is there rye?")]`))
 }
 
+// TestLiveUpdatesReachThePartThatTheAddressNames checks that a region is updated although a link has put the focus
+// on its heading, and that the focus stays there.
+func TestLiveUpdatesReachThePartThatTheAddressNames(t *testing.T) {
+	tier.Long(t)
+	ctx := webtest.Chromium(t)
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
+	const isFocused = `document.activeElement.matches('#decisions #discussions')`
+	b.Post("/discussions", "do", "start", "title", "Opening hours", "text", "Shall we open earlier?")
+	nodetest.AwaitSame(ana, others[0])
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/decisions#discussions"))
+	if _, err := chromedp.Run(ctx, chromedp.Poll[bool](isFocused)); err != nil {
+		t.Fatalf("the link does not focus the heading: %v", err)
+	}
+	b.Post("/discussions", "do", "start", "title", "A new fridge", "text", "The old one is loud.")
+	webtest.Run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "A new fridge")]`))
+	if kept, err := chromedp.Run(ctx, chromedp.Evaluate[bool](isFocused)); err != nil || !kept {
+		t.Errorf("the update took the focus away: %v", err)
+	}
+}
+
 // TestLiveUpdatesWaitForThePointer checks that a page does not change while the pointer moves.
 func TestLiveUpdatesWaitForThePointer(t *testing.T) {
 	tier.Long(t)

@@ -17,7 +17,9 @@ addEventListener('htmx:before:swap', event => {
     retry = setTimeout(() => document.getElementById('live').dispatchEvent(new Event('news')), settleTime)
     return
   }
-  const inUse = region => region && (region.contains(document.activeElement) ||
+  // An address such as /sync#from-home puts the focus on the part that the user came to watch. That is not use.
+  const focused = document.activeElement?.matches(':target[tabindex="-1"]') ? null : document.activeElement
+  const inUse = region => region && (region.contains(focused) ||
     region.querySelector('details[open]:not([hidden], [data-opens-itself], [data-opens-itself] *)') ||
     [...region.querySelectorAll('input, textarea')].some(field =>
       (field.value !== field.defaultValue || field.checked !== field.defaultChecked) && !field.closest('[hidden]')))
