@@ -19,9 +19,11 @@ raced:
 	$(STEP) $(MAKE) race RACY_REST=
 
 # The tests often wait, so work that only computes runs beside them at the lowest priority.
+# "lint" and "assets" install packages into one folder, so they must not run at once.
 background:
 	nice -n 19 $(STEP) $(MAKE) phone EXACT=false
 	nice -n 19 $(MAKE) lint
+	$(STEP) timeout 600 $(MAKE) assets ASSETS=-check
 	nice -n 19 $(STEP) $(GO) build $(RACE) $(RACY)
 	nice -n 19 $(STEP) $(MAKE) plain
 
@@ -44,7 +46,6 @@ small: ## run every other target once, on a small workload
 	$(STEP) timeout 900 $(MAKE) release SYSTEMS="linux/$$($(GO) env GOARCH) phone" FORMATS= EXACT=false OUT=bin/small
 	$(STEP) timeout 60 sh -ec 'tar -xf bin/small/coop-*$(VERSION)-linux-*.tar.gz -C $(TRIAL) --strip-components 1; \
 		tools/try-installed.sh $(TRIAL)/coop; rm -r $(TRIAL)'
-	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
 	$(STEP) timeout 600 $(MAKE) screenshots $(FEW_PAGES) SHOTS=bin/small/screenshots
 	$(STEP) timeout 600 $(MAKE) axe $(FEW_PAGES) READS=es
 	$(STEP) timeout 600 $(MAKE) quick QUICK=./crdt/blob
