@@ -23,7 +23,7 @@ raced:
 background:
 	nice -n 19 $(STEP) $(MAKE) phone EXACT=false
 	nice -n 19 $(MAKE) lint
-	$(STEP) timeout 600 $(MAKE) assets ASSETS=-check
+	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
 	nice -n 19 $(STEP) $(GO) build $(RACE) $(RACY)
 	nice -n 19 $(STEP) $(MAKE) plain
 
