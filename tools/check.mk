@@ -25,7 +25,6 @@ background:
 	nice -n 19 $(MAKE) lint
 	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
 	nice -n 19 $(STEP) $(GO) build $(RACE) $(RACY)
-	nice -n 19 $(STEP) $(MAKE) plain
 
 small: ## run every other target once, on a small workload
 	$(STEP) timeout 10 $(MAKE) help

@@ -3,7 +3,7 @@
 # repository's root. After "make phone EXACT=false" only the analysis takes time, because the flags are the same.
 set -euo pipefail
 
-variables=$($GO run ./cmd/phone -quick -env)
+variables=$($GO run ./cmd/phone -env)
 while read -r variable; do export "$variable"; done <<<"$variables"
 packages=$(find . -name '*_js.go' | sed 's|/[^/]*$||' | sort -u)
 status=0

@@ -22,7 +22,7 @@ func main() {
 		effort = site.Fastest
 	}
 	if *env {
-		fmt.Println(strings.Join(effort.Environment(), "\n"))
+		fmt.Println(strings.Join(site.Environment(), "\n"))
 		return
 	}
 	if err := build(*out, *version, effort); err != nil {
@@ -33,7 +33,7 @@ func main() {
 
 // build writes the app, given that the working directory is the root of the module.
 func build(out, version string, effort site.Effort) error {
-	program, err := effort.Compile(".", version)
+	program, err := site.Compile(".", version)
 	if err != nil {
 		return err
 	}

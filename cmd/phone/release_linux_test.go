@@ -22,7 +22,7 @@ func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
 	ana, host := newShopWithRules(t, 2), newAppHost(t)
-	old, current := releasedApp(t, "056cc02", site.Fastest), smallestApp.files(t)
+	old, current := releasedApp(t, "056cc02", site.Fastest), appFiles(t)
 	host.change(func() { host.files = old })
 	bo := newPhone(t, host)
 	bo.join(ana, "Bo")

@@ -32,51 +32,32 @@ const moduleRoot = "../.."
 
 var programPath = flag.String("program", "", "use this WebAssembly `file` instead of compiling the node")
 
-// An appBuild compiles and assembles the app once for all tests.
-type appBuild struct {
-	program  func() ([]byte, error)
-	assemble func() (site.Files, error)
-}
+// appProgram compiles the app once for all tests.
+var appProgram = sync.OnceValues(func() ([]byte, error) {
+	if *programPath != "" {
+		return os.ReadFile(*programPath)
+	}
+	// Listing the sources makes Go's test cache depend on the files that only the app is built from.
+	for _, dir := range []string{"cmd/phone", "crdt", "docs", "node", "sync", "ui"} {
+		_ = filepath.WalkDir(filepath.Join(moduleRoot, dir), func(string, fs.DirEntry, error) error { return nil })
+	}
+	return site.Compile(moduleRoot, "test")
+})
 
-// Tests use the program that compiles fastest. Benchmarks and the update from a release use the one that is released.
-var fastestApp, smallestApp = newAppBuild(site.Fastest), newAppBuild(site.Smallest)
+var assembledApp = sync.OnceValues(func() (site.Files, error) {
+	program, err := appProgram()
+	if err != nil {
+		return nil, err
+	}
+	return site.Assemble(moduleRoot, "test", program, site.Fastest)
+})
 
-func newAppBuild(effort site.Effort) (b appBuild) {
-	b.program = sync.OnceValues(func() ([]byte, error) {
-		if *programPath != "" {
-			return os.ReadFile(*programPath)
-		}
-		// Listing the sources makes Go's test cache depend on the files that only the app is built from.
-		for _, dir := range []string{"cmd/phone", "crdt", "docs", "node", "sync", "ui"} {
-			_ = filepath.WalkDir(filepath.Join(moduleRoot, dir), func(string, fs.DirEntry, error) error { return nil })
-		}
-		return effort.Compile(moduleRoot, "test")
-	})
-	b.assemble = sync.OnceValues(func() (site.Files, error) {
-		program, err := b.program()
-		if err != nil {
-			return nil, err
-		}
-		return site.Assemble(moduleRoot, "test", program, site.Fastest)
-	})
-	return b
-}
-
-// files returns the app's files. The caller may add and replace entries.
-func (b appBuild) files(t testing.TB) site.Files {
-	t.Helper()
-	files, err := b.assemble()
-	check(t, err)
-	return maps.Clone(files)
-}
-
-// appFiles returns the files of the build that suits a test or a benchmark.
+// appFiles returns the app's files. The caller may add and replace entries.
 func appFiles(t testing.TB) site.Files {
 	t.Helper()
-	if _, measures := t.(*testing.B); measures {
-		return smallestApp.files(t)
-	}
-	return fastestApp.files(t)
+	files, err := assembledApp()
+	check(t, err)
+	return maps.Clone(files)
 }
 
 // An appHost is a plain HTTPS file server on the internet.

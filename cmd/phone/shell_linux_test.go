@@ -321,7 +321,7 @@ func checkRepair(t *testing.T, bo *phone, _ *shop) {
 
 // checkUpdate publishes a new version, whose first two downloads fail. It also checks that the language outlasts a restart.
 func checkUpdate(t *testing.T, bo *phone, shop *shop) {
-	program, err := fastestApp.program()
+	program, err := appProgram()
 	check(t, err)
 	program = append(bytes.Clone(program), 0, 2, 1, 'x') // an empty custom section
 	next, err := site.Assemble(moduleRoot, "next", program, site.Fastest)

@@ -43,13 +43,13 @@ const lookTime = 5 * time.Second
 func BenchmarkTargetPhoneStart(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 	shop := newShopWithRules(b, baselineRules)
-	effort, build := site.Smallest, smallestApp
+	effort := site.Smallest
 	maxDownload := maxDownloadMB
 	if *quick {
 		maxDownload = target.None // such a build has no Brotli
-		effort, build = site.Fastest, fastestApp
+		effort = site.Fastest
 	}
-	program, err := build.program()
+	program, err := appProgram()
 	check(b, err)
 	files, err := site.Assemble(moduleRoot, "test", program, effort)
 	check(b, err)

@@ -60,7 +60,7 @@ func (s *State) lastDistributed() (last PeriodNumber) {
 
 // redatedPurchases returns what [Env.Redate] has added to an account's purchases in a period. It can be negative.
 func (s *State) redatedPurchases(k FiguresKey) (sum int64) {
-	if table.Missing(s.redated) { // a state with only [State.Tables]
+	if s.redated == nil { // a state with only [State.Tables]
 		return 0
 	}
 	first := redatedKey(k.Account, k.Period, record.ID{})

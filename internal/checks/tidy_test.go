@@ -243,7 +243,6 @@ var layers = map[string][]string{
 	"crdt/internal/elgamal": {"crdt/record"},
 
 	"tools/release/launcher": {},
-	"tools/vet":              {},
 
 	"crdt/network":              {"crdt/internal/consent", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"internal/outside":          {"crdt/", "internal/parse"},

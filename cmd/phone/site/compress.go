@@ -8,11 +8,11 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// Effort says how much time to spend on compiling and compressing the program.
+// Effort says how much time to spend on compressing the program.
 type Effort int
 
 const (
-	Fastest  Effort = iota // the build tag "lean", and gzip at its lowest level, which takes a second
+	Fastest  Effort = iota // gzip at its lowest level, which takes a second
 	Smallest               // gzip and Brotli at their highest levels, which takes minutes
 )
 

@@ -1,5 +1,3 @@
-//go:build lean
-
 package table
 
 import (
@@ -9,22 +7,35 @@ import (
 	"unsafe"
 )
 
-// Table is a map sorted by key. The zero Table is not usable: call [New]. One goroutine may write to a Table while
-// others use its clones. The methods are documented in plain.go.
+// Table is a map sorted by key. The zero Table is nil: call [New]. One goroutine may write to a Table while others
+// use its clones.
 //
-// The compiler generates every method of a generic type again in each package that can reach the type, but nothing
-// for an interface. With the tag "lean", which the Makefile sets, a table's methods are therefore compiled only where
-// it is declared. Other builds get the struct that earlier releases promised.
-//
-// No method here may mention Table, or the compiler would reach them again. Add a function such as [Clone].
+// It is an interface to keep builds short. The compiler generates every method of a generic struct again in each
+// package that can reach it, but nothing for an interface. No method may mention Table, or the compiler would reach
+// them again. Add a function such as [Clone] instead.
 type Table[K Ordered[K], V any] interface {
+	// Get returns the value for a key, and whether it is present.
 	Get(K) (V, bool)
+
+	// Has reports whether a key is in the table.
 	Has(K) bool
+
+	// Put sets the value for a key.
 	Put(K, V)
+
+	// Delete removes a key if it is present.
 	Delete(K)
+
+	// All iterates over the table in key order. The table may be written to meanwhile: like every iteration, it
+	// yields the rows as they were when it began.
 	All() iter.Seq2[K, V]
+
+	// From iterates in ascending order over the keys that are at least the given one.
 	From(K) iter.Seq2[K, V]
+
+	// Down iterates in descending order over the keys that are at most the given one.
 	Down(K) iter.Seq2[K, V]
+
 	untypedMethods
 }
 
@@ -49,8 +60,6 @@ func (t typed[K, V]) Down(k K) iter.Seq2[K, V] { return rows[K, V](t.head, &k, d
 
 // headOffset is that of an interface's second word, which holds a [typed] directly because that is one pointer.
 const headOffset = unsafe.Sizeof(uintptr(0))
-
-func tableAt[K Ordered[K], V any](h *head) Table[K, V] { return typed[K, V]{untyped{h}} }
 
 // Of returns t as an entry in a list of tables.
 func Of[K Ordered[K], V any](t *Table[K, V]) Any { return slot[K, V]{inner(t)} }
