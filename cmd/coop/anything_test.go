@@ -75,7 +75,7 @@ func TestAnythingIsShown(t *testing.T) {
 		runBothFormats(t, home, read)
 	}
 	other := filepath.Join(shortDir(t), "other")
-	coop.Execute(other, "found", "--name", "Garden", "--as", "Bo")
+	coop.Execute(other, "create", "--name", "Garden", "--as", "Bo")
 	runBothFormats(t, other, []string{"past", "import", filepath.Join(files, "ledger")})
 	runBothFormats(t, other, []string{"past", "show", state.People.Name})
 	files = t.TempDir()

@@ -26,7 +26,7 @@ func TestBankGuideWorks(t *testing.T) {
 			s.run(who, "coop sync --wait")
 		}
 	}
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit euro`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --device laptop --unit euro`)
 	up("Ana")
 	s.runBlock("Ana", block{lines: []string{"$ coop invite"}})
 	s.runBlock("Bo", block{lines: []string{"$ coop join - --as Bo --device desk --wait 1m", "$ coop up"}})

@@ -28,7 +28,7 @@ func TestPeriodsGuideWorks(t *testing.T) {
 		}
 		return out
 	}
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --unit euro --quiet`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --unit euro --quiet`)
 	s.runBlock("Ana", block{lines: []string{"$ coop up"}})
 	s.runBlock("Ana", block{lines: []string{"$ coop invite"}})
 	s.runBlock("Bo", block{lines: []string{"$ coop join - --as Bo --wait 60s", "$ coop up"}})

@@ -33,7 +33,7 @@ func newOfflineCoop(t *testing.T) *offlineCoop {
 	if err := os.Mkdir(v.drive, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	v.run("ana", "found", "--name", "Two Valleys", "--as", "Ana", "--unit", "hour")
+	v.run("ana", "create", "--name", "Two Valleys", "--as", "Ana", "--unit", "hour")
 	if _, errs, status := v.try("bo", "join", v.run("ana", "invite"), "--as", "Bo", "--wait", "0s"); status != 8 {
 		t.Fatalf("Bo gets ready: %d %s", status, errs)
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -53,12 +52,12 @@ func TestEveryCommandIsInTheHelpOfOneArea(t *testing.T) {
 	}
 }
 
-// otherMeanings lists the commands in which the name of one of [olderFlags] means something else.
+// otherMeanings lists the commands in which the name of one of [flagSynonyms] means something else.
 var otherMeanings = map[string]string{
 	"to":    "bank enter,bill send,entry add", // a recipient
 	"since": "history",                        // an edit
 	"paper": "meeting conclude,meeting count", // paper ballots
-	"all": "bank confirm,client job list,client list,help,hours confirm,hours from-shifts," +
+	"all": "bank confirm,client job list,client list,hours confirm,hours from-shifts," +
 		"invite list,listing list,news,order owed list,service,up", // things, not people
 }
 
@@ -68,11 +67,9 @@ func TestOneSpellingIsShownForEachMeaning(t *testing.T) {
 		if usual := cli.UsualVerbs[c.Name()]; usual != "" {
 			t.Errorf("%s should be called %s", path, usual)
 		}
-		help := strings.Join([]string{c.Use, c.Long, c.Example, c.LocalFlags().FlagUsages()}, "\n")
-		for _, row := range olderFlags {
-			if c.LocalFlags().Lookup(row.older) != nil && regexp.MustCompile(`--`+row.older+`[^\w-]`).MatchString(help) &&
-				!slices.Contains(strings.Split(otherMeanings[row.older], ","), path) {
-				t.Errorf("the help of %s has --%s for --%s", path, row.older, row.shown)
+		for synonym, usual := range flagSynonyms {
+			if c.LocalFlags().Lookup(synonym) != nil && !slices.Contains(strings.Split(otherMeanings[synonym], ","), path) {
+				t.Errorf("%s has --%s for --%s", path, synonym, usual[0])
 			}
 		}
 	}
@@ -88,16 +85,28 @@ func TestNoTwoCommandsShareAName(t *testing.T) {
 	}
 }
 
-func TestOlderFlagsSetTheShownOnes(t *testing.T) {
-	root := translatedRoot("en")
-	for _, row := range olderFlags {
-		for path := range strings.SplitSeq(row.commands, ",") {
-			c := cli.MustFind(root, path)
-			shown := c.Flags().Lookup(row.shown)
-			want := cmp.Or(shown.NoOptDefVal, "7") // a switch leaves the 7 as an argument
-			if err := c.ParseFlags([]string{"--" + row.older, "7"}); err != nil || !shown.Changed || shown.Value.String() != want {
-				t.Errorf("%s --%s: --%s is %q, want %q (%v)", path, row.older, row.shown, shown.Value, want, err)
-			}
+func TestSynonymsAreRefusedWithTheNameToUse(t *testing.T) {
+	hints := map[string]string{
+		"found --name Mill --as Ana":    "coop create",
+		"member admit Bo":               "coop member approve",
+		"ledger reverse abc --amount 1": "coop ledger refund",
+		"comment delete abc":            "coop comment withdraw",
+		"invite take-back abc":          "coop invite remove",
+		"bank enter 5 --date today":     "--day",
+		"shift join abc --date 2":       "--number",
+		"order open --closes tomorrow":  "--until",
+		"vote abc yes --reason Cheap":   "--note",
+		"listing list --newest":         "--sort",
+	}
+	for _, c := range commandsBelow(translatedRoot("en")) {
+		for _, synonym := range c.SuggestFor {
+			hints[strings.Join(argsOf(c.Parent(), synonym), " ")] = c.CommandPath()
+		}
+	}
+	for typed, meant := range hints {
+		_, errs, status := Execute("", append([]string{"--home", t.TempDir()}, strings.Fields(typed)...)...)
+		if status != cli.ExitUsage || !strings.HasSuffix(errs, "did you mean: "+meant+"\n") {
+			t.Errorf("coop %s: got status %d and %q, want a usage error that names %s", typed, status, errs, meant)
 		}
 	}
 }

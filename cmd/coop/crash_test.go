@@ -154,7 +154,7 @@ func (h testDir) waitUntil(what string, done func() bool) {
 // createCoop creates Ana's co-op with some listings, and leaves no node running.
 func (h testDir) createCoop(home string, listings int) {
 	h.t.Helper()
-	h.mustRun(home, "found", "--name", "Willow Street", "--as", "Ana")
+	h.mustRun(home, "create", "--name", "Willow Street", "--as", "Ana")
 	csv := "kind,title\n"
 	for i := range listings {
 		csv += fmt.Sprintf("offer,Bread %d\n", i)
@@ -189,7 +189,7 @@ func TestTypedAddressIsRemembered(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := testDir{t, shortDir(t), program(t)}
-	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
+	h.mustRun("a", "create", "--name", "Willow Street", "--as", "Ana")
 	h.startNode("a")
 	h.mustRun("b", "join", h.mustRun("a", "invite", "--quiet"), "--as", "Bo", "--wait", "60s")
 	h.startNode("b")

@@ -108,7 +108,7 @@ func newDamageFixture(t *testing.T) (testDir, *damageFixture) {
 		h.startNode(home)
 		return out
 	}
-	all.words["a"] = h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana", "--device", "a-pc")
+	all.words["a"] = h.mustRun("a", "create", "--name", "Willow Street", "--as", "Ana", "--device", "a-pc")
 	h.startNode("a")
 	for _, p := range [][2]string{{"e", "Eve"}, {"b", "Bo"}, {"c", "Chi"}} {
 		all.words[p[0]] = join(p[0], h.mustRun("a", "invite", "--quiet"), p[1], p[0]+"-pc")
@@ -274,7 +274,7 @@ func (h damageCase) secretsLost(sees string) {
 	copied := h.copySecrets()
 	h.sh("rm", h.file("secrets"))
 	h.wantDamageReported(sees)
-	if _, errs, status := h.tryCommand(h.home, "found", "--name", "X", "--as", "Ana"); status != 1 || !strings.Contains(errs, sees) {
+	if _, errs, status := h.tryCommand(h.home, "create", "--name", "X", "--as", "Ana"); status != 1 || !strings.Contains(errs, sees) {
 		h.t.Errorf("something is begun beside the records: exit status %d: %s", status, errs)
 	}
 	h.sh("mv", copied, h.file("secrets"))

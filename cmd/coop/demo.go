@@ -107,7 +107,7 @@ func (d *demo) remark(english string) { fmt.Fprintf(d.out, "   %s\n", d.t.Label(
 func (d *demo) command(home string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(d.ctx, d.program, append([]string{"--home", filepath.Join(d.dir, home)}, args...)...)
 	// Runtime files go into d.dir too, and the demo reads current JSON.
-	c.Env = append(os.Environ(), "COOP_LOG=", "COOP_API=", "XDG_RUNTIME_DIR="+d.dir)
+	c.Env = append(os.Environ(), "COOP_LOG=", "XDG_RUNTIME_DIR="+d.dir)
 	return c
 }
 

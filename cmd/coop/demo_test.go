@@ -172,7 +172,7 @@ func TestCtrlCEndsLongRunningCommands(t *testing.T) {
 		}
 		return strings.TrimSpace(string(out))
 	}
-	run("found", "--name", "Willow Street", "--as", "Ana", "--quiet")
+	run("create", "--name", "Willow Street", "--as", "Ana", "--quiet")
 	code := run("invite")
 	interruptAfter(t, coop("--home", filepath.Join(dir, "bo"), "join", code, "--as", "Bo", "--no-mdns", "--listen", "127.0.0.1:0"), "can be reached")
 	node := coop("up", "--no-mdns", "--listen", "127.0.0.1:0")
@@ -190,7 +190,7 @@ func TestSecondSignalEndsStuckNode(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	home := filepath.Join(shortDir(t), "ana")
-	if out, err := exec.Command(program(t), "--home", home, "found", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
+	if out, err := exec.Command(program(t), "--home", home, "create", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	node := exec.Command(program(t), "--home", home, "up", "--no-mdns", "--listen", "127.0.0.1:0")

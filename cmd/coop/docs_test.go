@@ -177,7 +177,7 @@ func TestBackupGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit hour > words`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --device laptop --unit hour > words`)
 	all := blocks(section(t, readTextFile(t, "docs/reference/operations.md"), "Backups"))
 	if len(all) != 2 {
 		t.Fatalf("found %d blocks, want 2", len(all))
@@ -392,7 +392,7 @@ func TestEffectsTableMatchesProgram(t *testing.T) {
 	if !slices.Contains(strings.Split(help, "\n\n"), documented) {
 		t.Errorf("docs/reference/cli.md lists\n%s\nthe program\n%s", documented, help)
 	}
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --unit hour --quiet`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --unit hour --quiet`)
 	s.runBlock("Ana", block{lines: []string{"$ coop up"}})
 	code := strings.TrimSpace(s.run("Ana", "coop invite --uses 3"))
 	for _, name := range []string{"Bo", "Chi", "Dee"} {
@@ -456,7 +456,7 @@ func TestStatusHasDocumentedFields(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --quiet`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --quiet`)
 	_, rest, ok := strings.Cut(readTextFile(t, "docs/reference/cli.md"), "`coop status --full --json` has at least ")
 	list, _, _ := strings.Cut(rest, ";")
 	fields := regexp.MustCompile("`(\\w+)`").FindAllStringSubmatch(list, -1)

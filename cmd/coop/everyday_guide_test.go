@@ -60,7 +60,7 @@ func newEveryday(t *testing.T) *everyday {
 		c.Env = append(c.Env, "DISPLAY=", "WAYLAND_DISPLAY=")
 		return openAddress(t, "", printedAddress(t, c)).newFormUser(func(label string) { e.used[label] = true })
 	}
-	e.run("Ana", `coop found --name "Willow Street" --as Ana --unit euro`, "coop parts set --main orders",
+	e.run("Ana", `coop create --name "Willow Street" --as Ana --unit euro`, "coop parts set --main orders",
 		`coop vote "$(coop bank add Current --iban "DE89 3704 0044 0532 0130 00")" yes`)
 	e.ana = open("Ana")
 	e.run("Ana", "coop invite > code")
@@ -123,7 +123,7 @@ func (e *everyday) order() {
 	e.bo.waitForText("Your receipt")
 	e.wantBalance("€38.00")
 
-	e.organize(`coop order open --supplier "Mill Farm" --title "Week 21" --closes "2099-05-11 18:00" > late`)
+	e.organize(`coop order open --supplier "Mill Farm" --title "Week 21" --until "2099-05-11 18:00" > late`)
 	e.bo.waitForText("Coming up")
 	e.organize("coop order close $(cat late)", "coop order enter $(cat late) Bo flour=6",
 		"coop order deliver $(cat late) flour=6", "coop order settle $(cat late) --yes")
@@ -142,7 +142,7 @@ func (e *everyday) shop() {
 }
 
 func (e *everyday) signUp() {
-	e.organize(`coop shift open --title "Unload the van" --start "2099-01-05 16:00" --end 18:00`)
+	e.organize(`coop shift open --title "Unload the van" --from "2099-01-05 16:00" --until 18:00`)
 	e.open("Order", "Shifts", "Sign up")
 	e.bo.wantText("You have a place")
 	e.open("Withdraw my sign-up")

@@ -36,7 +36,7 @@ func BenchmarkTargetExportAndDoctor(b *testing.B) {
 		if err := os.WriteFile(filepath.Join(dir, "list.csv"), list, 0o600); err != nil {
 			b.Fatal(err)
 		}
-		run("found", "--name", "Willow Street", "--as", "Ana")
+		run("create", "--name", "Willow Street", "--as", "Ana")
 		run("listing", "import", "list.csv", "--yes", "--quiet")
 		target.AtMost(b, run("doctor"), "s/doctor", 20)
 		b.ReportMetric(run("export", "all", "out"), "s/export")

@@ -23,7 +23,7 @@ func TestExpensesGuideWorks(t *testing.T) {
 		s.runBlock(who, block{lines: []string{"$ coop up"}})
 		s.run(who, `until [ -n "$(find "$COOP_HOME" -type s)" ]; do sleep 0.1; done`)
 	}
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit euro`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --device laptop --unit euro`)
 	up("Ana")
 	s.run("Ana", "coop invite > code")
 	s.run("Bo", withLoopbackFlags(`coop join "$(cat code)" --as Bo --device desk --wait 2m`))

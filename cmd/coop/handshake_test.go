@@ -189,7 +189,7 @@ func TestOutsidersLearnNothingFromTraffic(t *testing.T) {
 	)
 	l := newLAN(t, 2, "v4", "v6")
 	read := l.sniff()
-	l.mustRun(0, "found", "--name", coopName, "--as", ana, "--device", "anvil-laptop")
+	l.mustRun(0, "create", "--name", coopName, "--as", ana, "--device", "anvil-laptop")
 	l.startNode(0)
 	code := l.mustRun(0, "invite", "--uses", "1")
 	l.mustRun(1, "join", code, "--as", bo, "--wait", "60s")

@@ -14,8 +14,7 @@ import (
 
 // helpCmd replaces cobra's, which knows no areas and reports success for an unknown command.
 func helpCmd(t *cli.Terminal, root *cobra.Command) *cobra.Command {
-	var all bool
-	help := &cobra.Command{
+	return &cobra.Command{
 		Use: "help [AREA|COMMAND]", Short: "Show help for an area or a command",
 		RunE: func(_ *cobra.Command, a []string) error {
 			path := strings.Join(a, " ")
@@ -29,12 +28,10 @@ func helpCmd(t *cli.Terminal, root *cobra.Command) *cobra.Command {
 			if len(rest) > 0 {
 				return cli.WithSuggestion(cli.UsageError("there is no command %q", path), c, rest[0])
 			}
-			printHelp(t, c, all)
+			printHelp(t, c)
 			return nil
 		},
 	}
-	help.Flags().BoolVar(&all, "all", false, "include every command, alias and older spelling")
-	return help
 }
 
 // everydayCommands are the commands on the first help page, which must fit on one screen.
@@ -73,29 +70,19 @@ func printHelpRow(t *cli.Terminal, command, summary string) {
 
 // helpPhrases are the English parts of cobra's usage template.
 var helpPhrases = []string{
-	cli.Msg("Usage:"), cli.Msg("Aliases:"), cli.Msg("Examples:"), cli.Msg("Available Commands:"),
-	cli.Msg("Additional Commands:"),
+	cli.Msg("Usage:"), cli.Msg("Examples:"), cli.Msg("Available Commands:"), cli.Msg("Additional Commands:"),
 	cli.Msg("Global Flags:"), cli.Msg("Flags:"), cli.Msg("Additional help topics:"),
 	cli.Msg(`Use "{{.CommandPath}} [command] --help" for more information about a command.`),
 }
 
-// printHelp prints the help of a command, with its other spellings only if all is set. The tree is translated here, so
-// that other commands do not pay for it.
-func printHelp(t *cli.Terminal, c *cobra.Command, all bool) {
-	switch {
-	case all:
-		c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
-	case c.HasParent():
-		c.Aliases = nil
-	default:
+// printHelp prints the help of a command. The tree is translated here, so that other commands do not pay for it.
+func printHelp(t *cli.Terminal, c *cobra.Command) {
+	if !c.HasParent() {
 		printFirstPage(t, c)
 		return
 	}
+	c.Aliases = nil // the help shows one name for each command
 	c.InitDefaultHelpFlag()
-	c.InitDefaultVersionFlag()
-	if f := c.Root().Flags().Lookup("version"); f != nil { // other commands may have a flag of that name
-		f.Usage = cli.Msg("Show the version")
-	}
 	translateTree(c.Root(), t.LanguageTag())
 	var pairs []string
 	for _, english := range helpPhrases {

@@ -95,7 +95,7 @@ func startBenchHost(b testing.TB, s hosting.Settings) (pid int, home string) {
 	orPanic(0, os.WriteFile(pem, []byte(certificate+key), 0o600))
 	b.Setenv("SSL_CERT_FILE", pem)
 	b.Setenv("GOGC", "")
-	orPanic(exec.Command("coop", "--home", home, "found", "--name", "Big", "--as", "Ana").Output())
+	orPanic(exec.Command("coop", "--home", home, "create", "--name", "Big", "--as", "Ana").Output())
 	s.Name, s.Port, s.Certificate = fmt.Sprint("localhost:", freePort()), freePort(), pem
 	orPanic(0, s.Save(home))
 	up := exec.CommandContext(b.Context(), "coop", "--home", home, "up", "--archive")

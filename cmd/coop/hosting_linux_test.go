@@ -169,7 +169,7 @@ func TestAlwaysOnNodeServesUntilRemoved(t *testing.T) {
 	in.SetName(hostName, server.IP)
 	disk := filepath.Dir(server.home)
 	server.Shell("mount -t tmpfs -o size=160m,mode=755 disk %s", disk)
-	ana.run("found", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
+	ana.run("create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
 	ana.up()
 	bo.run("join", ana.run("invite"), "--as", "Bo", "--wait", "90s")
 	voteFor(ana.run("proposal", "open", "--title", "Bo", "--effect", "members:Bo", "--effect", "office:Ana,buyer"), ana)
@@ -281,7 +281,7 @@ func TestHostRunsAsService(t *testing.T) {
 		}
 		return string(out)
 	}
-	ana.run("found", "--name", "Mill Street", "--as", "Ana")
+	ana.run("create", "--name", "Mill Street", "--as", "Ana")
 	ana.start(ana.Command(dir+"/coop", "--home", ana.home, "up", "--no-browser", "--announce", "11.0.0.99:1"))
 	ana.awaitOutput("? network: this computer announces 11.0.0.99", "doctor")
 	setUp := []string{hostName, "--user", "nobody", "--router", "--app", "--acme", internet.ACME}

@@ -34,7 +34,7 @@ func TestAlwaysOnNodeOutlastsAMonthWithoutAuthorityAndMail(t *testing.T) {
 	server.env = ana.env
 	in.SetName(hostName, server.IP)
 	after(0)
-	ana.run("found", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
+	ana.run("create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
 	ana.up()
 	host := []string{"host", hostName, "--no-service", "--acme", internet.ACME}
 	server.start(server.coop(ana.run("invite"), host...))

@@ -110,7 +110,7 @@ func TestFakeAnnouncementsBlockNoNewcomer(t *testing.T) {
 	}
 	const flood = 3000
 	l := newLAN(t, 3, "v4")
-	l.mustRun(0, "found", "--name", "Willow Street", "--as", "Ana")
+	l.mustRun(0, "create", "--name", "Willow Street", "--as", "Ana")
 	l.startNode(0)
 	l.ip("-n", l.host(1), "addr", "add", "10.99.0.1/32", "dev", "lo")
 	l.ip("-n", l.host(0), "route", "add", "10.99.0.0/24", "via", "10.77.0.2")

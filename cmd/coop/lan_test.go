@@ -218,7 +218,7 @@ func (l *testLAN) wantFastestWithin(what string, tries int, most time.Duration, 
 // sync. No node is left running.
 func (l *testLAN) startCoop(hosts int) {
 	l.t.Helper()
-	l.mustRun(0, "found", "--name", "Willow Street", "--as", "P0")
+	l.mustRun(0, "create", "--name", "Willow Street", "--as", "P0")
 	code := l.mustRun(0, "invite", "--uses", fmt.Sprint(hosts))
 	defer l.startNode(0)()
 	var joining sync.WaitGroup
@@ -250,7 +250,7 @@ func TestComputersFindEachOtherOnLAN(t *testing.T) {
 		t.Skip("short")
 	}
 	l := newLAN(t, 2, "v4", "v6")
-	l.mustRun(0, "found", "--name", "Willow Street", "--as", "Ana")
+	l.mustRun(0, "create", "--name", "Willow Street", "--as", "Ana")
 	code := l.mustRun(0, "invite")
 	l.startNode(0)
 	l.mustRun(1, "join", code, "--as", "Bo", "--wait", "60s")

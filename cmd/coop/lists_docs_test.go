@@ -97,7 +97,7 @@ func TestTasksTableMatchesProgram(t *testing.T) {
 func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws api.BylawsA) {
 	t.Helper()
 	home := shortDir(t)
-	found := append([]string{"found", "--name", "Willow Street", "--as", "Ana"}, flags...)
+	found := append([]string{"create", "--name", "Willow Street", "--as", "Ana"}, flags...)
 	if _, errs, status := coop.Execute(home, found...); status != 0 {
 		t.Fatal(errs)
 	}

@@ -49,7 +49,6 @@ func execute(ctx context.Context, t *cli.Terminal, args []string) int {
 	root.SetArgs(args)
 	t.NoPrompt = len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
 	err := root.ExecuteContext(ctx)
-	t.Warn(t.TakeRestartAdvice())
 	if err == nil && t.WriteErr != nil {
 		err = cli.Failure(words.Failed, "", "the output could not be written: %v", t.WriteErr)
 	}

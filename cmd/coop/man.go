@@ -53,7 +53,6 @@ func manCmd(t *cli.Terminal) *cobra.Command {
 // environment describes the variables that the program reads.
 var environment = [][2]string{
 	{"COOP_HOME", cli.Msg("The data folder to use when neither --home nor --coop is given.")},
-	{"COOP_API", cli.Msg("Set to 1 for the JSON and piped output of Coop 0.1. The default is 2.")},
 	{"COOP_LOG", cli.Msg("Set to info or debug for more detail on standard error.")},
 	{"COOP_PASSPHRASE_FILE", cli.Msg("A file that holds the passphrase of your keys.")},
 	{"LANGUAGE, LC_ALL, LC_MESSAGES, LANG", cli.Msg("The language: English, German or Spanish. It applies only if " +

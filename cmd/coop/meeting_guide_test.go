@@ -17,7 +17,7 @@ func TestMeetingGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit euro`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --device laptop --unit euro`)
 	s.runBlock("Ana", block{lines: []string{"$ coop up"}})
 	s.runBlock("Ana", block{lines: []string{"$ coop invite"}})
 	s.runBlock("Bo", block{lines: []string{"$ coop join - --as Bo --device desk --wait 1m", "$ coop up"}})

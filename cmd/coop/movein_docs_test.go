@@ -40,7 +40,7 @@ func TestMovingInGuideWorks(t *testing.T) {
 		return out
 	}
 	run := func(commands ...string) string { return s.run("Ana", "{\n"+strings.Join(commands, "\n")+"\n} 2>&1") }
-	run(`coop found --name "Willow Street" --as Ana --unit hour --unit euro > words`)
+	run(`coop create --name "Willow Street" --as Ana --unit hour --unit euro > words`)
 	out := expect(run(commands...), `2\t1\tAna\t2.50\tnew\tAna\n`, `3\t2\tBo\t-1.50\tunmatched`,
 		`not carried over: Email`, `Apple juice`, `Loomio 2024: 1`, `coop vote \w+ yes`)
 	id := regexp.MustCompile(`coop vote (\w+) yes`).FindStringSubmatch(out)[1]

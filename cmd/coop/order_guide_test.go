@@ -15,7 +15,7 @@ func TestFoodCoopGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s, guide := newDocRunner(t), readTextFile(t, "docs/reference/orders.md")
-	script := []string{`coop found --name "Willow Street" --as Ana --unit euro > words`}
+	script := []string{`coop create --name "Willow Street" --as Ana --unit euro > words`}
 	for _, b := range blocks(guide) {
 		if b.lines[0] == "csv" {
 			if err := os.WriteFile(filepath.Join(s.dir, "mill.csv"), []byte(strings.Join(b.lines[1:], "\n")),

@@ -13,7 +13,7 @@ func TestPhoneGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
-	s.run("Ana", `coop found --name "Willow Street" --as Ana`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana`)
 	var commands []string
 	want := ""
 	for _, l := range blocks(section(t, readTextFile(t, "docs/admin/phone-hosting.md"), "Offer the app to your members"))[0].lines[1:] {

@@ -38,7 +38,7 @@ func TestExpiredPollAsksForNoVote(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --unit hour --quiet`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --unit hour --quiet`)
 	s.runBlock("Ana", block{lines: []string{"$ coop up"}})
 	code := strings.TrimSpace(s.run("Ana", "coop invite"))
 	s.run("Bo", withLoopbackFlags("coop join "+code+" --as Bo --wait 30s"))

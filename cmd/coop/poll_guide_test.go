@@ -30,7 +30,7 @@ func TestDecidingGuideWorks(t *testing.T) {
 	await := func(who, command, pattern string) {
 		s.run(who, "until coop "+command+" 2>&1 | grep -Eq '"+pattern+"'; do sleep 0.1; done")
 	}
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit euro`)
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --device laptop --unit euro`)
 	s.runBlock("Ana", block{lines: []string{"$ coop up"}})
 	for _, who := range []string{"Bo", "Chiara"} {
 		s.runBlock("Ana", block{lines: []string{"$ coop invite"}})

@@ -150,7 +150,7 @@ func TestEchoIsOffBeforePrompt(t *testing.T) {
 func TestPhraseIsDeletedOnlyAfterConfirmation(t *testing.T) {
 	tier.Long(t)
 	home := filepath.Join(shortDir(t), "ana")
-	words, err := exec.Command(program(t), "--home", home, "found", "--name", "Willow Street", "--as", "Ana").Output()
+	words, err := exec.Command(program(t), "--home", home, "create", "--name", "Willow Street", "--as", "Ana").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -184,7 +184,7 @@ func TestMistypedPassphraseIsAskedAgain(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := testDir{t, shortDir(t), program(t)}
-	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
+	h.mustRun("a", "create", "--name", "Willow Street", "--as", "Ana")
 	protect := exec.Command(program(t), "--home", h.home("a"), "keys", "protect", "passphrase")
 	protect.Stdin = strings.NewReader("plum ladder frost\n")
 	if err := protect.Run(); err != nil {

@@ -61,7 +61,7 @@ func TestNewcomerJoinsThroughRelay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			l := newInternet(t, ports)
-			l.mustRun(0, "found", "--name", "Willow Street", "--as", "Ana")
+			l.mustRun(0, "create", "--name", "Willow Street", "--as", "Ana")
 			stopAna := l.startNode(0, "--relay")
 			l.mustRun(1, "join", l.mustRun(0, "invite"), "--as", "Bo", "--wait", "60s")
 			l.mustRun(0, "vote", l.mustRun(0, "proposal", "open", "--title", "Bo", "--effect", "members:Bo", "--effect", "office:Bo,sponsor"), "yes")

@@ -61,7 +61,6 @@ Join a co-op:    coop join - --as Bo`,
 		}
 	}
 	network.AddCommands(t, root)
-	addOlderFlags(t, root)
 	t.AddLimitFlags(root)
 	people.AddBehalfFlags(t, root)
 	t.AddEncodingFlags(root)
@@ -70,9 +69,9 @@ Join a co-op:    coop join - --as Bo`,
 	for _, c := range root.Commands() {
 		cli.RejectUnknownSubcommands(c, (*cobra.Command).Help)
 	}
+	cli.RejectSynonyms(root)
 	cli.ReadNumbersAlike(root)
-	root.SetHelpFunc(func(c *cobra.Command, _ []string) { printHelp(t, c, false) })
-	selectAPI(t, root)
+	root.SetHelpFunc(func(c *cobra.Command, _ []string) { printHelp(t, c) })
 	return root
 }
 

@@ -313,7 +313,7 @@ func startTwoMembers(ts *testscript.TestScript, neg bool, args []string) {
 		}
 		return strings.TrimSpace(ts.ReadFile("stdout"))
 	}
-	do("found", "--name", "Willow Street", "--as", "Ana", "--device", "laptop", "--unit", "hour", "--unit", "euro")
+	do("create", "--name", "Willow Street", "--as", "Ana", "--device", "laptop", "--unit", "hour", "--unit", "euro")
 	up(ts, false, []string{"ana"})
 	do("--home", "bo", "join", do("invite"), "--as", "Bo", "--device", "desk", "--wait", maxSyncWait.String(), "--no-mdns", "--listen", "127.0.0.1:0")
 	up(ts, false, []string{"bo"})

@@ -12,7 +12,7 @@ import (
 func TestInvitationOpensTheCoopThatItJoined(t *testing.T) {
 	tier.Long(t)
 	founder, newcomer := commandsIn(t, shortDir(t)), commandsIn(t, shortDir(t))
-	if out, err := founder("found", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
+	if out, err := founder("create", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	code, err := founder("invite", "--quiet").Output()

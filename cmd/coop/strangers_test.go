@@ -57,7 +57,7 @@ func TestConnectionFloodBlocksNoMember(t *testing.T) {
 	run("ip", "link", "set", "lo", "up")
 	run("ip", "addr", "add", "10.0.0.1/32", "dev", "lo") // libp2p exempts the standard loopback address
 	ana, bo := filepath.Join(dir, "ana"), filepath.Join(dir, "bo")
-	run(program, "--home", ana, "found", "--name", "Mill", "--as", "Ana", "--device", "a", "--unit", "hour:2", "--quiet")
+	run(program, "--home", ana, "create", "--name", "Mill", "--as", "Ana", "--device", "a", "--unit", "hour:2", "--quiet")
 	if line, err := begin(program, "--home", ana, "up", "--listen", "/ip4/10.0.0.1/tcp/22020", "--no-mdns").ReadString('\n'); err != nil || !strings.HasPrefix(line, "ready") {
 		t.Fatalf("the node is not ready: %q %v", line, err)
 	}

@@ -19,7 +19,7 @@ func TestTreasurersGuideWorks(t *testing.T) {
 		}
 	}
 	s := newDocRunner(t)
-	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit euro`,
+	s.run("Ana", `coop create --name "Willow Street" --as Ana --device laptop --unit euro`,
 		"coop vote $(coop period start $(date -u +%Y-%m) --months 12) yes", "coop pay treasury 8",
 		"coop period close --early", "coop pay treasury 1.50")
 	out := ""

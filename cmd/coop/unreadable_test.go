@@ -16,8 +16,8 @@ import (
 func TestUnreadableExportIsRefused(t *testing.T) {
 	tier.Long(t)
 	h := testDir{t, shortDir(t), program(t)}
-	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
-	h.mustRun("b", "found", "--name", "Elm Street", "--as", "Bo")
+	h.mustRun("a", "create", "--name", "Willow Street", "--as", "Ana")
+	h.mustRun("b", "create", "--name", "Elm Street", "--as", "Bo")
 	good, bad := filepath.Join(h.dir, "good"), filepath.Join(h.dir, "bad")
 	h.mustRun("a", "pay", "treasury", "1")
 	h.mustRun("a", "export", "ledger", good)

@@ -326,7 +326,7 @@ func TestOldExportsVerify(t *testing.T) {
 		wantBalances(t, got.Accounts.Balances, want.Ledger)
 		wantPayments(t, got.Payments, want.Ledger, "")
 	}
-	h.mustRun("new", "found", "--name", "Elm Street", "--as", "Eli")
+	h.mustRun("new", "create", "--name", "Elm Street", "--as", "Eli")
 	h.mustRun("new", "past", "import", h.home("ledger.evidence"))
 	wantHistory(h, "new")
 

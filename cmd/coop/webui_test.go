@@ -172,7 +172,7 @@ func TestPeopleFoundAndJoinInBrowser(t *testing.T) {
 func TestRelaySettingSurvivesRestart(t *testing.T) {
 	tier.Long(t)
 	h := testDir{t, shortDir(t), program(t)}
-	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
+	h.mustRun("a", "create", "--name", "Willow Street", "--as", "Ana")
 	sits := func() *webSession {
 		h.startNode("a")
 		address, err := url.Parse(h.mustRun("a", "open", "--no-browser"))
@@ -288,7 +288,7 @@ func TestTwoPeopleShareOneComputer(t *testing.T) {
 func TestBrowserExplainsNewerDataFolder(t *testing.T) {
 	tier.Long(t)
 	home := filepath.Join(shortDir(t), "ana")
-	if out, err := exec.Command(program(t), "--home", home, "found", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
+	if out, err := exec.Command(program(t), "--home", home, "create", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	path := filepath.Join(home, "secrets")
@@ -311,7 +311,7 @@ func TestInvitationLinkOpensJoinPage(t *testing.T) {
 	tier.Long(t)
 	dir := shortDir(t)
 	coop := commandsIn(t, dir)
-	if out, err := coop("found", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
+	if out, err := coop("create", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	code, err := coop("invite", "--quiet").Output()
@@ -343,7 +343,7 @@ func TestBrowserSwitchesBetweenAccounts(t *testing.T) {
 	tier.Long(t)
 	dir := shortDir(t)
 	coop := commandsIn(t, dir)
-	if out, err := coop("found", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
+	if out, err := coop("create", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	address := printedAddress(t, coop("--no-mdns"))
@@ -376,7 +376,7 @@ func TestAddressOpensInBrowserOnce(t *testing.T) {
 		c.Env = append(os.Environ(), "DISPLAY=:9", "PATH="+dir+":"+os.Getenv("PATH"))
 		return c
 	}
-	if out, err := coop("found", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
+	if out, err := coop("create", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	up := []string{"up", "--listen", "127.0.0.1:0", "--no-mdns"}

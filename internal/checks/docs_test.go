@@ -75,8 +75,8 @@ func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
 	pages := manual(t)
 	for pattern, alsoIn := range map[string][]string{
 		`(?i)\brules,? (in |older than )?(version )?\d|version \d of the rules|(with|under|on) (older|earlier) rules`: nil,
-		// These pages describe the first release's API, and the tests against earlier releases.
-		`(?i)\b(releases?|Coop) \[?\d\.\d`: {"docs/reference/api-v1.md", "docs/reference/cli.md", "docs/internals/testing.md"},
+		// This page describes the tests against earlier releases.
+		`(?i)\b(releases?|Coop) \[?\d\.\d`: {"docs/internals/testing.md"},
 	} {
 		version := regexp.MustCompile(pattern)
 		if !version.MatchString(pages[upgrading]) {

@@ -142,7 +142,6 @@ var layers = map[string][]string{
 	"ui/internal/markdown":            {"crdt/lazy"},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/sheet", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
-	"ui/apiv1":                        {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
 	"cmd/compat":                      {},
 	"cmd/coop/internal/layout":        {},
 	"cmd/coop/locale":                 {},
@@ -157,7 +156,7 @@ var layers = map[string][]string{
 		"cmd/internal/letterbox", "cmd/internal/sample",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"node/reminder",
-		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
+		"cmd/internal/desktop", "ui/api", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
 	"cmd/internal/sample": {
@@ -179,7 +178,7 @@ var layers = map[string][]string{
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
-	"cmd/coop": {"cmd/coop/", "cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node/wish", "crdt/"},
+	"cmd/coop": {"cmd/coop/", "cmd/internal/desktop", "ui/api", "ui/web", "ui/words", "node/wish", "crdt/"},
 
 	// The kit and the shared package import no area, and only computer imports other areas.
 	"cmd/coop/internal/cli": {
@@ -600,7 +599,7 @@ var publicPackages = strings.Fields(`
 	node/picture node/places node/pricelist node/push node/reconcile node/reminder node/report node/sheet node/start
 	node/statement node/store node/store/notrace node/store/notrace/attribute node/vigil node/wish node/zone
 	sync/activity sync/bundle sync/flood sync/model sync/p2p sync/p2p/noasn sync/pipe sync/replica sync/simnet
-	sync/wire ui/api ui/apiv1 ui/storefront ui/web ui/words
+	sync/wire ui/api ui/storefront ui/web ui/words
 `)
 
 func TestNewPackagesAreInternal(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 	"unicode"
 
@@ -28,8 +27,6 @@ type Client struct {
 	watch    bool   // whether the node is another process, which could be suspended
 	lockFile string // path of the lock file that names the node's process
 	language string // value of [LanguageHeader], or "" to send none
-
-	nodeProgram atomic.Pointer[string] // see [Client.NodeProgram]
 }
 
 const (
@@ -274,9 +271,8 @@ func lostResponseError(r *http.Request, err error) error {
 	return lost
 }
 
-// open sends a request, with an idempotency key if it is a POST. It returns the
-// response if the status is 200, and the caller must then close its body.
-func (c *Client) open(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
+// send sends a request, with an idempotency key if it is a POST. The caller must close the response's body.
+func (c *Client) send(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
 	if _, inMemory := body.(*bytes.Reader); inMemory && !c.watch { // a request within the process is never sent again
 		body = releaseAtEOF(body)
 	}
@@ -305,16 +301,19 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 		}
 		return nil, errNoNode
 	}
-	program := resp.Header.Get(programHeader)
-	c.nodeProgram.Store(&program)
+	return resp, nil
+}
+
+// open is like [Client.send], but turns any status other than 200 into an error.
+func (c *Client) open(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
+	resp, err := c.send(ctx, method, path, body)
+	if err != nil {
+		return nil, err
+	}
 	if resp.StatusCode == http.StatusOK {
 		return resp, nil
 	}
 	defer resp.Body.Close()
-	// A current node reports even an unknown route as JSON. One that has only /v1 does not.
-	if resp.StatusCode == http.StatusNotFound && resp.Header.Get("Content-Type") != "application/json" {
-		return nil, errOlderVersion
-	}
 	var e struct{ Error Error }
 	if json.NewDecoder(resp.Body).Decode(&e) != nil || e.Error.Status == "" {
 		return nil, reason.New("answer/status", resp.Status)
@@ -322,17 +321,9 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 	return nil, &e.Error
 }
 
-// errOlderVersion means that the node serves only version 1 of the API.
-var errOlderVersion = AsError(reason.New("node/older-version"))
-
-// Stop asks the node to stop, and returns without waiting for it. Unlike other
-// calls it also works with a node that serves only version 1 of the API, which
-// must be stopped before its data can be upgraded.
+// Stop asks the node to stop, and returns without waiting for it.
 func (c *Client) Stop(ctx context.Context) error {
 	_, err := Ask(ctx, c, DownR, Nothing{})
-	if errors.Is(err, errOlderVersion) {
-		return c.call(ctx, http.MethodPost, "/v1/down", nil, new(Nothing))
-	}
 	return err
 }
 

@@ -1,12 +1,17 @@
 package api
 
-import "net/http"
+import (
+	"context"
+	"net/http"
 
-// programHeader is the response header in which a node names its program and version. Releases up to 0.4 send none.
+	"coop/crdt/reason"
+)
+
+// programHeader is the response header in which a node names its program and version.
 const programHeader = "Coop-Program"
 
-// WithProgram returns a handler that names the node's program and version in every response. After an update, a
-// client can thus tell that the old node is still running. See [Client.NodeProgram].
+// WithProgram returns a handler that names the node's program and version in every response. See
+// [Client.CheckProgram].
 func WithProgram(program string, h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set(programHeader, program)
@@ -14,11 +19,21 @@ func WithProgram(program string, h http.Handler) http.Handler {
 	})
 }
 
-// NodeProgram returns the program that the node named in its latest response, or "" if it named none. The second
-// result is false until a node in another process has answered.
-func (c *Client) NodeProgram() (program string, answered bool) {
-	if named := c.nodeProgram.Load(); named != nil && c.watch {
-		return *named, true
+// CheckProgram returns an error unless the node runs the given program. An update replaces the program's file but
+// not a running node, which could misunderstand a request of the new version.
+func (c *Client) CheckProgram(ctx context.Context, program string) error {
+	if !c.watch {
+		return nil // the node is in this process
 	}
-	return "", false
+	ctx, end := c.watchProcess(ctx)
+	defer end()
+	resp, err := c.send(ctx, http.MethodHead, Base+AliveR.Path, nil)
+	if err != nil {
+		return err
+	}
+	resp.Body.Close()
+	if resp.Header.Get(programHeader) != program {
+		return AsError(reason.New("node/other-version"))
+	}
+	return nil
 }

@@ -89,9 +89,6 @@ type (
 		// whether this computer has lately used sync files that may have to be carried, by hand or in a folder
 		FilesTravel bool  `json:"files_travel,omitempty"`
 		Trip        *Trip `json:"trip,omitempty"` // where a drive must go next
-
-		// set by "coop status", and never by the node, if the node runs another version of the program
-		Restart *Said `json:"restart,omitempty"`
 	}
 
 	// FinalAccount is the account of a user who is no longer in the co-op, as far as this computer knows it.

@@ -17,7 +17,6 @@ import (
 	"coop/node/keys"
 	"coop/sync/p2p"
 	"coop/ui/api"
-	"coop/ui/apiv1"
 	"coop/ui/web"
 	"coop/ui/words"
 )
@@ -113,7 +112,7 @@ func (h *Host) start(
 	if err != nil {
 		return nil, err
 	}
-	i.cleanup = append(i.cleanup, serveHTTP(listener, h.identify(apiv1.Handler(i.handler))))
+	i.cleanup = append(i.cleanup, serveHTTP(listener, h.identify(i.handler)))
 	go i.keepComparingApp()
 	return i, nil
 }

@@ -121,7 +121,7 @@ func (d drive) visit(route ...*computer) {
 // found creates a co-op without a network. Everyone is a member, and the founder is the only teller.
 func found(founder *computer, others ...*computer) drive {
 	d := drive(founder.t.TempDir())
-	founder.do("found", "--name", "Ridge and Valley", "--as", founder.name, "--unit", "euro")
+	founder.do("create", "--name", "Ridge and Valley", "--as", founder.name, "--unit", "euro")
 	admit := []string{"member", "propose", "--quiet"}
 	for _, c := range others {
 		_, _ = c.try("join", founder.do("invite", "--quiet"), "--as", c.name, "--wait", "0s") // not approved yet

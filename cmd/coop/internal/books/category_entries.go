@@ -39,7 +39,7 @@ func entryCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID",
 			Short: "Accept a correction that takes money from your balance"},
 			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&w.ID) }, "correction accepted"),
-		cli.SignCmd(t, &cobra.Command{Use: "dispute ID", Aliases: []string{"object"},
+		cli.SignCmd(t, &cobra.Command{Use: "dispute ID", SuggestFor: []string{"object"},
 			Short: "Dispute a correction that takes money from your balance"},
 			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { w.Object = true; in.Required(&w.ID) },
 			"objection signed"),

@@ -168,7 +168,7 @@ func expenseApproveCmd(t *cli.Terminal) *cobra.Command {
 
 func expenseRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "decline ID", Aliases: []string{"reject", "refuse"},
+		Use: "decline ID", SuggestFor: []string{"reject", "refuse"},
 		Short: "Decline a claim; you can still approve it later",
 	}, func(w *wish.RefuseExpense, in *cli.Inputs) {
 		in.Required(&w.Expense)

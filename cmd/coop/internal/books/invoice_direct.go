@@ -16,7 +16,7 @@ func invoiceCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		newInvoiceCmd(t, false, &cobra.Command{
-			Use: "add SUPPLIER TOTAL", Aliases: []string{"enter"},
+			Use: "add SUPPLIER TOTAL", SuggestFor: []string{"enter"},
 			Short:   "Enter a supplier's invoice",
 			Long:    "If its total is exactly that of orders without an invoice, it becomes theirs.",
 			Example: `coop invoice add "Hall Trust" 400 --new --category rent --attach rent.pdf`,

@@ -280,7 +280,7 @@ func reverseCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "refund ID", Short: "Refund a payment, in full or in part", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completePayments),
-		Aliases:           []string{"reverse"},
+		SuggestFor:        []string{"reverse"},
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Payment = a[0]
 			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {

@@ -15,17 +15,13 @@ func (t *Terminal) WithClient(ctx context.Context, f func(context.Context, *api.
 		return err
 	}
 	defer done()
-	if ctx, err = t.behalfContext(ctx, client); err != nil {
-		return err
+	if t.OnBehalfOf != "" {
+		ctx = api.OnBehalfOf(ctx, t.OnBehalfOf)
 	}
 	if t.IdempotencyKey != "" {
 		ctx = api.WithOnce(ctx, t.IdempotencyKey)
 	}
-	err = t.retryUnlocked(ctx, client, func() error { return f(ctx, client) })
-	if err != nil && api.AsError(err).Code == "node/older-version" {
-		return WithHint(err, "stop it with `coop down`, then run `coop upgrade`")
-	}
-	return t.compareVersions(client, err)
+	return t.retryUnlocked(ctx, client, func() error { return f(ctx, client) })
 }
 
 // CallRoute calls a route of the node.
@@ -90,15 +86,4 @@ func PrintAllPages[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A]
 		return err
 	}
 	return t.PrintResult(out, func() { print(out) })
-}
-
-// behalfContext returns the context for the flag --on-behalf-of. It asks the node about helpers first, because one
-// that runs an older program would ignore the flag and use the user's own account.
-func (t *Terminal) behalfContext(ctx context.Context, c *api.Client) (context.Context, error) {
-	if t.OnBehalfOf == "" {
-		return ctx, nil
-	}
-	ctx = api.OnBehalfOf(ctx, t.OnBehalfOf)
-	_, err := api.Ask(ctx, c, api.HelpersR, api.WhoQ{})
-	return ctx, err
 }

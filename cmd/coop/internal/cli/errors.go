@@ -118,20 +118,17 @@ func withReleasedCode(e *api.Error) *api.Error {
 // Fail prints an error and returns the exit status.
 func (t *Terminal) Fail(err error) int {
 	e := withReleasedCode(t.Localize(err))
-	switch {
-	case t.JSON && t.Format != nil:
-		t.Format.PrintError(e, exitStatuses[e.Status])
-	case t.JSON:
+	if t.JSON {
 		_ = t.Encode(t.Err, map[string]*api.Error{"error": e}) // there is nowhere left to report a failure
-	default:
-		lines := strings.Split(strings.TrimSpace(e.Text), "\n")
-		for i, l := range lines {
-			lines[i] = Line(l)
-		}
-		fmt.Fprintln(t.Err, t.ColourMark("✗ "+strings.Join(lines, "\n")))
-		if e.Hint != "" {
-			fmt.Fprintln(t.Err, "  "+Line(e.Hint))
-		}
+		return exitStatuses[e.Status]
+	}
+	lines := strings.Split(strings.TrimSpace(e.Text), "\n")
+	for i, l := range lines {
+		lines[i] = Line(l)
+	}
+	fmt.Fprintln(t.Err, t.ColourMark("✗ "+strings.Join(lines, "\n")))
+	if e.Hint != "" {
+		fmt.Fprintln(t.Err, "  "+Line(e.Hint))
 	}
 	return exitStatuses[e.Status]
 }

@@ -120,7 +120,8 @@ func ErrNotRunning() error {
 	return Failure(words.Unavailable, "start it with `coop up`", "Coop is not running for this data folder")
 }
 
-// Connect returns a client for the node of the data folder. See [host.Host.Connect].
+// Connect returns a client for the node of the data folder, unless another version of the program runs it. See
+// [host.Host.Connect].
 func (t *Terminal) Connect(ctx context.Context) (client *api.Client, done func(), err error) {
 	dir, err := t.HomeDir()
 	if err != nil {
@@ -128,6 +129,12 @@ func (t *Terminal) Connect(ctx context.Context) (client *api.Client, done func()
 	}
 	if client, done, err = t.Host().Connect(ctx, dir, t.Unlocker); err != nil {
 		return nil, nil, err
+	}
+	if t.Program.Version != "" { // a test binary has none
+		if err := client.CheckProgram(ctx, t.Program.agent()); err != nil {
+			done()
+			return nil, nil, err
+		}
 	}
 	return t.InLanguage(client), done, nil
 }

@@ -4,7 +4,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/internal/desktop"
-	"coop/ui/api"
 )
 
 // A Program holds what only package main knows.
@@ -25,16 +24,6 @@ type Area struct {
 	AddCommands func(t *Terminal, root *cobra.Command)
 	// Words has a table for each subject. A value has the same word everywhere, so only one table may have it.
 	Words []WordTable
-}
-
-// A Format replaces the output that programs read, to provide an older version of the API.
-type Format interface {
-	// PrintResult prints a command's response as JSON.
-	PrintResult(response any) error
-	// PrintError prints an error as JSON, with the exit status that the command ends with.
-	PrintError(e *api.Error, status int)
-	// JoinRow formats a table row for a pipe.
-	JoinRow(cells []string) string
 }
 
 // WordTables returns the common table and those of all areas.

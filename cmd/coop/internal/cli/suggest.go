@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// UsualVerbs maps verbs that people know from other programs, or from earlier releases, to those that commands have.
+// UsualVerbs maps verbs that people know from other programs to those that commands have.
 var UsualVerbs = map[string]string{
 	"new": "add", "post": "add", "ls": "list", "view": "show", "get": "show", "update": "edit", "change": "edit",
 	"delete": "remove", "rm": "remove", "revoke": "remove", "take-back": "remove",
@@ -36,7 +36,7 @@ func suggestByMeaning(c *cobra.Command, name string) string {
 			return sub.CommandPath()
 		}
 		for _, below := range sub.Commands() {
-			if below.Name() == name || below.HasAlias(name) {
+			if below.Name() == name || below.HasAlias(name) || slices.Contains(below.SuggestFor, name) {
 				deeper = append(deeper, below.CommandPath())
 			}
 		}

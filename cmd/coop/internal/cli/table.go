@@ -25,7 +25,7 @@ func (t *Terminal) PrintTable(head []string, rows [][]string) {
 	}
 	if !t.TTY {
 		for _, r := range rows {
-			fmt.Fprintln(t.Out, t.PipedRow(r))
+			fmt.Fprintln(t.Out, JoinTabSeparated(r))
 		}
 		return
 	}
@@ -94,12 +94,4 @@ func (t *Terminal) PrintPendingSummary(w PendingRows) {
 	if t.TTY && w.rows > 0 {
 		t.Note("  not confirmed yet: %d (%s)", w.rows, w.first)
 	}
-}
-
-// PipedRow formats a table row for a pipe.
-func (t *Terminal) PipedRow(cells []string) string {
-	if t.Format != nil {
-		return t.Format.JoinRow(cells)
-	}
-	return JoinTabSeparated(cells)
 }

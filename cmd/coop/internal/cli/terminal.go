@@ -48,7 +48,7 @@ type Terminal struct {
 	Home           string   // the data folder given by --home or --coop, or ""
 	JSON           bool     // --json
 	Quiet          bool     // --quiet
-	OnBehalfOf     string   // see [Terminal.behalfContext]
+	OnBehalfOf     string   // the person given by --on-behalf-of, or ""
 	IdempotencyKey string   // the idempotency key given by --once, or ""
 	limit          rowLimit // --limit of a list
 	encoding       string   // the text encoding given by --encoding, or ""
@@ -57,14 +57,12 @@ type Terminal struct {
 	StagingMiB     int64    // --staging, or 0 for the node's default
 	PhotosMiB      int64    // --photos, or 0 for the node's default
 	OpenedInvite   string   // the invitation that was opened as a link, or ""
-	Format         Format   // nil unless COOP_API is 1
 
 	KnownPassphrase string // the data folder's passphrase, once it is known
 	NoPrompt        bool   // whether asking for it is ruled out: a page will ask, or a shell is completing
 
 	AbortPrompt atomic.Pointer[func()] // restores the terminal and exits; nil unless a prompt is waiting
 	WriteErr    error                  // the first error in writing to standard output
-	restartDue  atomic.Bool            // whether the node runs another version; see [Terminal.TakeRestartAdvice]
 }
 
 // NewTerminal returns a terminal on the given streams, and detects which of them a person reads.
@@ -130,9 +128,6 @@ func (t *Terminal) Note(format string, args ...any) {
 
 // PrintResult prints a command's result: v with --json, and otherwise whatever show prints.
 func (t *Terminal) PrintResult(v any, show func()) error {
-	if t.JSON && t.Format != nil {
-		return t.Format.PrintResult(v)
-	}
 	if t.JSON {
 		return t.Encode(t.Out, Limited(t, v))
 	}

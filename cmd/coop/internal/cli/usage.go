@@ -63,12 +63,41 @@ func RejectUnknownSubcommands(c *cobra.Command, alone func(*cobra.Command) error
 	c.Args = cobra.ArbitraryArgs
 	c.RunE = func(c *cobra.Command, a []string) error {
 		if len(a) > 0 {
-			return WithSuggestion(UsageError("unknown command %q for %q", a[0], c.CommandPath()), c, a[0])
+			return errUnknownCommand(c, a[0])
 		}
 		if asJSON, _ := c.Flags().GetBool("json"); asJSON && c.HasParent() {
 			return seeHelp(UsageError("%q needs a subcommand", c.CommandPath()), c)
 		}
 		return alone(c)
+	}
+}
+
+func errUnknownCommand(c *cobra.Command, name string) error {
+	return WithSuggestion(UsageError("unknown command %q for %q", name, c.CommandPath()), c, name)
+}
+
+// CheckSubcommand returns a usage error if the first of c's arguments was meant as a subcommand. That is so if c is a
+// group, or if a subcommand is suggested for that word.
+func CheckSubcommand(c *cobra.Command, a []string) error {
+	if len(a) == 0 {
+		return nil
+	}
+	isSuggested := func(sub *cobra.Command) bool { return slices.Contains(sub.SuggestFor, a[0]) }
+	_, isGroup := c.Annotations[IsGroup]
+	if (isGroup && c.HasParent()) || slices.ContainsFunc(c.Commands(), isSuggested) {
+		return errUnknownCommand(c, a[0])
+	}
+	return nil
+}
+
+// RejectSynonyms applies [CheckSubcommand] to c and the commands below it. One that has both arguments and subcommands
+// would otherwise take the word for an argument, as in "coop comment delete ID".
+func RejectSynonyms(c *cobra.Command) {
+	if c.Args != nil && c.HasSubCommands() {
+		c.Args = cobra.MatchAll(CheckSubcommand, c.Args)
+	}
+	for _, sub := range c.Commands() {
+		RejectSynonyms(sub)
 	}
 }
 

@@ -115,16 +115,11 @@ func stopAutomerge(t *cli.Terminal, ctx context.Context) error {
 }
 
 func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
-	var d api.DocumentA
-	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		if id != "ledger" {
-			d, err = api.Ask(ctx, c, bridge.ExportR, api.IDQ{ID: id})
-		}
-		if id == "ledger" || (err != nil && api.AsError(err).Code == "request/route") { // an older node has no bridge
-			d, err = api.Ask(ctx, c, api.DocumentR, api.IDQ{ID: id})
-		}
-		return err
-	})
+	route := bridge.ExportR
+	if id == "ledger" {
+		route = api.DocumentR
+	}
+	d, err := cli.CallRoute(t, ctx, route, api.IDQ{ID: id})
 	if err != nil {
 		return err
 	}

@@ -71,7 +71,7 @@ func deviceRevokeCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "remove NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
 		ValidArgsFunction: t.CompleteWith(completeDevices),
-		Aliases:           []string{"revoke"},
+		SuggestFor:        []string{"revoke"},
 		Args:              cli.Args(cobra.ExactArgs(1)),
 		Long: `Removes one of your devices. Anything it signs afterwards has no effect. This cannot be
 undone.

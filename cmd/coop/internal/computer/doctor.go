@@ -28,9 +28,6 @@ a day. The first check can take a while.`,
 			if err != nil {
 				return err
 			}
-			if advice := t.TakeRestartAdvice(); advice != nil {
-				out.Checks = append(out.Checks, api.Check{Name: "version", State: api.CheckIll, Says: advice})
-			}
 			return t.PrintResult(out, func() { printChecks(t, out) })
 		},
 	}

@@ -23,8 +23,8 @@ func foundCmd(t *cli.Terminal) *cobra.Command {
 	var from string
 	var yes bool
 	c := &cobra.Command{
-		SuggestFor: []string{"init"},
-		Use:        "create --name NAME --as YOU", Short: "Create a co-op", Aliases: []string{"found"},
+		SuggestFor: []string{"init", "found"},
+		Use:        "create --name NAME --as YOU", Short: "Create a co-op",
 		Args: cli.Args(cobra.NoArgs),
 		Long: `Creates a co-op with you as its first member, and shows your recovery phrase.
 
@@ -38,9 +38,6 @@ coop create --name Riverside --as Ana --template time-bank --unit hour:6
 coop create --from OLD-FOLDER --yes
 coop create --from OLD-FOLDER --unit rsd:2`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if t.Format != nil && in.Rules == 0 {
-				in.Rules = 1 // programs of that time expect a log that starts with one record
-			}
 			switch {
 			case from != "" && in.Template != "":
 				return cli.UsageError("--template cannot be used with --from")
@@ -72,7 +69,7 @@ coop create --from OLD-FOLDER --unit rsd:2`,
 	fs.StringVar(&in.Name, "name", "", "name of the co-op")
 	fs.StringVar(&in.As, "as", "", "your name")
 	deviceNameFlag(c, &in.Device)
-	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules; lower ones admit older releases (default: the latest)")
+	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules, 7 or later (default: the latest)")
 	fs.StringVar(&in.Purpose, "purpose", "", "what the co-op is for")
 	fs.StringVar(&in.Template, "template", "",
 		"start from the currency and bylaws for a kind of co-op: food, worker, time-bank, housing or network")
@@ -107,7 +104,7 @@ func checkUnitNouns(in start.FoundAs) error {
 	return nil
 }
 
-// initializedHome is the JSON response of "found" and "join".
+// initializedHome is the JSON response of "create" and "join".
 type initializedHome struct {
 	ID    record.ID `json:"id"`    // the co-op's ID
 	Words string    `json:"words"` // the new recovery phrase, or "" if the user already has one

@@ -80,7 +80,7 @@ func removeHome(t *cli.Terminal, ctx context.Context, q api.RemoveQ) error {
 	if _, err := cli.CallRoute(t, ctx, api.RemoveR, q); err != nil {
 		return err
 	}
-	if err := awaitDown(t, ctx); err != nil {
+	if err := awaitDown(ctx, dir); err != nil {
 		return err
 	}
 	if keys.Taken(dir) {

@@ -16,7 +16,6 @@ import (
 	"coop/internal/reach"
 	"coop/node/desk"
 	"coop/node/keys"
-	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -181,7 +180,7 @@ func followLog(t *cli.Terminal, ctx context.Context, after int) error {
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		return api.Follow(ctx, c, api.FollowR, api.FollowQ{After: after}, func(e api.LogEntry) error {
-			return t.PrintResult(e, func() { fmt.Fprintln(t.Out, t.PipedRow(logRow(t, e))) })
+			return t.PrintResult(e, func() { fmt.Fprintln(t.Out, cli.JoinTabSeparated(logRow(t, e))) })
 		})
 	})
 }
@@ -268,14 +267,17 @@ func downCmd(t *cli.Terminal) *cobra.Command {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
 			}
-			err := t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) error { return c.Stop(ctx) })
-			if err == nil {
-				err = awaitDown(t, c.Context())
-			}
+			dir, err := t.HomeDir()
 			if err != nil {
 				return err
 			}
-			t.TakeRestartAdvice() // the node has stopped, whatever its version
+			// Unlike Terminal.Connect, this reaches a node of any version.
+			if err := api.Dial(keys.Socket(dir)).Stop(c.Context()); err != nil {
+				return err
+			}
+			if err := awaitDown(c.Context(), dir); err != nil {
+				return err
+			}
 			return t.PrintResult(api.Nothing{}, func() { t.Note("✓ stopped") })
 		},
 	}
@@ -285,15 +287,13 @@ func downCmd(t *cli.Terminal) *cobra.Command {
 const maxDownWait = 2 * time.Minute
 
 // awaitDown waits until a node that was asked to stop has released its data folder.
-func awaitDown(t *cli.Terminal, ctx context.Context) error {
-	dir, err := t.NamedDir() // not homeDir, which refuses a folder that needs an upgrade
+func awaitDown(ctx context.Context, dir string) error {
 	end := time.Now().Add(maxDownWait)
-	for dir = start.CurrentDir(dir); err == nil && keys.Busy(dir); {
+	for ctx.Err() == nil && keys.Busy(dir) {
 		if time.Now().After(end) {
 			return reason.New("node/slow-to-stop", dir, int(maxDownWait.Seconds()))
 		}
 		time.Sleep(20 * time.Millisecond)
-		err = ctx.Err()
 	}
-	return err
+	return ctx.Err()
 }

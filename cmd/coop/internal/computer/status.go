@@ -27,7 +27,6 @@ func statusCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			s.Restart = t.TakeRestartAdvice()
 			return t.PrintResult(s, func() { printStatus(t, s) })
 		},
 	}
@@ -53,7 +52,7 @@ func printLimited[T any](t *cli.Terminal, kind string, all []T, besides int, oth
 }
 
 func printStatus(t *cli.Terminal, s api.Status) {
-	for _, wrong := range append([]*api.Said{s.Restart, s.Clock, s.Damage, s.Broken}, s.Bugs...) {
+	for _, wrong := range append([]*api.Said{s.Clock, s.Damage, s.Broken}, s.Bugs...) {
 		if wrong != nil {
 			fmt.Fprintf(t.Out, "! %s\n", cli.Line(wrong.Text))
 			t.PrintFields("next", wrong.Hint)

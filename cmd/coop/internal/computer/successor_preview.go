@@ -15,24 +15,24 @@ import (
 	"coop/ui/words"
 )
 
-// Succession is the preview of a successor co-op, and the JSON response of "found --from" without --yes.
-type Succession struct {
-	Name        string      `json:"name"`
-	Succeeds    record.ID   `json:"succeeds"`
-	Records     int         `json:"records"`     // number of the predecessor's records in its data folder
-	Provisional int         `json:"provisional"` // number of uncommitted operations, which the balances include
-	People      []Successor `json:"people"`
-	Treasury    Successor   `json:"treasury"`
-	Gone        []Successor `json:"gone"`     // former members whose balances the treasury takes over
-	Accounts    []Successor `json:"accounts"` // funds and other accounts of the co-op, which it takes over too
-	Rules       int64       `json:"rules"`    // the predecessor's version of the rules
-	LeftOut     leftOut     `json:"left_out"` // not in the founding record, but carried over as people join
+// successionPreview is the preview of a successor co-op, and the JSON response of "create --from" without --yes.
+type successionPreview struct {
+	Name        string             `json:"name"`
+	Succeeds    record.ID          `json:"succeeds"`
+	Records     int                `json:"records"`     // number of the predecessor's records in its data folder
+	Provisional int                `json:"provisional"` // number of uncommitted operations, which the balances include
+	People      []successorAccount `json:"people"`
+	Treasury    successorAccount   `json:"treasury"`
+	Gone        []successorAccount `json:"gone"`     // former members whose balances the treasury takes over
+	Accounts    []successorAccount `json:"accounts"` // funds and other accounts of the co-op, which it takes over too
+	Rules       int64              `json:"rules"`    // the predecessor's version of the rules
+	LeftOut     leftOut            `json:"left_out"` // not in the founding record, but carried over as people join
 
 	LeftBehind []api.LeftBehind `json:"left_behind"` // not carried over
 }
 
-// Successor is an account in the preview of a successor co-op.
-type Successor struct {
+// successorAccount is an account in the preview of a successor co-op.
+type successorAccount struct {
 	Name     string       `json:"name"`
 	Standing string       `json:"standing"`
 	Balances []api.Amount `json:"balances"`
@@ -62,15 +62,15 @@ func printSuccessionPreview(t *cli.Terminal, old *start.Old, name string) error 
 		"to create it, run the command again with --yes")
 }
 
-func previewSuccession(old *start.Old, name string) (out Succession, err error) {
+func previewSuccession(old *start.Old, name string) (out successionPreview, err error) {
 	f, err := old.Terms()
 	if err != nil {
 		return out, err
 	}
 	s := old.State
-	out = Succession{
+	out = successionPreview{
 		Name: cmp.Or(name, f.Name), Succeeds: s.People.Coop, Records: s.Records, Provisional: len(s.Pending),
-		People: []Successor{}, Gone: formerAccounts(old, f.Units), LeftOut: leftOut(old.LeftOut()),
+		People: []successorAccount{}, Gone: formerAccounts(old, f.Units), LeftOut: leftOut(old.LeftOut()),
 		Accounts: ownAccounts(old, f.Units), Rules: s.People.Rules,
 	}
 	rest := make([]int64, len(f.Units))
@@ -79,7 +79,7 @@ func previewSuccession(old *start.Old, name string) (out Succession, err error) 
 		if p.Member {
 			standing = member.StatusMember
 		}
-		one := Successor{p.Name, standing.String(), formatAmounts(f.Units, p.Balances)}
+		one := successorAccount{p.Name, standing.String(), formatAmounts(f.Units, p.Balances)}
 		if p.Root == old.Me.Root {
 			one.Standing = "founder"
 		}
@@ -89,8 +89,8 @@ func previewSuccession(old *start.Old, name string) (out Succession, err error) 
 		}
 	}
 	byName := words.Order()
-	slices.SortStableFunc(out.People, func(a, b Successor) int { return byName(a.Name, b.Name) })
-	out.Treasury = Successor{member.Treasury, "", formatAmounts(f.Units, rest)}
+	slices.SortStableFunc(out.People, func(a, b successorAccount) int { return byName(a.Name, b.Name) })
+	out.Treasury = successorAccount{member.Treasury, "", formatAmounts(f.Units, rest)}
 	return out, nil
 }
 
@@ -110,22 +110,22 @@ func devicelessAccounts(old *start.Old, units []member.Unit) (all []member.Openi
 }
 
 // formerAccounts returns the former members whose balance is not zero.
-func formerAccounts(old *start.Old, units []member.Unit) []Successor {
-	out := []Successor{}
+func formerAccounts(old *start.Old, units []member.Unit) []successorAccount {
+	out := []successorAccount{}
 	for id, m := range old.State.People.Members.All() {
 		if balances, some := balancesOf(old, id, units); m.Gone() && some {
-			out = append(out, Successor{m.Name, m.Status.String(), balances})
+			out = append(out, successorAccount{m.Name, m.Status.String(), balances})
 		}
 	}
 	return out
 }
 
 // ownAccounts returns the co-op's accounts, other than the treasury, whose balance is not zero.
-func ownAccounts(old *start.Old, units []member.Unit) []Successor {
-	out := []Successor{}
+func ownAccounts(old *start.Old, units []member.Unit) []successorAccount {
+	out := []successorAccount{}
 	for id, o := range old.State.Ledger.Owners.All() {
 		if balances, some := balancesOf(old, id, units); some {
-			out = append(out, Successor{o.Name, string(o.Kind), balances})
+			out = append(out, successorAccount{o.Name, string(o.Kind), balances})
 		}
 	}
 	return out
@@ -155,7 +155,7 @@ func formatAmounts(units []member.Unit, balances []int64) []api.Amount {
 	return out
 }
 
-func printSuccession(t *cli.Terminal, p Succession) {
+func printSuccession(t *cli.Terminal, p successionPreview) {
 	head, rows := []string{cli.Msg("NAME"), cli.Msg("STATUS")}, [][]string{}
 	for _, s := range append(p.People, p.Treasury) {
 		row := []string{t.AccountName(api.Who{Name: s.Name}), t.Cell(s.Standing)}

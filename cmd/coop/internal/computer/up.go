@@ -158,7 +158,7 @@ func upAll(t *cli.Terminal, ctx context.Context, f networkFlags) (err error) {
 			err = failed
 		}
 	}()
-	ready := []ReadyResult{}
+	ready := []readyResult{}
 	for _, dir := range h.Dirs() {
 		if host.IsRunning(dir) {
 			t.Note("  Coop is already running for %s", dir)
@@ -172,7 +172,7 @@ func upAll(t *cli.Terminal, ctx context.Context, f networkFlags) (err error) {
 	if len(ready) == 0 {
 		return cli.Failure(words.Unavailable, "see: coop home list", "no co-op was started")
 	}
-	return t.PrintResult(map[string][]ReadyResult{"homes": ready}, func() {
+	return t.PrintResult(map[string][]readyResult{"homes": ready}, func() {
 		for _, one := range ready {
 			fmt.Fprintf(t.Out, "ready %s\n%s\n", one.Home, one.Window)
 		}
@@ -180,8 +180,8 @@ func upAll(t *cli.Terminal, ctx context.Context, f networkFlags) (err error) {
 }
 
 // startInGroup starts a folder in the background, and asks for its passphrase if it has one.
-func startInGroup(t *cli.Terminal, ctx context.Context, g *host.Group, dir string) (out ReadyResult, err error) {
-	out, t.KnownPassphrase = ReadyResult{Ready: true, Home: dir}, ""
+func startInGroup(t *cli.Terminal, ctx context.Context, g *host.Group, dir string) (out readyResult, err error) {
+	out, t.KnownPassphrase = readyResult{Ready: true, Home: dir}, ""
 	open := func(passphrase string) (err error) {
 		out.Window, err = g.Open(ctx, dir, passphrase)
 		return err
@@ -198,8 +198,8 @@ func startInGroup(t *cli.Terminal, ctx context.Context, g *host.Group, dir strin
 	return out, err
 }
 
-// ReadyResult is the result of "coop up": the node is running, and can be reached as described.
-type ReadyResult struct {
+// readyResult is the result of "coop up": the node is running, and can be reached as described.
+type readyResult struct {
 	Ready       bool      `json:"ready"`
 	Home        string    `json:"home"`
 	Addrs       []string  `json:"addrs"`
@@ -208,7 +208,7 @@ type ReadyResult struct {
 }
 
 func printReady(t *cli.Terminal, s *runningNode, dir string, archive bool) error {
-	out := ReadyResult{Ready: true, Home: dir, Addrs: s.Net.Addrs(), Window: s.Address()}
+	out := readyResult{Ready: true, Home: dir, Addrs: s.Net.Addrs(), Window: s.Address()}
 	if why := s.Net.Unreachable(); !why.Zero() {
 		out.Unreachable = &t.Localize(&why).Said
 	}

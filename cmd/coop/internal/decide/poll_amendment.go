@@ -83,7 +83,7 @@ counting until they are changed. If the author has left, three voters can accept
 
 func amendmentRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "decline ID", Aliases: []string{"refuse"}, Short: "Decline an amendment to your proposal",
+		Use: "decline ID", SuggestFor: []string{"refuse"}, Short: "Decline an amendment to your proposal",
 	}, func(w *wish.RefuseAmendment, in *cli.Inputs) {
 		in.Required(&w.Amendment)
 		in.StringVar(&w.Note, "note", "", "why you decline it")

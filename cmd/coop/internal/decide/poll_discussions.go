@@ -15,7 +15,7 @@ func discussionCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "discussion", Short: "Discuss something without a proposal"}
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
-			Use: "open --title T [--text T]", Aliases: []string{"start"}, Short: "Start a discussion",
+			Use: "open --title T [--text T]", SuggestFor: []string{"start"}, Short: "Start a discussion",
 		}, func(w *wish.StartDiscussion, in *cli.Inputs) {
 			in.StringVar(&w.Title, "title", "", "a short title")
 			in.StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")

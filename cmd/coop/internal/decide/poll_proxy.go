@@ -16,7 +16,7 @@ func proxyCmd(t *cli.Terminal) *cobra.Command {
 			Use: "list", Short: "List who votes for whom", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd[wish.RevokeProxy](t, &cobra.Command{
-			Use: "remove", Aliases: []string{"revoke"}, Short: "End your proxy",
+			Use: "remove", SuggestFor: []string{"revoke"}, Short: "End your proxy",
 		}, nil, "proxy revoked"),
 	)
 	return c

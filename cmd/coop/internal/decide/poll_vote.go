@@ -53,22 +53,17 @@ func parseVoteOption(typed string) string {
 	return typed
 }
 
-// voteCommand returns the command for a ballot on p. A yes/no vote uses the older command, which
-// every release of the node knows.
-func voteCommand(p api.Proposal, w wish.CastBallot) wish.Wish {
-	if len(w.Choices) != 1 || (p.Poll != nil && len(p.Poll.Options) > 0) {
-		return w
+// translateAnswer maps the answer to a question without options, typed in the user's language, to the API's value.
+func translateAnswer(p api.Proposal, typed string) string {
+	if isSimple(p) {
+		return parseVoteOption(typed)
 	}
-	vote := wish.Vote{Proposal: w.Proposal, Option: parseVoteOption(w.Choices[0]), Reason: w.Reason}
-	if !isSimple(p) {
-		vote.Option = w.Choices[0] // "a" could also mean agree or accept
-		for _, a := range p.Poll.Answers {
-			if listing.Fold(a.Label.Text) == listing.Fold(w.Choices[0]) {
-				vote.Option = a.Name
-			}
+	for _, a := range p.Poll.Answers { // not by its first letter, because "a" could also mean agree or accept
+		if listing.Fold(a.Label.Text) == listing.Fold(typed) {
+			return a.Name
 		}
 	}
-	return vote
+	return typed
 }
 
 func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err error) {
@@ -78,7 +73,10 @@ func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err erro
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
-		m, err := c.Do(ctx, voteCommand(p, w))
+		if len(w.Choices) == 1 && (p.Poll == nil || len(p.Poll.Options) == 0) {
+			w.Choices = []string{translateAnswer(p, w.Choices[0])}
+		}
+		m, err := c.Do(ctx, w)
 		if err != nil {
 			return err
 		}

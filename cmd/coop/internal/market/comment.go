@@ -61,7 +61,7 @@ func commentEditCmd(t *cli.Terminal) *cobra.Command {
 
 func commentWithdrawCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "withdraw ID", Short: "Withdraw your comment", Aliases: []string{"delete"},
+		Use: "withdraw ID", Short: "Withdraw your comment", SuggestFor: []string{"delete"},
 		Long: `Replaces your comment with a placeholder, so that replies still make sense. The text
 stays on the computers that already have it. To delete it there too, use "coop erase".`,
 	}, func(w *wish.WithdrawComment, in *cli.Inputs) { in.Required(&w.ID) }, "comment withdrawn")

@@ -103,6 +103,6 @@ func deleteSearchCmd(t *cli.Terminal) *cobra.Command {
 	return cli.QueryCmd(t, api.DeleteSearchR, func(t *cli.Terminal, _ api.Nothing) {
 		t.Note("✓ search deleted")
 	}, &cobra.Command{
-		Use: "remove-search WORDS…", Aliases: []string{"delete-search"}, Short: "Delete a saved search",
+		Use: "remove-search WORDS…", SuggestFor: []string{"delete-search"}, Short: "Delete a saved search",
 	}, func(q *api.SavedSearch, in *cli.Inputs) { in.Words(&q.Words, 1) })
 }

@@ -189,9 +189,6 @@ func listingListCmd(t *cli.Terminal) *cobra.Command {
 		in.BoolVar(&q.All, "all", false, "include closed and expired listings")
 		in.BoolVar(&q.Hidden, "hidden", false, "include hidden listings")
 		in.StringVar(&q.Sort, "sort", "", "sort by title, newest or price (default: title)")
-		in.BoolVar(&q.Newest, "newest", false, "same as --sort newest")
-		in.Lookup("newest").Hidden = true
-		cli.AtMostOne(in.Cmd, "sort", "newest")
 		in.OneOf("kind", string(listing.Offer), string(listing.Need))
 		in.OneOf("sort", api.SortTitle, api.SortNewest, api.SortPrice)
 	})

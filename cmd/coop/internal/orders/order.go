@@ -72,7 +72,7 @@ price, as in flour=2@1.80.`,
 					return t.Tr("your basket is now empty")
 				}
 				n := len(o.Mine.Shares)
-				if o.Mine.Maximum == o.Reserved || o.Mine.Maximum == "" { // a node of release 0.3 gives none
+				if o.Mine.Maximum == o.Reserved {
 					return t.Tr(cli.Pluralize(n, "basket saved with %d article, %s reserved",
 						"basket saved with %d articles, %s reserved"), n, t.Sum(o.Reserved, o.Unit))
 				}
@@ -109,7 +109,7 @@ func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsQ) error {
 	if t.JSON || t.Quiet {
 		return nil
 	}
-	// An older node cannot check, and the command itself reports any other error.
+	// The command itself reports any error.
 	out, _ := cli.CallRoute(t, ctx, api.DoubtsR, q)
 	for _, doubt := range out.Doubts {
 		t.Warn(doubt)

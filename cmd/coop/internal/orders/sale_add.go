@@ -62,9 +62,6 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 // items finds each of the goods by its code or title.
 func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.SaleItem, err error) {
 	all, err := cli.CallAllPages(t, ctx, api.ProductsR, api.ProductsQ{Late: true})
-	if err != nil { // an older node refuses that field
-		all, err = cli.CallAllPages(t, ctx, api.ProductsR, api.ProductsQ{})
-	}
 	if err != nil {
 		return nil, err
 	}

@@ -115,7 +115,7 @@ func memberLinkCmd(t *cli.Terminal) *cobra.Command {
 
 func memberDisputeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "dispute NAME", Aliases: []string{"object"},
+		Use: "dispute NAME", SuggestFor: []string{"object"},
 		Short: "Object to a member's first device before it is confirmed",
 	}, func(w *wish.ObjectToLink, in *cli.Inputs) {
 		in.Required(&w.Who)

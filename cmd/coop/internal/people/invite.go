@@ -133,7 +133,7 @@ func printInvitations(t *cli.Terminal, all []api.Invite) {
 
 func inviteRevokeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "remove CODE|KEY", Short: "Revoke an invitation", Aliases: []string{"take-back", "revoke"},
+		Use: "remove CODE|KEY", Short: "Revoke an invitation", SuggestFor: []string{"take-back", "revoke"},
 		Long: `Revokes an invitation, given its code or its key from "coop invite list". People who have
 already joined with it are not affected.`,
 	}, func(w *wish.TakeBackInvite, in *cli.Inputs) { in.Required(&w.Invite) }, "invitation revoked")

@@ -74,7 +74,7 @@ func memberApplyCmd(t *cli.Terminal) *cobra.Command {
 
 func profileSetCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "edit", Aliases: []string{"set"}, Short: "Change your profile, which everyone in the co-op can read",
+		Use: "edit", SuggestFor: []string{"set"}, Short: "Change your profile, which everyone in the co-op can read",
 		Example: `coop profile edit --skills "Bike repair, Spanish" --contact "Flat 3"`,
 	}, func(w *wish.SaveProfile, in *cli.Inputs) {
 		cli.FlagOrNil(in, in.String, &w.Bio, "bio", "a few words about you")

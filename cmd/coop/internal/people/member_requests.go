@@ -55,7 +55,7 @@ func printJoinRequests(t *cli.Terminal, out api.NewcomersA) {
 
 func memberAdmitCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "approve NAME|REQUEST", Short: "Approve or forward a join request", Aliases: []string{"admit"},
+		Use: "approve NAME|REQUEST", Short: "Approve or forward a join request", SuggestFor: []string{"admit"},
 		Long: `Approves a join request. If you are not a membership admin, the request is forwarded to
 one. If the name matches or resembles that of a current or former member, check who is
 asking and add --yes.
@@ -74,7 +74,7 @@ func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.QueryCmd(t, api.RefuseR, func(t *cli.Terminal, out api.RefuseA) {
 		t.Note("✓ declined the join request from %s", out.Name)
 	}, &cobra.Command{
-		Use: "decline NAME|REQUEST", Short: "Decline a join request", Aliases: []string{"refuse", "reject"},
+		Use: "decline NAME|REQUEST", Short: "Decline a join request", SuggestFor: []string{"refuse", "reject"},
 		Long: `Declines a join request on this computer. To stop further requests with the same code,
 revoke the invitation too.
 
