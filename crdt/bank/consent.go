@@ -87,13 +87,6 @@ func (c Correction) AwaitsLapse(people *member.State, device record.Key) bool {
 	return c.Notice(people).Awaits(people, device)
 }
 
-// NeedsWitness reports whether c will need a witness who is not a teller, and the device can be that witness.
-//
-// Deprecated: Use [Correction.Notice].
-func (c Correction) NeedsWitness(people *member.State, device record.Key) bool {
-	return c.Notice(people).NeedsWitness(people, device)
-}
-
 // lapse discards a correction that can no longer be booked, because a rejected statement would be due again.
 func (x act) lapse(b LapseBody) error {
 	c, _ := x.Corrections.Get(b.Correction)

@@ -77,16 +77,3 @@ func withBody[B any](x act, apply func(B) error) error {
 	}
 	return apply(body)
 }
-
-// Book applies a [KindBook] record that gives its lines no [Purpose]. On error the caller must restore s and l.
-//
-// Deprecated: Use [State.Apply], which also knows about categories, shares and final years.
-func (s *State) Book(people *member.State, l *ledger.State, by member.Member, r *record.Record) error {
-	var body BookBody
-	if people.DecodeBody(r, &body) == nil && len(body.Purposes) > 0 {
-		return reason.New("bank/purposes")
-	}
-	never := func(record.ID) bool { return false }
-	env := Env{People: people, Ledger: l, Final: never, Adjusted: never, Keep: func(_, _, _ record.ID) {}}
-	return s.Apply(env, by, r)
-}

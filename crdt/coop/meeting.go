@@ -86,10 +86,3 @@ func (a *Acts) votersAt(h *history.History, id record.ID) (voters []record.ID) {
 	}
 	return record.SortIDs(voters)
 }
-
-// CountAttendance is like [Coop.CountAttendance] among those who have a vote now.
-//
-// Deprecated: Use [Coop.CountAttendance], which counts as the meeting's minutes do.
-func (a *Acts) CountAttendance(m *meeting.Meeting, present []record.ID) {
-	a.Proposals.CountAttendance(a.People, m, present)
-}

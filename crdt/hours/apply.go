@@ -42,13 +42,8 @@ type act struct {
 	record     *record.Record
 }
 
-// Apply applies one record. The caller has checked that its device may act for the member by. An error is the
+// ApplyWith applies one record. The caller has checked that its device may act for the member by. An error is the
 // reason for rejecting the record, and the caller must then restore s.
-func (s *State) Apply(people *member.State, shifts *shift.State, by member.Member, r *record.Record) error {
-	return s.ApplyWith(people, shifts, nil, by, r)
-}
-
-// ApplyWith is [State.Apply] for a co-op that can have clients.
 func (s *State) ApplyWith(
 	people *member.State, shifts *shift.State, clients *client.State, by member.Member, r *record.Record,
 ) error {

@@ -15,9 +15,6 @@ func (p Proposal) Silent() int { return max(0, len(p.Voters)-len(p.Gone)-p.Count
 // Result is [Poll.Result] for a proposal that no meeting or board decides.
 func (p Proposal) Result() tally.Result { return Poll{}.Result(p) }
 
-// ResultAmong is [Poll.ResultAmong] for a proposal that no meeting or board decides.
-func (p Proposal) ResultAmong(t There) tally.Result { return Poll{}.ResultAmong(p, t) }
-
 // Result counts the votes of a simple poll against the electorate that was frozen when
 // it was opened. For other types, see [State.Recount].
 func (poll Poll) Result(p Proposal) tally.Result {

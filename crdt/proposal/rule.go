@@ -84,9 +84,3 @@ func RuleFor(effects []Effect) Rule {
 // Needed returns how many people of an electorate of n must vote yes, or 0 if
 // that depends on how the others vote.
 func Needed(rule Rule, n int) int { return rule.Count(Count{}, n, n, 0).Support.Needed }
-
-// Turnout returns how many people of an electorate of n must vote to meet a
-// quorum given in percent.
-//
-// Deprecated: Use [tally.Turnout].
-func Turnout(quorum int64, n int) int { return tally.Turnout(quorum, n) }

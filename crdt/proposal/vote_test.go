@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 	"coop/internal/tier"
 )
 
@@ -40,7 +41,7 @@ func TestTurnoutRoundsUp(t *testing.T) {
 	}
 	for quorum, row := range want {
 		for i, n := range row {
-			if got := proposal.Turnout(quorum, i+1); got != n {
+			if got := tally.Turnout(quorum, i+1); got != n {
 				t.Errorf("%d of 100 of %d: got %d, want %d", quorum, i+1, got, n)
 			}
 		}

@@ -26,13 +26,6 @@ type act struct {
 	r          *record.Record
 }
 
-// Apply is like [State.ApplyIn], but counts no refund towards an allowance.
-//
-// Deprecated: Use [State.ApplyIn].
-func (s *State) Apply(people *member.State, accounts *ledger.State, by member.Member, r *record.Record) error {
-	return s.ApplyIn(order.Env{People: people, Ledger: accounts}, by, r)
-}
-
 // ApplyIn applies one record of this package by the member by. After an error, the caller must discard
 // the changes to s and env.
 func (s *State) ApplyIn(env order.Env, by member.Member, r *record.Record) error {

@@ -61,14 +61,9 @@ type Cacher struct {
 	Reading func(done, all int) // if not nil, called before each step of a long start
 	Damaged func()              // if not nil, called when a save has found the caches damaged and replaced them
 
-	// Covers is the number of records that the caches cover, or 0 if they are
-	// unusable.
-	//
-	// Deprecated: The Cacher maintains this count. Use [Cacher.Invalidate] to reset it.
-	Covers int
-
 	replica     *replica.Replica
 	current     *snapshot // the caches that the co-op currently reads
+	covers      int       // the number of records that the caches cover, or 0 if they are unusable
 	mapped      int       // the number of records that the co-op reads from them
 	counted     int       // the number of records that countActs has read or skipped
 	acts        int       // its latest result
@@ -112,7 +107,7 @@ func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 	s.Fold = f.fold.Bytes
 	s.Owner = f
 	if covers, err = c.Coop.Restore(s); err == nil {
-		c.Covers, c.mapped, c.current, f = covers, covers, f, c.current
+		c.covers, c.mapped, c.current, f = covers, covers, f, c.current
 		c.counted, c.acts = c.Coop.History().Len(), 0
 	}
 	if f != nil {
@@ -129,7 +124,7 @@ func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 func (c *Cacher) cacheInSteps(stored []record.ID) {
 	all := c.Store.Count()
 	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // progress of an interrupted start
-	for ; done < all; done = c.Covers {
+	for ; done < all; done = c.covers {
 		if c.Reading != nil {
 			c.Reading(done, all)
 		}
@@ -170,12 +165,12 @@ func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
 // Invalidate marks the caches as unusable, so that the next save rewrites them.
 // The caller must invoke it when the state changes in a way that replaying newer
 // records on top of the caches would not reproduce.
-func (c *Cacher) Invalidate() { c.Covers = 0 }
+func (c *Cacher) Invalidate() { c.covers = 0 }
 
 // Came notes that records have arrived, which postpones a save.
 func (c *Cacher) Came() { c.lastArrival = time.Now() }
 
-func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.Covers }
+func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.covers }
 
 // shouldSwitch reports whether the co-op should switch to new caches when the
 // node is idle, and mustSwitch whether it must do so now.
@@ -202,7 +197,7 @@ func (c *Cacher) countActs() int {
 // is any work for it.
 func (c *Cacher) Due() (in time.Duration, owed bool) {
 	switch {
-	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.Covers/uncachedRatio):
+	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.covers/uncachedRatio):
 		c.dueSince = time.Time{}
 		return 0, false
 	case c.dueSince.IsZero():
@@ -242,7 +237,7 @@ func (c *Cacher) SeeTo() (err error) {
 // cannot be saved are full at the next start.
 func (c *Cacher) SaveAll() {
 	_ = c.Store.PutCache(quotasCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
-	if c.uncached() > c.Covers/unsavedRatio {
+	if c.uncached() > c.covers/unsavedRatio {
 		if err := c.saveOrRebuild(); err != nil {
 			c.Log.Error("cannot rebuild the state", "error", err)
 		}
@@ -280,14 +275,14 @@ func (c *Cacher) save() (intact bool) {
 		return false
 	}
 	if !c.Coop.Cacheable() {
-		c.saveFailed, c.Covers = true, c.Coop.History().Len()
+		c.saveFailed, c.covers = true, c.Coop.History().Len()
 		return true
 	}
 	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
 	if c.saveFailed = err != nil; c.saveFailed {
 		c.Log.Warn("cannot cache the state", "error", err)
 	}
-	c.Covers = c.Coop.History().Len()
+	c.covers = c.Coop.History().Len()
 	if intact = c.Intact(); !intact {
 		c.saveFailed = true
 		if err := errors.Join(c.Store.DeleteCache(store.Graph), c.Store.DeleteCache(store.Fold)); err != nil {

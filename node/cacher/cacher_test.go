@@ -107,17 +107,17 @@ func TestStartKeepsOneStepInHeap(t *testing.T) {
 	c, _ := p.cacher(t, len(p.records))
 	ahead, told := 0, 0
 	c.Reading = func(done, _ int) { told = done }
-	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers); return p.load(ref) }
+	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers()); return p.load(ref) }
 	check(t, c.Restore())
-	if ahead >= step || c.Covers != len(p.records) {
-		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, c.Covers, len(p.records))
+	if ahead >= step || c.Covers() != len(p.records) {
+		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, c.Covers(), len(p.records))
 	}
-	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers-step {
+	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers()-step {
 		t.Errorf("another state, or nobody heard how far it is behind %d", told)
 	}
 
 	check(t, c.Store.DeleteCache(store.Fold))
-	if check(t, c.Restore()); c.Covers != len(p.records) {
+	if check(t, c.Restore()); c.Covers() != len(p.records) {
 		t.Error("beside a whole graph all was folded at once")
 	}
 }
@@ -179,8 +179,8 @@ func TestStepsCacheNothingContradictory(t *testing.T) {
 			c, dir := p.cacher(t, len(p.records))
 			change(t, p, c, dir)
 			check(t, c.Restore())
-			if same := c.Coop.State().Digest() == p.want.Digest(); !same || c.Covers == len(p.records) {
-				t.Errorf("the same state: %v; %d of %d records were cached", same, c.Covers, len(p.records))
+			if same := c.Coop.State().Digest() == p.want.Digest(); !same || c.Covers() == len(p.records) {
+				t.Errorf("the same state: %v; %d of %d records were cached", same, c.Covers(), len(p.records))
 			}
 		})
 	}
@@ -195,8 +195,8 @@ func (p past) stream(t *testing.T, c *cacher.Cacher) (states []*coop.State) {
 		c.Came()
 		if left, owed := c.Due(); owed && left <= 0 {
 			graph, folded := c.Coop.History(), c.Coop.State()
-			if check(t, c.SeeTo()); c.Coop.History() == graph || c.Covers != graph.Len() {
-				t.Fatalf("it does not go on from caches of %d records, but of %d", graph.Len(), c.Covers)
+			if check(t, c.SeeTo()); c.Coop.History() == graph || c.Covers() != graph.Len() {
+				t.Fatalf("it does not go on from caches of %d records, but of %d", graph.Len(), c.Covers())
 			}
 			if c.Coop.State().Digest() != folded.Digest() {
 				t.Fatal("it is not as it was")

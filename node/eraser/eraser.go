@@ -117,13 +117,3 @@ func (e *Eraser) Due() bool { return e.pending && time.Until(e.notBefore) <= 0 }
 // Next returns the time until [Eraser.Scrub] should be called, and whether a
 // scrub is pending at all.
 func (e *Eraser) Next() (in time.Duration, pending bool) { return time.Until(e.notBefore), e.pending }
-
-// Wait shortens wait so that it ends when the next scrub is due.
-//
-// Deprecated: Use [Eraser.Next].
-func (e *Eraser) Wait(wait time.Duration) time.Duration {
-	if in, pending := e.Next(); pending {
-		return min(wait, in)
-	}
-	return wait
-}

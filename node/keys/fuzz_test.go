@@ -98,11 +98,11 @@ func FuzzPeers(f *testing.F) {
 		dir := t.TempDir()
 		put(t, dir, "peers", sealed(before))
 		h := open(t, dir)
-		if err := h.RememberPeer(device, []string{addr, addr}); err != nil {
+		if err := rememberPeer(h, device, []string{addr, addr}); err != nil {
 			t.Fatal(err)
 		}
 		old := h.PeerAddrs()
-		if err := h.RememberPeer(device, []string{addr}); err != nil {
+		if err := rememberPeer(h, device, []string{addr}); err != nil {
 			t.Fatal(err)
 		}
 		if again := h.PeerAddrs(); len(again) > 1024 || len(again) > len(old) {

@@ -414,7 +414,7 @@ func TestNewestPeerAddressesAreKept(t *testing.T) {
 		t.Errorf("addresses of a new home: %v", got)
 	}
 	for _, addrs := range [][]string{{"/a", "/b"}, {"/c"}, {"/a", "/" + strings.Repeat("x", 300)}, {}} {
-		if err := h.RememberPeer(bo, addrs); err != nil {
+		if err := rememberPeer(h, bo, addrs); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -423,7 +423,7 @@ func TestNewestPeerAddressesAreKept(t *testing.T) {
 	if got := h.PeerAddrs(); !slices.Equal(got, []string{"/b", "/c", "/a"}) {
 		t.Errorf("addresses are %v, want the newest last and the long one forgotten", got)
 	}
-	h.RememberPeer(chi, []string{"/b"}) // it is there now
+	rememberPeer(h, chi, []string{"/b"}) // it is there now
 	gone, err := h.ForgetPeers(func(device record.Key) bool { return device == bo })
 	if err != nil || !slices.Equal(gone, []string{"/c", "/a"}) || !slices.Equal(h.PeerAddrs(), []string{"/b"}) {
 		t.Errorf("of Bo's device are forgotten %v, %v, and left %v", gone, err, h.PeerAddrs())
@@ -438,7 +438,7 @@ func TestNewestPeerAddressesAreKept(t *testing.T) {
 	if got := h.PeerAddrs(); len(got) != 0 {
 		t.Errorf("of a file without its checksum: %v", got)
 	}
-	h.RememberPeer(bo, many)
+	rememberPeer(h, bo, many)
 	if got := h.PeerAddrs(); len(got) != 1024 || got[1023] != "/1029" {
 		t.Errorf("%d addresses, want the newest 1024", len(got))
 	}
@@ -453,7 +453,7 @@ func TestKnownPeersDoNotRewriteFile(t *testing.T) {
 	}
 	defer h.Close()
 	for _, addr := range []string{"/a", "/b", "/a"} {
-		if err := h.RememberPeer(record.Key{1}, []string{addr}); err != nil {
+		if err := rememberPeer(h, record.Key{1}, []string{addr}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -475,4 +475,12 @@ func TestChangingGuardNeedsOldPassphrase(t *testing.T) {
 	if err := latch.Protect(keys.GuardPassphrase, "a long sentence of theirs", "a guess"); !reason.Is(err, keys.OtherPassphrase) {
 		t.Errorf("with a wrong passphrase: %v", err)
 	}
+}
+
+func rememberPeer(h *keys.Home, device record.Key, addrs []string) error {
+	var met []keys.Met
+	for _, addr := range addrs {
+		met = append(met, keys.Met{Addr: addr, Device: device})
+	}
+	return h.RememberPeers(met)
 }

@@ -57,19 +57,8 @@ func (h *Home) PeerAddrs() (addrs []string) {
 	return addrs
 }
 
-// RememberPeer records the addresses at which device was seen. When the list is
-// full, the oldest entries are dropped.
-//
-// Deprecated: Use [Home.RememberPeers].
-func (h *Home) RememberPeer(device record.Key, addrs []string) error {
-	met := make([]Met, len(addrs))
-	for i, a := range addrs {
-		met[i] = Met{Addr: a, Device: device}
-	}
-	return h.RememberPeers(met)
-}
-
-// RememberPeers is like [Home.RememberPeer] for several devices.
+// RememberPeers records the addresses at which devices were seen. When the list is full, the oldest entries are
+// dropped.
 func (h *Home) RememberPeers(met []Met) error {
 	old := h.Peers()
 	isNew := func(m Met) bool { return !slices.Contains(old[max(0, len(old)-maxPeerAddrs/2):], m) }

@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/agnivade/levenshtein"
+
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -181,26 +183,7 @@ func decode(phrase []string) ([]byte, error) {
 
 // nearest returns the word in list with the smallest edit distance to w.
 func nearest(list []string, w string) string {
-	return slices.MinFunc(list, func(a, b string) int { return editDistance(a, w) - editDistance(b, w) })
-}
-
-// editDistance returns the Levenshtein distance between a and b.
-func editDistance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			change := diagonal
-			if a[i] != b[j] {
-				change++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(change, row[j]+1, diagonal+1)
-		}
-	}
-	return row[len(b)]
+	return slices.MinFunc(list, func(a, b string) int {
+		return levenshtein.ComputeDistance(a, w) - levenshtein.ComputeDistance(b, w)
+	})
 }

@@ -101,16 +101,6 @@ func (h Hours) Contains(t time.Time) bool {
 	return (minuteOf(t)-h.From+minutesPerDay)%minutesPerDay < (h.Until-h.From+minutesPerDay)%minutesPerDay
 }
 
-// NextStart returns how long after t the hours next begin, or a day if they are empty.
-//
-// Deprecated: Coop no longer uses it.
-func (h Hours) NextStart(t time.Time) time.Duration {
-	if h.From == h.Until {
-		return minutesPerDay * time.Minute
-	}
-	return time.Duration((h.From-minuteOf(t)+minutesPerDay)%minutesPerDay) * time.Minute
-}
-
 const maxEmailLen = 254
 
 var emailPattern = regexp.MustCompile(`^[\w'+=&#-]+(\.[\w'+=&#-]+)*@[a-zA-Z0-9-]+(\.[a-zA-Z0-9-]+)+$`)

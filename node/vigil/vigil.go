@@ -50,11 +50,7 @@ type Vigil struct {
 	until       condition
 	lastSeq     uint64 // while suspended, the highest sequence number known to be signed
 
-	// Fork holds two header-only records that prove that this device
-	// equivocated, or nil.
-	//
-	// Deprecated: Use [Vigil.Proof].
-	Fork []*record.Record
+	proof []*record.Record // see [Vigil.Proof]
 }
 
 // Why returns the reason why signing is suspended, or nil.
@@ -62,7 +58,7 @@ func (v *Vigil) Why() *reason.Reason { return v.suspendedBy }
 
 // Proof returns the two header-only records that prove that this device
 // equivocated, or nil if there is no such proof.
-func (v *Vigil) Proof() []*record.Record { return v.Fork }
+func (v *Vigil) Proof() []*record.Record { return v.proof }
 
 // Blocked returns the reason why the device must not sign, either permanently
 // ([Vigil.Never]) or for now ([Vigil.Why]). It returns nil if the device may sign.
@@ -77,24 +73,22 @@ func (v *Vigil) Excluded() *reason.Reason {
 	}
 	people, device := v.Coop.People(), v.Home.Device().Public()
 	if _, err := people.Author(device); err != nil && people.Devices.Has(device) {
-		return v.Out(err)
+		return v.withAdvice(err)
 	}
 	return nil
 }
 
 // Never returns the reason why this device may never sign again, or nil.
 func (v *Vigil) Never() *reason.Reason {
-	if v.Fork == nil {
+	if v.proof == nil {
 		return nil
 	}
-	return v.Out(member.Forked(v.Home.Device().Public()))
+	return v.withAdvice(member.Forked(v.Home.Device().Public()))
 }
 
-// Out wraps why, the reason why this device may not sign, in advice on how the
+// withAdvice wraps why, the reason why this device may not sign, in advice on how the
 // user can get back in.
-//
-// Deprecated: Use [Vigil.Excluded] or [Vigil.Never].
-func (v *Vigil) Out(why error) *reason.Reason {
+func (v *Vigil) withAdvice(why error) *reason.Reason {
 	if v.Coop.History().Len() == 0 {
 		return reason.Of(why)
 	}
@@ -120,7 +114,7 @@ func (v *Vigil) ReadFork() error {
 		if err != nil {
 			return err
 		}
-		v.Fork = append(v.Fork, r)
+		v.proof = append(v.proof, r)
 	}
 	return nil
 }
@@ -130,7 +124,7 @@ func (v *Vigil) ReadFork() error {
 // send nothing to such a device. Its records no longer have any effect, so it
 // stops signing.
 func (v *Vigil) Forked(proof [2]*record.Record) {
-	v.Fork, v.suspendedBy = proof[:], nil
+	v.proof, v.suspendedBy = proof[:], nil
 	err := v.Home.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
 	v.warnUnsaved("the proof that this device equivocated", err)
 }
@@ -139,7 +133,7 @@ func (v *Vigil) Forked(proof [2]*record.Record) {
 // device may have signed more, it suspends signing. The argument whole reports
 // whether the store reaches the node's last checkpoint.
 func (v *Vigil) Begin(whole bool) {
-	if v.Fork != nil {
+	if v.proof != nil {
 		return // the device never signs again
 	}
 	kept := v.Home.Secrets().Kept

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"maps"
-	"path"
 	"slices"
 	"time"
 
@@ -85,18 +84,8 @@ type DistantDevice struct {
 }
 
 // BundleName returns the name of a device's sync file, such as coop-7xk2m3qa-p5w2n6ra.bundle.
-func BundleName(coop record.ID, device record.Key) string { return bundleName(coop, device.Short()) }
-
-// IsBundleOf reports whether name has the form of a co-op's sync files. See [BundleName].
-//
-// Deprecated: Coop no longer uses it.
-func IsBundleOf(coop record.ID, name string) bool {
-	is, _ := path.Match(bundleName(coop, "*"), name) // the pattern is well formed
-	return is
-}
-
-func bundleName(coop record.ID, device string) string {
-	return "coop-" + coop.Short() + "-" + device + ".bundle"
+func BundleName(coop record.ID, device record.Key) string {
+	return "coop-" + coop.Short() + "-" + device.Short() + ".bundle"
 }
 
 func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin func(records int)) error {

@@ -173,6 +173,16 @@ func (s Status) FirstSteps() *Checklist {
 	return &Checklist{Steps: steps, Dismiss: s.Checklist.Dismiss}
 }
 
+// TasksOf returns the tasks of one kind.
+func (s Status) TasksOf(kind desk.TaskKind) []Task {
+	return slices.DeleteFunc(slices.Clone(s.Tasks), func(t Task) bool { return t.Kind != string(kind) })
+}
+
+// JoinRequests returns the join and recovery requests that the user is asked to answer.
+func (s Status) JoinRequests() []Newcomer {
+	return convertAll(s.TasksOf(desk.TaskAdmit), func(t Task) Newcomer { return *t.Newcomer })
+}
+
 // getStatus works in every state of the node, including before it is admitted.
 func getStatus(v *View, q StatusQ) (Status, error) {
 	out := Status{
