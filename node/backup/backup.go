@@ -33,7 +33,7 @@ import (
 const (
 	versionPrefix = "coop/backup "
 	version       = "2"
-	oldVersion    = "1" // written whenever it suffices, so that earlier releases can restore the backup
+	oldVersion    = "1" // only read; it has no file parts and no large settings
 )
 
 // BankMemory is the name of the one setting that must be restored with the store's SetLarge.
@@ -102,7 +102,7 @@ type writer struct {
 }
 
 // newWriter starts a backup that is encrypted to root.
-func newWriter(to io.Writer, root record.Key, version string) (*writer, error) {
+func newWriter(to io.Writer, root record.Key) (*writer, error) {
 	encrypted, err := bundle.Seal(to, []record.Key{root})
 	if err != nil {
 		return nil, err

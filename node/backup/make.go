@@ -158,8 +158,7 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 	if err = errors.Join(err, unknown, unread); err != nil {
 		return made, err
 	}
-	needs := m.versionFor(settings)
-	w, err := newWriter(to, root, needs)
+	w, err := newWriter(to, root)
 	if err == nil {
 		err = w.part(partHome, record.Marshal(made.Home))
 	}
@@ -172,7 +171,7 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 	if err == nil {
 		made.Photos, err = writeAlbum(ctx, w, partPhoto, m.Album)
 	}
-	if err == nil && needs == version && m.Files != nil {
+	if err == nil && m.Files != nil {
 		_, err = writeAlbum(ctx, w, partFile, m.Files)
 	}
 	if err == nil {
@@ -214,15 +213,6 @@ func introducedRoot(d *desk.Desk) (root record.Key, ok bool) {
 		}
 	}
 	return root, false
-}
-
-// versionFor returns the earliest version that can hold the backup.
-func (m *Maker) versionFor(settings [][]byte) string {
-	large := func(value []byte) bool { return len(value) > store.MaxSmallBytes }
-	if (m.Files != nil && len(m.Files.All()) > 0) || slices.ContainsFunc(settings, large) {
-		return version
-	}
-	return oldVersion
 }
 
 // settings returns the values of the setting parts. It runs in the event loop, so that none changes meanwhile.

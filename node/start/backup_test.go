@@ -64,15 +64,15 @@ func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	root := rootOf(t, ana)
 	as := func(*backup.Home) {}
-	_, err := readBackup(reseal(t, others[0], root, "1", as), root)
+	_, err := readBackup(reseal(t, others[0], root, "2", as), root)
 	nodetest.Refuse(t, err, backup.Foreign)
 	_, err = readBackup(ana.Backup(), rootOf(t, others[0]))
 	nodetest.Refuse(t, err, backup.OtherWords)
 
-	if _, err := readBackup(reseal(t, ana, root, "1", as), root); err != nil {
+	if _, err := readBackup(reseal(t, ana, root, "2", as), root); err != nil {
 		t.Errorf("an unchanged backup is refused: %v", err)
 	}
-	_, err = readBackup(reseal(t, ana, root, "1", func(h *backup.Home) {
+	_, err = readBackup(reseal(t, ana, root, "2", func(h *backup.Home) {
 		h.Network[0]++ // a different network from its co-op's
 	}), root)
 	nodetest.Refuse(t, err, backup.Foreign)
