@@ -31,6 +31,7 @@ func TestWidthCountsTerminalCells(t *testing.T) {
 	for s, want := range map[string]int{
 		"": 0, "Ana": 3, "Dächer": 6, "Da\u0308cher": 6, "田中": 4, "ＡＢ": 4, "ｱｲ": 2, "한글": 4,
 		"\u1112\u1161\u11ab": 2, "🍞": 2, "\u304b\u3099": 2, "a\u200cb": 2, "a\u00adb": 3, "…": 1, "\xff": 1,
+		"👨\u200d👩\u200d👧": 2, "🇩🇪": 2,
 	} {
 		if got := Width(s); got != want {
 			t.Errorf("Width(%q) = %d, want %d", s, got, want)

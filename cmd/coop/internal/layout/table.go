@@ -5,9 +5,8 @@ package layout
 import (
 	"slices"
 	"strings"
-	"unicode"
 
-	"golang.org/x/text/width"
+	"github.com/mattn/go-runewidth"
 )
 
 const (
@@ -17,26 +16,14 @@ const (
 	minCellWidth = 8
 )
 
-// Width returns the number of terminal columns that s occupies.
-func Width(s string) (columns int) {
-	for _, r := range s {
-		columns += runeWidth(r)
-	}
-	return columns
-}
+// softHyphen is a format character that terminals print, although runewidth gives it no width.
+const softHyphen = "\u00ad"
 
-func runeWidth(r rune) int {
-	const softHyphen = '\u00ad' // a format character that terminals print
-	switch kind := width.LookupRune(r).Kind(); {
-	case r != softHyphen && unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf):
-		return 0
-	case 0x1160 <= r && r <= 0x11ff: // Hangul vowels and final consonants join the letter before them
-		return 0
-	case kind == width.EastAsianWide || kind == width.EastAsianFullwidth:
-		return 2
-	}
-	return 1
-}
+// measure ignores the locale, so that characters of ambiguous width take one column everywhere.
+var measure = &runewidth.Condition{StrictEmojiNeutral: true}
+
+// Width returns the number of terminal columns that s occupies.
+func Width(s string) int { return measure.StringWidth(s) + strings.Count(s, softHyphen) }
 
 // Widest returns the greatest [Width] among cells.
 func Widest(cells []string) (columns int) {
@@ -54,12 +41,7 @@ func truncate(s string, columns int) string {
 	if Width(s) <= columns {
 		return s
 	}
-	for at, r := range s {
-		if columns -= runeWidth(r); columns < 1 {
-			return s[:at] + "…"
-		}
-	}
-	return s
+	return measure.Truncate(strings.ReplaceAll(s, softHyphen, ""), columns, "…")
 }
 
 // Table returns the lines of a table with aligned columns. It truncates the widest cells
