@@ -162,6 +162,9 @@ func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
 	r.ResumeAllowances(now, c.Store.Cache(quotasCache))
 }
 
+// Covers returns the number of records that the caches cover.
+func (c *Cacher) Covers() int { return c.covers }
+
 // Invalidate marks the caches as unusable, so that the next save rewrites them.
 // The caller must invoke it when the state changes in a way that replaying newer
 // records on top of the caches would not reproduce.

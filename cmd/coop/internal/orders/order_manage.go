@@ -249,7 +249,7 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 	}
 }
 
-// waitingCosts returns the latest costs that await approval. Rules without allowances have none.
+// waitingCosts returns the latest costs that await approval.
 func waitingCosts(t *cli.Terminal, ctx context.Context) []api.Cost {
 	out, _ := cli.CallRoute(t, ctx, api.CostsR, api.CostsQ{Open: true})
 	return slices.DeleteFunc(out.Costs, func(c api.Cost) bool { return c.Status != "waiting" })

@@ -29,7 +29,8 @@ func detailsCmd(t *cli.Terminal) *cobra.Command {
 
 func detailsEditCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "edit [PERSON]", SuggestFor: []string{"set"}, Short: "Change your private details or, as an admin, anyone's",
+		Use: "edit [PERSON]", SuggestFor: []string{"set"},
+		Short:   "Change your private details or, as an admin, anyone's",
 		Example: `coop details edit --address "14 Alder Row" --telephone "555 0134"`,
 	}, func(w *wish.SavePrivateDetails, in *cli.Inputs) {
 		in.Optional(&w.Who)
