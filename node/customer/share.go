@@ -16,7 +16,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/sealed"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/wish"
@@ -112,7 +111,7 @@ type sharing struct {
 
 // read opens the new copies or, if there are none, decides which to write and erase. It waits for no file.
 func (s *sharing) read(d *desk.Desk) {
-	if d.State == nil || !edition.Of(d.State.People).People.PrivateTexts {
+	if d.State == nil || !d.State.People.Has(member.SealedTexts) {
 		return
 	}
 	people := d.State.People

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
-	"coop/internal/edition"
 )
 
 // The kinds of tasks about buyers' allowances.
@@ -26,9 +25,6 @@ type allowanceSubject struct{ noSubject }
 
 // FindCost returns the cost whose ID starts with typed, or the only one of the invoice that typed names.
 func FindCost(s *coop.State, typed string) (allowance.Cost, error) {
-	if err := s.People.Need(member.Allowances); err != nil {
-		return allowance.Cost{}, err
-	}
 	c, err := findRow(s.Allowances.Costs, typed, reason.New("allowance/none", typed))
 	if !reason.Is(err, "allowance/none") {
 		return c, err
@@ -98,7 +94,7 @@ func (d *Desk) UnpaidCost(cause record.ID) *reason.Reason {
 // returns nil if it would not.
 func (d *Desk) AllowanceWarning(unit string, amount int64) *reason.Reason {
 	left := d.State.Allowances.Left(d.State.People, ledger.AccountKey{Unit: unit, Owner: d.Me.ID})
-	if amount <= left || !edition.Of(d.State.People).Orders.Allowances {
+	if amount <= left {
 		return nil
 	}
 	return reason.New("allowance/would-wait", reason.Amount{N: amount, Unit: unit}, reason.Amount{N: left, Unit: unit})

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/alphabet"
-	"coop/internal/edition"
 	"coop/node/reminder"
 )
 
@@ -22,14 +21,13 @@ type clientSubject struct{ noSubject }
 // UsesClients reports whether the co-op works for clients: it has turned that part on, or has a client or an
 // offer of its own.
 func (d *Desk) UsesClients() bool {
-	return edition.Of(d.State.People).Books.Clients && (d.State.Menus.Choice().Uses(menu.Clients) ||
-		d.State.Clients.Services.Len() > 0 ||
-		mayHave(d.State.Clients.Clients.All(), func(_ record.ID, c client.Client) bool { return !c.Archived }))
+	return d.State.Menus.Choice().Uses(menu.Clients) || d.State.Clients.Services.Len() > 0 ||
+		mayHave(d.State.Clients.Clients.All(), func(_ record.ID, c client.Client) bool { return !c.Archived })
 }
 
-// Parts returns the parts that the co-op's rules let it choose from, in display order.
+// Parts returns the parts that the co-op's rules have, in display order.
 func (d *Desk) Parts() []menu.Part {
-	if edition.Of(d.State.People).Books.Clients {
+	if d.State.People.Has(member.ClientWork) {
 		return append(menu.Parts(), menu.Clients)
 	}
 	return menu.Parts()
@@ -44,9 +42,6 @@ func (d *Desk) OfferedOffices() []string {
 
 // FindClient returns the client with a name, or whose ID starts with typed.
 func FindClient(s *coop.State, typed string) (client.Client, error) {
-	if err := s.People.Need(member.ClientWork); err != nil {
-		return client.Client{}, err
-	}
 	if typed = strings.TrimSpace(typed); typed == "" {
 		return client.Client{}, reason.New("client/which")
 	}
@@ -119,9 +114,6 @@ func (d *Desk) ClientDetails(c client.Client) client.Details {
 }
 
 func (clientSubject) identify(s *coop.State, id record.ID) Thing {
-	if !edition.Of(s.People).Books.Clients {
-		return Thing{}
-	}
 	if c, ok := s.Clients.Clients.Get(id); ok {
 		return Thing{Kind: "client", ID: id, Title: c.Name}
 	}

@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"cmp"
 	"slices"
 	"sync"
 	"time"
@@ -10,7 +9,6 @@ import (
 	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
@@ -41,7 +39,7 @@ func (d *Desk) FindJob(typed string) (client.Job, error) {
 		}
 		return j, reason.New("job/which", c.Name, len(jobs))
 	}
-	return j, cmp.Or(d.State.People.Need(member.ClientWork), err)
+	return j, err
 }
 
 // JobTitle returns the name of a job's client, followed by its own title if it has one.

@@ -8,11 +8,9 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/reminder"
 )
 
@@ -24,9 +22,6 @@ type hoursSubject struct{ noSubject }
 
 // FindHours returns the entry of hours worked whose ID starts with typed.
 func FindHours(s *coop.State, typed string) (hours.Entry, error) {
-	if err := s.People.Need(member.HoursWorked); err != nil {
-		return hours.Entry{}, err
-	}
 	return findRow(s.Hours.Entries, typed, reason.New("hours/none", typed))
 }
 
@@ -58,9 +53,6 @@ func (d *Desk) confirmHoursTasks() (list TaskList) {
 }
 
 func (hoursSubject) identify(s *coop.State, id record.ID) Thing {
-	if !edition.Of(s.People).Books.Hours {
-		return Thing{}
-	}
 	if e, ok := s.Hours.Entries.Get(id); ok {
 		return Thing{Kind: "hours", ID: id, Title: e.Day.String()}
 	}

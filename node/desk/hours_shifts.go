@@ -20,11 +20,10 @@ func (d *Desk) ShiftHours(who string) ([]hours.Line, error) {
 // AllShiftHours is like [Desk.ShiftHours], and includes the shifts that seem to have been typed.
 func (d *Desk) AllShiftHours(who string) (lines []hours.Line, err error) {
 	var only member.Member
-	if err = d.State.People.Need(member.HoursWorked); err == nil && who != "" {
-		only, err = FindMember(d.State, who)
-	}
-	if err != nil {
-		return nil, err
+	if who != "" {
+		if only, err = FindMember(d.State, who); err != nil {
+			return nil, err
+		}
 	}
 	confirmers := hours.ConfirmersOf(d.State.People)
 	for id, m := range d.State.People.Members.All() {

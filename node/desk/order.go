@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -28,9 +27,6 @@ type orderSubject struct{ noSubject }
 
 // FindOrder returns the order whose ID, or that of its opening record, starts with typed.
 func FindOrder(s *coop.State, typed string) (order.Order, error) {
-	if err := s.People.Need(member.Trading); err != nil {
-		return order.Order{}, err
-	}
 	none := reason.New("order/none", typed)
 	o, err := findRow(s.Orders.Orders, typed, none)
 	if reason.Is(err, none.Code) {
@@ -162,7 +158,7 @@ func (d *Desk) fillBasketTask(o order.Order) (t Task) {
 
 // buysFor reports whether the user deals with an order's supplier. A day of the co-op's own goods has another task.
 func (d *Desk) buysFor(o order.Order) bool {
-	return d.State.People.MayBuy(d.Me) && !(d.State.Orders.KeepsSettled(o) && d.State.Orders.SellsOwn(o))
+	return d.State.People.MayBuy(d.Me) && !d.State.Orders.SellsOwn(o)
 }
 
 func (d *Desk) deliverOrderTask(o order.Order) (t Task) {

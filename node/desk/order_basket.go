@@ -8,7 +8,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // basketSubject is the [subject] of the user's baskets and standing orders.
@@ -31,19 +30,10 @@ func (basketSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// OfferedArticle returns the article with a code if an order offers it, under any version of the rules.
+// OfferedArticle returns the article with a code if an order offers it.
 func OfferedArticle(s *coop.State, o order.Order, code string) (order.Article, bool) {
-	if edition.Of(s.People).Orders.Correctable {
-		offer, ok := s.Orders.FindOffer(o, code)
-		return offer.Article, ok
-	}
-	key := order.CodeKey(code)
-	for _, l := range s.Orders.Articles(o) {
-		if order.CodeKey(l.Article.Code) == key {
-			return l.Article, true
-		}
-	}
-	return order.Article{}, false
+	offer, ok := s.Orders.FindOffer(o, code)
+	return offer.Article, ok
 }
 
 // basketArticles returns the articles of the user's basket in an order, or of their receipt once it is settled.

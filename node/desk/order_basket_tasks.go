@@ -3,24 +3,14 @@ package desk
 import (
 	"slices"
 
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 )
 
 // fewStandingOrders is the number of remaining orders from which a standing order counts as about to run out.
 const fewStandingOrders = 2
-
-// BasketWarning returns the first reason why the user should check their basket in an open order, or nil.
-//
-// Deprecated: A basket can have several warnings, and this returns only one.
-func (d *Desk) BasketWarning(o order.Order) *reason.Reason {
-	if all := d.openBasketWarnings(o); all != nil {
-		return all[0]
-	}
-	return nil
-}
 
 // BasketWarnings returns all that the user should know about their basket in an order, the most urgent first.
 func (d *Desk) BasketWarnings(o order.Order) []*reason.Reason {
@@ -82,18 +72,7 @@ func (d *Desk) OutgrownBasket(o order.Order) (prices []int64) {
 	return prices
 }
 
-func (d *Desk) droppedArticles(o order.Order) []string {
-	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
-	return d.State.Orders.Dropped(o, basket)
-}
-
 func (d *Desk) outgrownWarning(o order.Order) *reason.Reason {
-	if !edition.Of(d.State.People).Orders.OneMaximum {
-		if dropped := d.droppedArticles(o); dropped != nil {
-			return reason.New("task/price-rose", o.Title, dropped)
-		}
-		return nil
-	}
 	cost, _ := d.basketCost(o)
 	if most := d.State.Orders.ConsentsOf(o, d.Me.ID).Maximum(); cost > most {
 		return reason.New("task/above-maximum", o.Title, reason.Amount{N: cost, Unit: o.Unit},
@@ -104,7 +83,8 @@ func (d *Desk) outgrownWarning(o order.Order) *reason.Reason {
 
 // priceLimitWarning names the lines whose price is above a limit that the user set.
 func (d *Desk) priceLimitWarning(o order.Order) *reason.Reason {
-	if dropped := d.droppedArticles(o); dropped != nil && edition.Of(d.State.People).Orders.OneMaximum {
+	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
+	if dropped := d.State.Orders.Dropped(o, basket); dropped != nil {
 		return reason.New("task/above-limit", o.Title, dropped)
 	}
 	return nil
@@ -118,8 +98,6 @@ func (d *Desk) leftOutWarning(o order.Order) *reason.Reason {
 		return reason.New("task/standing-short", o.Title)
 	case len(missed.Codes) == 0:
 		return nil
-	case !edition.Of(d.State.People).Orders.OneMaximum:
-		return reason.New("task/standing-missed", o.Title, missed.Codes)
 	}
 	var why []*reason.Reason
 	for _, code := range missed.Codes {
@@ -194,7 +172,7 @@ func (d *Desk) standingKey(o order.Order) order.Key {
 // is false if they have none, or the co-op's rules set no limit.
 func (d *Desk) StandingOrdersLeft(o order.Order) (left uint32, limited bool) {
 	key := d.standingKey(o)
-	limited = edition.Of(d.State.People).Orders.StandingTerms && d.State.Orders.Standing.Has(key)
+	limited = d.State.People.Has(member.StandingTerms) && d.State.Orders.Standing.Has(key)
 	return d.State.Orders.TermsOf(key).Orders, limited
 }
 

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -24,9 +23,6 @@ type correctionSubject struct{ noSubject }
 
 // FindDebt returns the debt whose ID starts with typed.
 func FindDebt(s *coop.State, typed string) (order.Debt, error) {
-	if err := s.People.Need(member.OrderCorrections); err != nil {
-		return order.Debt{}, err
-	}
 	return findRow(s.Orders.Debts, typed, reason.New("order/no-debt", typed))
 }
 

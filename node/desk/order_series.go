@@ -11,7 +11,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 )
 
 // TaskTimeZone asks an admin to propose a time zone, without which customers see times in UTC.
@@ -22,8 +21,7 @@ func (d *Desk) SeriesNow() time.Time { return d.Coop.InSeriesZone(d.Now.Local())
 
 func (d *Desk) timeZoneTasks() (list TaskList) {
 	people := d.State.People
-	if !d.Me.Holds(member.Sponsor) || !edition.Of(people).Orders.Storefront ||
-		people.Bylaws.Text(member.TimeZone) != "" {
+	if !d.Me.Holds(member.Sponsor) || people.Bylaws.Text(member.TimeZone) != "" {
 		return list
 	}
 	if _, open := d.State.Sales.Storefront(); open || notEmpty(d.State.Orders.Repeating()) {
@@ -44,8 +42,8 @@ func (d *Desk) StandingPause(o order.Order) (until time.Time) {
 // [BasketOwner] for a household.
 func (d *Desk) FindBasketOwner(o order.Order, typed string) (record.ID, error) {
 	m, err := FindMember(d.State, typed)
-	if err == nil || !edition.Of(d.State.People).Orders.CustomerBaskets {
-		return BasketOwner(d.State, o, m), err
+	if err == nil {
+		return BasketOwner(d.State, o, m), nil
 	}
 	if x, unknown := FindSale(d.State, typed); unknown == nil && d.State.Orders.IsCustomer(o.ID, x.ID) {
 		return x.ID, nil
@@ -163,7 +161,7 @@ func (d *Desk) ComingBreaks(o order.Order) []order.Break {
 // BuyerWarnings returns what a buyer may have overlooked in the terms of an order in progress.
 func (d *Desk) BuyerWarnings(o order.Order) (all []*reason.Reason) {
 	orders := &d.State.Orders
-	if o.Status.Final() || !orders.KeepsSettled(o) || !d.State.People.MayBuy(d.Me) {
+	if o.Status.Final() || !d.State.People.MayBuy(d.Me) {
 		return nil
 	}
 	if other, ok := d.SharesSeries(o); ok && o.Status == order.Open && orders.PlanOf(o.ID).Repeat {

@@ -32,7 +32,7 @@ func (d *Desk) SaleDays() []order.Order {
 
 func (d *Desk) saleDayTask(o order.Order) (t Task) {
 	switch orders := &d.State.Orders; {
-	case !orders.KeepsSettled(o) || !orders.SellsOwn(o) || !d.State.People.MayBuy(d.Me):
+	case !orders.SellsOwn(o) || !d.State.People.MayBuy(d.Me):
 	case o.Status == order.Closed && !o.BelowMinimum():
 		t.What = reason.New("task/make-goods", o.Title)
 	case o.Status == order.Delivered:
@@ -59,7 +59,7 @@ func (d *Desk) UnplacedStanding(id record.ID) *reason.Reason {
 }
 
 func (d *Desk) unplacedStandingTask(o order.Order) (t Task) {
-	if orders := &d.State.Orders; o.Status <= order.Closed && orders.KeepsSettled(o) && orders.SellsOwn(o) {
+	if o.Status <= order.Closed && d.State.Orders.SellsOwn(o) {
 		t.What, t.Dismiss = d.UnplacedStanding(o.ID), dismissKey(TaskSaleDay, o.ID, o.Status)
 	}
 	return t

@@ -18,7 +18,6 @@ import (
 	"coop/crdt/sale"
 	"coop/crdt/text"
 	"coop/internal/alphabet"
-	"coop/internal/edition"
 	"coop/internal/outside"
 )
 
@@ -145,7 +144,7 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 // show them.
 func LateProducts(a *coop.Acts, now time.Time) (all []Product) {
 	front, open := a.Sales.Storefront()
-	if !open || !edition.Of(a.People).Orders.CustomerBaskets {
+	if !open {
 		return nil
 	}
 	for o := range a.Orders.Active() {
@@ -291,7 +290,7 @@ func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
 		name = details.Names[0]
 	}
 	p.lasting = ledger.PartyOf(o.Supplier, x.Code, x.Per, name)
-	if edition.Of(a.People).Orders.LooseGoods && x.AnyWeight() {
+	if x.AnyWeight() {
 		p.Step = 1
 	}
 	supplier, _ := a.Orders.Suppliers.Get(o.Supplier)

@@ -5,13 +5,11 @@ import (
 	"time"
 
 	"coop/crdt/deal"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
-	"coop/internal/edition"
 )
 
 // SaleItem is a quantity of a product that a customer wants.
@@ -171,7 +169,7 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 	if seen.Size != "" && p.Size() != "" && !order.SameMeasure(seen.Size, p.Size()) {
 		return Product{}, reason.New("sale/other-size", p.Title, excerpt(text.Line(seen.Size)), p.Size())
 	}
-	if o.Status == order.Delivered && orders.KeepsSettled(o) { // only what is left over can be sold
+	if o.Status == order.Delivered { // only what is left over can be sold
 		p.Counted, p.Limited = true, false
 		if offer.Listed {
 			p.Stock = d.leftOver(o, offer.Number)
@@ -183,22 +181,18 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 }
 
 // Body returns the record that sells the quoted goods at the quoted prices.
-func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
-	b := sale.OpenBody{Source: source, Unit: q.Unit, Amount: q.Total}
-	b.AtHand = edition.Of(people).Orders.SalesByDay && q.isLeftOver()
-	baskets := edition.Of(people).Orders.CustomerBaskets
+func (q Quote) Body(source record.ID) sale.OpenBody {
+	b := sale.OpenBody{Source: source, Unit: q.Unit, Amount: q.Total, AtHand: q.isLeftOver()}
 	for _, l := range q.Lines {
 		b.Service = l.Product.Invoiced
 		g := l.Goods()
 		same := func(o sale.Goods) bool { return o.Order == g.Order && o.Code == g.Code && o.Order != record.ID{} }
-		if i := slices.IndexFunc(b.Lines, same); i >= 0 && baskets { // a basket has one line for each article
+		if i := slices.IndexFunc(b.Lines, same); i >= 0 { // a basket has one line for each article
 			b.Lines[i].Quantity += g.Quantity
 			continue
 		}
 		b.Lines = append(b.Lines, g)
-		if baskets {
-			b.Prices = append(b.Prices, l.Product.Price.N)
-		}
+		b.Prices = append(b.Prices, l.Product.Price.N)
 	}
 	return b
 }
@@ -251,8 +245,7 @@ func (l QuoteLine) Goods() sale.Goods {
 func (d *Desk) leftOver(o order.Order, article uint32) int64 {
 	left := d.State.Orders.Allocate(o).Lots[article].Surplus
 	for x := range d.State.Sales.Of(o.ID) {
-		if left <= 0 || x.Status == sale.Cancelled || d.State.Orders.IsCustomer(o.ID, x.ID) ||
-			!d.State.Orders.KeepsSettled(o) {
+		if left <= 0 || x.Status == sale.Cancelled || d.State.Orders.IsCustomer(o.ID, x.ID) {
 			continue
 		}
 		for _, l := range x.Lines {

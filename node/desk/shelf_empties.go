@@ -3,7 +3,6 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
@@ -18,9 +17,6 @@ type ShelfEmpties struct {
 
 // ShelfEmptiesOf is like [Desk.EmptiesOf] for the shelf.
 func (d *Desk) ShelfEmptiesOf(who record.ID) (all []ShelfEmpties) {
-	if d.State.People.Need(member.SettledOrders) != nil {
-		return nil
-	}
 	shelved := d.shelvedContainers()
 	for b := range firstOf(d.State.Shop.BookingsOf(who), maxTaskScan) {
 		for i, l := range b.Lines {

@@ -9,10 +9,8 @@ import (
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -60,7 +58,7 @@ func checkTotal(s *coop.State, typed string, total reason.Amount) error {
 // Body returns the terms that the request would sign.
 func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 	l, err := desk.FindListing(d.State, w.Listing)
-	if err := cmp.Or(d.State.People.Need(member.Trading), err, refuseCopy(d, &l)); err != nil {
+	if err := cmp.Or(err, refuseCopy(d, &l)); err != nil {
 		return b, err
 	}
 	if l.Over(d.Now.UnixMilli()) {
@@ -70,12 +68,9 @@ func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 		return b, reason.New("deal/listed-for", person)
 	}
 	stock, _ := d.State.Deals.Stocks.Get(l.ID)
-	b = deal.RequestBody{
-		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), Title: l.Title, With: desk.OwnerOf(d.State, l),
+	b = deal.RequestBody{ // without the title, which must go when the listing is erased
+		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), With: desk.OwnerOf(d.State, l),
 		Provides: l.Kind == listing.Need, Loan: w.Loan || stock.Loan, Count: 1, Note: text.Line(w.Note),
-	}
-	if edition.Of(d.State.People).Orders.DealsOmitTitle {
-		b.Title = "" // it must go when the listing is erased
 	}
 	setIfGiven(&b.Count, w.Count)
 	if b.With == d.Me.ID {

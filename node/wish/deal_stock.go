@@ -7,7 +7,6 @@ import (
 	"coop/crdt/deal"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -50,6 +49,6 @@ func (w SetStock) Statements(a *Author) ([]Statement, error) {
 	}
 	return fieldStatement(deal.KindStock, deal.StockBody{
 		Listing: l.ID, Count: *cmp.Or(w.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
-		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken, HasTaken: edition.Of(a.State.People).Orders.StockNamesSales,
+		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken, HasTaken: true,
 	}), nil
 }

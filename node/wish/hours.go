@@ -9,7 +9,6 @@ import (
 	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )
@@ -133,7 +132,7 @@ func (w ReviewHours) Statements(a *Author) (all []Statement, err error) {
 func (a *Author) restoreHours(seen hours.Seen) []Statement {
 	all := &a.State.Hours
 	e, _ := all.Entries.Get(seen.Entry)
-	if e.Status != hours.Waiting || e.Worker == a.Me.ID || !edition.Of(a.State.People).Books.Clients {
+	if e.Status != hours.Waiting || e.Worker == a.Me.ID {
 		return nil
 	}
 	for was := range all.History(e) {

@@ -8,25 +8,26 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/client"
 	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
 // readHoursPurpose applies a typed client and kind to p. A nil client and an empty kind change nothing.
-func (a *Author) readHoursPurpose(p hours.Purpose, name *string, kind string) (_ hours.Purpose, err error) {
+func (a *Author) readHoursPurpose(p hours.Purpose, name *string, kind string) (hours.Purpose, error) {
 	if kind = strings.ToLower(strings.TrimSpace(kind)); kind == "work" {
 		p.Kind = hours.Work
 	} else if kind != "" {
-		p.Kind, err = hours.Kind(kind), a.State.People.Need(member.ClientWork)
+		p.Kind = hours.Kind(kind)
 	}
 	if name != nil && *name != "" {
-		c, unknown := a.FindClient(*name)
-		p.Client, err = c.ID, cmp.Or(err, unknown)
-	} else if name != nil || p.Kind.Absent() {
+		c, err := a.FindClient(*name)
+		p.Client = c.ID
+		return p, err
+	}
+	if name != nil || p.Kind.Absent() {
 		p.Client = record.ID{}
 	}
-	return p, err
+	return p, nil
 }
 
 // readBilledAs returns the name of the client's price that bills work on a day, or "" for their hourly rate.

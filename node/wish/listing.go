@@ -10,7 +10,6 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/lazy"
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -392,9 +391,6 @@ type Comment struct {
 
 func (w Comment) Statements(a *Author) ([]Statement, error) {
 	about, err := desk.FindSubject(a.State, w.About)
-	if err == nil && a.State.Texts.Has(about) {
-		err = a.State.People.Need(member.Discussions) // older programs would not show it
-	}
 	if err != nil {
 		return nil, err
 	}

@@ -7,10 +7,8 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -19,8 +17,7 @@ type BasketLine struct {
 	Code      string `json:"code"` // the article's code, or its name if that is unique
 	Count     string `json:"count"`
 	Tolerance string `json:"tolerance,omitempty"` // how much more they take to fill a case
-	// the highest price that they accept; by default only the basket's maximum limits it, or before rules version 3,
-	// 5% above the price
+	// the highest price that they accept; by default only the basket's maximum limits it
 	MaxPrice string `json:"max_price,omitempty"`
 }
 
@@ -29,7 +26,7 @@ type BasketLine struct {
 type FillBasket struct {
 	Order string       `json:"order"`
 	Lines []BasketLine `json:"lines"` // lines with no quantity are left out
-	// keep the lines for other articles; from rules version 3 on, also those that another device is saving
+	// keep the lines for other articles, also those that another device is saving
 	Add   bool `json:"add,omitempty"`
 	Renew bool `json:"renew,omitempty"` // with add: accept the present prices of the lines that are kept
 }
@@ -57,18 +54,15 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 		return b, err
 	}
 	saved, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID})
-	signed, oneMaximum := d.State.Orders.ConsentsOf(o, d.Me.ID), edition.Of(d.State.People).Orders.OneMaximum
+	signed := d.State.Orders.ConsentsOf(o, d.Me.ID)
 	lines, touched := map[uint32]order.Line{}, map[uint32]bool{}
 	for _, l := range saved.Lines {
 		if !w.Add {
 			break
 		}
-		a := finder.articles[l.Article]
-		c, _ := signed.Of(l.Article)
-		if w.Renew && oneMaximum {
-			touched[l.Article] = a.Sign(o, l.Count, l.Tolerance, 0).Estimate > c.Estimate
-		} else if price := a.Price(o.Markup); w.Renew && price > l.MaxPrice {
-			l.MaxPrice = order.DefaultMaxPrice(price)
+		if w.Renew {
+			c, _ := signed.Of(l.Article)
+			touched[l.Article] = finder.articles[l.Article].Sign(o, l.Count, l.Tolerance, 0).Estimate > c.Estimate
 		}
 		lines[l.Article] = l
 	}
@@ -89,25 +83,19 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 		}
 		c, _ := signed.Of(n)
 		cost := a.Cost(l.Count, a.Price(o.Markup))
-		switch {
-		case !oneMaximum:
-			c = order.Consent{Article: n, Estimate: l.Reservation(a), MaxPrice: l.MaxPrice}
-		case touched[n]:
+		if touched[n] {
 			line := a.Sign(o, l.Count, l.Tolerance, 0)
 			if l.MaxPrice != order.NoLimit {
 				line.MaxPrice = l.MaxPrice
 			}
-			if edition.Of(d.State.People).Orders.BindsArticles {
-				line.Name = order.NameKey(a.Name)
-			}
+			line.Name = order.NameKey(a.Name)
 			b.touched = append(b.touched, line)
 			c = order.Consent{Article: n, Estimate: line.Estimate, Margin: order.Margin(d.State.People),
 				MaxPrice: l.MaxPrice}
 		}
-		b.Estimates[a.Code] = cost
-		if oneMaximum && l.MaxPrice < a.Price(o.Markup) {
+		if l.MaxPrice < a.Price(o.Markup) {
 			b.Estimates[a.Code] = 0 // the member does not get it at this price
-		} else if oneMaximum {
+		} else {
 			b.Estimates[a.Code] = a.Sign(o, l.Count, l.Tolerance, 0).Estimate
 		}
 		b.Lines, consents = append(b.Lines, l), append(consents, c)
@@ -128,13 +116,9 @@ func (typed BasketLine) resolve(d *desk.Desk, o order.Order, finder *articleFind
 	}
 	a := finder.articles[i]
 	price := a.Price(o.Markup)
-	usualLimit := order.DefaultMaxPrice(price)
-	if edition.Of(d.State.People).Orders.OneMaximum {
-		usualLimit = order.NoLimit
-	}
 	count, badCount := ReadQuantity(a, typed.Count)
 	tolerance, badTolerance := ReadQuantity(a, typed.Tolerance)
-	limit, badLimit := readArticlePrice(d.State, a, typed.MaxPrice, o.Unit, usualLimit)
+	limit, badLimit := readArticlePrice(d.State, a, typed.MaxPrice, o.Unit, order.NoLimit)
 	l = order.Line{Article: uint32(i), Count: count, Tolerance: tolerance, MaxPrice: limit}
 	if err := cmp.Or(badCount, badTolerance, badLimit); err != nil || count+tolerance == 0 {
 		return l, err
@@ -159,8 +143,6 @@ func (w FillBasket) Statements(a *Author) (all []Statement, err error) {
 		return nil, reason.New("order/is-closed", b.Order.Title) // the tellers may not have said so yet
 	case len(b.Lines) == 0 && !b.Changed:
 		return nil, reason.New("order/basket-empty")
-	case !edition.Of(a.State.People).Orders.OneMaximum:
-		return fieldStatement(order.KindBasket, order.BasketBody{Order: b.Order.ID, Lines: b.Lines}), nil
 	case len(b.Lines) > order.MaxLines:
 		return nil, reason.New("order/too-many-lines", len(b.Lines), order.MaxLines)
 	}
@@ -210,10 +192,7 @@ type ReleaseBasket struct {
 
 func (w ReleaseBasket) Statements(a *Author) ([]Statement, error) {
 	o, err := desk.FindOrder(a.State, w.Order)
-	if err := cmp.Or(err, a.State.People.Need(member.OrderCorrections)); err != nil {
-		return nil, err
-	}
-	return fieldStatement(order.KindRelease, order.NameBody{Order: o.ID}), nil
+	return fieldStatement(order.KindRelease, order.NameBody{Order: o.ID}), err
 }
 
 // standingMargin is how far prices may rise, in millionths, before a standing order leaves an article out.
@@ -223,8 +202,8 @@ const standingMargin = 250_000
 const defaultStandingOrders = 12
 
 // RepeatBasket makes the user's basket in an open order their standing order, which is placed in later orders of the
-// same series. An article is left out while its price is more than 25% above today's. From rules version 3 on, it also
-// needs the same supplier and measure, and a limit that the user set for it replaces the 25%.
+// same series. An article is left out while its price is more than 25% above today's. It also needs the same supplier
+// and measure, and a limit that the user set for it replaces the 25%.
 type RepeatBasket struct {
 	Order  string `json:"order"`
 	Stop   bool   `json:"stop,omitempty"`   // end the standing order instead; any order of the series will do
@@ -263,17 +242,12 @@ func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
 	terms := order.StandingTerms{Supplier: o.Supplier, Orders: cmp.Or(w.Orders, defaultStandingOrders)}
 	for _, l := range b.Lines {
 		article := b.articles[l.Article]
-		limit, _ := arith.MulDiv(article.Price(o.Markup), arith.Million+standingMargin, arith.Million, arith.Up)
-		if !edition.Of(a.State.People).Orders.OneMaximum {
-			l.MaxPrice = max(limit, l.MaxPrice)
-		} else if l.MaxPrice == order.NoLimit {
-			l.MaxPrice = limit
+		if l.MaxPrice == order.NoLimit {
+			l.MaxPrice, _ = arith.MulDiv(article.Price(o.Markup), arith.Million+standingMargin, arith.Million, arith.Up)
 		}
 		body.Lines = append(body.Lines,
 			order.StandingLine{Code: article.Code, Count: l.Count, Tolerance: l.Tolerance, MaxPrice: l.MaxPrice})
-		if edition.Of(a.State.People).Orders.BindsArticles {
-			body.Names = append(body.Names, order.NameKey(article.Name))
-		}
+		body.Names = append(body.Names, order.NameKey(article.Name))
 		terms.Packs, terms.MaxTotal = append(terms.Packs, article.Pack()), terms.MaxTotal+l.Reservation(article)
 	}
 	if w.Max != "" {
@@ -282,10 +256,6 @@ func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
 			err = reason.New("order/standing-max", reason.Amount{N: b.Estimate, Unit: o.Unit})
 		}
 	}
-	if edition.Of(a.State.People).Orders.StandingTerms {
-		body.Terms = terms
-	} else if w.Max != "" || w.Orders != 0 {
-		return nil, a.State.People.Need(member.StandingTerms)
-	}
+	body.Terms = terms
 	return fieldStatement(order.KindStanding, body), err
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/internal/scale"
@@ -23,9 +22,6 @@ type CollectOrder struct {
 }
 
 func (w CollectOrder) Statements(a *Author) (all []Statement, err error) {
-	if err := a.State.People.Need(member.SettledOrders); err != nil {
-		return nil, err
-	}
 	for _, typed := range append([]string{w.Order}, w.Also...) {
 		o, err := orderToCorrect(a.Desk, typed, order.Closed, order.Delivered)
 		if err != nil {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/internal/parse"
@@ -15,7 +14,7 @@ import (
 // orderToCorrect returns an order that has one of the given statuses, if the user may correct it.
 func orderToCorrect(d *desk.Desk, typed string, allowed ...order.Status) (order.Order, error) {
 	o, err := desk.FindOrder(d.State, typed)
-	err = cmp.Or(d.State.People.Need(member.OrderCorrections), err, order.CheckBuyer(d.State.People, d.Me))
+	err = cmp.Or(err, order.CheckBuyer(d.State.People, d.Me))
 	if err == nil && o.Status == order.Delivered && allowed[len(allowed)-1] == order.Closed {
 		return o, reason.New("order/is-delivered", o.Title)
 	}
@@ -56,7 +55,7 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 		}
 		article, number := finder.articles[i], strings.TrimSpace(typed.Cases)
 		c := order.CaseCount{Code: article.Code, Clear: number == ""}
-		if c.Cases, err = readCases(article, cmp.Or(number, "0"), a.State.Orders.KeepsSettled(o)); err != nil {
+		if c.Cases, err = readCases(article, cmp.Or(number, "0")); err != nil {
 			return nil, err
 		}
 		var lot order.Lot
@@ -76,15 +75,15 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-// readCases parses a number of cases, or their weight with its unit. With strict, loose goods need the weight, because
-// nobody thinks of them as cases of 100 g.
-func readCases(a order.Article, typed string, strict bool) (int64, error) {
+// readCases parses a number of cases, or their weight with its unit. Loose goods need the weight, because nobody
+// thinks of them as cases of 100 g.
+func readCases(a order.Article, typed string) (int64, error) {
 	asCase := order.Article{Name: a.Name, Per: a.Per, Step: a.Case}
 	switch n, ok := parse.Int[int64](typed); {
 	case a.Weighed() && strings.HasSuffix(strings.ToLower(typed), "g"):
 		grams, err := ReadQuantity(a, typed)
 		return grams / a.Case, cmp.Or(err, order.Line{Count: grams}.CheckSteps(asCase))
-	case strict && asCase.AnyWeight() && typed != "0":
+	case asCase.AnyWeight() && typed != "0":
 		return 0, reason.New("order/loose", a.Name, typed)
 	case !ok || n < 0 || n > order.MaxQuantity/a.Case:
 		return 0, reason.New("order/cases-number", a.Name, typed)

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/internal/parse"
 )
 
@@ -172,7 +171,7 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 		per = map[bool]int64{false: 1, true: order.Kilogram}[*c.Weighed]
 	}
 	if per != a.Per {
-		if per == order.Kilogram && edition.Of(s.People).Orders.PriceByKilogram {
+		if per == order.Kilogram {
 			priceByKilogram(&a)
 		}
 		a.Per = per

@@ -9,12 +9,10 @@ import (
 	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -60,9 +58,7 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 	if err != nil {
 		return o, body, err
 	}
-	if edition.Of(d.State.People).Orders.BindsArticles {
-		body.Code = code
-	}
+	body.Code = code
 	named, stated := map[record.ID]bool{}, map[record.ID]int64{}
 	for i, typed := range slices.Concat(w.Refunds, w.Charges) {
 		who, badWho := desk.FindMember(d.State, typed.Who)
@@ -127,7 +123,7 @@ func (w AdjustOrder) byArticle(
 				waived := s.Orders.Waived(order.Env{Allowances: &s.Allowances}, order.Key{In: o.ID, Of: who}, item)
 				amounts[who], missed = -max(0, amounts[who]-waived), -missed
 			}
-			if missed != 0 && s.People.Has(member.SettledOrders) {
+			if missed != 0 {
 				body.Missed = append(body.Missed, order.Change{Member: who, Amount: missed})
 			}
 		}

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/internal/parse"
 )
 
@@ -55,7 +54,7 @@ func (a *Author) datedTitle(title string, closes, pickup int64) string {
 	}
 	at := cmp.Or(pickup, closes)
 	dated := base + ", " + time.UnixMilli(at).In(a.SeriesNow().Location()).Format(time.DateOnly)
-	if title == "" || at == 0 || len(dated) > order.MaxTitleLen || !edition.Of(a.State.People).Orders.OwnSeries {
+	if title == "" || at == 0 || len(dated) > order.MaxTitleLen {
 		return title
 	}
 	return dated

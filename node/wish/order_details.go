@@ -28,9 +28,6 @@ type DescribeArticle struct {
 
 // Find returns the article, and its supplier or zero.
 func (w DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
-	if err := s.People.Need(member.OrderSeries); err != nil {
-		return record.ID{}, order.Article{}, err
-	}
 	if w.Supplier == "" {
 		item, err := desk.FindItem(s, w.Article)
 		return record.ID{}, item.Article(), err
@@ -102,7 +99,7 @@ type SetSupplierNote struct {
 
 func (w SetSupplierNote) Statements(a *Author) (all []Statement, err error) {
 	supplier, err := a.supplierToEdit(w.Supplier)
-	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	article, was := desk.SupplierNote(a.State, supplier.ID)
@@ -139,7 +136,7 @@ func detailsStatement(supplier record.ID, a order.Article, d order.Details) []St
 }
 
 // SetOwnGoods says whether a supplier stands for the co-op itself, such as its bakery. Orders that are settled from
-// then on owe it nothing. From rules version 5 on, those that have closed still do, unless the user is a treasurer.
+// then on owe it nothing. Those that have closed still do, unless the user is a treasurer.
 type SetOwnGoods struct {
 	Supplier string `json:"supplier"`
 	Own      bool   `json:"own"`

@@ -89,7 +89,7 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 	}
 	after := sync.OnceValue(func() []order.Lot { return lotsAfter(d, o, w) })
 	all = slices.Concat(all, w.doubtOtherPortions(d, o, weights, after), w.doubtPounds(finder, after))
-	if !w.Add && d.State.Orders.KeepsSettled(o) && !d.State.Orders.HasHandOuts(o) {
+	if !w.Add && !d.State.Orders.HasHandOuts(o) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}
 	return all
@@ -113,23 +113,6 @@ func (w HandOut) Doubts(d *desk.Desk) []*reason.Reason {
 	}
 	_, lost := moveMeasurements(&d.State.Orders, o, body)
 	return lost
-}
-
-// followsWeights reports whether the delivered quantity of an article is only the sum of its portions' weights. Such
-// a quantity is signed in one record with those weights, and must come down again if they are corrected.
-func followsWeights(d *desk.Desk, id record.ID, lot order.Lot) bool {
-	if lot.Surplus != 0 || lot.Delivered <= lot.Ordered {
-		return false
-	}
-	for b := range recentBodies[order.DeliverBody](d, order.KindDeliver) {
-		if b.Order != id {
-			continue
-		}
-		if slices.ContainsFunc(b.Arrivals, func(a order.Arrival) bool { return a.Article == lot.Number }) {
-			return slices.ContainsFunc(b.Weights, func(w order.Weight) bool { return w.Article == lot.Number })
-		}
-	}
-	return false
 }
 
 // Doubts names the other people who would get less because of w. It has none if w is invalid.

@@ -10,15 +10,12 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
-// CloseOrder closes an order, which fixes the cases to buy. An order below its minimum waits for a buyer's decision
-// or, before rules version 3, fails.
+// CloseOrder closes an order, which fixes the cases to buy. An order below its minimum waits for a buyer's decision.
 type CloseOrder struct {
 	Order string `json:"order"`
 }
@@ -56,15 +53,12 @@ type ChangeOrderPrices struct {
 }
 
 func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
-	o, finder, err := orderIn(a.Desk, w.Order, order.Open)
+	o, err := findOrderIn(a.State, w.Order, order.Open)
 	if err != nil {
 		return nil, err
 	}
-	correctable := edition.Of(a.State.People).Orders.Correctable
-	if correctable {
-		finder = offerFinder(a.Desk, o)
-	}
-	body, amended := order.PriceBody{Order: o.ID}, []order.Article(nil)
+	finder := offerFinder(a.Desk, o)
+	var amended []order.Article
 	for _, p := range w.Prices {
 		i, err := finder.findOnce(p.Code)
 		if err != nil {
@@ -76,19 +70,14 @@ func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
 			return nil, err
 		}
 		if net != article.Net {
-			body.Prices = append(body.Prices, order.NewPrice{Article: uint32(i), Net: net})
 			article.Net = net
 			amended = append(amended, article)
 		}
 	}
-	if len(body.Prices) == 0 {
+	if len(amended) == 0 {
 		return nil, reason.New("order/same-prices")
 	}
-	if correctable {
-		return amendStatements(o, amended, nil), nil
-	}
-	slices.SortFunc(body.Prices, func(a, b order.NewPrice) int { return cmp.Compare(a.Article, b.Article) })
-	return fieldStatement(order.KindPrice, body), nil
+	return amendStatements(o, amended, nil), nil
 }
 
 // ArticleArrival states how the delivery of an article differs from the order.
@@ -108,8 +97,8 @@ func (x ArticleArrival) priced(s *coop.State, a order.Article, unit string) (_ o
 	return a, err
 }
 
-// PortionWeight states what a member's portion weighs. From rules version 5 on, it can also be the weight or the
-// volume of pieces whose measure is one, such as "100 g".
+// PortionWeight states what a member's portion weighs. It can also be the weight or the volume of pieces whose
+// measure is one, such as "100 g".
 type PortionWeight struct {
 	Code   string `json:"code"`
 	Who    string `json:"who"`
@@ -129,7 +118,7 @@ type DeliverOrder struct {
 	Portioned bool `json:"portioned,omitempty"`
 }
 
-func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
+func (w DeliverOrder) Statements(a *Author) ([]Statement, error) {
 	o, finder, err := orderIn(a.Desk, w.Order, order.Closed, order.Delivered)
 	if err != nil {
 		return nil, err
@@ -143,7 +132,7 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 		return nil, err
 	}
 	// A first delivery has nothing to replace, except what another buyer is entering concurrently.
-	first := o.Status == order.Closed && edition.Of(a.State.People).Orders.CustomerBaskets
+	first := o.Status == order.Closed
 	body := order.DeliverBody{Order: o.ID, Amend: w.Add || first, DayShift: a.deliveryShift(o)}
 	base, _, err := a.State.Orders.WithDelivery(body)
 	if err != nil {
@@ -159,19 +148,9 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 	weighs := func(lot order.Lot) bool {
 		return slices.ContainsFunc(body.Weights, func(w order.Weight) bool { return w.Article == lot.Number })
 	}
-	before, rulesWeigh := base.Allocate(o).Lots, a.State.Orders.KeepsSettled(o)
+	before := base.Allocate(o).Lots
 	for i, weight := range body.Weights {
-		body.Weights[i].Portioned = rulesWeigh && w.Portioned && !counted[weight.Article]
-	}
-	for _, lot := range before {
-		if !rulesWeigh && weighs(lot) && lot.Weighed() && !counted[lot.Number] && followsWeights(a.Desk, o.ID, lot) {
-			arrival, stated := arrivals[lot.Number]
-			if !stated {
-				arrival = order.Arrival{Article: lot.Number, Net: lot.Net}
-			}
-			arrival.Quantity = lot.Ordered // and then the new sum, if that is more
-			arrivals[lot.Number] = arrival
-		}
+		body.Weights[i].Portioned = w.Portioned && !counted[weight.Article]
 	}
 	body.Arrivals = sortedArrivals(arrivals)
 	if err := countMeasuredPieces(&a.State.Orders, body, finder.articles); err != nil {
@@ -190,37 +169,27 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 				Net: lot.Net}
 		}
 	}
-	if rulesWeigh {
-		if body.Weights, err = keepExtras(&a.State.Orders, body, sortedArrivals(arrivals), counted); err != nil {
-			return nil, err
-		}
-		if err := checkCounted(&a.State.Orders, body, arrivals, counted); err != nil {
-			return nil, err
-		}
-		for n, arrival := range arrivals { // computed quantities must not undo a concurrent price
-			priced := func(typed order.Arrival) bool { return typed.Article == n && !typed.Unpriced }
-			arrival.Unpriced = !slices.ContainsFunc(body.Arrivals, priced)
-			arrivals[n] = arrival
-		}
-		all = releaseLeftovers(a.State, o, before, arrivals)
+	if body.Weights, err = keepExtras(&a.State.Orders, body, sortedArrivals(arrivals), counted); err != nil {
+		return nil, err
 	}
-	if edition.Of(a.State.People).Orders.Correctable {
-		for n, arrival := range arrivals {
-			arrival.Code = finder.articles[n].Code
-			arrivals[n] = arrival
-		}
-		for i, weight := range body.Weights {
-			body.Weights[i].Code = finder.articles[weight.Article].Code
-		}
+	if err := checkCounted(&a.State.Orders, body, arrivals, counted); err != nil {
+		return nil, err
 	}
-	return slices.Concat(all, deliveryStatements(body, arrivals), w.requote(a.State, o, finder), extras), nil
+	for n, arrival := range arrivals { // computed quantities must not undo a concurrent price
+		priced := func(typed order.Arrival) bool { return typed.Article == n && !typed.Unpriced }
+		arrival.Unpriced = !slices.ContainsFunc(body.Arrivals, priced)
+		arrival.Code = finder.articles[n].Code
+		arrivals[n] = arrival
+	}
+	for i, weight := range body.Weights {
+		body.Weights[i].Code = finder.articles[weight.Article].Code
+	}
+	released := releaseLeftovers(a.State, o, before, arrivals)
+	return slices.Concat(released, deliveryStatements(body, arrivals), w.requote(a.State, o, finder), extras), nil
 }
 
 // deliveryShift returns the [order.DeliverBody.DayShift] of an order whose delivery is recorded now.
 func (a *Author) deliveryShift(o order.Order) int64 {
-	if !edition.Of(a.State.People).Books.DatedPayments {
-		return 0
-	}
 	at := a.Now
 	if pickup := a.State.Orders.PlanOf(o.ID).Pickup; pickup != 0 && pickup < at.UnixMilli() {
 		at = time.UnixMilli(pickup)
@@ -261,9 +230,8 @@ func (w DeliverOrder) readArrivals(
 		if counted[lot.Number] = strings.TrimSpace(typed.Quantity) != ""; !counted[lot.Number] {
 			quantity = lot.Delivered
 		}
-		merges := s.Orders.KeepsSettled(o)
 		arrivals[lot.Number] = order.Arrival{Article: lot.Number, Quantity: quantity, Net: invoiced.Net,
-			Uncounted: merges && !counted[lot.Number], Unpriced: merges && strings.TrimSpace(typed.Net) == ""}
+			Uncounted: !counted[lot.Number], Unpriced: strings.TrimSpace(typed.Net) == ""}
 	}
 	return arrivals, counted, nil
 }
@@ -369,9 +337,8 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 		return body, 0, err
 	}
 	key := order.Key{In: o.ID, Of: desk.BasketOwner(s, o, who)}
-	body = order.CreditBody{Order: o.ID, Article: sold[i].Number, Member: key.Of, Empties: w.Empties}
-	if edition.Of(s.People).Orders.Correctable {
-		body.Code = sold[i].Code
+	body = order.CreditBody{
+		Order: o.ID, Article: sold[i].Number, Code: sold[i].Code, Member: key.Of, Empties: w.Empties,
 	}
 	if body.Count, err = ReadQuantity(sold[i].Article(), w.Count); err != nil && !w.Undo {
 		return body, 0, err
@@ -380,7 +347,7 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 		if item.Article == body.Article {
 			body.Refunded = item.Refunded
 			if w.Undo {
-				return body, -item.Refunded, s.People.Need(member.SettledOrders)
+				return body, -item.Refunded, nil
 			}
 			after, err := desk.RefundItem(s, key, item, sold[i].Article(), body.Count, body.Empties)
 			return body, after.Refunded - item.Refunded, err

@@ -5,18 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
 // OpenOrder opens an order from a supplier's catalogue. Given a price list, it opens one for each supplier in it, and
-// adds the articles to their catalogues. Where the rules allow it, an order that repeats or has too many articles for
-// a list refers to the catalogue instead of copying it.
+// adds the articles to their catalogues. An order that repeats or has too many articles for a list refers to the
+// catalogue instead of copying it.
 type OpenOrder struct {
 	SupplierFile
 	Title      string   `json:"title,omitempty"`      // by default the supplier's name, which several orders append
@@ -45,11 +43,7 @@ func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
 	if err := a.checkBuyer(); err != nil {
 		return nil, out, err
 	}
-	if w.Repeat = w.Repeat || w.Every != ""; w.Repeat || strings.TrimSpace(w.Pickup) != "" {
-		if err := a.State.People.Need(member.WeeklyOrders); err != nil {
-			return nil, out, err
-		}
-	}
+	w.Repeat = w.Repeat || w.Every != ""
 	lists, notes, err := w.lists(a)
 	if err := cmp.Or(err, w.checkCategories(lists)); err != nil {
 		return nil, out, err
@@ -146,17 +140,16 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 	if several && name != "" && b.Series != name {
 		b.Series += ": " + name
 	}
-	if w.Repeat && isBlank(w.Series) && name != "" && edition.Of(a.State.People).Orders.OwnSeries {
+	if w.Repeat && isBlank(w.Series) && name != "" {
 		b.Series = newSeriesName(a.State, b.Title, name)
 	}
 	b.Articles, b.Repeat = w.inCategories(list.articles), w.Repeat
 	large := len(b.Articles) > order.MaxArticles
-	catalogues := edition.Of(a.State.People).Orders.Catalogues
-	b.Catalogue = (large || w.Repeat) && name != "" && len(b.Articles) > 0 && catalogues
+	b.Catalogue = (large || w.Repeat) && name != "" && len(b.Articles) > 0
 	if large && !b.Catalogue {
 		return b, reason.New("order/article-count", len(b.Articles), order.MaxArticles)
 	}
-	if b.Catalogue || (catalogues && len(w.Categories) <= order.MaxCategories) {
+	if b.Catalogue || len(w.Categories) <= order.MaxCategories {
 		for _, category := range w.Categories { // a list keeps them too, in case it is made to repeat
 			b.Categories = append(b.Categories, text.Line(category))
 		}

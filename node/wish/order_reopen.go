@@ -12,9 +12,6 @@ import (
 // catchUp returns the records that make a reopened order follow what its catalogue has become since it closed. Nobody
 // has seen a preview for this order, so it leaves out the changes that would take an article out of a basket.
 func catchUp(d *desk.Desk, o order.Order) []Statement {
-	if !d.State.Orders.KeepsSettled(o) {
-		return nil
-	}
 	c := changeSince(d, o.Supplier, d.State.Orders.PlanOf(o.ID).ClosedAt)
 	if len(c.Added)+len(c.Changed)+len(c.Removed) == 0 {
 		return nil

@@ -10,7 +10,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -44,7 +43,7 @@ func (w ReweighOrder) Statements(a *Author) (all []Statement, err error) {
 			Order: o.ID, Code: p.article.Code, Note: desk.ReweighedNote(p.article, p.grams), Seen: seen,
 			Changes: []order.Change{{Member: p.member, Amount: p.change}},
 		}
-		if edition.Of(a.State.People).Orders.LateWeights {
+		if a.State.People.Has(member.LateWeights) {
 			body.Weight = p.grams
 		}
 		all = append(all, fieldStatement(order.KindAdjust, body)...)
@@ -73,7 +72,7 @@ func (w ReweighOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 
 func (w ReweighOrder) resolve(d *desk.Desk) (o order.Order, all []reweighing, err error) {
 	o, err = orderToCorrect(d, w.Order, order.Settled)
-	if err := cmp.Or(err, d.State.People.Need(member.SettledOrders)); err != nil {
+	if err != nil {
 		return o, nil, err
 	}
 	sold := d.State.Orders.Sold(o.ID)
@@ -143,7 +142,7 @@ func reweigh(s *coop.State, o order.Order, sold order.Sold, who record.ID, typed
 		charged = cost(p.before)
 	}
 	p.change = cost(p.grams) - charged
-	if edition.Of(s.People).Orders.LateWeights {
+	if s.People.Has(member.LateWeights) {
 		repriced := orders.Corrected(order.Env{Allowances: &s.Allowances}, key, item) - (charged - atSettlement)
 		p.change += scaleSigned(repriced, p.grams, p.before) - repriced
 	}

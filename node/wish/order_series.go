@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/shelf"
@@ -26,12 +25,10 @@ func (a *Author) readSchedule(typed string, closes int64) (s order.Schedule, err
 		s.InMonth = order.LastInMonth
 	case !ok || weeks < 1 || weeks > order.MaxWeeksApart:
 		return s, reason.New("order/every", typed, order.MaxWeeksApart)
-	case weeks == 1:
-		return s, nil
-	default:
+	case weeks > 1:
 		s.Weeks = weeks
 	}
-	return s, a.State.People.Need(member.OrderSeries)
+	return s, nil
 }
 
 // PauseStanding pauses the user's standing order for the orders that are collected before a day. It also removes the

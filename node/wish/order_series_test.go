@@ -113,13 +113,8 @@ func TestEmptiesComeBackInAnyWeek(t *testing.T) {
 }
 
 func TestCorrectedWeightLowersDelivery(t *testing.T) {
-	for _, under := range []member.Feature{member.OrderSeries, member.SettledOrders} {
-		correctWeight(t, nodetest.FoundWith(t, nodetest.NewStreet(),
-			start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Template: "food", Rules: under.Since()}))
-	}
-}
-
-func correctWeight(t *testing.T, ana *nodetest.House) {
+	ana := nodetest.FoundWith(t, nodetest.NewStreet(),
+		start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Template: "food"})
 	id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,unit\nc,Cheese,10,kg\n")}).String()
 	for typed, want := range map[string]int{"500": 1, "500 g": 0} {
 		w := wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "c", Count: typed}}}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -30,7 +29,7 @@ type EditOrder struct {
 	Markup   *string `json:"markup,omitempty"`    // in percent
 	ByPickup bool    `json:"by_pickup,omitempty"` // see [OpenOrder]
 
-	// These need rules version 5, and later orders always take them.
+	// Later orders always take these.
 	Fund       *string   `json:"fund,omitempty"`       // the fund that members pay
 	Series     *string   `json:"series,omitempty"`     // the name of the series whose standing orders it fills
 	Categories *[]string `json:"categories,omitempty"` // offer only these; an empty list offers all
@@ -70,11 +69,7 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	noteChange(&b, order.TermMinimum, &b.Minimum, before.Minimum, after.Minimum)
 	noteChange(&b, order.TermRepeat, &b.Repeat, before.Repeat, after.Repeat)
 	noteChange(&b, order.TermSchedule, &b.Schedule, before.Schedule, after.Schedule)
-	if b.Once = w.Once && plan.Repeat; b.Once {
-		if err := a.State.People.Need(member.OrderSeries); err != nil {
-			return nil, err
-		}
-	}
+	b.Once = w.Once && plan.Repeat
 	changes := func(terms order.Term) bool { return b.Changed&terms != 0 }
 	switch {
 	case (w.Repeat != nil || w.Every != nil) && plan.Next != (record.ID{}):
@@ -113,15 +108,12 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 
 // applyTo returns terms with the values that w gives.
 func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.EditBody, error) {
-	var errs [7]error
-	if w.Fund != nil || w.Series != nil || w.Categories != nil {
-		errs[4] = a.State.People.Need(member.SettledOrders)
-	}
+	var errs [6]error
 	if w.Markup != nil {
-		terms.Markup, errs[5] = readMarkup(*w.Markup)
+		terms.Markup, errs[4] = readMarkup(*w.Markup)
 	}
 	if w.Fund != nil {
-		terms.Fund, errs[6] = readOrderFund(a.State, *w.Fund)
+		terms.Fund, errs[5] = readOrderFund(a.State, *w.Fund)
 	}
 	if w.Categories != nil {
 		terms.Categories = categoryLines(*w.Categories)
@@ -154,7 +146,7 @@ func noteChange[T comparable](b *order.EditBody, term order.Term, field *T, befo
 }
 
 func (a *Author) editableOrder(typed string) (order.Order, error) {
-	if err := cmp.Or(a.State.People.Need(member.OrderCorrections), a.checkBuyer()); err != nil {
+	if err := a.checkBuyer(); err != nil {
 		return order.Order{}, err
 	}
 	return desk.FindOrder(a.State, typed)

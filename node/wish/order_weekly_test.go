@@ -15,7 +15,6 @@ import (
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
-	"coop/node/start"
 	"coop/node/wish"
 )
 
@@ -210,15 +209,6 @@ func TestLargeOrderRefersToCatalogue(t *testing.T) {
 	if len(ids) != 1 || size > 200 || offered() != order.MaxArticles+3 {
 		t.Errorf("%d records, the first of %d bytes, offer %d articles", len(ids), size, offered())
 	}
-}
-
-func TestWeeklyOrdersNeedUpgrade(t *testing.T) {
-	ana := nodetest.FoundWith(t, nodetest.NewStreet(),
-		start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: member.Trading.Since()})
-	w := weeklyOrder(ana)
-	ana.Refuses(w, member.NeedsUpgrade)
-	w.Repeat, w.Pickup, w.Categories = false, "", []string{"Baking"}
-	ana.Refuses(wish.EditOrder{Order: ana.Does(w).String(), Title: new("Flour")}, member.NeedsUpgrade)
 }
 
 func TestNextOrderOpensWhenTheLastCloses(t *testing.T) {

@@ -9,11 +9,9 @@ import (
 	"coop/crdt/arith"
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -64,7 +62,7 @@ func (w OpenSale) open(a *Author, sourceOf func(nth int) record.ID) ([]Statement
 	if err != nil {
 		return nil, err
 	}
-	b := q.Body(a.State.People, record.ID{})
+	b := q.Body(record.ID{})
 	if w.Source == "" {
 		b.Source = sourceOf(0)
 	} else if b.Source, err = record.ParseID(w.Source); err != nil {
@@ -76,7 +74,7 @@ func (w OpenSale) open(a *Author, sourceOf func(nth int) record.ID) ([]Statement
 		err = reason.New("sale/no-price")
 	}
 	days := desk.SplitCart(a.State, q.Lines)
-	if len(days) > 1 && w.Source == "" && edition.Of(a.State.People).Orders.SalesByDay {
+	if len(days) > 1 && w.Source == "" {
 		return a.openEach(days, q, b.Amount, sourceOf), err
 	}
 	return fieldStatement(sale.KindOpen, b), err
@@ -91,7 +89,7 @@ func (a *Author) openEach(
 		for _, l := range lines {
 			goods += l.Charge
 		}
-		b := desk.Quote{Unit: whole.Unit, Total: total, Lines: lines}.Body(a.State.People, record.ID{})
+		b := desk.Quote{Unit: whole.Unit, Total: total, Lines: lines}.Body(record.ID{})
 		b.Source = sourceOf(i)
 		if goods < whole.Total {
 			b.Amount, _ = arith.MulDiv(total, goods, whole.Total, arith.HalfUp) // it is at most the total
@@ -122,11 +120,8 @@ func (w CloseSale) Statements(a *Author) ([]Statement, error) {
 		all, early := a.completeSale(x, record.ID{})
 		return all, cmp.Or(err, early)
 	}
-	if w.Unordered {
-		err = cmp.Or(err, a.State.People.Need(member.CustomerBaskets))
-	}
 	b := sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel, Unordered: w.Unordered}
-	b.Uncollected = w.Cancel && x.Status == sale.Open && edition.Of(a.State.People).Orders.SalesByDay
+	b.Uncollected = w.Cancel && x.Status == sale.Open
 	return fieldStatement(sale.KindClose, b), err
 }
 
@@ -187,7 +182,7 @@ func (w PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Statemen
 			return nil, err
 		}
 		all, taken, paid[x.ID] = append(all, line...), append(taken, k), true
-		paysLater := ticked && x.Status == sale.Completed && edition.Of(a.State.People).Orders.SalesByDay
+		paysLater := ticked && x.Status == sale.Completed
 		if (x.Status == sale.Open || paysLater) && x.MayManage(a.State.People, a.Me) {
 			completed, err := a.completeSale(x, k.Payment())
 			all = append(all, completed...)

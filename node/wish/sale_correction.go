@@ -5,10 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/sale"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -28,19 +26,16 @@ func (w RepriceSale) Statements(a *Author) ([]Statement, error) {
 	_, n, err := ReadAmount(a.State, w.Amount, x.Unit)
 	b := a.repriceBody(x, n, 0)
 	if typed := strings.TrimSpace(w.For); typed != "" && err == nil {
-		err = cmp.Or(a.State.People.Need(member.SettledOrders), a.readCorrected(x, typed, &b))
+		err = a.readCorrected(x, typed, &b)
 	}
 	return fieldStatement(sale.KindReprice, b), err
 }
 
 // repriceBody returns a correction of today. coin is 0 unless it rounds cash.
 func (a *Author) repriceBody(x sale.Sale, amount, coin int64) sale.RepriceBody {
-	b := sale.RepriceBody{Sale: x.ID, Amount: amount}
-	if edition.Of(a.State.People).Orders.SalesByDay {
-		b.Day, b.Coin = a.Today(), coin
-		if coin != 0 {
-			b.Was = x.Amount
-		}
+	b := sale.RepriceBody{Sale: x.ID, Amount: amount, Day: a.Today(), Coin: coin}
+	if coin != 0 {
+		b.Was = x.Amount
 	}
 	return b
 }

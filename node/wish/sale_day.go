@@ -7,13 +7,11 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -113,12 +111,9 @@ func (w HandOver) collect(a *Author) (all []Statement, err error) {
 // completeSale returns the statement that a customer has what the user now sees for them. cash is the payment
 // that is entered with it, or zero.
 func (a *Author) completeSale(x sale.Sale, cash record.ID) ([]Statement, error) {
-	if edition.Of(a.State.People).Orders.SalesByDay {
-		b := x.HandOver(&a.State.Orders)
-		b.Cash = cash
-		return fieldStatement(sale.KindHandOver, b), a.checkGetsAll(x)
-	}
-	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID}), nil
+	b := x.HandOver(&a.State.Orders)
+	b.Cash = cash
+	return fieldStatement(sale.KindHandOver, b), a.checkGetsAll(x)
 }
 
 // checkGetsAll refuses a hand-over before the delivery if the packing list has less than was ordered. The customer
@@ -144,8 +139,7 @@ func (a *Author) completeSaleOn(x sale.Sale, typed string) ([]Statement, error) 
 	}
 	b, d := x.HandOver(&a.State.Orders), day.Time()
 	b.At = time.Date(d.Year(), d.Month(), d.Day(), 12, 0, 0, 0, local).UnixMilli()
-	return fieldStatement(sale.KindHandOver, b), cmp.Or(a.State.People.Need(member.SettledOrders), err,
-		a.checkGetsAll(x))
+	return fieldStatement(sale.KindHandOver, b), cmp.Or(err, a.checkGetsAll(x))
 }
 
 // ReopenSale takes back that a customer has their goods. It also discards the cash that was entered with the

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
@@ -39,11 +38,6 @@ func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
 	setIfGiven(&d.Legal, w.Legal)
 	setIfGiven(&d.Privacy, w.Privacy)
 	setIfGiven(&d.Prepay, w.Prepay)
-	if d.Prepay {
-		if err := a.State.People.Need(member.SettledOrders); err != nil {
-			return nil, err
-		}
-	}
 	tidyDetails(&d)
 	if w.Logo != nil {
 		if d.Logo = nil; len(*w.Logo) > 0 {

@@ -44,7 +44,7 @@ func storefrontSwitch() field {
 			}
 			*f, _ = a.State.Sales.Storefront()
 			f.Off, f.Details = typed == "off", sale.Details{}
-			return a.State.People.Need(member.Storefront)
+			return nil
 		})
 	f.syntax, f.scan = []string{",SETTING=VALUE,SETTING=VALUE", ",off"}, scanStorefront
 	return offering(func(*desk.Desk) []Choice {

@@ -6,13 +6,11 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -112,7 +110,7 @@ func (w StockShelf) readItem(a *Author, in ShelfItem) (item shelf.Item, l shelf.
 		Code: item.Code, Name: item.Name, Per: item.Per, Price: item.Price,
 		Counted: in.Counted != "", Remove: in.Remove,
 	}
-	if unknown == nil && edition.Of(a.State.People).Orders.ShopEdits {
+	if unknown == nil {
 		l.StockOnly, l.Remeasure = item == before, item.Per != before.Per || item.Unit != before.Unit
 	}
 	l.Change, err = ReadQuantity(item.Article(), cmp.Or(in.Add, in.Counted))
@@ -137,8 +135,6 @@ func (in ShelfItem) remeasure(a *Author, item shelf.Item, exists bool) (shelf.It
 	switch {
 	case !exists || item == before:
 		return item, nil
-	case !edition.Of(a.State.People).Orders.ShopEdits:
-		return item, a.State.People.Need(member.ShopEdits)
 	case in.Price == "":
 		return item, reason.New("shelf/needs-price", item.Name)
 	case item.Per != before.Per && in.Counted == "" && item.Quantity != 0:
@@ -236,10 +232,7 @@ func (w TakeFromShelf) Statements(a *Author) ([]Statement, error) {
 	}
 	var body shelf.TakeBody
 	for _, l := range b.Lines {
-		line := shelf.TakeLine{Code: l.Code, Quantity: l.Quantity, Price: l.Price}
-		if edition.Of(a.State.People).Orders.ShopEdits {
-			line.Per, line.Unit = l.Per, b.Unit
-		}
+		line := shelf.TakeLine{Code: l.Code, Quantity: l.Quantity, Price: l.Price, Per: l.Per, Unit: b.Unit}
 		body.Lines = append(body.Lines, line)
 	}
 	return fieldStatement(shelf.KindTake, body), a.checkOffline(b.Unit, b.Total)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/shift"
 	"coop/crdt/text"
@@ -33,11 +32,8 @@ func (w OpenShift) Statements(a *Author) ([]Statement, error) {
 	case w.Dates > shift.MaxSlots:
 		return nil, reason.New("shift/slots", shift.MaxSlots)
 	}
-	b := shift.OpenBody{Title: text.Line(w.Title), Points: w.Points, Places: cmp.Or(w.Places, 1)}
-	if b.Note = text.Line(w.Note); b.Note != "" {
-		if err := a.State.People.Need(member.ShopEdits); err != nil {
-			return nil, err
-		}
+	b := shift.OpenBody{
+		Title: text.Line(w.Title), Note: text.Line(w.Note), Points: w.Points, Places: cmp.Or(w.Places, 1),
 	}
 	for i := range int(cmp.Or(w.Dates, 1)) {
 		from := start.AddDate(0, 0, i*int(cmp.Or(w.Every, 7))) // keeps the time of day when clocks change

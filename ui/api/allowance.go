@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/allowance"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -72,7 +71,7 @@ type (
 func (v *View) costs(q CostsQ) (out CostsA, err error) {
 	newestFirst := func(a, b allowance.Cost) int { return cmp.Compare(b.Rank, a.Rank) }
 	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindCost))
-	if err := cmp.Or(v.State.People.Need(member.Allowances), err); err != nil {
+	if err != nil {
 		return out, err
 	}
 	all := v.State.Allowances.Of(record.ID{})

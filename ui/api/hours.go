@@ -152,7 +152,7 @@ func (v *View) hoursFilter(worker, client string) (f hoursFilter, err error) {
 		c, unknown := v.FindClient(client)
 		f.client, err = c.ID, cmp.Or(err, unknown)
 	}
-	return f, cmp.Or(v.State.People.Need(member.HoursWorked), err)
+	return f, err
 }
 
 // hoursOfMonth returns a month's waiting and confirmed entries, the one added last first.
@@ -166,7 +166,7 @@ func (v *View) hoursOfMonth(month string, only hoursFilter) (iter.Seq[hours.Entr
 		}
 	}
 	slices.SortFunc(all, func(a, b hours.Entry) int { return cmp.Compare(b.Rank, a.Rank) })
-	return slices.Values(all), cmp.Or(v.State.People.Need(member.ClientWork), err)
+	return slices.Values(all), err
 }
 
 func listHours(v *View, q HoursQ) (out HoursA, err error) {

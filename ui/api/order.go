@@ -114,8 +114,8 @@ type (
 		Weighed   bool   `json:"weighed"`
 		Count     string `json:"count"`
 		Tolerance string `json:"tolerance"`           // zero once the order is settled
-		MaxPrice  string `json:"max_price,omitempty"` // absent once the order is settled
-		NoLimit   bool   `json:"no_limit,omitempty"`  // whether none was set; max_price is then the largest amount
+		MaxPrice  string `json:"max_price,omitempty"` // absent without a limit, and once the order is settled
+		NoLimit   bool   `json:"no_limit,omitempty"`  // whether no limit was set
 		Dropped   bool   `json:"dropped,omitempty"`   // whether the price is above max_price
 		Quantity  string `json:"quantity"`            // what they get
 		Recorded  bool   `json:"recorded,omitempty"`  // whether quantity is a recorded weight

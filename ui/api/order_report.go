@@ -5,11 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/scale"
 	"coop/node/desk"
 	"coop/ui/words"
@@ -53,7 +52,10 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 			_, own := signed[c.Member].Of(lot.Number)
 			s := Share{Tolerance: quantityOf(lot.Article, c.Tolerance), Dropped: dropped, Recorded: c.Weighed,
 				Entered: !own && (len(signed[c.Member]) > 0 || !wasOverdue)}
-			s.MaxPrice, s.NoLimit = r.amount(min(c.MaxPrice, ledger.MaxAmount)), c.MaxPrice == order.NoLimit
+			s.NoLimit = c.MaxPrice == order.NoLimit
+			if !s.NoLimit {
+				s.MaxPrice = r.amount(c.MaxPrice)
+			}
 			item := order.Item{Article: lot.Number, Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
 			r.addShare(at, lot.Article, c.Member, item, s)
 			if !dropped {
@@ -91,11 +93,9 @@ func (r *orderReport) addSettled() {
 		r.net += a.CostByMeasure(s.Delivered, s.Excess, s.Net, 0)
 	}
 	unpaid := map[record.ID]int64{}
-	if edition.Of(r.v.State.People).Orders.Correctable {
-		for d := range orders.DebtsIn(r.o.ID) {
-			if d.Status.Unpaid() {
-				unpaid[d.Member] += d.Amount
-			}
+	for d := range orders.DebtsIn(r.o.ID) {
+		if d.Status.Unpaid() {
+			unpaid[d.Member] += d.Amount
 		}
 	}
 	held := heldRefunds(r.v, r.o.ID)
@@ -174,7 +174,7 @@ func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 		Ordered: quantityOf(a, lot.Ordered), Delivered: quantityOf(a, lot.Delivered),
 		Value: r.amount(lot.Cost(lot.Ordered, lot.ListNet)), Surplus: quantityOf(a, lot.Surplus)}
 	// Under older rules, the supplier's file stays as their releases wrote it.
-	row.Loose = edition.Of(r.v.State.People).Orders.LooseGoods && order.Article{Per: a.Per, Step: a.Case}.AnyWeight()
+	row.Loose = r.v.State.People.Has(member.CustomerBaskets) && order.Article{Per: a.Per, Step: a.Case}.AnyWeight()
 	if r.o.Supplier != (record.ID{}) {
 		r.v.addDetails(&row.Article, r.o.Supplier, a)
 	}

@@ -123,9 +123,6 @@ func basketRows(v *View, p *rowPage) error {
 }
 
 func (b basketRow) cells() []cell {
-	if b.NoLimit {
-		b.MaxPrice = ""
-	}
 	return []cell{
 		titleColumn.with(b.Title), personColumn.with(b.Who), articleColumn.with(b.Name), forPrograms("code", b.Code),
 		orderedColumn.with(b.Count), toleranceColumn.with(b.Tolerance), maxPriceColumn.with(b.MaxPrice),

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -72,9 +71,6 @@ func pickupDays(v *View) map[string][]order.Order {
 }
 
 func getPickup(v *View, q PickupQ) (out PickupA, err error) {
-	if err := v.State.People.Need(member.WeeklyOrders); err != nil {
-		return out, err
-	}
 	byDay := pickupDays(v)
 	days := slices.Sorted(maps.Keys(byDay))
 	if out.Day = strings.TrimSpace(q.Day); out.Day == "" {

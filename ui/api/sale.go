@@ -9,7 +9,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/record"
 	"coop/crdt/sale"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -200,10 +199,9 @@ func getSale(v *View, q IDQ) (out SaleA, err error) {
 	}
 	out = SaleA{
 		Sale: v.sale(x), Payments: []SalePayment{}, MayPay: bank.SignersOf(s.People).IsTreasurer(v.Me.ID),
-		MayManage: x.Status != sale.Cancelled && x.MayManage(s.People, v.Me),
-		Advance:   desk.NewOutlook(&s.Acts).DueInAdvance(x),
-		MayPayCash: edition.Of(s.People).Orders.CashRefunds && !x.Own && s.People.MayBuy(v.Me) &&
-			!v.Me.Holds(member.Auditor),
+		MayManage:  x.Status != sale.Cancelled && x.MayManage(s.People, v.Me),
+		Advance:    desk.NewOutlook(&s.Acts).DueInAdvance(x),
+		MayPayCash: !x.Own && s.People.MayBuy(v.Me) && !v.Me.Holds(member.Auditor),
 	}
 	for _, k := range append(slices.Collect(s.Sales.Payments(x.ID)), desk.WaitingForSale(s, x.ID)...) {
 		out.Payments = append(out.Payments, SalePayment{

@@ -155,7 +155,7 @@ func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
 		q.Notes = append(q.Notes, reason.New("request/repeated"))
 	}
 	q.Notes = append(q.Notes, facts.EarlierRequests(v.Desk, r, q)...)
-	body := q.Body(v.State.People, r.ID)
+	body := q.Body(r.ID)
 	for _, g := range body.Lines {
 		if above := facts.AboveDayLimit(v.Desk, g); above != nil {
 			q.Notes = append(q.Notes, above)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/sale"
 	"coop/node/desk"
@@ -101,7 +100,7 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 			out.Decisions = append(out.Decisions, Thing{Kind: "proposal", ID: id, Title: p.Title})
 		}
 	}
-	return out, people.Need(member.Storefront)
+	return out, nil
 }
 
 func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
@@ -115,7 +114,7 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 		}
 		return 0, reason.New("sale/no-product", key)
 	})
-	if err := cmp.Or(v.State.People.Need(member.Storefront), err); err != nil {
+	if err != nil {
 		return out, err
 	}
 	for i, p := range all {

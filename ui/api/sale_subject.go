@@ -33,10 +33,11 @@ func salesLeft(p Predecessor) leftItems {
 }
 
 func storefrontRows(v *View, p *rowPage) error {
-	if f, err := getStorefront(v, Nothing{}); err == nil && f.Open { // older rules have none
+	f, err := getStorefront(v, Nothing{})
+	if f.Open {
 		p.add(f)
 	}
-	return nil
+	return err
 }
 
 func (f StorefrontA) cells() []cell {

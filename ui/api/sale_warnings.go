@@ -4,7 +4,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/sale"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"
@@ -51,7 +50,7 @@ func warnOfSale(v *View, w wish.Wish, out *Made) {
 	case wish.RepriceSale:
 		x, _ := desk.FindSale(v.State, w.Sale)
 		taxes, _ := report.BooksOf(&v.State.Acts, x.Unit).SaleTaxes(x)
-		if w.For == "" && len(taxes) > 1 && edition.Of(v.State.People).Orders.SalesByDay {
+		if w.For == "" && len(taxes) > 1 {
 			all = append(all, reason.New("sale/spread"))
 		}
 	case wish.PauseStanding:

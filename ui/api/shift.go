@@ -10,7 +10,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shift"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
@@ -161,8 +160,9 @@ func slotActions(v *View, s shift.Shift, slot shift.Slot) []string {
 	add("cancel", slot.Open() && organizes)
 	add("confirm", !slot.Cancelled && now >= slot.From && organizes)
 	add("confirm-organizer", v.MayVouch(s, slot))
-	add("edit", organizes && edition.Of(v.State.People).Orders.ShopEdits)
-	add("move", organizes && edition.Of(v.State.People).Orders.ShopEdits && slot.Open())
+	edits := organizes && v.State.People.Has(member.ShopEdits) // an export keeps the actions of its rules
+	add("edit", edits)
+	add("move", edits && slot.Open())
 	return actions
 }
 

@@ -9,7 +9,7 @@ import (
 // maxListingDeals is how many unfinished deals a listing's page shows.
 const maxListingDeals = 10
 
-// listingDeals is the part of a listing's page that needs rules version 2.
+// listingDeals is the part of a listing's page about its deals, stock and matches.
 type listingDeals struct {
 	Stock   api.Stock
 	Open    api.DealsA    // all unfinished deals for the owner, and otherwise the user's own

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -22,7 +21,7 @@ type listingPage struct {
 	api.Listing
 	Photo    int
 	Activity shared.ListingActivity
-	Deals    *listingDeals // nil under rules version 1, and if it was posted for someone else
+	Deals    *listingDeals // nil if it was posted for someone else
 	Orphaned bool          // whether the member for whom it was posted has left
 }
 
@@ -73,7 +72,7 @@ func showListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if d.Activity, err = shared.FindListingActivity(v, l.ID, record.ID{}); err != nil {
 		return kit.Page{}, err
 	}
-	if edition.Of(v.State.People).Orders.Deals && l.For == nil {
+	if l.For == nil {
 		deals, err := findListingDeals(v, l)
 		if err != nil {
 			return kit.Page{}, err

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"coop/crdt/client"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/wish"
@@ -39,8 +38,8 @@ func clientOptions(v *api.View, chosen *api.Thing) (all []api.Who) {
 
 // checkPlanner keeps people from filling in a form that would be refused.
 func checkPlanner(v *api.View) error {
-	if err := v.State.People.Need(member.ClientWork); err != nil || client.MayPlan(v.State.People, v.Me) {
-		return err
+	if client.MayPlan(v.State.People, v.Me) {
+		return nil
 	}
 	return reason.New("client/not-planner")
 }

@@ -10,7 +10,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -60,8 +59,7 @@ type newOrderPage struct {
 	Last            api.Order // the supplier's previous order, whose terms are offered again
 	Markup, Minimum string    // those of Last, for their fields
 	orderChoices
-	Shown    map[string]string // empty, because a new order does not repeat at first
-	TooLarge bool              // whether the catalogue has more articles than one order
+	Shown map[string]string // empty, because a new order does not repeat at first
 }
 
 // orderChoices has what the forms that open and edit an order let a buyer choose from.
@@ -104,7 +102,6 @@ func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.orderChoices, d.Articles = choicesFor(v, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
-	d.TooLarge = d.Articles > order.MaxArticles && !edition.Of(v.State.People).Orders.Catalogues
 	recent, err := api.OrdersR.Answer(v, api.OrdersQ{})
 	for _, o := range slices.Backward(recent.Orders) {
 		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {

@@ -14,7 +14,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -35,7 +34,6 @@ type basketPage struct {
 	Available         string // what the user can spend on this basket
 	Unsaved           bool   // whether saving would change the basket
 	Renew             string // identifies the higher prices that saving accepts, if any; see [renewalDigest]
-	OneMaximum        bool   // whether the co-op's rules have [member.BasketMaximum]
 	MarginPercent     string
 	Doubted           string // see [confirmDoubts]
 
@@ -62,7 +60,6 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	waiting, hidden := readUnsentLines(v, r, o, touched)
 	saved, had := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID})
 	d.ArticlesQ = articleSelection(r, had || len(touched)+len(waiting) > 0)
-	d.OneMaximum = edition.Of(v.State.People).Orders.OneMaximum
 	stepped := applyStep(r, v, o, touched)
 	if r.Err != nil && r.Err.Code == codePricesChanged {
 		d.ArticlesQ = api.ArticlesQ{Only: api.OnlyMine, Page: 1} // it shows the new prices
@@ -94,7 +91,7 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	d.MarginPercent = strconv.FormatInt(v.State.People.Bylaws.Number(member.OrderMargin), 10)
 
 	for i, a := range d.Articles {
-		row := basketRow{OrderArticle: a, lineFields: savedFields(r, a, d.OneMaximum)}
+		row := basketRow{OrderArticle: a, lineFields: savedFields(r, a)}
 		if line, ok := waiting[a.Code]; ok {
 			row.lineFields = line.lineFields
 		}

@@ -36,14 +36,13 @@ func (l lineFields) was(offer string) string {
 	return strings.Join([]string{offer, l.Want, l.Extra, l.Highest}, "|")
 }
 
-// savedFields returns the fields of an article as the user last saved them. Older rules give every line a price limit
-// that the user did not choose, which is not shown.
-func savedFields(v *kit.Visit, a api.OrderArticle, ownLimits bool) (l lineFields) {
+// savedFields returns the fields of an article as the user last saved them.
+func savedFields(v *kit.Visit, a api.OrderArticle) (l lineFields) {
 	if a.Mine == nil {
 		return l
 	}
 	l.Want, l.Extra = v.FormatInputUnlessZero(a.Mine.Count), v.FormatInputUnlessZero(a.Mine.Tolerance)
-	if ownLimits && a.Mine.MaxPrice != "" && !a.Mine.NoLimit {
+	if a.Mine.MaxPrice != "" {
 		l.Highest = v.FormatInput(a.Mine.MaxPrice)
 	}
 	return l

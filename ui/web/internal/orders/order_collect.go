@@ -30,7 +30,7 @@ func ticksOf(v *api.View, ids ...record.ID) map[record.ID]*tick {
 	orders, all, buyer := &v.State.Orders, map[record.ID]*tick{}, v.State.People.MayBuy(v.Me)
 	for _, id := range ids {
 		o, _ := orders.Orders.Get(id)
-		if o.Status != order.Delivered || !orders.KeepsSettled(o) {
+		if o.Status != order.Delivered {
 			continue
 		}
 		allocation := orders.Allocate(o)

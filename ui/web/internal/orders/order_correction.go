@@ -6,21 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
-
-// correctedOrder is like [managedOrder], for a page that needs [member.OrderCorrections].
-func correctedOrder(v *api.View, r *kit.Visit, statuses ...order.Status) (api.OrderA, string, error) {
-	if err := v.State.People.Need(member.OrderCorrections); err != nil {
-		return api.OrderA{}, "", err
-	}
-	return managedOrder(v, r, statuses...)
-}
 
 // casesPage is the form for the number of cases.
 type casesPage struct {
@@ -29,7 +20,7 @@ type casesPage struct {
 }
 
 func showCases(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := correctedOrder(v, r, order.Closed)
+	o, to, err := managedOrder(v, r, order.Closed)
 	var unfilled, others []api.OrderArticle
 	for _, a := range o.Articles {
 		if a.Filling != "" {
@@ -82,7 +73,7 @@ type enterPage struct {
 }
 
 func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := correctedOrder(v, r, order.Open, order.Closed)
+	o, to, err := managedOrder(v, r, order.Open, order.Closed)
 	d, chosen := enterPage{OrderA: o}, r.FormValue("who")
 	d.Doubted, _ = r.Result.(string)
 	if o.Status == order.Closed.String() {
@@ -155,7 +146,7 @@ type handOutPage struct {
 }
 
 func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := correctedOrder(v, r, order.Delivered)
+	o, to, err := managedOrder(v, r, order.Delivered)
 	packed, people := withCustomers(v, o), v.Customers()
 	for _, m := range packed.Members {
 		if v.State.Orders.IsCustomer(o.ID, m.Who.ID) {

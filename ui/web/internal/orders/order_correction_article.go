@@ -28,7 +28,7 @@ type articleInputs struct {
 }
 
 func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := correctedOrder(v, r, order.Open, order.Closed, order.Delivered)
+	o, to, err := managedOrder(v, r, order.Open, order.Closed, order.Delivered)
 	if err != nil || to != "" {
 		return kit.Page{Redirect: to}, err
 	}

@@ -9,7 +9,6 @@ import (
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -53,7 +52,7 @@ func adjustmentOf(v *kit.Visit) (wish.AdjustOrder, error) {
 }
 
 func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := correctedOrder(v, r, order.Settled)
+	o, to, err := managedOrder(v, r, order.Settled)
 	if err != nil || to != "" {
 		return kit.Page{Redirect: to}, err
 	}
@@ -79,7 +78,7 @@ func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 	}
 	chosen := slices.IndexFunc(o.Articles, func(a api.OrderArticle) bool { return a.Code == r.Typed("article") })
-	if chosen >= 0 && err == nil && edition.Of(v.State.People).Orders.BindsArticles {
+	if chosen >= 0 && err == nil {
 		d.Article = &o.Articles[chosen]
 	}
 	return kit.Page{Template: "order-adjust", Title: "Refund or charge members", Data: d, Style: orderStyle}, nil

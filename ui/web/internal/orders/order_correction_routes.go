@@ -1,7 +1,6 @@
 package orders
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/web/internal/kit"
@@ -52,9 +51,6 @@ var correctionSubject = kit.Subject{
 	},
 	Parts: map[string]menu.Part{owedPath: menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		if !f.Supports(member.OrderCorrections) {
-			return nil
-		}
 		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: owedPath, Label: f.Say("Owed amounts")}}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {

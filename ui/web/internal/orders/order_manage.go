@@ -8,7 +8,6 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -37,7 +36,7 @@ type orderReviewPage struct {
 	Leftovers    []api.OrderArticle // those of which nobody gets a part
 	BelowMinimum bool               // unlike the order's own field, also while it is open
 	Invoiced     string
-	Summary      *api.InvoiceSummary // set for a delivered order, if the rules have invoices
+	Summary      *api.InvoiceSummary // set for a delivered order
 	HasTax       bool                // whether the co-op accounts for tax
 	TaxRates     string              // those of the delivery, with which its invoice starts
 }
@@ -51,7 +50,7 @@ func showOrderReview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := orderReviewPage{
 		OrderA: o, BelowMinimum: kit.ToFloat(o.Value) < kit.ToFloat(o.Minimum), Invoiced: money.Invoiced,
 	}
-	if o.Status == order.Delivered.String() && edition.Of(v.State.People).Books.Invoices {
+	if o.Status == order.Delivered.String() {
 		d.Summary = new(v.InvoiceSummary(o.ID))
 	}
 	for _, a := range o.Articles {
@@ -172,7 +171,7 @@ func newDeliveryPage(v *api.View, o api.OrderA) deliveryPage {
 	return d
 }
 
-// withCustomers adds the customers to the members of an order, if the rules let a buyer correct their portions.
+// withCustomers adds the customers who have a basket to the members of an order.
 func withCustomers(v *api.View, o api.OrderA) api.OrderA {
 	o.Sales = slices.DeleteFunc(slices.Clone(o.Sales), func(x api.Sale) bool {
 		return !v.State.Orders.IsCustomer(o.ID, x.ID)
@@ -242,7 +241,7 @@ func weighPortions(v *kit.Visit) (string, error) {
 	}
 	err = v.ReadView(func(at *api.View) error {
 		o, err := desk.FindOrder(at.State, w.Order)
-		if err == nil && at.State.Orders.KeepsSettled(o) && at.State.Orders.SellsOwn(o) {
+		if err == nil && at.State.Orders.SellsOwn(o) {
 			next = dayPath + w.Order
 		}
 		return err
@@ -267,8 +266,7 @@ func refundOf(v *kit.Visit) wish.RefundOrder {
 func showRefund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	o, to, err := managedOrder(v, r, order.Settled)
 	o.Members = slices.DeleteFunc(o.Members, func(m api.OrderMember) bool {
-		return (m.Who.ID == v.Me.ID && !edition.Of(v.State.People).Orders.Correctable) ||
-			!slices.ContainsFunc(m.Shares, func(s api.Share) bool { return kit.IsNonzero(s.Charge) })
+		return !slices.ContainsFunc(m.Shares, func(s api.Share) bool { return kit.IsNonzero(s.Charge) })
 	})
 	d, w := orderRefundPage{OrderA: o}, refundOf(r)
 	if at := slices.IndexFunc(o.Members, func(m api.OrderMember) bool { return m.Who.ID.String() == w.Who }); at >= 0 {

@@ -5,7 +5,6 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -33,8 +32,7 @@ func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
 	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(v)
 	d.Days = comingDays(v)
-	d.MayPay = v.Me.Holds(member.Treasurer) ||
-		(edition.Of(v.State.People).Orders.CustomerBaskets && v.State.People.MayBuy(v.Me))
+	d.MayPay = v.Me.Holds(member.Treasurer) || v.State.People.MayBuy(v.Me)
 	return kit.Page{Template: "sales", Title: "Customer orders", Data: d, Live: "requests sales"}, err
 }
 

@@ -87,7 +87,7 @@ func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order)
 	for _, o := range all {
 		d.Made = d.Made || o.Status == order.Delivered || o.Status == order.Settled
 		d.Coin = cmp.Or(d.Coin, usedCoin(v, o))
-		if o.Status != order.Delivered || !orders.KeepsSettled(o) {
+		if o.Status != order.Delivered {
 			continue
 		}
 		for _, m := range d.Members {

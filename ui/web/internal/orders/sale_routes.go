@@ -1,7 +1,6 @@
 package orders
 
 import (
-	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -59,10 +58,8 @@ var saleSubject = kit.Subject{
 		"storefront/address": {"address"}, "storefront/colour": {"colour"}, "storefront/logo": {"logo"},
 		"storefront/too-long": {"name", "tagline", "contact", "pickup", "legal", "privacy", "licence"},
 	},
-	Links: func(f kit.Frame) (links []kit.MenuLink) {
-		if f.Supports(member.Storefront) {
-			links = append(links, kit.MenuLink{Menu: kit.ManageTab, Path: storefrontPath, Label: f.Say("Storefront")})
-		}
+	Links: func(f kit.Frame) []kit.MenuLink {
+		links := []kit.MenuLink{{Menu: kit.ManageTab, Path: storefrontPath, Label: f.Say("Storefront")}}
 		if f.Status.Setup.Storefront {
 			links = append(links, kit.MenuLink{Menu: kit.OffersMenu, Path: salesPath, Label: f.Say("Customer orders")})
 		}
