@@ -37,11 +37,19 @@ func LatestWeight(orders *order.State, key order.Key, sold order.Sold) string {
 // Reweighed returns the number of [PortionUnit] in a tab's latest [ReweighedNote] for an article, or "".
 func Reweighed(t order.Tab, a order.Article) string {
 	for _, made := range slices.Backward(t.Adjustments) {
-		rest, names := strings.CutPrefix(made.Note, reweighedPrefix(a))
-		number, weighs := strings.CutSuffix(rest, " "+PortionUnit(a))
-		if names && weighs && strings.Trim(number, "0123456789.") == "" {
+		if number := WeightInNote(made.Note, a); number != "" {
 			return number
 		}
+	}
+	return ""
+}
+
+// WeightInNote returns the number of [PortionUnit] that a [ReweighedNote] for an article states, or "" for any other.
+func WeightInNote(note string, a order.Article) string {
+	rest, names := strings.CutPrefix(note, reweighedPrefix(a))
+	number, weighs := strings.CutSuffix(rest, " "+PortionUnit(a))
+	if names && weighs && strings.Trim(number, "0123456789.") == "" {
+		return number
 	}
 	return ""
 }

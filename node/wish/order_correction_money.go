@@ -102,12 +102,15 @@ func (w AdjustOrder) byArticle(
 		return "", nil, reason.New("order/adjust-each")
 	}
 	sold := s.Orders.Sold(o.ID)
-	i, badCode := newArticleFinder(sold, order.Sold.Article).find(w.Article)
-	if badCode == nil && onlyStated {
-		return sold[i].Code, amounts, nil
+	i, err := newArticleFinder(sold, order.Sold.Article).find(w.Article)
+	if err != nil {
+		return "", nil, err
 	}
-	_, each, badAmount := readPositiveAmount(s, w.RefundEach+w.ChargeEach, o.Unit)
-	if err := cmp.Or(badCode, badAmount); err != nil {
+	if err := checkKeepsRate(s, o, sold[i]); err != nil || onlyStated {
+		return sold[i].Code, amounts, err
+	}
+	_, each, err := readPositiveAmount(s, w.RefundEach+w.ChargeEach, o.Unit)
+	if err != nil {
 		return "", nil, err
 	}
 	for who, receipt := range s.Orders.Receipts(o.ID) {
@@ -115,12 +118,12 @@ func (w AdjustOrder) byArticle(
 			if item.Article != sold[i].Number {
 				continue
 			}
-			a, kept := sold[i].Article(), item.Quantity-item.Spoiled
-			excess := s.Orders.LatestExcess(order.Key{In: o.ID, Of: who}, item, a)
-			amounts[who] = a.CostByMeasure(kept, excess*kept/max(1, item.Quantity), each, 0)
-			missed := a.CostByMeasure(item.Quantity, excess, each, 0) - amounts[who]
+			key := order.Key{In: o.ID, Of: who}
+			kept, whole := pricePortion(&s.Orders, o, key, item, sold[i], each)
+			amounts[who] = kept
+			missed := whole - kept
 			if w.RefundEach != "" {
-				waived := s.Orders.Waived(order.Env{Allowances: &s.Allowances}, order.Key{In: o.ID, Of: who}, item)
+				waived := s.Orders.Waived(order.Env{Allowances: &s.Allowances}, key, item)
 				amounts[who], missed = -max(0, amounts[who]-waived), -missed
 			}
 			if missed != 0 {
@@ -129,6 +132,25 @@ func (w AdjustOrder) byArticle(
 		}
 	}
 	return sold[i].Code, amounts, nil
+}
+
+// pricePortion returns what an item costs by its latest weight, at a price for each piece or kilogram: without the
+// goods that were refunded as spoiled, and with them.
+func pricePortion(
+	orders *order.State, o order.Order, key order.Key, item order.Item, sold order.Sold, each int64,
+) (kept, whole int64) {
+	a, left := sold.Article(), item.Quantity-item.Spoiled
+	weight := notedWeight(orders, o, key, sold)
+	weightLeft := scaleSigned(weight, left, max(1, item.Quantity))
+	switch {
+	case weight > 0 && a.Weighed():
+		return a.Cost(weightLeft, each), a.Cost(weight, each)
+	case weight > 0:
+		return a.CostByMeasure(0, weightLeft, each, 0), a.CostByMeasure(0, weight, each, 0)
+	}
+	excess := orders.LatestExcess(key, item, a)
+	kept = a.CostByMeasure(left, excess*left/max(1, item.Quantity), each, 0)
+	return kept, a.CostByMeasure(item.Quantity, excess, each, 0)
 }
 
 // byValue is like [AdjustOrder.byArticle], for a total that all members share.
@@ -200,8 +222,14 @@ func dropOwed(orders *order.State, credit order.CreditBody) (all []Statement) {
 			had = item.Quantity - item.Spoiled
 		}
 	}
-	seen := orders.PlanOf(credit.Order).Adjustments
-	for _, d := range orders.OwedFor(order.Key{In: credit.Order, Of: credit.Member}, credit.Article) {
+	o, _ := orders.Orders.Get(credit.Order)
+	key, sold := order.Key{In: o.ID, Of: credit.Member}, soldFor(orders, credit)
+	weight := notedWeight(orders, o, key, sold)
+	seen := orders.PlanOf(o.ID).Adjustments
+	for _, d := range orders.OwedFor(key, credit.Article) {
+		if weight > 0 && desk.WeightInNote(d.Note, sold.Article()) != "" { // an older weight must not become the latest
+			d.Note = desk.ReweighedNote(sold.Article(), weight)
+		}
 		switch left, _ := arith.MulDiv(d.Amount, had-credit.Count, had, arith.HalfUp); left {
 		case d.Amount:
 		case 0:
@@ -215,6 +243,12 @@ func dropOwed(orders *order.State, credit order.CreditBody) (all []Statement) {
 	return all
 }
 
+// soldFor returns the article of a valid credit.
+func soldFor(orders *order.State, credit order.CreditBody) order.Sold {
+	all := orders.Sold(credit.Order)
+	return all[slices.IndexFunc(all, func(s order.Sold) bool { return s.Number == credit.Article })]
+}
+
 // takeBackRefunds charges again what was refunded for the article of a credit, with the corrections of its price that
 // the refunded goods have missed. The member is asked for what exceeds their maximum, as for any later charge.
 func takeBackRefunds(d *desk.Desk, credit order.CreditBody) ([]Statement, error) {
@@ -226,10 +260,15 @@ func takeBackRefunds(d *desk.Desk, credit order.CreditBody) ([]Statement, error)
 	if amount == 0 {
 		return nil, reason.New("order/no-adjustment")
 	}
-	sold := orders.Sold(credit.Order)
-	i := slices.IndexFunc(sold, func(s order.Sold) bool { return s.Number == credit.Article })
+	sold := soldFor(orders, credit)
+	if amount != credit.Refunded { // it corrects the price too
+		o, _ := orders.Orders.Get(credit.Order)
+		if err := checkKeepsRate(d.State, o, sold); err != nil {
+			return nil, err
+		}
+	}
 	return fieldStatement(order.KindAdjust, order.AdjustBody{
-		Order: credit.Order, Note: sold[i].Name, Seen: orders.PlanOf(credit.Order).Adjustments, Code: credit.Code,
+		Order: credit.Order, Note: sold.Name, Seen: orders.PlanOf(credit.Order).Adjustments, Code: credit.Code,
 		Changes: []order.Change{{Member: credit.Member, Amount: amount}}, Restores: credit.Refunded,
 	}), nil
 }
@@ -268,6 +307,12 @@ func (w RenewDebt) Statements(a *Author) ([]Statement, error) {
 		err = reason.New("order/empty-field", "reason")
 	} else if n := len(text.Line(w.Reason)); err == nil && n > ledger.MaxNoteLen {
 		err = reason.New("order/long-field", "reason", n, ledger.MaxNoteLen)
+	}
+	for _, sold := range a.State.Orders.Sold(o.ID) {
+		owed := a.State.Orders.OwedFor(order.Key{In: o.ID, Of: d.Member}, sold.Number)
+		if slices.ContainsFunc(owed, func(other order.Debt) bool { return other.ID == d.ID }) {
+			err = cmp.Or(err, checkKeepsRate(a.State, o, sold))
+		}
 	}
 	charge := order.AdjustBody{Order: o.ID, Changes: []order.Change{{Member: d.Member, Amount: d.Amount}},
 		Note: text.Line(w.Reason), Seen: a.State.Orders.PlanOf(o.ID).Adjustments, Replaces: d.ID}

@@ -343,17 +343,22 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 	if body.Count, err = ReadQuantity(sold[i].Article(), w.Count); err != nil && !w.Undo {
 		return body, 0, err
 	}
-	for _, item := range s.Orders.Receipt(o.ID, key.Of) {
-		if item.Article == body.Article {
-			body.Refunded = item.Refunded
-			if w.Undo {
-				return body, -item.Refunded, nil
-			}
-			after, err := desk.RefundItem(s, key, item, sold[i].Article(), body.Count, body.Empties)
-			return body, after.Refunded - item.Refunded, err
-		}
+	receipt := s.Orders.Receipt(o.ID, key.Of)
+	at := slices.IndexFunc(receipt, func(item order.Item) bool { return item.Article == body.Article })
+	if at < 0 {
+		return body, 0, reason.New("order/no-portion", who.ID, sold[i].Name)
 	}
-	return body, 0, reason.New("order/no-portion", who.ID, sold[i].Name)
+	item, article := receipt[at], sold[i].Article()
+	body.Refunded = item.Refunded
+	if w.Undo {
+		return body, -item.Refunded, nil
+	}
+	if weight := notedWeight(&s.Orders, o, key, sold[i]); weight > 0 && article.Weighed() && !w.Empties {
+		body.Count, amount, err = refundNoted(s, key, item, sold[i], weight, body.Count)
+		return body, amount, err
+	}
+	after, err := desk.RefundItem(s, key, item, article, body.Count, body.Empties)
+	return body, after.Refunded - item.Refunded, err
 }
 
 func (w RefundOrder) Statements(a *Author) ([]Statement, error) {

@@ -111,8 +111,11 @@ func reweigh(s *coop.State, o order.Order, sold order.Sold, who record.ID, typed
 	if item.Spoiled > 0 {
 		return p, reason.New("order/reweigh-refunded", who, a.Name)
 	}
+	err := checkKeepsRate(s, o, sold)
+	if err != nil {
+		return p, err
+	}
 	size := orders.MeasuredSize(o, a)
-	var err error
 	if p.grams, err = readMeasured(a, size, typed); err != nil {
 		return p, err
 	}
@@ -142,10 +145,8 @@ func reweigh(s *coop.State, o order.Order, sold order.Sold, who record.ID, typed
 		charged = cost(p.before)
 	}
 	p.change = cost(p.grams) - charged
-	if s.People.Has(member.LateWeights) {
-		repriced := orders.Corrected(order.Env{Allowances: &s.Allowances}, key, item) - (charged - atSettlement)
-		p.change += scaleSigned(repriced, p.grams, p.before) - repriced
-	}
+	repriced := orders.Corrected(order.Env{Allowances: &s.Allowances}, key, item) - (charged - atSettlement)
+	p.change += scaleSigned(repriced, p.grams, p.before) - repriced
 	return p, nil
 }
 
