@@ -34,7 +34,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 		{Sort: api.SortPrice}:                     "Apples Bread Rolls Cake Lesson Drill",
 		{Sort: api.SortPrice, Category: "BAKERY"}: "Bread Rolls Cake",
 		{Sort: api.SortPrice, Owner: "Bo"}:        "Apples Rolls Drill",
-		{Sort: api.SortTitle, Newest: true}:       "Apples Bread Cake Drill Lesson Rolls",
+		{Sort: api.SortTitle}:                     "Apples Bread Cake Drill Lesson Rolls",
 		{Sort: api.SortNewest, Owner: "Ana"}:      "Lesson Bread Cake",
 	} {
 		var titles []string
