@@ -38,7 +38,7 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 		if s, ok := w.(wish.SignReseat); ok && s.Collect && len(out.Missing) > 0 {
 			return nil
 		}
-		ids, err := n.execute(commandFunc(func(*wish.Author) ([]wish.Statement, error) {
+		ids, err := n.execute(wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) {
 			return []wish.Statement{{Kind: member.KindReseat, Body: r.Encode()}}, nil
 		}))
 		if err == nil {

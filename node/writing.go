@@ -121,6 +121,9 @@ func (h *writingHost) Permit(doc record.ID) error {
 	if err != nil {
 		return err
 	}
+	if err := a.CheckNewWork(); err != nil {
+		return err
+	}
 	return mayEditText(a.Desk, doc)
 }
 

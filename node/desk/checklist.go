@@ -36,7 +36,7 @@ func (d *Desk) Checklist() Checklist {
 	if d.Me.ID == (record.ID{}) || d.Me.Status == member.StatusArchive || slices.Contains(d.Dismissed, key) {
 		return Checklist{}
 	}
-	if d.own != nil {
+	if d.own != nil || d.MustUpgrade() {
 		return Checklist{}
 	}
 	steps, last := d.jobSteps()

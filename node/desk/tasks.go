@@ -97,6 +97,9 @@ func (d *Desk) Tasks() (lists []TaskList) {
 		return nil
 	}
 	for _, source := range allTaskSources() {
+		if d.MustUpgrade() && !slices.Contains(tasksBeforeUpgrade, source.kind) {
+			continue
+		}
 		var list TaskList
 		d.Section(func() { list = source.find(d.deskFor(source.kind)) })
 		list.Kind = source.kind
@@ -195,7 +198,11 @@ func (d *Desk) voteTasks() (list TaskList) {
 	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
 	})
+	upgrade, _ := d.upgradeVote()
 	for _, p := range Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
+		if upgrade != nil && p.ID == upgrade.ID {
+			continue // it has a task of its own
+		}
 		what := reason.New("task/vote", p.ID)
 		if _, before := d.State.Proposals.LastVote(p.ID, d.Me.ID); before {
 			what = d.describeRevote(p.ID)
@@ -247,7 +254,10 @@ func (d *Desk) awaitingAdmission() (cards []Card, hidden int) {
 	if !votes {
 		hidden = 0
 	}
-	mayAnswer := func(c Card) bool { return d.Me.Holds(member.Sponsor) || (c.Recovers() && votes) || d.mustForward(c) }
+	mayAnswer := func(c Card) bool {
+		mayAdmit := !d.MustUpgrade() && (d.Me.Holds(member.Sponsor) || d.mustForward(c))
+		return mayAdmit || (c.Recovers() && votes)
+	}
 	return slices.DeleteFunc(cards, func(c Card) bool { return !mayAnswer(c) }), hidden
 }
 
@@ -264,7 +274,7 @@ func (d *Desk) admitTasks() TaskList {
 	for _, c := range cards {
 		list.add(Task{What: d.Wants(c), Card: &c})
 	}
-	if d.Me.Holds(member.Sponsor) {
+	if d.Me.Holds(member.Sponsor) && !d.MustUpgrade() {
 		for _, c := range d.Forwarded() {
 			list.add(Task{What: d.Wants(Card{Card: c.Card}), Carried: &c})
 		}

@@ -22,23 +22,30 @@ func Willow(t testing.TB, members bool, others ...string) (street *Street, ana *
 	t.Helper()
 	street = NewStreet()
 	ana = Found(t, street, "Ana", "hour", "euro")
-	all := []*House{ana}
+	return street, ana, ana.gather(street, members, others)
+}
+
+// gather invites others to the founder's co-op, and returns their houses once all are in sync.
+func (h *House) gather(street *Street, members bool, others []string) []*House {
+	h.t.Helper()
+	all := []*House{h}
 	for _, who := range others {
-		h := Join(t, street, ana.Code(0), who)
-		all = append(all, h)
+		joiner := Join(h.t, street, h.Code(0), who)
+		all = append(all, joiner)
 		street.Meet(all...)
-		h.Await("joined", Joined)
+		joiner.Await("joined", Joined)
 		for _, o := range all[1:] {
 			street.Part(o)
 		}
 	}
 	street.Meet(all...)
 	if members && len(others) > 0 {
-		id := ana.Does(wish.OpenProposal{Title: "Members", Effects: []string{"members:" + strings.Join(others, ",")}})
-		ana.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+		admit := wish.OpenProposal{Title: "Members", Effects: []string{"members:" + strings.Join(others, ",")}}
+		id := h.Does(AsEarlierRelease(admit))
+		h.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
 	}
 	AwaitSame(all...)
-	return street, ana, all[1:]
+	return all[1:]
 }
 
 // Joined reports whether a node has joined its co-op.
@@ -99,6 +106,9 @@ func Refuse(t testing.TB, err error, code string, says ...string) {
 // its lifetime.
 func (h *House) Code(lasts time.Duration) string {
 	h.t.Helper()
+	if h.See().MustUpgrade() {
+		return h.earlierCode()
+	}
 	return h.code(h.Invite(context.Background(), 1, lasts, false))
 }
 

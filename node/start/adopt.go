@@ -56,15 +56,12 @@ func (a adoption) records(founding *record.Record, device *record.Private) ([]*r
 	for _, c := range a.classes {
 		effects = append(effects, proposal.NewEffect(proposal.EffectClass, c))
 	}
-	if !member.ClientWork.In(a.rules) { // a successor may have older rules than its predecessor
-		a.parts.Added = nil
-	}
 	for some := range slices.Chunk(effects, proposal.MaxEffects) {
 		if err == nil {
 			err = w.decide("Bylaws", some)
 		}
 	}
-	if err == nil && a.parts.Main != "" && member.Menus.In(a.rules) {
+	if err == nil && a.parts.Main != "" {
 		err = w.write(menu.KindSet, record.MarshalFields(a.parts))
 	}
 	return w.records, err

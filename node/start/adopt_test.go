@@ -39,7 +39,7 @@ func TestUpgradeIsOfferedOnceTellerAnnouncesIt(t *testing.T) {
 	if d.State.Records != 1 || d.State.People.Rules != 1 || !offersUpgrade(ana) {
 		t.Fatalf("%d records, rules %d, offered: %v", d.State.Records, d.State.People.Rules, offersUpgrade(ana))
 	}
-	ana.Refuses(wish.OpenProposal{Title: "A buyer", Effects: []string{"office:Ana,buyer"}}, member.NeedsUpgrade)
+	ana.Refuses(wish.OpenProposal{Title: "A buyer", Effects: []string{"office:Ana,buyer"}}, "rules/upgrade-first")
 	nodetest.Refuse(t, nodetest.Ask(ana, func(d *desk.Desk) error {
 		return (&desk.Desk{Coop: d.Coop, State: d.State}).CheckUpgrade(2) // as another computer sees it
 	}), "rules/tellers-behind")
@@ -47,17 +47,17 @@ func TestUpgradeIsOfferedOnceTellerAnnouncesIt(t *testing.T) {
 	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
 	street.Meet(ana, bo)
 	bo.Await("joined", nodetest.Joined)
-	nodetest.Decide([]string{"members:Bo"}, ana)
+	ana.Votes(ana.Does(nodetest.AsEarlierRelease(wish.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})), "yes")
 	bo.Await("is a member and has the announcement", func(d *desk.Desk) bool { return d.Me.Full() })
 	nodetest.AwaitSame(ana, bo)
 	if !offersUpgrade(bo) {
 		t.Error("Bo is not offered the upgrade")
 	}
-	nodetest.Decide([]string{"rules:2"}, bo, ana)
+	nodetest.Decide([]string{"rules:7"}, bo, ana)
 	nodetest.AwaitSame(ana, bo)
 	nodetest.Decide([]string{"office:Ana,buyer"}, ana, bo)
 	if nodetest.AwaitSame(ana, bo); !ana.See().Me.Holds(member.Buyer) || !offersUpgrade(bo) {
-		t.Error("version 2 did not take effect, or the next one is not offered")
+		t.Error("version 7 did not take effect, or the next one is not offered")
 	}
 	nodetest.Decide([]string{fmt.Sprint("rules:", member.Rules)}, bo, ana)
 	if nodetest.AwaitSame(ana, bo); offersUpgrade(bo) {

@@ -31,10 +31,18 @@ type FoundAs struct {
 	Purpose string
 	Units   []string // such as "hour", or "euro:2" with the number of decimals; empty means hour
 	Bylaws  []string // clauses that differ from the defaults, as CLAUSE=VALUE, such as "quorum=40"
-	Rules   int64    // the version of the rules; 0 means the latest
+	Rules   int64    // the version of the rules; 0 means the latest. See [CheckRules].
 
 	// Template names one of the [Templates], or is empty. Units and Bylaws take precedence over it.
 	Template string
+}
+
+// CheckRules returns an error unless a new co-op can work under a version of the rules, where 0 means the latest.
+func CheckRules(version int64) error {
+	if version != 0 && (version < desk.WorkingRules || version > member.Rules) {
+		return reason.New("rules/not-for-new-coops", version, desk.WorkingRules, member.Rules)
+	}
+	return nil
 }
 
 // random32 returns 32 cryptographically random bytes.
@@ -79,7 +87,7 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		}
 		terms.Bylaws, chosen[clause.Name] = terms.Bylaws.With(clause), true
 	}
-	for _, clause := range template.laterBylaws(cmp.Or(in.Rules, member.Rules), terms.Bylaws.Number(member.Quorum)) {
+	for _, clause := range template.laterBylaws(terms.Bylaws.Number(member.Quorum)) {
 		if !chosen[clause.Name] {
 			terms.Bylaws = terms.Bylaws.With(clause)
 		}
@@ -100,9 +108,6 @@ func found(
 		return "", err
 	}
 	device, root := record.NewPrivate(random32()), phrase.Root()
-	if later.rules < 0 || later.rules > member.Rules {
-		return "", reason.New("rules/no-such-version", later.rules, member.Rules)
-	}
 	later.rules = cmp.Or(later.rules, member.Rules)
 	later.take(&terms)
 	terms.Nonce = random32()

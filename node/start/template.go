@@ -1,7 +1,6 @@
 package start
 
 import (
-	"cmp"
 	"slices"
 
 	"coop/crdt/member"
@@ -70,7 +69,7 @@ func FindTemplate(name string) (Template, error) {
 // adoption returns what a co-op with this template decides right after its founding.
 func (t Template) adoption(rules int64) adoption {
 	a := adoption{rules: rules, parts: t.parts}
-	if t.parts.Main == menu.Hours && member.ClientWork.In(cmp.Or(rules, member.Rules)) {
+	if t.parts.Main == menu.Hours {
 		a.parts.Added = []menu.Part{menu.Clients}
 		a.classes = []member.Class{{Name: "Members"}, {Name: "Probation", NoVote: true}}
 	}
@@ -92,27 +91,23 @@ func (t Template) bylawsFor(units []member.Unit) (laws member.Bylaws) {
 	return laws
 }
 
-// laterBylaws returns the clauses that the template sets only under newer rules. quorum is that of a yes/no poll, which
+// laterBylaws returns the template's clauses that a founding record cannot have. quorum is that of a yes/no poll, which
 // the other deciding polls then share.
-func (t Template) laterBylaws(rules, quorum int64) (all []member.Setting) {
+func (t Template) laterBylaws(quorum int64) (all []member.Setting) {
 	if t.Name == "" {
 		return nil
 	}
-	if member.Categories.In(rules) && t.Name != networkTemplate {
+	if t.Name != networkTemplate {
 		all = append(all, member.Setting{Name: member.CategorySet, Text: t.Name})
 	}
-	if member.MeetingVotes.In(rules) {
-		all = append(all, member.Setting{Name: member.MeetingDecides, Text: member.ByVotesCast},
-			member.Setting{Name: member.MeetingQuorum, Number: t.meetingQuorum},
-			member.Setting{Name: member.SecondQuorum, Number: t.meetingQuorum / 2})
-	}
-	if member.ManagedPolls.In(rules) {
-		const overHalf = 51 // so that a tie is no consensus
-		share := member.PollClause(string(tally.TypeConsensus), member.PollShare)
-		all = append(all, member.Setting{Name: share, Number: overHalf})
-		for _, poll := range decidingPolls {
-			all = append(all, member.Setting{Name: member.PollClause(string(poll), member.Quorum), Number: quorum})
-		}
+	const overHalf = 51 // so that a tie is no consensus
+	all = append(all,
+		member.Setting{Name: member.MeetingDecides, Text: member.ByVotesCast},
+		member.Setting{Name: member.MeetingQuorum, Number: t.meetingQuorum},
+		member.Setting{Name: member.SecondQuorum, Number: t.meetingQuorum / 2},
+		member.Setting{Name: member.PollClause(string(tally.TypeConsensus), member.PollShare), Number: overHalf})
+	for _, poll := range decidingPolls {
+		all = append(all, member.Setting{Name: member.PollClause(string(poll), member.Quorum), Number: quorum})
 	}
 	return all
 }

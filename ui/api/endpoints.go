@@ -16,7 +16,7 @@ var (
 
 // query declares a route that only reads a [View].
 func query[Q, A any](read func(*View, Q) (A, error), r Route[Q, A]) Route[Q, A] {
-	r.read, r.needs = read, neededBy(r.Path)
+	r.read = read
 	nodeEndpoints = append(nodeEndpoints, serveQuery(untyped(r), func(v *View, q any) (any, error) {
 		return r.Answer(v, *q.(*Q))
 	}))

@@ -3,7 +3,6 @@ package api
 import (
 	"net/http"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 )
 
@@ -16,8 +15,7 @@ type Route[Q, A any] struct {
 	Outside bool   // whether it also works before the node is admitted to a co-op
 	Guarded bool   // whether it is refused while the keys are locked, like every command
 
-	read  func(*View, Q) (A, error) // the handler, for a route that only reads a [View]
-	needs member.Feature            // see [routeNeeds]
+	read func(*View, Q) (A, error) // the handler, for a route that only reads a [View]
 }
 
 type (
@@ -37,9 +35,6 @@ func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	}
 	if r.Guarded && v.Locked {
 		return out, reason.New("keys/locked")
-	}
-	if r.needs != "" && !v.State.People.Has(r.needs) {
-		return out, v.State.People.Need(r.needs)
 	}
 	if out, err = r.read(v, q); err != nil || (v.SeesAll() && v.Discretion() == "") {
 		return out, err

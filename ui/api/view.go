@@ -12,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/alphabet"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/words"
 )
@@ -133,7 +132,7 @@ func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id rec
 	if l, ok := s.Listings.Get(id); ok {
 		return language.Say(`"{0}"`, l.Title)
 	}
-	if thing, ok := desk.Identify(s, id); ok && edition.Of(s.People).Orders.Deals && !s.Ledger.Owners.Has(id) {
+	if thing, ok := desk.Identify(s, id); ok && !s.Ledger.Owners.Has(id) {
 		return language.Say(`"{0}"`, thing.Title)
 	}
 	return labels.Name(id)

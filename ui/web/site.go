@@ -16,7 +16,7 @@ import (
 // site has the pages of all areas.
 var site = kit.NewSite(menuOrder, shared.Area, home.Area,
 	market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area, network.Area).
-	Require(pageNeeds).OpenToGuests(guestPages).OpenUnder(discreetPages).ListWhen(pagesInUse).ListBeside(sidePages)
+	OpenToGuests(guestPages).OpenUnder(discreetPages).ListWhen(pagesInUse).ListBeside(sidePages)
 
 // menuOrder orders the subjects, because most menus have entries from several areas. A subject that is not listed
 // comes last.

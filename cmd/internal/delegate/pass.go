@@ -73,13 +73,8 @@ func (c *Carrier) begin(ctx context.Context) (p *pass, err error) {
 
 func (p *pass) isDelegate() bool { return p.link.IsDelegate(p.home.State.People, p.home.Me) }
 
-// command adapts a function to [wish.Wish].
-type command func(*wish.Author) ([]wish.Statement, error)
-
-func (c command) Statements(a *wish.Author) ([]wish.Statement, error) { return c(a) }
-
 // do executes a command. A refusal that another signer or a later pass resolves does not fail the pass.
-func (p *pass) do(on side, c command) error {
+func (p *pass) do(on side, c wish.Upkeep) error {
 	ids, err := on.node.Do(p.ctx, c)
 	p.signed += len(ids)
 	expected := []string{

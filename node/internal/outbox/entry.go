@@ -62,16 +62,16 @@ func newEntry(d *desk.Desk, about record.ID) Entry {
 	return Entry{About: about, Account: d.Me.ID, Helped: d.Me.ID != d.Own().Me.ID}
 }
 
-// whileUnchanged is the command of an entry. It is refused if the user might not give it now.
-type whileUnchanged struct{ entry Entry }
-
-func (w whileUnchanged) Statements(a *wish.Author) ([]wish.Statement, error) {
-	check := w.entry.checkVote
-	if w.entry.Basket != nil {
-		check = w.entry.checkBasket
+// whileUnchanged returns the entry's command, which is refused if the user might not give it now.
+func (e Entry) whileUnchanged() wish.Upkeep {
+	return func(a *wish.Author) ([]wish.Statement, error) {
+		check := e.checkVote
+		if e.Basket != nil {
+			check = e.checkBasket
+		}
+		if err := check(a.Desk); err != nil {
+			return nil, err
+		}
+		return e.command().Statements(a)
 	}
-	if err := check(a.Desk); err != nil {
-		return nil, err
-	}
-	return w.entry.command().Statements(a)
 }

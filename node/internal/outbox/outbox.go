@@ -126,7 +126,7 @@ func (b *Box) Sign(execute func(wish.Wish) ([]record.ID, error)) error {
 	var refused []Entry
 	for _, e := range b.entries {
 		if e.Waits() {
-			ids, err := execute(whileUnchanged{e})
+			ids, err := execute(e.whileUnchanged())
 			b.unstored = b.unstored || len(ids) > 0
 			if err == nil {
 				continue

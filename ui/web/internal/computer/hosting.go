@@ -3,7 +3,6 @@ package computer
 import (
 	"html"
 
-	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -16,9 +15,6 @@ type hostPage struct {
 }
 
 func showHost(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := v.State.People.Need(member.Hosting); err != nil && v.AppDiffers == nil {
-		return out, err
-	}
 	var d hostPage
 	if found, ok := r.Result.(api.ConnectHostA); ok {
 		d.Found = &found

@@ -1,7 +1,12 @@
 package decide
 
 import (
+	"fmt"
+
+	"coop/crdt/proposal"
 	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
@@ -9,8 +14,51 @@ import (
 var rulesSubject = kit.Subject{
 	Name: "rules",
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskUpgrade: {
+		style := kit.TaskStyle{
 			Heading: f.Say("New features"), Action: f.Say("Propose the upgrade"),
 			Path: kit.FixedPath("/decisions/new?what=rules"),
-		}}
-	}}
+		}
+		if f.MustUpgrade() {
+			style = kit.TaskStyle{Heading: f.Say("Upgrade"), First: true, Describe: describeNeededUpgrade}
+		}
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskUpgrade: style}
+	},
+}
+
+// describeNeededUpgrade gives the task of a co-op that must upgrade the button for its next step. A button without a
+// path sends [ProposeUpgrade].
+func describeNeededUpgrade(f kit.Frame, c *kit.TaskCard) {
+	c.Title = kit.Isolated(f.Heading(c.What.Text))
+	c.Text = kit.Isolated(f.Sentence(c.What.Hint))
+	switch c.What.Code {
+	case "task/upgrade-first", "task/upgrade-first-changes":
+		c.Action = f.Say("Propose the upgrade")
+		if f.DecidesAlone() {
+			c.Action = f.Say("Upgrade now")
+		}
+	case "task/upgrade-votes", "task/upgrade-many-votes", "task/upgrade-counting":
+		c.Action = f.Say("View details")
+		for _, who := range c.People {
+			if who.ID == f.Status.Me.ID {
+				c.Action = f.Say("Read and vote")
+			}
+		}
+	}
+}
+
+// ProposeUpgrade starts the vote on the newest rules that enough tellers know. If there is such a vote already, it
+// leads to Home, which says so.
+func ProposeUpgrade(v *kit.Visit) (string, error) {
+	var version int64
+	isDue := false
+	err := v.ReadView(func(view *api.View) error {
+		version = view.NextRules()
+		isDue = view.MustUpgrade() && !view.IsUpgradeUnderVote()
+		return nil
+	})
+	if err != nil || !isDue {
+		return "/", err
+	}
+	effect := fmt.Sprint(proposal.EffectRules, ":", version)
+	return v.Propose(wish.OpenProposal{Title: v.Language.Say("Upgrade"), Effects: []string{effect}}, "/")
+}

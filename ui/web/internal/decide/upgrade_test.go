@@ -2,8 +2,12 @@ package decide_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
@@ -46,11 +50,54 @@ func TestUpgradeKeepsTheNoticeForSharesOrSaysThatItChanges(t *testing.T) {
 }
 
 func TestUpgradeSaysThatStandingOrdersStop(t *testing.T) {
-	ana := quarterlyCoop(t)
-	a := webtest.OpenAsMember(t, ana)
-	webtest.WantNoText(t, a.Get("/decisions/"+proposeRules(ana, "4")), "Standing orders stop")
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro:2")
+	isWarned := func(d *desk.Desk) bool {
+		older := *d.State
+		older.People = older.People.Clone()
+		older.People.Rules = 2
+		d.State = &older
+		return slices.ContainsFunc(d.UpgradeWarnings(member.Rules), func(r *reason.Reason) bool {
+			return r.Code == "adopt/standing-orders"
+		})
+	}
+	if nodetest.Ask(ana, isWarned) {
+		t.Error("a co-op without standing orders is warned")
+	}
 	order := webtest.OpenMillOrder("supplier,name,price,unit\nMill,Flour,1.50,piece\n", ana)
 	ana.Does(wish.FillBasket{Order: order, Lines: []wish.BasketLine{{Code: "Flour", Count: "2"}}})
 	ana.Does(wish.RepeatBasket{Order: order})
-	webtest.WantText(t, a.Get("/decisions/"+proposeRules(ana, "4")), "Standing orders stop")
+	if !nodetest.Ask(ana, isWarned) {
+		t.Error("a co-op with a standing order is not warned")
+	}
+}
+
+func TestSoleVoterUpgradesInOneClick(t *testing.T) {
+	for rules := int64(1); rules < desk.WorkingRules; rules++ {
+		_, ana, _ := nodetest.OnRules(t, rules)
+		a := webtest.OpenAsMember(t, ana)
+		home := a.Get("/")
+		webtest.WantText(t, home, "must upgrade its rules", "Upgrade now")
+		webtest.WantNoText(t, home, "Send payment", "New proposal")
+		webtest.WantText(t, a.Get("/money/pay"), "must wait until your co-op has upgraded")
+
+		form, _ := webtest.FillForm(t, "/", home, "upgrade")
+		webtest.WantText(t, a.Submit(form), "Decided", "Send payment")
+		if got := ana.See().State.Minuted.People.Rules; got != member.Rules {
+			t.Errorf("one click leads from rules %d to %d", rules, got)
+		}
+		webtest.WantNoText(t, a.Get("/money/pay"), "must wait")
+	}
+}
+
+func TestSecondTabStartsNoSecondUpgrade(t *testing.T) {
+	_, ana, others := nodetest.OnRules(t, 4, "Bo")
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
+	stale, _ := webtest.FillForm(t, "/", b.Get("/"), "upgrade")
+	form, _ := webtest.FillForm(t, "/", a.Get("/"), "upgrade")
+	a.Submit(form)
+	nodetest.AwaitSame(ana, others[0])
+	webtest.WantText(t, b.Submit(stale), "The upgrade is waiting for votes from", "Read and vote")
+	if open := nodetest.Ask(others[0], func(d *desk.Desk) int { return len(d.Open()) }); open != 1 {
+		t.Errorf("%d proposals are open", open)
+	}
 }

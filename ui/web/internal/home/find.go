@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/shelf"
-	"coop/internal/edition"
 	"coop/ui/api"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"
@@ -79,20 +78,18 @@ func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error)
 		return err
 	}
 	p.Articles, p.MoreArticles = v.FindArticles(words, maxResultsPerKind)
-	if edition.Of(v.State.People).Books.Invoices && v.SeesAll() {
+	if v.SeesAll() {
 		if p.Invoices, err = api.InvoicesR.Answer(v, api.InvoicesQ{Search: words, Page: page}); err != nil {
 			return err
 		}
 	}
-	if edition.Of(v.State.People).Books.Hours {
-		if p.Hours, err = api.HoursR.Answer(v, api.HoursQ{Search: words, Page: page}); err != nil {
-			return err
-		}
+	if p.Hours, err = api.HoursR.Answer(v, api.HoursQ{Search: words, Page: page}); err != nil {
+		return err
 	}
 	if p.Attachments, err = api.AttachmentsR.Answer(v, api.AttachmentsQ{Search: words, Page: page}); err != nil {
 		return err
 	}
-	if edition.Of(v.State.People).Books.Categories && v.SeesAll() {
+	if v.SeesAll() {
 		if p.Entries, err = api.BookEntriesR.Answer(v, api.BookEntriesQ{Search: words, Page: page}); err != nil {
 			return err
 		}

@@ -10,7 +10,6 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/ui/web/internal/kit"
 )
 
@@ -25,13 +24,6 @@ const (
 	// minStemLen is the number of letters from which a word also matches inside another, as in a plural or a compound.
 	minStemLen = 4
 )
-
-// firstRoutes has the destinations that a co-op has under rules version 1.
-var firstRoutes = []string{
-	"/", "/news", "/money/pay", "/money/ask", "/money/statement", "/invites", "/offers/new", "/decisions/new",
-	"/drafts/new", "/settings", "/sync", "/sync/stick", "/computer/lost", "/homes", "/sync/others", "/program",
-	"/help",
-}
 
 // FindPages returns the pages and actions that match a search, best first. It includes those of hidden parts.
 func (f homeHelpers) FindPages(search string) (rows []kit.Row) {
@@ -57,7 +49,7 @@ func (f homeHelpers) FindPages(search string) (rows []kit.Row) {
 func (f homeHelpers) destinations() []destination {
 	all := slices.DeleteFunc(slices.Concat(f.actions(), f.otherPages(), f.settings()), func(d destination) bool {
 		route, _, _ := strings.Cut(strings.ReplaceAll(d.address, "#", "?"), "?")
-		return !f.MayOpen(route) || (!f.Supports(member.Trading) && !slices.Contains(firstRoutes, route))
+		return !f.MayOpen(route)
 	})
 	words := menuWords(f.Translator)
 	for _, l := range f.MenuLinks() {

@@ -26,7 +26,7 @@ func (f homeHelpers) actions() []destination {
 	if !f.Votes() {
 		return all
 	}
-	if f.maySetUpNetwork() {
+	if f.MayOpen(networkSetupPath) {
 		all = append(all, destination{networkSetupPath, f.Say("Set up a network"), f.Say("Other co-ops")})
 	}
 	return append(all, []destination{

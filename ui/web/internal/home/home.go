@@ -10,6 +10,7 @@ import (
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/computer"
+	"coop/ui/web/internal/decide"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/orders"
 	"coop/ui/web/internal/people"
@@ -44,6 +45,7 @@ var homeActions = kit.Actions{
 	"accept": shared.AcceptListed, "decline": shared.DeclineListed, "allow": computer.AllowDelayed,
 	"admit": people.ApproveRequest, "refuse": people.RefuseRequest,
 	"dismiss": dismissTask, "propose-guests": people.ProposeGuests, "keep-running": computer.AnswerKeepRunning,
+	"upgrade": decide.ProposeUpgrade,
 }
 
 // showHome shows the user's tasks, pending payments, balances and latest notifications.

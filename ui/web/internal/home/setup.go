@@ -4,7 +4,6 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -97,7 +96,7 @@ func (f homeHelpers) Features(d setupPage) (rows featureRows) {
 			rows.InUse = append(rows.InUse, row)
 		}
 	}
-	if f.maySetUpNetwork() && !f.Status.Setup.Network {
+	if f.MayOpen(networkSetupPath) && !f.Status.Setup.Network {
 		rows.Unused = append(rows.Unused, unusedFeature{Row: kit.Row{
 			Path: networkSetupPath, Icon: "handshake", Label: f.Say("Other co-ops"), Hint: f.Say("Set up a network"),
 		}})
@@ -107,10 +106,6 @@ func (f homeHelpers) Features(d setupPage) (rows featureRows) {
 
 // networkSetupPath starts a network, whose own page is in no menu until then.
 const networkSetupPath = "/network/setup"
-
-func (f homeHelpers) maySetUpNetwork() bool {
-	return f.Supports(member.Networks) && f.MayOpen(networkSetupPath)
-}
 
 // addFeature shows a hidden part in everyone's menus, and leads to the page of the feature that needs it.
 func addFeature(v *kit.Visit) (string, error) {

@@ -102,4 +102,7 @@ func taskForms(t *testing.T, covered map[string]bool) {
 	ana.Await("Emre asks to join", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
 	a.Send("/", "admit", "member", "") // as a guest, who can then be proposed
 	a.Send("/", "propose-guests")
+
+	_, founder, _ := nodetest.OnRules(t, 6, "Bo")
+	webtest.FormTrial{User: webtest.OpenAsMember(t, founder), T: t, Covered: covered}.Send("/", "upgrade")
 }

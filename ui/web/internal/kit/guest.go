@@ -93,11 +93,8 @@ func (f Frame) SeesAll() bool { return !f.limits.guest }
 // Discretion returns the value of the bylaw privacy if that limits the user's pages, and otherwise "".
 func (f Frame) Discretion() string { return f.limits.discretion }
 
-// MayOpen reports whether a route is open to the user, on this device and under the co-op's rules.
+// MayOpen reports whether a route is open to the user on this device.
 func (f Frame) MayOpen(path string) bool {
-	if feature, ok := f.Site.needs[path]; ok && !f.Supports(feature) {
-		return false
-	}
 	return !f.Site.isClosed(path, f.limits) && !(f.Phone && f.Site.needsComputer(path))
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/ui/api"
 	"coop/ui/internal/help"
@@ -67,11 +66,8 @@ func (f Frame) MenuLinks() []MenuLink {
 		{MoneyMenu, "/treasury", f.Say("Treasury")},
 		{PeopleMenu, PeopleMenu, f.Say("Members")},
 		{SettingsMenu, SettingsMenu, f.Say("Settings")},
+		{ManageTab, ManageTab, f.Say("Overview")},
 	}
-	if !f.Supports(member.Trading) {
-		return f.openLinks(all) // rules version 1 has none of the other pages' features
-	}
-	all = append(all, MenuLink{ManageTab, ManageTab, f.Say("Overview")})
 	for _, s := range f.Site.Subjects {
 		if s.Links != nil {
 			all = append(all, s.Links(f)...)
@@ -175,7 +171,7 @@ func (f Frame) Navigation() navigation {
 		n.Others = append(n.Others, newTab(MessagesTab, "message-circle", f.Say("Messages")))
 	}
 	n.Others = append(n.Others, newTab(PeopleMenu, "users", f.Say("People")))
-	if f.Supports(member.Bookkeeping) && f.SeesAll() {
+	if f.SeesAll() {
 		n.Others = append(n.Others, newTab(ManageTab, "list-checks", f.Say("Manage")))
 	}
 	n.Others = append(n.Others, newTab(SettingsMenu, "settings", f.Say("Settings")))

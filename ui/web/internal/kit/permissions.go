@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/member"
+	"coop/node/desk"
 )
 
 // CanDo reports whether a list of actions has the given one.
@@ -14,3 +15,6 @@ func (f Frame) Holds(office string) bool { return slices.Contains(f.Status.Offic
 
 // Supports reports whether the co-op's rules have a feature.
 func (f Frame) Supports(feature member.Feature) bool { return feature.In(f.Status.Rules) }
+
+// MustUpgrade reports whether the co-op does no new business until it has upgraded. See [desk.WorkingRules].
+func (f Frame) MustUpgrade() bool { return f.Status.Rules != 0 && f.Status.Rules < desk.WorkingRules }

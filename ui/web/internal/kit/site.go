@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/ui/api"
 )
@@ -28,12 +27,11 @@ type Site struct {
 	Areas    []*Area   // including the kit's own
 	Subjects []Subject // in the order of their menu entries
 
-	merged    Subject                   // the lists and maps of all subjects
-	tabs      map[string]string         // by the first segment of a path
-	closed    map[string]bool           // the routes that guests may not open
-	openUnder map[string]string         // for those, the strictest value of the bylaw privacy that leaves them open
-	needs     map[string]member.Feature // by route; see [Site.Require]
-	templates sync.Map                  // a *templateSet for each language
+	merged    Subject           // the lists and maps of all subjects
+	tabs      map[string]string // by the first segment of a path
+	closed    map[string]bool   // the routes that guests may not open
+	openUnder map[string]string // for those, the strictest value of the bylaw privacy that leaves them open
+	templates sync.Map          // a *templateSet for each language
 
 	listedWhen map[string]func(*api.View) bool // see [Site.ListWhen]
 	sidePages  map[string][]SidePage           // see [Site.ListBeside]

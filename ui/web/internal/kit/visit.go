@@ -76,7 +76,7 @@ func (v *Visit) Show(p Route) {
 				out.Redirect = "/wait"
 				return
 			}
-			if err = cmp.Or(v.Server.Site.checkOpen(view, p), v.Server.Site.checkRules(view, p)); err == nil {
+			if err = v.Server.Site.checkOpen(view, p); err == nil {
 				v.building = view
 				defer func() { v.building = nil }()
 				out, err = p.Show(view, v)

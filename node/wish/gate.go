@@ -1,0 +1,70 @@
+package wish
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/tally"
+)
+
+// read returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands that
+// [worksBeforeUpgrade] accepts, so all others can rely on the features of [coop/node/desk.WorkingRules].
+func (a *Author) read(w Wish) ([]Statement, error) {
+	if err := a.CheckNewWork(); err != nil && !worksBeforeUpgrade(w) {
+		return nil, err
+	}
+	return w.Statements(a)
+}
+
+// Upkeep is a command of the program's own that continues what people have begun, or that wraps another command.
+// It works under every version of the rules.
+type Upkeep func(*Author) ([]Statement, error)
+
+func (u Upkeep) Statements(a *Author) ([]Statement, error) { return u(a) }
+
+// worksBeforeUpgrade reports whether w is no new business. Such a command must sign what every version of the rules
+// accepts.
+func worksBeforeUpgrade(w Wish) bool {
+	switch w := w.(type) {
+	case Vote, CastBallot, VoteByProxy, SupportProposal, CloseProposal, CloseRound:
+		return true
+	case RevokeDevice, NameSpare, PassSeat, Leave:
+		return true
+	case Erase, EraseMessage, ErasePrivateDetails, EraseProfile, ForgetProfile, DeletePollTemplate, Hide:
+		return true
+	case TakeBackInvite, RevokeProxy, RemoveHelper, ObjectToLink, AcceptByHand:
+		return true
+	case WithdrawProposal, WithdrawPoll, SecondChange, WithdrawComment, WithdrawClassConsent, CloseListing,
+		CancelExpense, LeaveShift:
+		return true
+	case Accept, AcceptSlips, Decline, Cancel, CancelBill:
+		return true
+	case Upkeep, onBehalf, PublishReviews, copyRequest, eraseRequest:
+		return true
+	case interface{ leadsToUpgrade() bool }: // also a command that embeds [OpenProposal]
+		return w.leadsToUpgrade()
+	}
+	return false
+}
+
+// upgradeEffects adopt later rules, or give a co-op the voters and tellers that it needs for that.
+var upgradeEffects = []string{proposal.EffectRules, proposal.EffectRest, proposal.EffectRecover, proposal.EffectTellers}
+
+// EffectWorksBeforeUpgrade reports whether a co-op that must upgrade can still propose a kind of effect.
+func EffectWorksBeforeUpgrade(kind string) bool { return slices.Contains(upgradeEffects, kind) }
+
+// leadsToUpgrade reports whether w is a plain vote of the members, on [upgradeEffects] and nothing else.
+func (w OpenProposal) leadsToUpgrade() bool {
+	isYesOrNo := (w.Type == "" || w.Type == string(tally.TypeSimple)) && len(w.Options) == 0
+	standsAlone := w.Meeting == "" && w.Board == "" && w.Template == "" && w.Follows == "" && w.Continues == ""
+	if !isYesOrNo || !standsAlone || len(w.Effects)+len(w.Changes) == 0 {
+		return false
+	}
+	for _, typed := range w.Effects {
+		if kind, _, _ := strings.Cut(typed, ":"); !EffectWorksBeforeUpgrade(kind) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(w.Changes, func(c Change) bool { return !EffectWorksBeforeUpgrade(c.Kind) })
+}
