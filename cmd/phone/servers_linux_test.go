@@ -134,6 +134,7 @@ type shop struct {
 type quietObserver struct{}
 
 func (quietObserver) Replaying(int, int)   {}
+func (quietObserver) WorkStops(error)      {}
 func (quietObserver) ReadOnly(error)       {}
 func (quietObserver) Failed(string, error) {}
 

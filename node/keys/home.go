@@ -124,7 +124,10 @@ func (h *Home) path(name string) string { return filepath.Join(h.dir, name) }
 func (h *Home) Dir() string { return h.dir }
 
 // StoreDir returns the directory of the record store.
-func (h *Home) StoreDir() string { return h.path(storeFolder) }
+func (h *Home) StoreDir() string { return StoreDir(h.dir) }
+
+// StoreDir returns the directory of the record store in the data directory dir.
+func StoreDir(dir string) string { return filepath.Join(dir, storeFolder) }
 
 // PhotosDir returns the directory of the photos.
 func (h *Home) PhotosDir() string { return h.path(photosFolder) }

@@ -11,8 +11,8 @@ import (
 // crash at any point leaves a directory that can be opened and removed again.
 var homeEntries = []string{
 	storeFolder, photosFolder, pastFolder, remindFolder, addrsFile, peersFile, windowFile, socketFile, markerFile,
-	customersFolder, mailboxFolder, automergeFolder, trusteeFile, fromHomeFile, secretsFile, refillFile,
-	files.FormatFile, lockFile,
+	customersFolder, mailboxFolder, automergeFolder, trusteeFile, fromHomeFile, rulesCheckedFile, secretsFile,
+	refillFile, files.FormatFile, lockFile,
 }
 
 // RemoveOnClose makes [Home.Close] delete the data directory, including its

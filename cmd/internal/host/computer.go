@@ -92,10 +92,12 @@ func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (
 
 func (c computer) Folder() string { return c.dir }
 
-// Notices returns what [Group.TakeOver] has left undone. Only the list of co-ops that is shown first has them.
+// Notices returns what stops if one of the listed folders is opened. The list of co-ops that is shown first also has
+// what [Group.TakeOver] has left undone.
 func (c computer) Notices() []error {
+	notices := c.group.noticesOfOldRules(c.group.host.KnownDirs())
 	if c.dir != "" {
-		return nil
+		return notices
 	}
-	return c.group.Notices()
+	return slices.Concat(c.group.Notices(), notices)
 }

@@ -76,7 +76,10 @@ func Fill(home *keys.Home, fill Filler) (words string, err error) {
 	if home.Refilling() || (home.Empty() && s.Count() > 0) {
 		return "", keys.Missing(filepath.Dir(home.StoreDir()))
 	}
-	return fill(home, s)
+	if words, err = fill(home, s); err == nil {
+		_ = keys.MarkRulesChecked(home.Dir()) // no older program has used it; without the mark, it is only checked
+	}
+	return words, err
 }
 
 // AppendTo returns the function with which package start stores a founding record.

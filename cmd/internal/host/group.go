@@ -26,6 +26,7 @@ type Group struct {
 	sample  sampleSlot
 
 	hubStarters sync.Map // a *hubStarter for each running node, by the absolute path of its folder
+	oldRules    sync.Map // the result of [Host.workStops], by folder
 
 	mu         sync.Mutex
 	openErrors map[string]error // why a folder could not be opened, by path; guarded by mu

@@ -57,6 +57,8 @@ type Observer interface {
 	ReadOnly(why error)
 	// Failed reports that a node that ran in the background has stopped.
 	Failed(dir string, why error)
+	// WorkStops gives the notice for a folder whose co-op must upgrade, before the folder is first changed.
+	WorkStops(notice error)
 }
 
 // A KeyringObserver is an [Observer] that also wants to know when opening a folder
@@ -223,6 +225,7 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	if allowReadOnly {
 		f.store, err = h.OpenStore(f.home)
 	} else {
+		h.sayWhatStops(dir)
 		f.store, err = store.Open(f.home.StoreDir())
 	}
 	if err != nil {
@@ -243,6 +246,7 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 
 // OpenStore opens a folder's store, for reading only if the disk is full or read-only.
 func (h *Host) OpenStore(home *keys.Home) (*store.Store, error) {
+	h.sayWhatStops(home.Dir())
 	s, err := store.Open(home.StoreDir())
 	if reason.Is(err, store.Full) || reason.Is(err, store.ReadOnly) {
 		if s, err = store.OpenFixed(home.StoreDir(), err); err == nil {

@@ -306,7 +306,7 @@ const maxStopRequests = 20 * time.Second
 func (c computer) StopAll(ctx context.Context) (left []string) {
 	h := c.group.host
 	defer c.group.stop()
-	if !slices.Contains(h.knownDirs(), c.dir) {
+	if !slices.Contains(h.KnownDirs(), c.dir) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, maxStopRequests)

@@ -57,7 +57,7 @@ const maxBuildWait = 10 * time.Second
 
 // runningBuilds asks the process of each running folder for its program. It leaves out those that do not answer.
 func (h *Host) runningBuilds(ctx context.Context) (builds []runningBuild) {
-	for _, dir := range h.knownDirs() {
+	for _, dir := range h.KnownDirs() {
 		client := http.Client{Timeout: maxBuildWait, Transport: &http.Transport{
 			DisableKeepAlives: true,
 			DialContext: func(context.Context, string, string) (net.Conn, error) {
@@ -77,8 +77,8 @@ func (h *Host) runningBuilds(ctx context.Context) (builds []runningBuild) {
 	return builds
 }
 
-// knownDirs returns the folders in [Host.Root], also the empty ones, and those that have a login entry.
-func (h *Host) knownDirs() (dirs []string) {
+// KnownDirs returns the folders in [Host.Root], also the empty ones, and those that have a login entry.
+func (h *Host) KnownDirs() (dirs []string) {
 	if root, err := h.Root(); err == nil {
 		for _, n := range root.All() {
 			dirs = append(dirs, n.Dir)

@@ -7,7 +7,9 @@ var accountSubject = kit.Subject{
 	Name:  "account",
 	Stage: kit.AnyStage,
 	Routes: []kit.Route{
-		{Path: "/homes", Show: showAccounts, Actions: kit.Actions{"open": openHome, "upgrade": upgradeHome}},
+		{Path: "/homes", Show: showAccounts, Actions: kit.Actions{
+			"open": openHome, "upgrade": upgradeHome, "continue": confirmQuestion,
+		}},
 		sampleRoute,
 	},
 	Tab:           kit.SettingsMenu,

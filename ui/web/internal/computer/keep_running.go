@@ -21,7 +21,8 @@ type keeper interface {
 	// KeepProblems returns what the latest call of KeepRunning could not do.
 	KeepProblems() []error
 
-	// Notices returns why this program has not replaced an older one, or not everywhere.
+	// Notices returns why this program has not replaced an older one, or not everywhere, and for which
+	// folders it would stop work.
 	Notices() []error
 	// IsRunning reports whether the node of a data folder is running.
 	IsRunning(dir string) bool

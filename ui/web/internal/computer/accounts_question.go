@@ -1,0 +1,41 @@
+package computer
+
+import (
+	"net/http"
+
+	"coop/crdt/reason"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// A questioner is a web.Computer that waits for the user's consent before this program replaces an older one.
+type questioner interface {
+	// Question returns what would stop working.
+	Question() []error
+	// Confirm lets the program go on. It then closes this server, and opens its own pages.
+	Confirm()
+}
+
+func questionerOf(v *kit.Visit) (questioner, bool) {
+	host, _ := hostOf(v) // without one there is no machine
+	q, ok := host.Machine.(questioner)
+	return q, ok
+}
+
+// questionPage is the data of the page that takes the place of the list of accounts.
+type questionPage struct {
+	Notices   []*api.Said
+	Confirmed bool
+}
+
+func confirmQuestion(v *kit.Visit) (string, error) {
+	q, ok := questionerOf(v)
+	if !ok {
+		return "", reason.New("window/none")
+	}
+	f := v.NewFrame(v.Language.Say("One moment"), api.Status{})
+	f.D = questionPage{Confirmed: true}
+	v.Server.WritePage(v.Writer, http.StatusOK, "older-rules", f)
+	q.Confirm()
+	return kit.ResponseWritten, nil
+}
