@@ -1,6 +1,7 @@
 package wish
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -11,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/internal/thread"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
@@ -263,24 +263,22 @@ func removes(e proposal.Effect) bool {
 	return e.Kind == proposal.EffectExpel || e.Kind == proposal.EffectEndMembership
 }
 
-// Vote casts this member's vote on a proposal, replacing any earlier one.
+// Vote is short for a [CastBallot] with one choice, and is encoded as that command.
 type Vote struct {
-	Proposal string `json:"proposal"`         // the id of the proposal, or a prefix of it
-	Option   string `json:"option"`           // yes, no or abstain, or the one choice in another type of poll
-	Reason   string `json:"reason,omitempty"` // an explanation that all members can read
-	// the revision that the voter read. If it is set and the motion was amended since, the vote is refused
-	Revision int `json:"revision,omitempty"`
+	Proposal string
+	Option   string // yes, no or abstain, or the one choice in another type of poll
+	Reason   string
+	Revision int
 }
 
-func (w Vote) Statements(a *Author) ([]Statement, error) {
-	p, _ := desk.FindProposal(a.State, w.Proposal) // CastBallot reports the error
-	o := proposal.Option(w.Option)
-	if a.State.Proposals.PollOf(p.ID).Simple() && o != proposal.Yes && o != proposal.No && o != proposal.Abstain {
-		return nil, reason.New("vote/option", w.Option)
-	}
-	ballot := CastBallot{Proposal: w.Proposal, Choices: []string{w.Option}, Reason: w.Reason, Revision: w.Revision}
-	return ballot.Statements(a)
+// Ballot returns the command for which w is short.
+func (w Vote) Ballot() CastBallot {
+	return CastBallot{Proposal: w.Proposal, Choices: []string{w.Option}, Reason: w.Reason, Revision: w.Revision}
 }
+
+func (w Vote) MarshalJSON() ([]byte, error) { return json.Marshal(w.Ballot()) }
+
+func (w Vote) Statements(a *Author) ([]Statement, error) { return w.Ballot().Statements(a) }
 
 // CloseProposal records that a proposal's deadline has passed. Only a teller can give
 // this command, and voting closes once more than half of the tellers have. A sole
@@ -345,9 +343,8 @@ func (w WithdrawPoll) Statements(a *Author) ([]Statement, error) {
 	}
 	plain, note := singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), text.Line(w.Note)
 	votedOn := reason.Is(a.Coop.Try(a.Device, plain[0].Kind, plain[0].Body), "proposal/voted-on")
-	if note != "" || (votedOn && edition.Of(a.State.People).Decisions.Managed) {
-		b := proposal.WithdrawBody{Poll: p.ID, Note: note}
-		return fieldStatement(proposal.KindWithdrawPoll, b), a.State.People.Need(member.ManagedPolls)
+	if note != "" || (votedOn && a.State.People.Has(member.ManagedPolls)) {
+		return fieldStatement(proposal.KindWithdrawPoll, proposal.WithdrawBody{Poll: p.ID, Note: note}), nil
 	}
 	return plain, nil
 }

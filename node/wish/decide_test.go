@@ -78,7 +78,7 @@ func TestPassedBudgetCanBePaid(t *testing.T) {
 	if todo := cleo.desk().Todo(); len(todo.Vote) != 1 || todo.Vote[0].ID != id {
 		t.Errorf("Cleo has %d to vote on", len(todo.Vote))
 	}
-	cleo.refused(wish.Vote{Proposal: typed, Option: "maybe"}, "vote/option", "maybe")
+	cleo.refused(wish.Vote{Proposal: typed, Option: "maybe"}, "choice/no-answer", "maybe")
 	cleo.refused(wish.Vote{Proposal: "2222", Option: "yes"}, "proposal/none", "2222")
 	bo.mustRun(wish.Vote{Proposal: typed, Option: "no"})
 	bo.mustRun(wish.Vote{Proposal: typed, Option: "yes", Reason: "after all"})

@@ -33,7 +33,6 @@ var coreCommands = []Wish{
 	declareCommand[wish.OpenProposal]("open-proposal", "open a proposal"),
 	declareCommand[wish.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
 	declareCommand[wish.CloseProposal]("close-proposal", "close a proposal whose voting period is over, as a teller"),
-	declareCommand[wish.Vote]("vote", "cast or change a vote"),
 	declareCommand[wish.DraftProposal]("draft-proposal", "create a draft that everyone can edit"),
 	declareCommand[wish.EditText]("edit-text", "edit a draft or the text of a proposal"),
 
@@ -98,6 +97,9 @@ func declareCommand[W wish.Wish](name, does string) Wish {
 
 // pathOf returns the path to which a command is posted. It panics if the command is not in [Wanted].
 func pathOf(w wish.Wish) string {
+	if vote, ok := w.(wish.Vote); ok {
+		w = vote.Ballot()
+	}
 	for _, row := range Wanted {
 		if row.Type == reflect.TypeOf(w) {
 			return Base + "do/" + row.Name

@@ -32,8 +32,6 @@ func (v *View) doubtIntent(w wish.Wish) *reason.Reason {
 		if to, err := desk.FindAccount(v.State, w.To); err == nil {
 			return v.ReplyWarning(to)
 		}
-	case wish.Vote:
-		return v.doubtSharedVote(w.Proposal)
 	case wish.CastBallot:
 		return v.doubtSharedVote(w.Proposal)
 	}

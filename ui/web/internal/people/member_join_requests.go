@@ -97,7 +97,7 @@ func supportGuest(v *kit.Visit, guest string, endorse bool) error {
 	}
 	made, err := proposeAsMembers(v, []string{guest})
 	if err == nil {
-		_, err = v.Do(wish.Vote{Proposal: made.ID.String(), Option: "yes"})
+		_, err = v.Do(wish.CastBallot{Proposal: made.ID.String(), Choices: []string{"yes"}})
 	}
 	return err
 }
