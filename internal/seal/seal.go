@@ -17,7 +17,6 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sealed"
@@ -72,9 +71,6 @@ func associatedData(coopID record.ID, signer record.Key, header []byte) []byte {
 func Text(c *coop.Coop, device record.Key, to sealed.Address, text string) ([]byte, error) {
 	readers := newDirectory(c, device)
 	people := readers.state.People
-	if err := people.Need(member.SealedTexts); err != nil {
-		return nil, err
-	}
 	author, err := people.Author(device)
 	if err != nil {
 		return nil, err

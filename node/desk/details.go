@@ -11,7 +11,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sealed"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/internal/seal"
 )
 
@@ -34,8 +33,8 @@ func (p PrivateDetails) Tidy() PrivateDetails {
 // ReadsDetailsOf reports whether the user is among the readers of a person's private details.
 func (d *Desk) ReadsDetailsOf(person record.ID) bool {
 	me := d.Own().Me
-	return edition.Of(d.State.People).People.PrivateTexts && (me.ID == person || me.Holds(member.Sponsor) ||
-		slices.Contains(d.State.RoleHolders(sealed.Role{Name: sealed.Account, Of: person}), me.ID))
+	return me.ID == person || me.Holds(member.Sponsor) ||
+		slices.Contains(d.State.RoleHolders(sealed.Role{Name: sealed.Account, Of: person}), me.ID)
 }
 
 // PrivateDetails opens a person's details, which are zero if they have none. See [Desk.Unseal].

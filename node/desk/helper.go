@@ -11,7 +11,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/parse"
 )
 
@@ -20,9 +19,6 @@ import (
 func (d *Desk) OnBehalfOf(typed string) (*Desk, error) {
 	if typed == "" || d.State == nil {
 		return d, nil
-	}
-	if err := d.State.People.Need(member.Helpers); err != nil {
-		return d, err
 	}
 	owner, err := d.FindPerson(typed)
 	if err != nil || owner.ID == d.Me.ID {
@@ -91,7 +87,7 @@ func HouseholdOf(people *member.State, m member.Member) (record.ID, bool) {
 func TopUpOwner(s *coop.State, k bank.Key, person record.ID) record.ID {
 	m, _ := s.People.Members.Get(person)
 	owner, partner := HouseholdOf(s.People, m)
-	if !partner || k.Amount < 0 || !edition.Of(s.People).Books.PaysAnyone {
+	if !partner || k.Amount < 0 {
 		return person
 	}
 	account, _ := s.Ledger.Owners.Get(k.Account)

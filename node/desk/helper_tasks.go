@@ -10,7 +10,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // The kinds of tasks of helpers, and of those who oversee them.
@@ -196,21 +195,12 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 	return list
 }
 
-// WaitingChanges returns the changes to members without a device that one officer has signed. Under older rules,
-// admitting a guest under such a member's name is a signature too.
+// WaitingChanges returns the changes to members without a device that one officer has signed.
 func (d *Desk) WaitingChanges() (all []member.Helped) {
-	people := d.State.People
-	for _, h := range people.Helped.All() {
+	for _, h := range d.State.People.Helped.All() {
 		if h.ChangeBy != (record.ID{}) {
 			all = append(all, h)
 		}
-	}
-	if edition.Of(people).People.IndependentSigners {
-		return all
-	}
-	for _, link := range d.UnsignedLinks() {
-		guest, _ := people.Members.Get(link.Guest)
-		all = append(all, member.Helped{Change: link, ChangeBy: guest.SponsoredBy, ChangeAct: guest.Admitted})
 	}
 	return all
 }
@@ -243,9 +233,6 @@ func (d *Desk) confirmChangeTasks() (list TaskList) {
 				People: []record.ID{h.Change.Member}, Dismiss: dismissKey(TaskConfirmChange, h.ChangeAct),
 			})
 		}
-	}
-	if !edition.Of(d.State.People).People.IndependentSigners {
-		return list
 	}
 	for _, c := range d.UnsignedLinks() {
 		list.add(Task{

@@ -15,7 +15,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // A journey is the time that news takes between a device and most of the tellers, by whatever way. Tellers acknowledge
@@ -196,7 +195,7 @@ type slowVoter struct {
 // slowVoters returns those who need more than open days to vote, the slowest first.
 func (d *Desk) slowVoters(voters []record.ID, open int) (slow []slowVoter) {
 	people := d.State.People
-	if d.Sample || !edition.Of(people).Decisions.Polls {
+	if d.Sample {
 		return nil
 	}
 	epochs := d.Coop.Minutes().Epochs()

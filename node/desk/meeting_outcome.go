@@ -9,7 +9,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // The states of an outcome. The values appear in documents and in the JSON API.
@@ -124,9 +123,6 @@ func (d *Desk) ownDecisions() []record.ID {
 // outcomeTasks asks the owner of a decision for a report when its review is due, and reminds an assignee of
 // unfinished work that has no review date.
 func (d *Desk) outcomeTasks() (list TaskList) {
-	if !edition.Of(d.State.People).Decisions.Polls {
-		return list
-	}
 	for _, id := range d.ownDecisions() {
 		p, _ := d.State.Proposals.Proposals.Get(id)
 		o := d.OutcomeOf(p)

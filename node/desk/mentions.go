@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk/internal/wording"
 )
 
@@ -23,9 +22,8 @@ func ShowMentions(s *coop.State, stored string, name func(record.ID) string) str
 }
 
 // StoreMentions replaces each "@Name" in typed with a mention of that member, so that it survives a change of name.
-// Under rules version 1 it changes nothing, because older programs would show the ID.
 func StoreMentions(s *coop.State, typed string) string {
-	if !edition.Of(s.People).Decisions.Mentions || !strings.Contains(typed, "@") {
+	if !strings.Contains(typed, "@") {
 		return typed
 	}
 	labels, names := NewLabels(s), map[record.ID]string{}

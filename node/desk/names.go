@@ -13,7 +13,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/sync/replica"
 )
 
@@ -51,7 +50,7 @@ func (l *Labels) label(id record.ID, gone bool) string {
 		if l.state.Ledger != nil && l.state.Ledger.KindOf(id) == ledger.OwnerPay {
 			return l.payAccount(name)
 		}
-		if l.nominees == nil && edition.Of(l.state.People).People.Helpers {
+		if l.nominees == nil {
 			l.nominees = ProposedWithoutDevice(l.state)
 		}
 		return cmp.Or(l.nominees[id].Name, name)

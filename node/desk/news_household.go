@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // maxHouseholds limits the shared accounts whose notifications a user gets.
@@ -13,7 +12,7 @@ const maxHouseholds = 2
 
 // households returns the views of the members who share their account with the user without a limit.
 func (d *Desk) households() (all []*Desk) {
-	if d.own != nil || !edition.Of(d.State.People).People.Helpers {
+	if d.own != nil {
 		return nil
 	}
 	for _, owner := range d.Helped() {

@@ -1,19 +1,15 @@
 package desk
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // CheckRetitle returns why the user cannot open p again under another title, even with a second member's help, or nil.
 func (d *Desk) CheckRetitle(p proposal.Proposal) error {
 	s, people := d.State.Proposals, d.State.People
 	switch poll := s.PollOf(p.ID); {
-	case !edition.Of(people).Decisions.Managed:
-		return people.Need(member.ManagedPolls)
 	case p.Author != d.Me.ID:
 		return reason.New("manage/of-another", p.Author)
 	case poll.Began != p.ID, s.AmendedBy(p.ID) != record.ID{}, s.PollOf(poll.Follows).LeftUndecided(),

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -80,12 +79,11 @@ func (a *Author) fitToBoard(name string, t *proposal.Terms) error {
 		a.completeBoardElection(t)
 		return nil
 	}
-	people := a.State.People
-	b, err := people.Board(text.Line(name))
-	if err := cmp.Or(people.Need(member.Boards), err); err != nil {
+	b, err := a.State.People.Board(text.Line(name))
+	if err != nil {
 		return err
 	}
-	elects := fills(*t) && t.Meeting != record.ID{} && edition.Of(people).Decisions.BoardMeetings
+	elects := fills(*t) && t.Meeting != record.ID{}
 	if elects && t.Type == tally.TypeElect {
 		t.Type, t.Top = tally.TypeApprove, max(1, t.Seats)
 	}

@@ -1,7 +1,6 @@
 package wish
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -68,7 +67,7 @@ func (w ErasePrivateDetails) Statements(a *Author) ([]Statement, error) {
 // findDetailsOwner returns a person whose details the user may change.
 func (a *Author) findDetailsOwner(typed string) (member.Member, error) {
 	person, err := a.FindPerson(typed)
-	if err = cmp.Or(a.State.People.Need(member.SealedTexts), err); err == nil {
+	if err == nil {
 		err = coop.CheckSetsDetails(a.Own().Me, person.ID)
 	}
 	return person, err
@@ -104,7 +103,7 @@ func (a *Author) replaceDetails(person record.ID, p desk.PrivateDetails) ([]Stat
 // replaces nobody's details.
 func (a *Author) moveDetails(balances []movein.Balance, out *Move) (all []Statement, err error) {
 	people := a.State.People
-	if err := cmp.Or(people.Need(member.SealedTexts), coop.CheckSetsDetails(a.Me, record.ID{})); err != nil {
+	if err := coop.CheckSetsDetails(a.Me, record.ID{}); err != nil {
 		return nil, err
 	}
 	proposed, done := desk.ProposedWithoutDevice(a.State), map[record.ID]bool{}

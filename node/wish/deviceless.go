@@ -10,7 +10,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -54,9 +53,6 @@ func (w ProposeWithoutDevice) Titled(heading string) ProposeWithoutDevice {
 
 // readHelpers returns the terms of the helpers of new members without a device.
 func (a *Author) readHelpers(typed []string, p Powers) (all []member.HelperTerms, err error) {
-	if err := a.State.People.Need(member.Helpers); err != nil {
-		return nil, err
-	}
 	for _, helper := range typed {
 		t, err := a.findHelper(helper)
 		if err == nil {
@@ -117,11 +113,11 @@ func (a *Author) findGuest(m member.Member, typed string) (record.ID, error) {
 }
 
 // withLink returns an admission, followed by the user's signature of a link if the newcomer has the name of a member
-// without a device. The user has been asked about that. Older rules count the admission itself as the signature.
+// without a device. The user has been asked about that.
 func (a *Author) withLink(admission Statement, card member.Card) []Statement {
 	all := []Statement{admission}
 	m, named := a.State.People.NamedWithoutDevice(card.Name)
-	if !named || !edition.Of(a.State.People).People.IndependentSigners {
+	if !named {
 		return all
 	}
 	c := member.DevicelessChange{Member: m.ID, What: member.ChangeLink, Guest: card.Member()}

@@ -66,17 +66,14 @@ func officeField() field {
 		syntax: []string{",OFFICE", "," + removal + "OFFICE"},
 		scan:   scanOffice,
 		read: func(a *Author, v Values, e *proposal.Effect) error {
-			people := a.State.People
 			e.Name = RoleName(v.get("office"))
-			switch {
-			case slices.Contains(member.OfficesIn(people.Rules), e.Name), people.Holders(e.Name) != nil,
-				slices.Contains(a.SeatRoles(), e.Name):
+			builtIn := member.OfficesIn(member.Rules)
+			if slices.Contains(builtIn, e.Name) || a.State.People.Holders(e.Name) != nil ||
+				slices.Contains(a.SeatRoles(), e.Name) {
 				return nil
-			case slices.Contains(member.OfficesIn(member.Rules), e.Name):
-				return people.Need(member.OwnRoles)
 			}
 			// The rules allow any name, but a typo must not create a role. An election does.
-			return reason.New("office/unknown", e.Name, member.OfficesIn(people.Rules))
+			return reason.New("office/unknown", e.Name, builtIn)
 		},
 	}
 }

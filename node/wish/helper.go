@@ -8,7 +8,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -29,7 +28,7 @@ type Powers struct {
 func UsualTotals(people *member.State) (all []member.HelperTotal) {
 	const withoutCredit = 100
 	var least int64
-	if edition.Of(people).People.HelpersTurnOver && people.Bylaws.Text(member.CategorySet) == "food" {
+	if people.Bylaws.Text(member.CategorySet) == "food" {
 		least = 200
 	}
 	for _, u := range people.Units {

@@ -8,11 +8,9 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/meeting"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -29,7 +27,7 @@ type CallMeeting struct {
 }
 
 func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
-	b := meeting.CallBody{Title: text.Line(w.Title), Place: text.Line(w.Place)}
+	b := meeting.CallBody{Title: text.Line(w.Title), Place: text.Line(w.Place), Board: text.Line(w.Board)}
 	if err := meeting.CheckTitle(b.Title); err != nil {
 		return nil, err
 	}
@@ -38,18 +36,12 @@ func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
 	switch err := cmp.Or(err, noEnd); {
 	case err != nil:
 		return nil, err
-	case end != 0 && !edition.Of(a.State.People).Decisions.MeetingVotes:
-		return nil, a.State.People.Need(member.MeetingVotes)
 	case text.Line(w.Agenda) == "":
 		return nil, reason.New("meeting/no-agenda")
 	case w.Secretary == "":
 		return nil, reason.New("meeting/one-signer")
 	}
-	if b.Start, b.End, b.Board = start, end, text.Line(w.Board); b.Board != "" {
-		if err := a.State.People.Need(member.FairMeetings); err != nil {
-			return nil, err
-		}
-	}
+	b.Start, b.End = start, end
 	if b.Chair, b.Secretary, err = a.findTwo(cmp.Or(w.Chair, a.Me.ID.String()), w.Secretary); err != nil {
 		return nil, err
 	}
@@ -102,7 +94,7 @@ func (w AppointOfficers) Statements(a *Author) ([]Statement, error) {
 	return fieldStatement(meeting.KindAppoint, b), err
 }
 
-// CancelMeeting cancels a meeting that the user called. Its proposals lapse; under rules 2 they carry on.
+// CancelMeeting cancels a meeting that the user called. Its proposals lapse.
 type CancelMeeting struct {
 	Meeting string `json:"meeting"`
 }

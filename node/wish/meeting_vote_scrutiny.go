@@ -6,12 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )
@@ -46,7 +44,7 @@ type SignAttendance struct {
 func (w SignAttendance) Statements(a *Author) ([]Statement, error) {
 	m, err := desk.FindMeeting(a.State, w.Meeting)
 	assembly, _ := a.State.Proposals.Assemblies.Get(m.ID)
-	switch err := cmp.Or(a.State.People.Need(member.MeetingVotes), err); {
+	switch {
 	case err != nil:
 		return nil, err
 	case !a.TakesAttendance(m):
@@ -119,7 +117,7 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 		}
 		return all, err
 	} else if w.FromApp || w.Remove || w.Majority || w.CastingVote != "" {
-		return nil, cmp.Or(err, people.Need(member.DeclaredResults), error(reason.New("room/older-item")))
+		return nil, cmp.Or(err, error(reason.New("room/older-item")))
 	}
 	item, _ := s.Items.Get(p.ID)
 	err = cmp.Or(err, a.checkMeetingBegun(poll.Meeting), s.CheckCountable(people, p))
@@ -132,11 +130,6 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 		return a.countersign(proposal.KindCount, item.Count, w.Confirm)
 	}
 	b, err := w.body(a.newBallotReader(poll))
-	if !edition.Of(people).Decisions.BlankPapers {
-		if b.Blank = 0; w.None|w.Blank|w.Spoiled > 0 {
-			err = people.Need(member.FairMeetings)
-		}
-	}
 	if err != nil {
 		return nil, err
 	}

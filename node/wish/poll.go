@@ -12,7 +12,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )
@@ -56,7 +55,7 @@ func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
 		}
 		t.Choices = append(t.Choices, c)
 	}
-	if len(t.Choices) > 0 && t.Choices[0].From != 0 && edition.Of(a.State.People).Decisions.WholeDays {
+	if len(t.Choices) > 0 && t.Choices[0].From != 0 {
 		_, offset := time.UnixMilli(t.Choices[0].From).Zone()
 		t.Offset = int64(offset)
 	}
@@ -81,8 +80,7 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 		if c.From, c.Until, err = input.Slot(o.When); err != nil {
 			return c, err
 		}
-		// Programs that lack these rules would show a whole day as a slot of 24 hours.
-		if from, until, isDay := input.WholeDay(o.When); isDay && edition.Of(a.State.People).Decisions.WholeDays {
+		if from, until, isDay := input.WholeDay(o.When); isDay {
 			c.From, c.Until = from, until
 		}
 	}
@@ -175,7 +173,7 @@ func (a *Author) mandateOf(t proposal.Terms, role string) (record.ID, proposal.M
 // mandateFor returns the mandate for an election to role. A role without powers needs none, and uses one only if it
 // names the user.
 func (a *Author) mandateFor(role string) (record.ID, proposal.Mandate, error) {
-	if err := cmp.Or(a.State.People.Need(member.Polls), member.CheckRole(role, member.Rules)); err != nil {
+	if err := member.CheckRole(role, member.Rules); err != nil {
 		return record.ID{}, proposal.Mandate{}, err
 	}
 	decision, m, ok := a.Mandate(role)

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -40,7 +39,7 @@ func (w MeetAsPolled) Statements(a *Author) ([]Statement, error) {
 	if w.Secretary == "" && date.Secretary != (record.ID{}) {
 		call.Secretary = date.Secretary.String()
 	}
-	if w.Time == "" && !date.End.IsZero() && edition.Of(a.State.People).Decisions.MeetingVotes {
+	if w.Time == "" && !date.End.IsZero() {
 		call.End = date.End.Format("2006-01-02 15:04")
 	}
 	return call.Statements(a)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -18,15 +17,13 @@ func (a *Author) keepSeats(stay []string, t *proposal.Terms) error {
 	fill, fills := proposal.FillOf(t.Effects)
 	holders := people.Appointed(fill.Role)
 	_, group, isSeat := people.SeatsOf(fill.Role)
-	size, allowed := int(group.Count), people.Need(member.DeclaredResults)
+	size := int(group.Count)
 	var staying []record.ID
 	switch {
 	case len(stay) > 0 && !fills:
 		return reason.New("election/no-role")
-	case len(stay) > 0 && allowed != nil:
-		return allowed
 	case len(stay) > 0:
-	case allowed != nil || t.Seats == 0 || t.Seats >= size || t.Seats > size-len(holders):
+	case t.Seats == 0 || t.Seats >= size || t.Seats > size-len(holders):
 		return nil
 	default:
 		staying = holders

@@ -3,7 +3,6 @@ package wish
 import (
 	"coop/crdt/document"
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/thread"
@@ -20,11 +19,6 @@ func (a *Author) continueThread(all []Statement, kind thread.Kind, typed string)
 	earlier, _, found := thread.Find(a.State, id)
 	if err != nil || !found {
 		return nil, reason.New("discussion/none", typed)
-	}
-	if kind == thread.Draft || earlier.Kind == thread.Draft {
-		if err := a.State.People.Need(member.Discussions); err != nil { // see [Comment]
-			return nil, err
-		}
 	}
 	later := thread.Item{Kind: kind}
 	back := func(created record.ID) []byte {

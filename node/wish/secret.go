@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -52,7 +51,7 @@ func trusteesField() field {
 		if reason.Is(err, "teller/only-phone") || slices.ContainsFunc(e.Keys, a.Coop.IsPhone) {
 			return reason.New("trustees/phone")
 		}
-		return cmp.Or(a.State.People.Need(member.SecretBallots), err)
+		return err
 	}
 	return f
 }

@@ -15,7 +15,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/sync/replica"
@@ -443,7 +442,7 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 		out.LeftOut = says
 	}
 	out.Type = string(d.Type)
-	if edition.Of(people).Decisions.Polls {
+	if people.Has(member.Polls) {
 		out.Poll = describePoll(v, p, poll)
 	}
 	if !poll.Simple() {

@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/proposal"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -36,7 +35,7 @@ func describeHearing(v *View, p proposal.Proposal, comments []Comment) *Hearing 
 	out := &Hearing{Who: v.who(accused), Mine: accused == v.Me.ID, Comments: []Comment{}, Interim: v.decision(interim)}
 	out.Waits = open && (proposal.Patience(p.Effects) > 0 || v.State.Proposals.PollOf(p.ID).Procedure.FullTerm)
 	out.MayInterim = out.Waits && p.Expels(accused) && out.Interim == nil && !people.Suspensions.Has(accused) &&
-		edition.Of(people).Decisions.Hearings && slices.Contains(p.Voters, v.Me.ID)
+		slices.Contains(p.Voters, v.Me.ID)
 	for _, c := range comments {
 		if c.Author.ID == accused && c.Text != "" {
 			out.Comments = append(out.Comments, c)

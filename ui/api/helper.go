@@ -63,8 +63,6 @@ type (
 		Guest *Who   `json:"guest,omitempty"`
 		By    Who    `json:"by"`
 		Says  *Said  `json:"says"`
-		// whether they signed it by admitting the guest under the member's name, which cannot be withdrawn
-		Admission bool `json:"admission,omitempty"`
 	}
 )
 
@@ -118,8 +116,7 @@ func waitingChange(v *View, m member.Member) *WaitingChange {
 		if c := h.Change; c.Member == m.ID {
 			out := &WaitingChange{What: c.What, By: v.who(h.ChangeBy), Says: v.localize(desk.DescribeChange(c))}
 			if c.What == member.ChangeLink {
-				guest, _ := v.State.People.Members.Get(c.Guest)
-				out.Guest, out.Admission = new(v.who(c.Guest)), guest.Admitted == h.ChangeAct
+				out.Guest = new(v.who(c.Guest))
 			}
 			return out
 		}

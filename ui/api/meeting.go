@@ -10,7 +10,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api/internal/mdfile"
 )
@@ -268,7 +267,7 @@ func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
 
 func meetingActions(v *View, m meeting.Meeting) []string {
 	actions := []string{}
-	if edition.Of(v.State.People).Decisions.CorrectsMinutes && m.MayCorrect(v.State.People, v.Me.ID) {
+	if m.MayCorrect(v.State.People, v.Me.ID) {
 		return []string{"correct"}
 	}
 	if !m.Open() || v.Me.ID == (record.ID{}) || v.Me.MayWrite(meeting.KindAttend) != nil {
@@ -276,13 +275,12 @@ func meetingActions(v *View, m meeting.Meeting) []string {
 	}
 	attends, organises := v.State.Meetings.Attends(m.ID, v.Me.ID), m.MayOrganise(v.State.People, v.Me)
 	people, polls := v.State.People, v.State.Proposals
-	decides := edition.Of(people).Decisions.MeetingVotes
 	for action, allowed := range map[string]bool{
 		"attend": !attends && v.TakesAttendance(m), "withdraw": attends,
 		"sign":    m.Signs(v.Me.ID) && v.Now.UnixMilli() >= m.Start,
 		"appoint": organises, "cancel": organises && len(m.Signatures) == 0 && !polls.WasHeld(m.ID),
-		"move": decides && m.MayMove(people, v.Me) && len(m.Signatures) == 0,
-		"list": decides && v.TakesAttendance(m) && v.Me.Holds(member.Scrutineer) && polls.BoardOfMeeting(m.ID) == "",
+		"move": m.MayMove(people, v.Me) && len(m.Signatures) == 0,
+		"list": v.TakesAttendance(m) && v.Me.Holds(member.Scrutineer) && polls.BoardOfMeeting(m.ID) == "",
 	} {
 		if allowed {
 			actions = append(actions, action)

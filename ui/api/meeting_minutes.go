@@ -11,10 +11,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/meeting"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/tally"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/words"
 )
@@ -84,7 +84,7 @@ func getMeetingEvidence(v *View, q MeetingEvidenceQ) (EvidenceA, error) {
 // evidenceOfMeeting returns the first n records, without erasable text. Its subject is the call. Under older
 // rules the text stays in, so that the file matches the hash on minutes that were printed under them.
 func evidenceOfMeeting(v *View, m meeting.Meeting, n int) []byte {
-	if !edition.Of(v.State.People).Decisions.MeetingVotes {
+	if !v.State.People.Has(member.MeetingVotes) {
 		return v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), n)
 	}
 	return v.Coop.Excerpt(aboutRecord+m.ID.String(), n)
@@ -121,7 +121,7 @@ func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err erro
 	out = MeetingMinutes{
 		Meeting: m.MeetingSummary, Heading: v.label(reason.New("meeting/minutes")) + ": " + m.Title,
 		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
-		Excerpt: edition.Of(v.State.People).Decisions.MeetingVotes,
+		Excerpt: v.State.People.Has(member.MeetingVotes),
 	}
 	var c minutesCopy
 	if row, _ := v.State.Meetings.Meetings.Get(m.ID); !row.Final {
@@ -205,7 +205,7 @@ func minutesHead(v *View, m Meeting) (p MinutesPart) {
 	addMinutesFact(v, &p, reason.New("meeting/label-coop"), v.State.People.Name)
 	addMinutesFact(v, &p, reason.New("meeting/label-board"), m.Board)
 	addMinutesFact(v, &p, reason.New("meeting/label-date"), v.dateAndTime(m.Start))
-	if edition.Of(v.State.People).Decisions.MeetingVotes {
+	if v.State.People.Has(member.MeetingVotes) {
 		addMinutesFact(v, &p, reason.New("room/label-end"), v.dateAndTime(m.End))
 	}
 	addMinutesFact(v, &p, reason.New("meeting/label-place"), m.Place)
@@ -232,7 +232,7 @@ func minutesAttendance(v *View, m Meeting) MinutesPart {
 	if m.Quorum != nil {
 		quorum = m.Quorum.Sentence
 	}
-	if edition.Of(v.State.People).Decisions.MeetingVotes {
+	if v.State.People.Has(member.MeetingVotes) {
 		addMinutesSentence(v, &p, reason.New("room/label-quorum"), quorum)
 	}
 	if m.List != nil {
@@ -493,7 +493,7 @@ func minutesSignatures(v *View, m Meeting) MinutesPart {
 			addMinutesFact(v, &p, reason.New("meeting/label-signed"), signed)
 		}
 	}
-	if edition.Of(v.State.People).Decisions.MeetingVotes {
+	if v.State.People.Has(member.MeetingVotes) {
 		addMinutesFact(v, &p, reason.New("room/label-coop-id"), v.State.People.Coop.String())
 	}
 	addMinutesFact(v, &p, reason.New("meeting/label-id"), m.ID.String())

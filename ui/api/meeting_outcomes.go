@@ -8,7 +8,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -99,7 +98,7 @@ func (v *View) decidedOutcome(d decidedProposal) Outcome {
 	out := Outcome{
 		Proposal: d.ID, Title: d.Title, Owners: v.whos(d.outcome.Owners), State: now.State, Progress: now.Progress,
 		Review: now.Review, Due: now.Due(v.Now), Reports: []OutcomeReport{},
-		Mine: slices.Contains(d.outcome.Owners, v.Me.ID) && edition.Of(v.State.People).Decisions.Polls,
+		Mine: slices.Contains(d.outcome.Owners, v.Me.ID),
 	}
 	for _, e := range d.Effects {
 		if e.Kind == proposal.EffectTask && slices.Contains(v.State.Meetings.Assignees(d.ID), e.Member) {

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
-	"coop/internal/edition"
 )
 
 type (
@@ -57,7 +56,7 @@ type (
 		Declared bool    `json:"declared,omitempty"` // whether its scrutineers declare a result in the room
 		Doubts   []*Said `json:"doubts,omitempty"`   // what this node finds wrong with that result
 		Warnings []*Said `json:"warnings,omitempty"` // what must happen before the vote; not in tasks
-		Cautions []*Said `json:"cautions,omitempty"` // under older rules, what can still change its result
+		Cautions []*Said `json:"cautions,omitempty"` // if it began under older rules, what can change its result
 		// whether its notice has run but the tellers have not said so, and absentees could still vote after its end
 		Unfixed bool `json:"unfixed,omitempty"`
 
@@ -467,7 +466,7 @@ func (i itemView) actions(out *AgendaItem) []string {
 			!slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me })),
 		"correct-votes": sitting && m.Signs(me) && i.votesCorrectable(),
 		"count":         counts,
-		"reorder":       m.Signs(me) && m.Open() && edition.Of(people).Decisions.ReordersAgenda,
+		"reorder":       m.Signs(me) && m.Open(),
 		"decline":       !nominations && len(i.Declinable(i.p)) > 0,
 		"witness": ((i.item.Count.Agreed() || i.item.Close.Agreed()) && s.CheckWitness(people, me, i.p) == nil) ||
 			(i.item.Close.Agreed() && s.MayConfirm(people, i.p, me)),

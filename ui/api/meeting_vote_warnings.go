@@ -7,31 +7,18 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
 // fillWarnings adds what people should know before their next step on an open item.
 func (i itemView) fillWarnings(out *AgendaItem) {
 	s := i.State.Proposals
-	if i.inTasks {
-		return
-	}
-	if i.needsSignatures() && i.p.Status != proposal.StatusRejected {
-		if unseen := i.UnseenSigners(i.p); len(unseen) > 0 {
-			out.Cautions = []*Said{i.localize(reason.New("caution/board-unseen", unseen))}
-		}
-	}
-	if !s.Unclosed(i.p.ID) {
+	if i.inTasks || !s.Unclosed(i.p.ID) {
 		return
 	}
 	countable := s.CheckCountable(i.State.People, i.p) == nil
-	switch {
-	case !i.poll.BoardItem(i.p) || i.item.Concluded():
-	case !i.poll.Board.Applies:
+	if i.poll.BoardItem(i.p) && !i.item.Concluded() && !i.poll.Board.Applies {
 		out.Cautions = []*Said{i.localize(reason.New("caution/board-tellers"))}
-	case !edition.Of(i.State.People).Decisions.JointMinutes:
-		out.Cautions = []*Said{i.localize(reason.New("caution/board-sync"))}
 	}
 	if !i.poll.Declared.Applies {
 		out.Cautions = appendEach(out.Cautions, i.olderRuleCautions(out, countable), i.localize)

@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/menu"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/internal/outside"
 )
 
@@ -51,7 +50,7 @@ var partLabels = map[menu.Part]*reason.Reason{
 
 func listParts(v *View, _ Nothing) (PartsA, error) {
 	people, choice := v.State.People, v.State.Menus.Choice()
-	out := PartsA{MayChange: edition.Of(people).People.Menus && menu.MaySet(people, v.Me)}
+	out := PartsA{MayChange: menu.MaySet(people, v.Me)}
 	for _, p := range v.Parts() {
 		out.Parts = append(out.Parts, Part{
 			Name: string(p), Label: v.localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),

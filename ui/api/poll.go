@@ -15,7 +15,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/crdt/tally/blt"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -124,9 +123,6 @@ type (
 
 func listPollTypes(v *View, _ Nothing) (out PollTypesA, err error) {
 	for _, t := range tally.Types() {
-		if t != tally.TypeSimple && !edition.Of(v.State.People).Decisions.Polls {
-			continue
-		}
 		shown := PollType{
 			Type: string(t), Name: v.localize(member.PollTypeName(t)), Shape: string(t.Shape()), Motion: t.Motion(),
 			Answers: pollAnswers(v, t), MaxOptions: t.MaxOptions(),

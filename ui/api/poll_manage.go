@@ -3,10 +3,10 @@ package api
 import (
 	"time"
 
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 type (
@@ -74,11 +74,10 @@ func wordChange(author record.ID, c proposal.Change, options []PollOption, reque
 // fillOwnManagement sets how the user can manage an open proposal.
 func fillOwnManagement(v *View, out *Mine, p proposal.Proposal) {
 	people, proposals := v.State.People, v.State.Proposals
-	may := func(kind string) bool {
-		return edition.Of(people).Decisions.Managed && proposals.Manageable(people, p, v.Me.ID, kind) == nil
-	}
+	may := func(kind string) bool { return proposals.Manageable(people, p, v.Me.ID, kind) == nil }
 	out.Extend, out.AddOption = may(proposal.KindExtend), may(proposal.KindAddOption)
-	out.Remind, out.Withdraw = may(proposal.KindRemind), out.Withdraw || may(proposal.KindWithdrawPoll)
+	out.Remind = may(proposal.KindRemind)
+	out.Withdraw = out.Withdraw || (people.Has(member.ManagedPolls) && may(proposal.KindWithdrawPoll))
 	out.NeedsSecond = out.Withdraw && proposals.NeedsSecond(p)
 	_, out.Second = v.PendingChange(p)
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/ui/api/internal/facts"
 )
 
@@ -60,12 +59,11 @@ func (v *View) addWarnings(out *Made) {
 	}
 }
 
-// warnOfCreditNote says that the invoice of a credit note is assumed, if it could have named one.
+// warnOfCreditNote says that the invoice of a credit note is assumed.
 func (v *View) warnOfCreditNote(out *Made) {
 	all := &v.State.Invoices
 	note, _ := all.Invoices.Get(out.ID)
-	if note.Direct.Total >= 0 || all.Bills.Has(note.ID) || all.DebtOf(note.ID) != note.ID ||
-		!edition.Of(v.State.People).Books.NamesWhatItPays {
+	if note.Direct.Total >= 0 || all.Bills.Has(note.ID) || all.DebtOf(note.ID) != note.ID {
 		return
 	}
 	for of := range all.From(note.Supplier) {

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -37,8 +36,7 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 	}
 	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
 		runningPeriodCautions(d, p.Effects), pastPeriodCautions(d, p.Effects), namesakeCautions(d, p.Effects),
-		overduePeriodCautions(d, p.Effects), noPeriodCautions(d, p.Effects), boardCautions(d, p),
-		otherBoardCautions(d, p), networkCautions(d, p))
+		noPeriodCautions(d, p.Effects), networkCautions(d, p))
 }
 
 // namesakeCautions warns of a new member without a device who may be a known person, spelled differently.
@@ -174,18 +172,6 @@ func moveCautions(d *desk.Desk, e proposal.Effect) []*reason.Reason {
 
 func chargesDues(d *desk.Desk) bool {
 	return slices.ContainsFunc(d.State.People.Voters(), func(who record.ID) bool { return desk.PaysDues(d.State, who) })
-}
-
-// overduePeriodCautions warns that people who join or change class would pay for a period that is over, but not closed.
-func overduePeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
-	open, ok := d.State.Books.Open(d.State.People)
-	kinds := []string{proposal.EffectMembers, proposal.EffectDeviceless, proposal.EffectClassMove}
-	changesDues := func(e proposal.Effect) bool { return slices.Contains(kinds, e.Kind) }
-	if !ok || open.Until.Start().After(d.Now) || !slices.ContainsFunc(effects, changesDues) || !chargesDues(d) ||
-		edition.Of(d.State.People).Books.DuesAtEnd {
-		return nil
-	}
-	return []*reason.Reason{reason.New("caution/overdue-period", (bank.DayOf(open.Until.Start()) - 1).String())}
 }
 
 func estateCautions(d *desk.Desk, b books.EstateBody) (all []*reason.Reason) {

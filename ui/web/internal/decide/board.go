@@ -9,7 +9,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -77,8 +76,7 @@ type deciderChoice struct {
 	Boards []api.Board
 	Preset string // the name of the board that the link to the form selects, or ""
 
-	UsesPower  bool // whether the proposal has an effect, which the directors must sign
-	NeedsPayee bool // whether it is a budget, and the rules do not let a board leave its payee open
+	UsesPower bool // whether the proposal has an effect, which the directors must sign
 
 	Admission *boardAdmission // set if the link asks a board to admit members
 }
@@ -94,7 +92,6 @@ func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
 	preset := cmp.Or(query.Get("board"), v.State.Proposals.BoardOfMeeting(meeting))
 	kind := query.Get("what")
 	c.UsesPower = kind != pollKind
-	c.NeedsPayee = kind == proposal.EffectBudget && !edition.Of(v.State.People).Decisions.BoardPurchases
 	if kind == proposal.EffectMembers && preset != "" {
 		resolution := url.Values{"what": {pollKind}, "board": {preset}, "meeting": query["meeting"]}
 		needed := v.State.People.Bylaws.Number(member.EndorsementsNeeded)

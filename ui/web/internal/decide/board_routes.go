@@ -3,7 +3,6 @@ package decide
 import (
 	"net/url"
 
-	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -21,9 +20,6 @@ var boardSubject = kit.Subject{
 		"board/total": {"amount"}, "board/others-post": {"role"},
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		if !f.Supports(member.Boards) {
-			return nil
-		}
 		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: "/boards", Label: f.Say("Boards")}}
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {

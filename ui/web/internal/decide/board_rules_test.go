@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -34,9 +33,9 @@ func (c roomCoop) chooseBo(item string) {
 }
 
 // newBoardOfTwo founds a co-op in which Ana and Bo have two of a board's three seats.
-func newBoardOfTwo(t *testing.T, rules int64) roomCoop {
+func newBoardOfTwo(t *testing.T) roomCoop {
 	street := nodetest.NewStreet()
-	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}, Rules: rules})
+	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}})
 	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
 	street.Meet(ana, bo)
 	bo.Await("joined", nodetest.Joined)
@@ -46,29 +45,6 @@ func newBoardOfTwo(t *testing.T, rules int64) roomCoop {
 	c.houses = []*nodetest.House{ana, bo}
 	c.people = []*webtest.User{webtest.OpenAsMember(t, ana)}
 	return c
-}
-
-func TestBoardsAreWarnedOnlyUnderOlderRules(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	for rules, not := range map[int64]string{5: "", member.Rules: "!"} {
-		c := newBoardOfTwo(t, rules)
-		a, ana, bo := c.people[0], c.ana, c.bo
-		webtest.CheckPageTexts(t, a, "/decisions/new?what=budget&board=Board", not+"must be a named person")
-
-		charter := c.do(ana, wish.OpenProposal{Title: "Finance", Effects: []string{"board:Finance,1,24,budget,9 euro,9"}})
-		webtest.CheckPageTexts(t, a, "/decisions/"+charter, not+"a board can give the role")
-		meeting := c.callBoard()
-		post := c.proposeBo(meeting, "finance")
-		webtest.CheckPageTexts(t, a, "/decisions/"+post, not+"the winners get seats")
-		webtest.CheckPageTexts(t, a, "/items/"+post+"/end", not+"can change the result")
-		c.chooseBo(post)
-		webtest.CheckPageTexts(t, a, "/decisions/"+charter, not+"would get a seat without")
-		if rules == 5 {
-			nodetest.Decide([]string{"office:Ana,finance"}, ana, bo)
-			webtest.CheckPageTexts(t, a, "/decisions/"+c.proposeBo(meeting, "finance"), "they should decide who has it")
-		}
-	}
 }
 
 func TestFirstBoardChoosesItsChairOnTheEvening(t *testing.T) {
@@ -101,32 +77,22 @@ func TestFirstBoardChoosesItsChairOnTheEvening(t *testing.T) {
 	}
 }
 
-func TestBoardsAreWarnedOfChangedVotesAndRivalPostsUnderRules6(t *testing.T) {
+func TestCommitteeIsOfferedItsOwnPost(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	for rules, not := range map[int64]string{6: "", member.Rules: "!"} {
-		c := newBoardOfTwo(t, rules)
-		a, meeting := c.people[0], c.callBoard()
-		c.chooseBo(c.proposeBo(meeting, "chair"))
-		purchase := wish.OpenProposal{Title: "Fridge", Meeting: meeting, Effects: []string{"budget:anyone,400 euro,Fridge"}}
-		item := c.do(c.ana, purchase)
-		webtest.CheckPageTexts(t, a, "/items/"+item+"/end", not+"should both sync")
-		webtest.CheckPageTexts(t, a, "/meetings/"+meeting, not+"should both sync")
-
-		nodetest.Decide([]string{"board:Garden,1,24,task,0 euro,0"}, c.houses...)
-		nodetest.Decide([]string{"office:Ana,garden"}, c.houses...)
-		garden := c.do(c.ana, wish.CallMeeting{
-			Title: "Beds", Board: "Garden", Agenda: "Posts", Secretary: "Bo",
-			Start: c.ana.Now().Local().Add(-time.Hour).Format("2006-01-02 15:04"),
-		})
-		for at, suggestion := range map[string]string{meeting: "chair", garden: "garden-chair"} {
-			input := regexp.MustCompile(`<input[^>]* name="role"[^>]*>`).FindString(a.Get("/meetings/" + at + "/election"))
-			if !strings.Contains(input, `value="`+suggestion+`"`) {
-				t.Errorf("the form does not suggest %q: %s", suggestion, input)
-			}
-		}
-		if rules == 6 {
-			webtest.CheckPageTexts(t, a, "/decisions/"+c.proposeBo(garden, "chair"), "this election would take it away")
+	c := newBoardOfTwo(t)
+	a, meeting := c.people[0], c.callBoard()
+	c.chooseBo(c.proposeBo(meeting, "chair"))
+	nodetest.Decide([]string{"board:Garden,1,24,task,0 euro,0"}, c.houses...)
+	nodetest.Decide([]string{"office:Ana,garden"}, c.houses...)
+	garden := c.do(c.ana, wish.CallMeeting{
+		Title: "Beds", Board: "Garden", Agenda: "Posts", Secretary: "Bo",
+		Start: c.ana.Now().Local().Add(-time.Hour).Format("2006-01-02 15:04"),
+	})
+	for at, suggestion := range map[string]string{meeting: "chair", garden: "garden-chair"} {
+		input := regexp.MustCompile(`<input[^>]* name="role"[^>]*>`).FindString(a.Get("/meetings/" + at + "/election"))
+		if !strings.Contains(input, `value="`+suggestion+`"`) {
+			t.Errorf("the form does not suggest %q: %s", suggestion, input)
 		}
 	}
 }
@@ -134,7 +100,7 @@ func TestBoardsAreWarnedOfChangedVotesAndRivalPostsUnderRules6(t *testing.T) {
 func TestBoardIsAskedToReplaceAnOfficerWhoLostTheirSeat(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	c := newBoardOfTwo(t, member.Rules)
+	c := newBoardOfTwo(t)
 	meeting := c.callBoard()
 	c.chooseBo(c.proposeBo(meeting, "Vice chair"))
 	c.both(wish.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
@@ -147,7 +113,7 @@ func TestMinutesHaveAPurchasesWholeTitle(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const purpose = "shelves for the dry goods in the back room"
-	c := newBoardOfTwo(t, member.Rules)
+	c := newBoardOfTwo(t)
 	a, meeting := c.people[0], c.callBoard()
 	at := "/decisions/new?what=budget&board=Board&meeting=" + meeting
 	form := a.Get(at)

@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -29,10 +28,7 @@ func showDraft(v *api.View, r *kit.Visit) (kit.Page, error) {
 		return kit.Page{}, err
 	}
 	d := draftPage{Draft: now, Thread: newThreadView(v, now.ID)}
-	d.Thread.Field = ""
-	if v.State.People.Has(member.Discussions) {
-		d.Thread.Field = "comment"
-	}
+	d.Thread.Field = "comment"
 	d.LastVote = d.Thread.lastVoteOn(now.ID)
 	d.Replaced = d.Thread.replacement(now.ID)
 	if id, ok := v.State.Meetings.Drafts.Get(now.ID); ok {

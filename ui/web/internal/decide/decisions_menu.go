@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/menu"
 	"coop/crdt/proposal"
-	"coop/internal/edition"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -43,10 +42,7 @@ var commonPurposes = []string{"time", "approve", "consent", forNominations}
 // newProposalMenu returns the menu. Its links keep what the proposal was started from.
 func newProposalMenu(v *api.View, r *kit.Visit) (m proposalMenu, err error) {
 	m.addEffects(v, r)
-	if !edition.Of(v.State.People).Decisions.Polls {
-		return m, nil
-	}
-	m.addPurposes(v, r)
+	m.addPurposes(r)
 	all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
 	for _, t := range all.Templates {
 		path := formPath(newPollPath, r.URL.Query(), "for", t.Type, "template", t.ID.String())
@@ -88,11 +84,11 @@ func networkPath(v *api.View, r *kit.Visit, form string) string {
 	return "/network/setup"
 }
 
-func (m *proposalMenu) addPurposes(v *api.View, r *kit.Visit) {
+func (m *proposalMenu) addPurposes(r *kit.Visit) {
 	meeting := r.Query("meeting")
 	for _, p := range pollPurposes(r.Translator) {
 		choice := menuChoice{p.Title, p.Hint, formPath(newPollPath, r.URL.Query(), "for", p.Name)}
-		if p.Name == forNominations && meeting != "" && edition.Of(v.State.People).Decisions.MeetingVotes {
+		if p.Name == forNominations && meeting != "" {
 			path := "/meetings/" + url.PathEscape(meeting) + "/election?then=agenda"
 			m.Common = append(m.Common, menuChoice{Title: p.Title, Path: path})
 			choice.Title = r.Say("Collect nominations first")

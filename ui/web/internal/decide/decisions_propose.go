@@ -26,7 +26,7 @@ type proposePage struct {
 	Kind   string       // the chosen kind of effect, or pollKind
 	Title  *api.Said    // the title of the chosen effect; nil for a poll
 	Fields []api.FormField
-	Types  []api.PollType // the types of motion that the co-op's rules have
+	Types  []api.PollType // the types of motion that can carry the effect
 
 	PollDays      int // the usual voting period of a poll
 	SuggestedDays int // a longer one that slow voters need, or 0

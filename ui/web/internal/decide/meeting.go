@@ -8,7 +8,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -53,8 +52,6 @@ type meetingPage struct {
 
 	Boards  []member.Board // those that a new meeting can be for
 	Lapsing []api.Proposal // the items that signing or cancelling would let lapse, with their totals
-	// SyncCaution is the warning that older rules call for before a board's minutes are signed, or nil.
-	SyncCaution *api.Said
 
 	present map[record.ID]bool
 }
@@ -142,23 +139,8 @@ func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.Lapsing = append(d.Lapsing, totals)
 		}
 	}
-	if mayEnd && !edition.Of(v.State.People).Decisions.JointMinutes {
-		d.SyncCaution = findSyncCaution(v, m.Polls)
-	}
 	return kit.Page{Template: "meeting", Title: "{0}", TitleArg: m.Title, Data: d,
 		Live: "head papers attendance polls minutes-now comments"}, err
-}
-
-func findSyncCaution(v *api.View, polls []api.Proposal) *api.Said {
-	for _, p := range polls {
-		if !v.State.Proposals.PollOf(p.ID).Board.Applies || !v.State.Proposals.AwaitsMeeting(p.ID) {
-			continue
-		}
-		if whole, _ := v.ProposalTotals(api.IDQ{ID: p.ID.String()}); whole.Item != nil && whole.Item.Cautions != nil {
-			return whole.Item.Cautions[0]
-		}
-	}
-	return nil
 }
 
 func callMeeting(v *kit.Visit) (string, error) {

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api"
@@ -29,9 +28,7 @@ func showMeetingForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d := meetingForm{meetingPage: page}
 	d.Chair.ID = v.Me.ID
 	d.FirstDay = v.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly) // it gives full notice
-	if edition.Of(v.State.People).Decisions.BoardMeetings {
-		d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanMeet(b) })
-	}
+	d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanMeet(b) })
 	if board, unknown := v.State.People.Board(r.Query("board")); unknown == nil { // it meets at once
 		d.Board = board.Name
 		d.Title = board.Name

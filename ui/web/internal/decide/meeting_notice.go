@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -34,10 +33,9 @@ func showMeetingNotice(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "meeting-notice", Title: "{0}", TitleArg: n.Heading, Data: d, Style: "minutes"}, err
 }
 
-// votingMeeting returns the meeting of a page that needs [member.MeetingVotes].
+// votingMeeting returns the meeting that a page's path names.
 func votingMeeting(v *api.View, r *kit.Visit) (api.Meeting, error) {
-	m, err := v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
-	return m, cmp.Or(err, v.State.People.Need(member.MeetingVotes))
+	return v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
 }
 
 func showMeetingEdit(v *api.View, r *kit.Visit) (kit.Page, error) {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -23,11 +22,10 @@ func showOutcome(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "outcome", Title: "{0}", TitleArg: o.Title, Data: o, Live: "head reports"}, err
 }
 
-// outcomeOf returns the outcome that the page of a decision shows, or nil if it has not passed or the co-op's rules
-// have no outcomes.
+// outcomeOf returns the outcome that the page of a decision shows, or nil if it has not passed.
 func outcomeOf(v *api.View, p api.Proposal) *api.Outcome {
 	o, err := api.OutcomeR.Answer(v, api.IDQ{ID: p.ID.String()})
-	if err != nil || !edition.Of(v.State.People).Decisions.Polls {
+	if err != nil {
 		return nil
 	}
 	return &o

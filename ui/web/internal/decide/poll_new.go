@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/tally"
-	"coop/internal/edition"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -43,9 +42,6 @@ func showPollForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 		return showProposalForm(v, r)
 	}
 	out := kit.Page{Template: "poll-new", Title: "New proposal", Style: "polls", Data: &p}
-	if !edition.Of(v.State.People).Decisions.Polls {
-		return kit.Page{Redirect: newProposalPath}, nil
-	}
 	p.query = query
 	meeting, _ := v.FindMeetingID(p.Meeting()) // zero if there is none
 	p.Decider.Preset = v.State.Proposals.BoardOfMeeting(meeting)

@@ -19,7 +19,7 @@ func usualSeats(role api.Role) int {
 
 // severalSeats returns the [usualSeats] of the roles that have more than one, by name.
 func severalSeats(v *api.View) map[string]int {
-	all, _ := api.RolesR.Answer(v, api.Nothing{}) // the page reports rules that lack roles
+	all, _ := api.RolesR.Answer(v, api.Nothing{}) // it cannot fail
 	seats := map[string]int{}
 	for _, role := range all.Roles {
 		if n := usualSeats(role); n > 1 {

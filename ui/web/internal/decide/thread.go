@@ -19,7 +19,7 @@ type threadView struct {
 	Entries []threadEntry // see [sortByTime]
 	Rounds  []*round      // the votes among the entries
 	More    bool          // whether drafts or votes are left out
-	Field   string        // the name of the field for a new comment, or "" if the page takes none
+	Field   string        // the name of the field for a new comment
 
 }
 

@@ -4,7 +4,6 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/node/wish"
@@ -26,9 +25,6 @@ var classSubject = kit.Subject{
 	Tab:    kit.PeopleMenu,
 	Things: map[string]kit.ThingPages{"class": {Path: "/classes/"}},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		if !f.Supports(member.Classes) {
-			return nil
-		}
 		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: "/classes", Label: f.Say("Classes")}}
 	},
 }

@@ -11,7 +11,6 @@ import (
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -173,7 +172,7 @@ func removeHelper(v *kit.Visit) (string, error) {
 	done := v.Say("The helper was removed. Their baskets, standing orders and deals remain.")
 	_ = v.ReadView(func(view *api.View) error { // the command reports the same errors
 		owner, _ := view.FindPerson(w.Of)
-		if people := view.State.People; people.WithoutDevice(owner.ID) && edition.Of(people).People.HelpersTurnOver {
+		if people := view.State.People; people.WithoutDevice(owner.ID) && people.Has(member.TurnoverOfHelpers) {
 			done = v.Say("The helper was removed. Their baskets and deals remain, " +
 				"but another helper must save their standing orders again.")
 		}

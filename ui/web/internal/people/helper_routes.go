@@ -1,7 +1,6 @@
 package people
 
 import (
-	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -35,9 +34,6 @@ var helperSubject = kit.Subject{
 		"member/none": {"helper"}, "helper/limit": {kit.NamedField}, "deviceless/guest-balance": {"guest"},
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		if !f.Supports(member.Helpers) {
-			return nil
-		}
 		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: helpersPath, Label: f.Say("Helpers")}}
 	},
 	Tasks: helperTaskStyles,

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/outside"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -85,8 +84,8 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.Who = shared.DisplayName(d.Member)
-	if m, _ := v.State.People.Members.Get(id); m.Gone() && edition.Of(v.State.People).People.Forgets {
-		hasTexts := d.Profile != nil || edition.Of(v.State.People).People.PrivateTexts
+	if m, _ := v.State.People.Members.Get(id); m.Gone() && v.State.People.Has(member.ExpiringData) {
+		hasTexts := d.Profile != nil || v.State.People.Has(member.SealedTexts)
 		d.MayForget = hasTexts && v.Me.Holds(member.Sponsor) && v.State.KeepsProfile(m)
 	}
 	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: id.String()})
@@ -95,7 +94,7 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d.Balances = accounts.Balances
 	page := api.Page{Limit: maxPersonItems}
-	listings, err := api.ListingsR.Answer(v, api.ListingsQ{Owner: id.String(), Newest: true, Page: page})
+	listings, err := api.ListingsR.Answer(v, api.ListingsQ{Owner: id.String(), Sort: api.SortNewest, Page: page})
 	if err != nil {
 		return out, err
 	}
@@ -109,7 +108,7 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.Current() || d.ShowsAccount {
 		live += " balances"
 	}
-	if d.Current() && edition.Of(v.State.People).People.Profiles {
+	if d.Current() {
 		live += " membership"
 	}
 	if !d.Mine {
@@ -154,7 +153,7 @@ func (f peopleHelpers) ProposalLinks(d personPage) (links []proposalLink) {
 	offer(hasDevices && !isGuest && d.Cause == "", proposal.EffectDeparted, f.Say("Record a death or resignation"))
 	mayEnd := hasDevices && (isGuest || d.Cause != "")
 	offer(mayEnd, proposal.EffectEndMembership, f.Say("Remove their devices for good"))
-	offer(d.Standing == "member" && f.Supports(member.Profiles), proposal.EffectSuspend, f.Say("Propose a suspension"))
+	offer(d.Standing == "member", proposal.EffectSuspend, f.Say("Propose a suspension"))
 	offer(d.Suspension != nil && d.Current(), proposal.EffectReinstate, f.Say("Propose ending the suspension"))
 	offer(d.Standing == "associate", proposal.EffectArchive, f.Say("Propose as an archive"))
 	offer(d.Current(), proposal.EffectExpel, f.Say("Propose expulsion"))

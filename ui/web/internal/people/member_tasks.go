@@ -2,10 +2,8 @@ package people
 
 import (
 	"cmp"
-	"net/url"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -18,11 +16,8 @@ func wordFinalBalanceTask(f kit.Frame, c *kit.TaskCard) {
 		c.Title = f.Say("{0} still owes {1}", who, f.FormatAmount(owed, balance.Unit))
 	}
 	c.Text = f.Say("They are no longer in the co-op. Check what is still open before you settle the balance.")
-	c.Path = "/money/statement?" + url.Values{"who": {who.ID.String()}, "unit": {balance.Unit}}.Encode()
-	c.Action = f.Say("View final statement")
-	if f.Supports(member.Bookkeeping) {
-		c.Path, c.Action = "/books/leavers#of-"+who.ID.String(), f.Say("Settle the account")
-	}
+	c.Path = "/books/leavers#of-" + who.ID.String()
+	c.Action = f.Say("Settle the account")
 }
 
 func wordNewGuestsTask(f kit.Frame, c *kit.TaskCard) {

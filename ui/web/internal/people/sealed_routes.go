@@ -33,7 +33,7 @@ var sealedSubject = kit.Subject{
 		"message":     {"text", "message", "note"},
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		if !f.Supports(member.SealedTexts) || f.Archive() {
+		if f.Archive() {
 			return nil
 		}
 		links := []kit.MenuLink{{Menu: kit.MessagesTab, Path: messagesPath, Label: f.Say("Messages")}}

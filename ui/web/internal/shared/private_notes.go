@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -23,7 +22,7 @@ type TradeTalk struct {
 // A note that was posted as private stays so, even if the bylaws have changed since.
 func NewTradeTalk(v *api.View, r *kit.Visit, other record.ID) (t TradeTalk) {
 	people := v.State.People
-	if !edition.Of(people).People.PrivateTexts || other == people.Coop || v.State.Ledger.Owners.Has(other) {
+	if other == people.Coop || v.State.Ledger.Owners.Has(other) {
 		return t
 	}
 	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
