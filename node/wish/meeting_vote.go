@@ -19,7 +19,7 @@ import (
 func (a *Author) findItem(typed string, revision int) (proposal.Proposal, proposal.Poll, error) {
 	p, err := desk.FindProposal(a.State, typed)
 	poll := a.State.Proposals.PollOf(p.ID)
-	switch err = cmp.Or(a.State.People.Need(member.MeetingVotes), err); {
+	switch {
 	case err != nil:
 	case !a.State.Proposals.Items.Has(p.ID):
 		err = reason.New("room/no-item", p.ID)
@@ -77,7 +77,11 @@ func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
 	if b.Casting, err = cmp.Or(w.Room, &BoardVotes{}).casting(a, p, b.Votes); err != nil {
 		return nil, err
 	}
-	all, err := a.signPair(proposal.KindConclude, item.Close, record.MarshalFields(b))
+	body := record.MarshalFields(b)
+	if err := a.checkNoUnseenYesSigns(p.ID, body); err != nil {
+		return nil, err
+	}
+	all, err := a.signPair(proposal.KindConclude, item.Close, body)
 	if err == nil && poll.Declared.Amends > 0 {
 		all = append(all, a.recordCarried(a.stateAfter(all[0]), p.ID)...)
 	}

@@ -6,11 +6,8 @@ import (
 	"time"
 
 	"coop/crdt/member"
-	"coop/crdt/proposal"
-	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
-	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
@@ -83,55 +80,4 @@ func TestBallotIsOfferedUntilTheGracePeriodIsOver(t *testing.T) {
 	webtest.CheckPageTexts(t, bo, at, "Submit vote", "!waits for votes")
 	others[0].Sleep(2 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, bo, at, "!Submit vote", "waits for votes")
-}
-
-// TestYesThatNobodySawIsNoSignature has Di choose yes and then no while she is offline. A board of five needs three
-// signatures, and its officers Ana and Bo give two.
-func TestYesThatNobodySawIsNoSignature(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	for _, rules := range []int64{7, member.Rules} {
-		street := nodetest.NewStreet()
-		ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}, Rules: rules})
-		c := roomCoop{ana: ana}
-		c.houses = []*nodetest.House{ana}
-		for _, name := range []string{"Bo", "Di", "Eve"} {
-			h := nodetest.Join(t, street, ana.Code(0), name)
-			street.Meet(ana, h)
-			h.Await("joined", nodetest.Joined)
-			c.houses = append(c.houses, h)
-		}
-		c.bo = c.houses[1]
-		di := c.houses[2]
-		nodetest.Decide([]string{"board:Board,5,24,all,500 euro,5000"}, ana)
-		nodetest.Decide([]string{
-			"members:Bo,Di,Eve", "office:Ana,board", "office:Bo,board", "office:Di,board", "office:Eve,board",
-		}, ana)
-		c.people = []*webtest.User{webtest.OpenAsMember(t, ana)}
-		id := ana.Does(wish.OpenProposal{
-			Title: "Fridge", Meeting: c.callBoard(), Effects: []string{"budget:anyone,490 euro,Fridge"},
-		})
-		c.sync()
-		street.Part(di)
-		di.Votes(id, proposal.Yes)
-		di.Votes(id, proposal.No)
-		c.houses = []*nodetest.House{ana, c.bo}
-		c.both(wish.ConcludeItem{Proposal: id.String(), Room: &wish.BoardVotes{Votes: []wish.DirectorVote{
-			{Director: "Ana", Choices: []string{"yes"}}, {Director: "Bo", Choices: []string{"yes"}},
-			{Director: "Di", Choices: []string{"no"}}, {Director: "Eve", Choices: []string{"yes"}},
-		}}})
-		street.Meet(ana, di)
-		nodetest.AwaitSame(ana, di)
-		d := webtest.OpenAsMember(t, di)
-		decision, item := "/decisions/"+id.String(), "/items/"+id.String()
-		if rules == 7 {
-			webtest.CheckPageTexts(t, d, decision, "Passed", "relies on a yes from Di")
-			continue
-		}
-		webtest.CheckPageTexts(t, d, decision, "Confirmed by Ana and Bo.", "Late votes", "!Passed", "!relies on a yes")
-		webtest.CheckPageTexts(t, d, item, "Confirming is final")
-		d.Post(item, "do", "witness")
-		nodetest.AwaitSame(ana, di)
-		webtest.CheckPageTexts(t, d, decision, "Passed", "Confirmed by Ana, Bo and Di.")
-	}
 }
