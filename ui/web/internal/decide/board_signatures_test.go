@@ -1,6 +1,7 @@
 package decide_test
 
 import (
+	"net/http"
 	"strconv"
 	"strings"
 	"testing"
@@ -10,7 +11,6 @@ import (
 	"coop/crdt/record"
 	"coop/internal/tier"
 	"coop/node/nodetest"
-	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
@@ -24,22 +24,14 @@ type boardOfFive struct {
 }
 
 func newBoardOfFive(t *testing.T, rules int64) (c boardOfFive) {
-	c.street = nodetest.NewStreet()
-	c.ana = nodetest.FoundWith(t, c.street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}, Rules: rules})
-	c.houses = []*nodetest.House{c.ana}
-	for _, name := range []string{"Bo", "Di", "Eve"} {
-		h := nodetest.Join(t, c.street, c.ana.Code(0), name)
-		c.street.Meet(c.ana, h)
-		h.Await("joined", nodetest.Joined)
-		c.houses = append(c.houses, h)
-	}
-	c.bo = c.houses[1]
-	c.di = c.houses[2]
-	c.eve = c.houses[3]
-	nodetest.Decide([]string{"board:Board,5,24,all,500 euro,5000"}, c.ana)
-	nodetest.Decide([]string{
-		"members:Bo,Di,Eve", "office:Ana,board", "office:Bo,board", "office:Di,board", "office:Eve,board",
-	}, c.ana)
+	var others []*nodetest.House
+	c.street, c.ana, others = nodetest.OnRules(t, rules, "Bo", "Di", "Eve")
+	c.bo = others[0]
+	c.di = others[1]
+	c.eve = others[2]
+	c.houses = append([]*nodetest.House{c.ana}, others...)
+	nodetest.Decide([]string{"board:Board,5,24,all,500 euro,5000"}, c.houses...)
+	nodetest.Decide([]string{"office:Ana,board", "office:Bo,board", "office:Di,board", "office:Eve,board"}, c.houses...)
 	c.people = []*webtest.User{webtest.OpenAsMember(t, c.ana)}
 	c.meeting = c.callBoard()
 	return c
@@ -117,9 +109,9 @@ func TestRules7ConcludeWhatNeedsNoFurtherYes(t *testing.T) {
 	wantStatus("a task", task, proposal.StatusPassed)
 
 	signed := c.addItem("budget:anyone,300 euro,Fridge")
-	page := c.people[0].Post("/items/"+signed.String()+"/end", "do", "close", "vote-"+c.ana.Whom("Ana"), "yes",
-		"vote-"+c.ana.Whom("Bo"), "yes", "vote-"+c.ana.Whom("Eve"), "yes")
-	webtest.WantText(t, page, "Too few board members have voted yes in the app", "upgrade of the rules")
+	page := c.people[0].PostExpecting("/items/"+signed.String()+"/end", http.StatusConflict, "do", "close",
+		"vote-"+c.ana.Whom("Ana"), "yes", "vote-"+c.ana.Whom("Bo"), "yes", "vote-"+c.ana.Whom("Eve"), "yes")
+	webtest.WantText(t, page, "too few board members have voted yes in the app", "upgrade of the rules")
 	c.do(c.eve, wish.Vote{Proposal: signed.String(), Option: "yes"})
 	c.both(showOfHands(signed, carried...))
 	wantStatus("a purchase with a third yes in the app", signed, proposal.StatusPassed)

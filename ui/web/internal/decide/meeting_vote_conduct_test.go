@@ -10,7 +10,6 @@ import (
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
-	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
@@ -138,29 +137,23 @@ func TestBallotOffersNoneOfThese(t *testing.T) {
 	webtest.CheckPageTexts(t, bo, at, "Nobody is elected", "Votes for none of them: 2 of 3", "Too little support")
 }
 
-// TestLaterResultsAreAddenda runs under rules 3 too, where votes can change after the minutes are signed.
+// TestLaterResultsAreAddenda reads a meeting of rules 3, where votes can change after the minutes are signed.
 func TestLaterResultsAreAddenda(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	street := nodetest.NewStreet()
-	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Rules: 3})
-	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
-	street.Meet(ana, bo)
-	bo.Await("joined", nodetest.Joined)
-	nodetest.Decide([]string{"members:Bo"}, ana)
-	c := roomCoop{pollCoop: pollCoop{houses: []*nodetest.House{ana, bo}}, ana: ana, bo: bo}
-	c.sync()
-	c.meeting = webtest.BeginMeeting(ana)
-	c.motion = c.do(ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
+	_, c := newOldCoop(t, 3)
+	ana, bo := c.ana, c.bo
+	c.meeting = c.beginEarlierMeeting()
+	c.motion = c.doEarlier(ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
 	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
-	c.both(wish.ConcludeItem{Proposal: c.motion})
-	c.do(bo, wish.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.both(nodetest.AsEarlierRelease(wish.ConcludeItem{Proposal: c.motion}))
+	c.doEarlier(bo, wish.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
 	c.do(ana, wish.Vote{Proposal: c.motion, Option: "no"})
-	c.do(ana, wish.SignMinutes{Meeting: c.meeting})
-	c.do(bo, wish.Rename{Name: "Bob"})
+	c.doEarlier(ana, wish.SignMinutes{Meeting: c.meeting})
+	c.doEarlier(bo, wish.Rename{Name: "Bob"})
 	c.closeAfter(15 * 24 * time.Hour)
 
-	text := webtest.MainText(webtest.OpenAsMember(t, ana).Get("/meetings/" + c.meeting + "/minutes"))
+	text := webtest.MainText(c.people[0].Get("/meetings/" + c.meeting + "/minutes"))
 	signed, later, _ := strings.Cut(text, "Addendum of ")
 	if !strings.Contains(signed, "Anayes") || strings.Contains(signed, "Bob") ||
 		!strings.Contains(later, "Not carried: 1 for, 1 against") {

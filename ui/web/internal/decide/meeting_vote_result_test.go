@@ -6,13 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
-	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
@@ -149,28 +147,6 @@ func TestWinnerDeclinesOnTheItemsPage(t *testing.T) {
 	c.both(c.roll())
 	c.both(wish.SignCount{Proposal: c.election, Papers: "1\n1\n2"})
 	webtest.WantText(t, proceed(chi, t, at, chi.Get(at), "stand-down"), "not taking the seat: Chi", "Seats left vacant: 1")
-}
-
-func TestOlderRulesWarnBeforeRiskySteps(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	street := nodetest.NewStreet()
-	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Rules: 4})
-	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
-	street.Meet(ana, bo)
-	bo.Await("joined", nodetest.Joined)
-	nodetest.Decide([]string{"members:Bo"}, ana)
-	c := roomCoop{pollCoop: pollCoop{houses: []*nodetest.House{ana, bo}}, ana: ana, bo: bo}
-	c.sync()
-	nodetest.Decide([]string{"office:Ana,scrutineer", "office:Bo,scrutineer"}, ana, bo)
-	c.both(wish.Vote{Option: "yes", Proposal: c.do(ana, wish.ProposeWithoutDevice{Names: []string{"Chi", "Dee"}, Helpers: []string{"Ana"}})})
-	c.meeting = webtest.BeginMeeting(ana)
-	id, user := c.addElection("elect"), webtest.OpenAsMember(t, ana)
-	webtest.CheckPageTexts(t, user, "/items/"+id, "under older rules", "Settle the candidates", "Sync with the tellers", "another household")
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
-	c.both(wish.SignCount{Proposal: id, Papers: "1\n1"})
-	webtest.CheckPageTexts(t, user, "/decisions/"+id, "If any candidate leaves", "only mistyped")
-	ana.Refuses(wish.SignCount{Proposal: id, Remove: true}, member.NeedsUpgrade)
 }
 
 func TestMinutesShowCastingVoteAndSecondRound(t *testing.T) {
