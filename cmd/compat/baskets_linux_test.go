@@ -24,9 +24,8 @@ const (
 // BenchmarkTargetBaskets measures the processor time that one basket costs a member's node and a teller's, while
 // 40 households save their baskets at once. Each runs the real program.
 func BenchmarkTargetBaskets(b *testing.B) {
-	program := currentProgram(b)
 	for b.Loop() {
-		l := newLab(b, only(program))
+		l := newLab(b, only(current))
 		homes, order := l.foundFoodCoop()
 		var member, teller []float64
 		for round := range basketRounds {
@@ -51,7 +50,7 @@ func (l *lab) foundFoodCoop() (homes []string, order string) {
 		homes = append(homes, fmt.Sprintf("house%02d", i))
 	}
 	founder := homes[0]
-	l.do(founder, "found", "--name", "Elm Street", "--as", founder, "--unit", "euro:2",
+	l.do(founder, "create", "--name", "Elm Street", "--as", founder, "--unit", "euro:2",
 		"--bylaw", "credit-limit/euro=500")
 	l.start(founder)
 	code := l.do(founder, "invite", "--quiet", "--uses", strconv.Itoa(households))

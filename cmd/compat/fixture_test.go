@@ -15,30 +15,25 @@ import (
 )
 
 const (
-	fixtureDir  = "../../testdata/releases"
-	fixtureFile = "coop.zip"
-	// backdatedDays is how long ago the stories begin, so that their deadlines have passed.
-	backdatedDays = 40
-	// laterDays is how long ago the second story resumes.
-	laterDays = 10
-	// indexFile lists the pinned releases, oldest first, each with the SHA-256 of its fixture and of its story.
+	fixtureDir   = "../../testdata/releases"
+	fixtureFile  = "coop.zip"
+	manifestFile = "manifest.json" // in a fixture
+	// indexFile lists the pinned releases, oldest first, each with the SHA-256 of its fixture. The last also has that
+	// of its story.
 	indexFile = fixtureDir + "/pinned.txt"
 )
 
 // A manifest holds a release's recorded answers and interfaces.
 type manifest struct {
 	Calls    []call
-	Pages    map[string]int               // HTTP status by path, for Ana
 	Visits   map[string]visit             // by data folder; since release 0.3
 	Commands map[string]map[string]string // by command, the type of each flag
 	Codes    map[string]string            // status by reason code
 	Photo    string                       // id of the listing that has a photo
-	recorded time.Time
 }
 
 // A visit holds the responses of one running node.
 type visit struct {
-	Pages  map[string]int      // HTTP status by path in the web UI
 	Routes map[string]response // by path and query in the API
 }
 
@@ -67,16 +62,27 @@ func pinnedReleases(t testing.TB) (commits []string) {
 	return commits
 }
 
+// lastRelease returns the commit that was pinned last.
+func lastRelease(t testing.TB) string {
+	t.Helper()
+	all := pinnedReleases(t)
+	return all[len(all)-1]
+}
+
 // indexLine returns the line of [indexFile] for a release's files as they are now.
 func indexLine(t testing.TB, commit string) string {
+	line := commit + " " + checksum(readFixture(t, commit))
 	var story []byte
 	for _, file := range storyFiles(t, storyDir(commit)) {
 		story = append(story, readFile(t, file)...)
 	}
-	return commit + " " + checksum(readFixture(t, commit)) + " " + checksum(story)
+	if story != nil {
+		line += " " + checksum(story)
+	}
+	return line
 }
 
-// storyDir returns the folder of the frozen story that wrote a release's fixture.
+// storyDir returns the folder of the frozen story that wrote a release's fixture. Only the last release has one.
 func storyDir(commit string) string { return filepath.Join(fixtureDir, commit, "story") }
 
 // storyFiles returns the paths of the story's files in a folder, sorted by name.
@@ -98,8 +104,8 @@ func readFixture(t testing.TB, commit string) []byte {
 }
 
 // unpack returns a lab with a copy of a fixture's files.
-func unpack(t *testing.T, fixture []byte, program string) *lab {
-	l := newLab(t, only(program))
+func unpack(t *testing.T, fixture []byte, p program) *lab {
+	l := newLab(t, only(p))
 	files, err := zip.NewReader(bytes.NewReader(fixture), int64(len(fixture)))
 	check(t, err)
 	check(t, os.CopyFS(l.dir, files))
@@ -115,15 +121,62 @@ func unpack(t *testing.T, fixture []byte, program string) *lab {
 	return l
 }
 
-// forEachFixture runs a test with the current program on a copy of each fixture.
+// openFixture returns a lab with the current program and a copy of a release's fixture.
+func openFixture(t *testing.T, commit string) (*lab, manifest) {
+	return unpack(t, readFixture(t, commit), current), readManifest(t, commit)
+}
+
+func readManifest(t testing.TB, commit string) (m manifest) {
+	files, err := zip.OpenReader(filepath.Join(fixtureDir, commit, fixtureFile))
+	check(t, err)
+	defer files.Close()
+	b, err := fs.ReadFile(files, manifestFile)
+	check(t, err)
+	check(t, json.Unmarshal(b, &m))
+	return m
+}
+
+// oneHomeOfEachCoop returns a data folder of each co-op in a fixture.
+func (l *lab) oneHomeOfEachCoop() []string {
+	homes := []string{"ana"}
+	for _, pattern := range []string{"eva", "*/eva", "*/valley", "*/ring"} {
+		found, err := fs.Glob(os.DirFS(l.dir), pattern)
+		check(l.t, err)
+		homes = append(homes, found...)
+	}
+	return homes
+}
+
+// forEachFixture runs a test on a copy of each fixture.
 func forEachFixture(t *testing.T, test func(*testing.T, *lab, manifest)) {
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
-			l := unpack(t, readFixture(t, commit), currentProgram(t))
-			m := manifest{recorded: pinnedAt(t, commit)}
-			check(t, json.Unmarshal(readFile(t, l.path("manifest.json")), &m))
+			l, m := openFixture(t, commit)
 			test(t, l, m)
 		})
 	}
+}
+
+// forEachRecording is like [forEachFixture], but sets the program's clock to the time when the release was pinned.
+// Answers such as this year's accounts depend on it.
+func forEachRecording(t *testing.T, test func(*testing.T, *lab, manifest)) {
+	t.Parallel()
+	for _, commit := range pinnedReleases(t) {
+		t.Run(commit, func(t *testing.T) {
+			l, m := openFixture(t, commit)
+			l.lag = time.Since(pinnedAt(t, commit))
+			test(t, l, m)
+		})
+	}
+}
+
+// pinnedAt returns when a release's answers were recorded.
+func pinnedAt(t *testing.T, commit string) time.Time {
+	files, err := zip.OpenReader(filepath.Join(fixtureDir, commit, fixtureFile))
+	check(t, err)
+	defer files.Close()
+	info, err := fs.Stat(files, manifestFile)
+	check(t, err)
+	return info.ModTime()
 }

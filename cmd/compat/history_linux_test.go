@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -23,18 +24,19 @@ var previousProgram = flag.String("previous", "", "an optimized build of the pre
 // BenchmarkTargetHistory measures what members feel in a co-op that is five years old. The previous release and this
 // program get the same records, and this program also those of the latest rules if these are newer.
 func BenchmarkTargetHistory(b *testing.B) {
-	previous := *previousProgram
-	if previous == "" {
-		previous = latestRelease(b)
+	previous := builtAt(*previousProgram)
+	if *previousProgram == "" {
+		previous = released(b, lastRelease(b))
 	}
 	type contender struct {
-		name, program string
-		rules         int64
+		name    string
+		program program
+		rules   int64
 	}
-	kept, rules := cmp.Or(*historyDir, b.TempDir()), int64(latestRules(b, previous))
-	contenders := []contender{{"previous", previous, rules}, {"current", currentProgram(b), rules}}
+	kept, rules := cmp.Or(*historyDir, b.TempDir()), latestRules(b, previous)
+	contenders := []contender{{"previous", previous, rules}, {"current", current, rules}}
 	if rules < member.Rules {
-		contenders = append(contenders, contender{"latest-rules", currentProgram(b), member.Rules})
+		contenders = append(contenders, contender{"latest-rules", current, member.Rules})
 	}
 	for _, c := range contenders {
 		b.Run(c.name, func(b *testing.B) {
@@ -57,6 +59,15 @@ func BenchmarkTargetHistory(b *testing.B) {
 			}
 		})
 	}
+}
+
+// latestRules returns the version of the rules with which a program creates a co-op.
+func latestRules(t testing.TB, p program) int64 {
+	l := newLab(t, only(p))
+	l.do("ana", "create", "--name", "Garden", "--as", "Ana")
+	rules, err := strconv.ParseInt(l.field("rules", "ana", "status"), 10, 64)
+	check(t, err)
+	return rules
 }
 
 // copyHistory copies a data folder, and allows the copy to sign.

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"flag"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,11 +14,13 @@ import (
 	"testing"
 
 	"coop/cmd/internal/release"
+	"coop/crdt/coop"
+	"coop/crdt/proposal"
 )
 
 var pin = flag.String("pin", "", "add the fixture of this `commit`")
 
-// TestPin adds the fixture of the release named by -pin, and freezes the story that wrote it.
+// TestPin adds the fixture of the release named by -pin. The story that wrote it replaces the frozen one.
 func TestPin(t *testing.T) {
 	if *pin == "" {
 		t.Skip("run by make pin")
@@ -26,136 +29,123 @@ func TestPin(t *testing.T) {
 	if _, err := os.Stat(path); err == nil {
 		t.Fatalf("%s exists, and fixtures are never replaced", path)
 	}
-	program := releasedProgram(t, *pin)
-	backdated, err := release.BackdatedProgram(*pin, backdatedDays)
-	check(t, err)
-	later, err := release.BackdatedProgram(*pin, laterDays)
-	check(t, err)
-	fast, err := release.BackdatedProgram(*pin, -backdatedDays)
-	check(t, err)
-	fastProgram = func(testing.TB) string { return fast }
-	s, second, third, fourth, fifth, sixth, tax := tellAll(t, program, backdated, later)
-	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
-		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
+	earlier, p, dir := pinnedReleases(t), released(t, *pin), t.TempDir()
+	stories := make([]*story, len(chapters))
+	told := t.Run("story", func(t *testing.T) {
+		for i, c := range chapters {
+			t.Run(c.name, func(t *testing.T) {
+				t.Parallel()
+				stories[i] = c.play(newLab(t, only(p)))
+				for _, name := range append([]string{"files"}, c.homes...) {
+					check(t, os.CopyFS(filepath.Join(dir, c.folder, name), os.DirFS(stories[i].path(name))))
+				}
+			})
+		}
+	})
+	if !told {
+		t.FailNow()
 	}
-	for _, home := range secondHomes {
-		check(t, os.CopyFS(s.path("fixture/"+thirdFolder+home), os.DirFS(third.path(home))))
-	}
-	check(t, os.WriteFile(s.path("fixture/"+thirdFolder+"ledger.audit"), readFile(t, third.path("ledger.audit")), 0o600))
-	check(t, os.CopyFS(s.path("fixture/"+fourthFolder+"eva"), os.DirFS(fourth.path("eva"))))
-	check(t, os.CopyFS(s.path("fixture/"+fifthFolder+"eva"), os.DirFS(fifth.path("eva"))))
-	for _, home := range sixthHomes {
-		check(t, os.CopyFS(s.path("fixture/"+sixthFolder+home), os.DirFS(sixth.path(home))))
-	}
-	check(t, os.CopyFS(s.path("fixture/"+taxFolder+"eva"), os.DirFS(tax.path("eva"))))
 
-	// Record from an unpacked copy, which is what later programs will see.
-	l := unpack(t, archive(t, s.path("fixture")), program)
-	m := manifest{Commands: listCommands(l), Codes: listCodes(t, *pin), Photo: s.photo}
-	for _, q := range s.queries(second, third, fourth, fifth, sixth, tax) {
-		m.Calls = append(m.Calls, l.try(q[0], q[1:]...), l.try(q[0], append(q[1:], "--json")...))
+	// Record from unpacked copies, which is what later programs will see.
+	source, stored := releasedSource(t, *pin), archive(t, dir)
+	l := unpack(t, stored, p)
+	m := manifest{
+		Commands: listCommands(l), Codes: listCodes(t, source), Photo: stories[0].photo, Visits: map[string]visit{},
 	}
-	m.Pages = visitPages(l, "ana", s.pages())
-	m.Visits = map[string]visit{}
-	source := releasedSource(t, *pin)
-	for _, home := range secondHomes {
-		m.Visits[home] = recordVisit(l, home, source, second.pages)
+	for _, c := range chapters {
+		m.Visits[c.folder+c.homes[0]] = recordVisit(l, c.folder+c.homes[0], source)
 	}
-	m.Visits[thirdFolder+"eva"] = recordVisit(l, thirdFolder+"eva", source, third.pages)
+	m.Calls = recordCalls(unpack(t, stored, p), stories)
 	b, err := json.MarshalIndent(m, "", " ")
 	check(t, err)
-	s.save("fixture/manifest.json", string(b))
+	check(t, os.WriteFile(filepath.Join(dir, manifestFile), b, 0o600))
+	if t.Failed() {
+		t.FailNow()
+	}
 
-	fixture := archive(t, s.path("fixture"))
+	check(t, os.RemoveAll(storyDir(earlier[len(earlier)-1])))
 	check(t, os.MkdirAll(storyDir(*pin), 0o755))
 	for _, file := range storyFiles(t, ".") {
 		check(t, os.WriteFile(filepath.Join(storyDir(*pin), file), readFile(t, file), 0o644))
 	}
-	check(t, os.WriteFile(path, fixture, 0o644))
-	index, _ := os.ReadFile(indexFile) // missing for the first release
-	check(t, os.WriteFile(indexFile, append(index, indexLine(t, *pin)+"\n"...), 0o644))
+	check(t, os.WriteFile(path, archive(t, dir), 0o644))
+	var index []byte
+	for _, commit := range append(earlier, *pin) {
+		index = append(index, indexLine(t, commit)+"\n"...)
+	}
+	check(t, os.WriteFile(indexFile, index, 0o644))
 }
 
-// queries returns the commands whose answers are recorded, each preceded by its data folder.
-func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthStory, fifth *fifthStory, sixth, tax *lab) (all [][]string) {
-	add := func(home string, commands ...string) {
-		for _, c := range commands {
-			all = append(all, append([]string{home}, strings.Fields(c)...))
+// recordCalls runs the queries of the stories, shows a record of each kind, and runs some commands that fail.
+func recordCalls(l *lab, stories []*story) (calls []call) {
+	ask := func(home string, args []string, mustWork bool) {
+		for _, c := range []call{l.try(home, args...), l.try(home, append(slices.Clip(args), "--json")...)} {
+			if (c.Status == 0) != mustWork {
+				l.t.Errorf("%s: exit status %d\n%s", c, c.Status, c.Stderr)
+			}
+			calls = append(calls, c)
 		}
 	}
-	for _, home := range finalHomes {
-		add(home, "status --full", "device list", "ledger", "listing list --all --hidden", "member list", "proposal list")
-	}
-	add("ana", "bylaws", "tellers", "trouble", "log", "member register", "member waiting", "invite list --all", "keys show",
-		"ledger payments", "ledger statement treasury --unit euro", "listing list --search äpfel", "comment list "+s.photo,
-		"history "+s.photo, "verify files/decision", "verify files/ledger", "verify files/record", "verify files/all/evidence",
-		"backup verify files/backup --words files/words", "past list")
-	add("bo", "ledger statement --unit hour", "ledger payments --status pending", "bundle read files/sync --preview")
-	add("cleo", "accept --rules")
-	for _, name := range []string{"Ana", "Bo", "Cleo", "Dee", "Eli", "Fay", "Shop"} {
-		add("bo", "member show "+name, "ledger show "+name)
-	}
-	for _, id := range s.listings {
-		add("bo", "listing show "+id)
-	}
-	for _, id := range s.drafts {
-		add("bo", "proposal show "+id, "history "+id, "history "+id+" --words")
-	}
-	for _, id := range s.proposals {
-		add("bo", "proposal show "+id)
-	}
-	add("max", second.queries...)
-	add(thirdFolder+"max", append(third.queries, "verify "+thirdFolder+"ledger.audit")...)
-	add(fourthFolder+"eva", fourth.queries...)
-	add(fifthFolder+"eva", fifth.queries...)
-	homes := []string{"ana", "eva", thirdFolder + "eva", fourthFolder + "eva", fifthFolder + "eva"}
-	logs := []map[string]string{firstOfEachKind(s.lab, "ana"), firstOfEachKind(s.lab, "eva"),
-		firstOfEachKind(third.lab, "eva"), firstOfEachKind(fourth.lab, "eva"), firstOfEachKind(fifth.lab, "eva")}
-	for _, home := range sixthHomes {
-		add(sixthFolder+home, "network show", "ledger")
-		homes, logs = append(homes, sixthFolder+home), append(logs, firstOfEachKind(sixth, home))
-	}
-	add(taxFolder+"eva", "tax report --from 2025-01-01 --until 2025-03-31")
-	homes, logs = append(homes, taxFolder+"eva"), append(logs, firstOfEachKind(tax, "eva"))
-	for _, kind := range honestKinds() {
-		i := slices.IndexFunc(logs, func(first map[string]string) bool { return first[kind] != "" })
-		if i < 0 {
-			s.t.Fatalf("no story writes a record of the kind %s: extend one", kind)
+	written := map[string]bool{}
+	for i, c := range chapters {
+		for _, q := range stories[i].queries {
+			ask(c.folder+q.home, q.args(c.folder), true)
 		}
-		add(homes[i], "log show "+logs[i][kind])
+		for _, home := range c.homes {
+			first := l.firstOfEachKind(c.folder + home)
+			for _, kind := range slices.Sorted(maps.Keys(first)) {
+				if !written[kind] {
+					ask(c.folder+home, []string{"log", "show", first[kind]}, true)
+				}
+				written[kind] = true
+			}
+		}
 	}
-	// One failure for each exit status that needs no network.
-	add("ana", "device trust --yes", "pay Bo 1 --dry-run", "pay Bo", "pay Bo much", "member show Nobody", "down", "vote "+s.proposals[0]+" yes",
-		"verify files/photo.jpg", "export ledger files/ledger")
-	add("nowhere", "status")
-	return all
+	checkKinds(l.t, written)
+	for _, command := range []string{"device trust --yes", "pay Bo 1 --dry-run"} {
+		ask("ana", strings.Fields(command), true)
+	}
+	for _, command := range failingCommands {
+		ask("ana", strings.Fields(command), false)
+	}
+	ask("nowhere", []string{"status"}, false)
+	return calls
 }
 
-// pages returns the address of each page of the web UI.
-func (s *story) pages() []string {
-	offer, draft, proposal, payment := s.photo, s.drafts[0], s.proposals[1], s.payments[0]
-	return append(strings.Fields(`/ /news /offers /offers/new /decisions /decisions/new /drafts/new /bylaws /money /money/euro
-		/money/pay /money/ask /money/statement /money/unpaid /treasury /words /words/check /words/spare /wait /people
-		/people/register /invites /computer /computer/guard /computer/lost /remove /sync /sync/others /trouble /find /homes
-		/welcome /found /join /restore /computer/past /sync/stick /sync/pictures`),
-		"/offers/"+offer, "/offers/"+offer+"/edit", "/offers/"+offer+"/history", "/erase/"+offer, "/drafts/"+draft,
-		"/drafts/"+draft+"/history", "/decisions/"+proposal, "/decisions/"+proposal+"/proof", "/payments/"+payment,
-		"/records/"+payment, "/records/"+payment+"/proof", "/people/"+s.field("me.id", "bo", "status"))
+// checkKinds fails unless each kind of record was written, or is in an earlier fixture. A complaint answers a false
+// deal, which no release writes.
+func checkKinds(t testing.TB, written map[string]bool) {
+	stored := map[string]bool{proposal.KindKeyComplain: true}
+	for _, commit := range pinnedReleases(t) {
+		for _, c := range readManifest(t, commit).Calls {
+			if c.Args[0] == "log" {
+				stored[lookup(c.Stdout, "kind")] = true
+			}
+		}
+	}
+	for _, kind := range coop.Kinds() {
+		if !written[kind] && !stored[kind] {
+			t.Errorf("no chapter writes a record of the kind %s: extend one", kind)
+		}
+	}
 }
 
-// listCodes returns the status of every reason code of a release.
-func listCodes(t *testing.T, commit string) (codes map[string]string) {
-	dir := t.TempDir()
-	check(t, release.Extract(commit, dir))
-	check(t, os.WriteFile(filepath.Join(dir, "codes.go"), []byte(`package main
+// failingCommands has one failure for each exit status that needs no network.
+var failingCommands = []string{
+	"pay Bo", "pay Bo much", "member show Nobody", "down", "verify files/photo.jpg", "export ledger files/ledger",
+}
+
+// listCodes returns the status of every reason code in a release's source.
+func listCodes(t testing.TB, source string) (codes map[string]string) {
+	check(t, os.WriteFile(filepath.Join(source, "codes.go"), []byte(`package main
 import ("encoding/json"; "os"; "coop/ui/words")
 func main() {
 	codes := map[string]words.Status{}
 	for code, entry := range words.English.Says { codes[code] = entry.Status }
 	json.NewEncoder(os.Stdout).Encode(codes)
 }`), 0o644))
-	c := exec.Command("go", "run", "codes.go")
-	c.Dir, c.Stderr = dir, os.Stderr
+	c := exec.Command("go", slices.Concat([]string{"run"}, release.Flags, []string{"codes.go"})...)
+	c.Dir, c.Stderr = source, os.Stderr
 	out, err := c.Output()
 	check(t, err)
 	check(t, json.Unmarshal(out, &codes))

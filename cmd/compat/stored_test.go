@@ -2,14 +2,12 @@ package compat
 
 import (
 	"bytes"
-	"fmt"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/internal/tier"
 )
 
@@ -18,7 +16,7 @@ func TestAnswersRemain(t *testing.T) {
 	tier.Long(t)
 	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		for _, was := range m.Calls {
-			compareCall(t, was, l.try(was.Home, was.Args...))
+			l.repeatCall(was)
 		}
 	})
 }
@@ -31,13 +29,13 @@ func TestAnswersRemainWithoutCaches(t *testing.T) {
 		check(t, os.RemoveAll(l.path("ana/store/cache")))
 		for _, was := range m.Calls {
 			if was.Home == "ana" && wantsJSON(was) {
-				compareCall(t, was, l.try(was.Home, was.Args...))
+				l.repeatCall(was)
 			}
 		}
 	})
 }
 
-// TestReplayReachesRecordedDigest has the current program and the latest release each rebuild every recorded co-op from
+// TestReplayReachesRecordedDigest has the current program and the last release each rebuild every recorded co-op from
 // its signed records. Both must reach the state digest that the fixture's own release had.
 func TestReplayReachesRecordedDigest(t *testing.T) {
 	tier.Long(t)
@@ -47,12 +45,13 @@ func TestReplayReachesRecordedDigest(t *testing.T) {
 			if !slices.Equal(was.Args, []string{"status", "--full", "--json"}) {
 				continue
 			}
-			for _, program := range []string{latestRelease(t), currentProgram(t)} {
-				l.program = only(program)
+			for _, p := range []program{released(t, lastRelease(t)), current} {
+				l.program = only(p)
 				check(t, os.RemoveAll(l.path(was.Home+"/store/cache")))
 				got, want := l.field("full.digest", was.Home, "status", "--full"), lookup(was.Stdout, "full.digest")
-				if replayed++; got != want || want == "" {
-					t.Errorf("%s replays %s to the digest %q, want %q", program, was.Home, got, want)
+				replayed++
+				if got != want || want == "" {
+					t.Errorf("%s replays %s to the digest %q, want %q", p(t, 0), was.Home, got, want)
 				}
 			}
 		}
@@ -64,74 +63,82 @@ func TestReplayReachesRecordedDigest(t *testing.T) {
 
 func wantsJSON(c call) bool { return slices.Contains(c.Args, "--json") }
 
-func compareCall(t *testing.T, was, is call) {
-	t.Helper()
-	var changes []string
+// repeatCall runs a recorded command, and compares the results.
+func (l *lab) repeatCall(was call) {
+	l.t.Helper()
+	is := l.try(was.Home, respelled(was.Args)...)
+	isOld := l.hadOldRules(was.Home)
+	var differences []string
 	switch {
+	case isOld && was.Args[0] == "pay" && is.Status == 5: // new work; see TestStoredCoopsWorkAfterUpgrade
 	case is.Status != was.Status:
-		t.Errorf("%s: exit status was %d and is now %d\n%s", was, was.Status, is.Status, is.Stderr)
+		l.t.Errorf("%s: exit status was %d and is now %d\n%s", was, was.Status, is.Status, is.Stderr)
 	case was.Args[0] == "vote": // signs a new record, with a new id, every time
 	case wantsJSON(was) && was.Status != 0:
-		changes = lost("", decodeAll(t, was.Stderr), decodeAll(t, is.Stderr), mayDiffer)
+		differences = l.lostFromAnswer(was.Stderr, withoutNotice(is.Stderr), isOld)
 	case wantsJSON(was):
-		before, now := decodeAll(t, was.Stdout), withoutNewUpgrade(was, decodeAll(t, is.Stdout))
-		if was.Args[0] == "status" {
-			expectLatestRules(upgradeTask(before), upgradeTask(now))
-		}
-		changes = lost("", before, now, mayDiffer)
+		differences = l.lostFromAnswer(was.Stdout, is.Stdout, isOld)
 	default:
-		changes = lostCells(was, is)
+		differences = lostCells(was, is)
 	}
-	for _, change := range changes {
-		t.Errorf("%s: %s", was, change)
+	for _, difference := range differences {
+		l.t.Errorf("%s: %s", was, difference)
 	}
 }
 
-// withoutNewUpgrade removes from a status the task to adopt later rules, which a release with the latest ones lacked.
-func withoutNewUpgrade(was call, answers []any) []any {
-	if was.Args[0] != "status" || len(answers) != 1 || strings.Contains(was.Stdout, `"kind":"upgrade"`) {
-		return answers
+// hadOldRules is like [lab.mustUpgrade], but asks only once.
+func (l *lab) hadOldRules(home string) bool {
+	if _, ok := l.oldRules[home]; !ok {
+		l.oldRules[home] = l.mustUpgrade(home)
 	}
-	status := answers[0].(map[string]any)
-	if tasks, ok := status["tasks"].([]any); ok {
-		status["tasks"] = slices.DeleteFunc(tasks, func(task any) bool { return task.(map[string]any)["kind"] == "upgrade" })
-	}
-	return answers
+	return l.oldRules[home]
 }
 
-// upgradeTask returns a status's task to adopt later rules, or nil.
-func upgradeTask(answers []any) map[string]any {
-	for _, status := range answers {
-		tasks, _ := status.(map[string]any)["tasks"].([]any)
-		for _, task := range tasks {
-			if task := task.(map[string]any); task["kind"] == "upgrade" {
-				return task
-			}
+// withoutNotice removes from a JSON error the notice that a co-op on rules 1 to 6 gets once.
+func withoutNotice(stderr string) string {
+	if first, rest, _ := strings.Cut(stderr, "\n"); lookup(first, "notice.code") == "rules/work-stops" {
+		return rest
+	}
+	return stderr
+}
+
+// lostFromAnswer compares a recorded JSON answer with the present one. isOld says that the co-op must upgrade.
+func (l *lab) lostFromAnswer(was, is string, isOld bool) []string {
+	before, now := decodeAll(l.t, was), decodeAll(l.t, is)
+	if len(before) == 1 && len(now) == 1 {
+		alignTasks(before[0], now[0], isOld)
+	}
+	return lost("", before, now, func(f field) bool {
+		return mayDiffer(f) || (f.isGone && isRemovedField(f.name)) || (isOld && slices.Contains(changes.offers,
+			f.name))
+	})
+}
+
+// alignTasks removes from two statuses the task to upgrade, which depends on the program's latest rules. Of a co-op
+// that
+// must upgrade, it also removes the tasks that ask for new work.
+func alignTasks(was, is any, isOld bool) {
+	for _, answer := range []any{was, is} {
+		status, _ := answer.(map[string]any)
+		if tasks, ok := status["tasks"].([]any); ok && status["standing"] != nil {
+			status["tasks"] = slices.DeleteFunc(tasks, func(task any) bool {
+				kind := task.(map[string]any)["kind"].(string)
+				return kind == "upgrade" || (isOld && slices.Contains(changes.tasks, kind))
+			})
 		}
-	}
-	return nil
-}
-
-// expectLatestRules lets a recorded task offer this program's latest rules. Its key depends on their number.
-func expectLatestRules(was, is map[string]any) {
-	if was == nil || is == nil || is["dismiss"] == nil {
-		return
-	}
-	if args := is["what"].(map[string]any)["args"]; fmt.Sprint(args) == fmt.Sprint([]int{member.Rules}) {
-		was["what"].(map[string]any)["args"], was["dismiss"] = args, is["dismiss"]
 	}
 }
 
 // mayDiffer reports whether a field is a sentence for people, or depends on the day on which it is read.
-func mayDiffer(object map[string]any, path, name string) bool {
-	_, isMessage := object["code"]
-	switch name {
+func mayDiffer(f field) bool {
+	_, isMessage := f.object["code"]
+	switch f.name {
 	case "text", "hint":
 		return isMessage
 	case "time":
-		return path == "[0]" && object["people"] != nil // the time of a status
+		return f.path == "[0]" && f.object["people"] != nil // the time of a status
 	}
-	return slices.Contains([]string{"heard", "out_of_reach", "news", "events", "over"}, name)
+	return slices.Contains([]string{"heard", "out_of_reach", "news", "events", "over"}, f.name)
 }
 
 // looseColumns lists, by command, the piped columns that hold a message or the
@@ -157,7 +164,7 @@ func withIDsAsIn(other, table, command string) string {
 	return regexp.MustCompile(`(?m)^([a-z2-7]{8})[a-z2-7]{44}\t`).ReplaceAllString(table, "$1\t")
 }
 
-func compareAll(map[string]any, string, string) bool { return false }
+func compareAll(field) bool { return false }
 
 // rows returns each row of a table as an object with the keys "A", "B" and so
 // on. Of a loose column it keeps only whether the cell is filled.
@@ -195,50 +202,33 @@ func TestReleasedFilesStillOpen(t *testing.T) {
 		if !strings.Contains(l.do("bo", "listing", "list"), carriedTitle) {
 			t.Error("the sync file did not bring its listing")
 		}
-		l.do("other", "found", "--name", "Garden", "--as", "Gil")
+		l.do("other", "create", "--name", "Garden", "--as", "Gil")
 		l.do("other", "past", "import", "files/all")
 		if !strings.Contains(l.do("other", "past", "show", "Willow Street"), "wheel fixed") {
 			t.Error("the imported history lacks a payment")
 		}
 		l.do("ana", "export", "listings", "listings.csv")
-		if was, is := readFile(t, l.path("files/listings.csv")), readFile(t, l.path("listings.csv")); !bytes.HasSuffix(is, was) {
+		if was, is := readFile(t, l.path("files/listings.csv")), readFile(t,
+			l.path("listings.csv")); !bytes.HasSuffix(is, was) {
 			t.Errorf("the listings export is now:\n%s\nwant:\n%s", is, was)
 		}
-		if _, err := os.Stat(l.path(secondFiles)); err == nil { // since release 0.3
-			useSecondFiles(l)
+		for folder, files := range map[string]string{"": "files/rules2/", "trade/": "trade/files/"} {
+			if _, err := os.Stat(l.path(files)); err == nil { // the first is in the fixtures of 0.3 to 0.8
+				useTradeFiles(l, folder, files)
+			}
 		}
 	})
 }
 
-// useSecondFiles restores the backup of the second story, reads its sync file and imports its history.
-func useSecondFiles(l *lab) {
-	l.do("eva2", "backup", "restore", secondFiles+"backup", "--words", secondFiles+"words", "--device", "another")
-	if was, is := l.do("eva", "ledger", "payments"), l.do("eva2", "ledger", "payments"); is != was {
+// useTradeFiles restores the backup of Eva and Max's co-op, reads its sync file and imports its history.
+func useTradeFiles(l *lab, folder, files string) {
+	l.do("eva2", "backup", "restore", files+"backup", "--words", files+"words", "--device", "another")
+	if was, is := l.do(folder+"eva", "ledger", "payments"), l.do("eva2", "ledger", "payments"); is != was {
 		l.t.Errorf("the restored backup has other payments:\n%s\n\nwant:\n%s", is, was)
 	}
-	l.do("max", "bundle", "read", secondFiles+"sync")
-	l.do("other", "past", "import", secondFiles+"all")
+	l.do(folder+"max", "bundle", "read", files+"sync")
+	l.do("other", "past", "import", files+"all")
 	if !strings.Contains(l.do("other", "past", "show", "Elm Street"), "Repair the roof") {
 		l.t.Error("the imported history lacks a decision")
 	}
-}
-
-// TestReleasedCoopsKeepWorking starts the nodes of each fixture, and posts, pays and decides.
-func TestReleasedCoopsKeepWorking(t *testing.T) {
-	tier.Long(t)
-	forEachFixture(t, func(t *testing.T, l *lab, _ manifest) {
-		s := &story{lab: l}
-		for _, home := range []string{"ana", "bo", "cleo", "dee3"} {
-			s.do(home, "device", "trust", "--yes")
-			s.up(home)
-			s.do(home, "clock", "ok")
-		}
-		s.list("bo", "--offer", "--title", "Plums")
-		s.pass("More credit", "credit-limit:Bo,60 hour")
-		payment := s.do("bo", "pay", "Cleo", "4", "--unit", "hour", "--note", "after the update")
-		s.settle()
-		if got := s.do("dee3", "ledger", "payments", "--status", "accepted"); !strings.Contains(got, payment) {
-			t.Errorf("the payment was not accepted automatically:\n%s", got)
-		}
-	})
 }

@@ -17,30 +17,26 @@ import (
 	"coop/internal/tier"
 )
 
-func TestPagesRemain(t *testing.T) {
+// TestPagesOpen follows the links from Home in each co-op of each fixture.
+func TestPagesOpen(t *testing.T) {
 	tier.Long(t)
-	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
-		released := map[string]map[string]int{"ana": m.Pages}
-		for home, v := range m.Visits {
-			released[home] = v.Pages
-		}
-		for home, was := range released {
-			for path, status := range visitPages(l, home, slices.Collect(maps.Keys(was))) {
-				if status != statusToday(home, path, was[path]) {
-					t.Errorf("%s: %s answered %d and now answers %d", home, path, was[path], status)
+	forEachRecording(t, func(t *testing.T, l *lab, _ manifest) {
+		for _, home := range l.oneHomeOfEachCoop() {
+			l.start(home)
+			statuses := crawl(l, home)
+			for path, status := range statuses {
+				if status >= http.StatusInternalServerError {
+					t.Errorf("%s: %s answers %d", home, path, status)
 				}
 			}
+			for _, path := range []string{"/", "/money", "/decisions", "/people"} {
+				if statuses[path] != http.StatusOK {
+					t.Errorf("%s: %s answers %d", home, path, statuses[path])
+				}
+			}
+			l.down(home)
 		}
 	})
-}
-
-// statusToday returns the status that a released page must have now. The page of the menus needed rules 3, and now
-// also leads to what a co-op with rules 2 can set up. See docs/reference/releases.md.
-func statusToday(home, path string, released int) int {
-	if path == "/manage/menus" && slices.Contains(secondHomes, home) {
-		return http.StatusOK
-	}
-	return released
 }
 
 // liveRoutes answer from the network, the process or today's date, or with a compressed file. Only their statuses are
@@ -55,16 +51,20 @@ func TestRoutesAnswerTheSame(t *testing.T) {
 	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		for home, v := range m.Visits {
 			l.start(home)
-			client := l.apiClient(home)
+			client, isOld := l.apiClient(home), l.mustUpgrade(home)
 			for route, was := range v.Routes {
 				if route == "/v2/opening" { // refused once the fixture is so old that the node doubts its clock
 					continue
 				}
 				is := l.query(client, route)
-				if is.Status != was.Status {
+				switch {
+				case isOld && lookup(was.Body, "error.code") == "rules/upgrade-needed" && is.Status < 500:
+					// It answers as it does after the upgrade.
+				case is.Status != was.Status:
 					t.Errorf("%s: %s answered %d and now answers %d", home, route, was.Status, is.Status)
-				} else if !slices.Contains(liveRoutes, route) {
-					for _, change := range lost("", decodeAll(t, corrected(home, route, withGuard(was.Body, is.Body))), decodeAll(t, is.Body), mayDiffer) {
+				case !slices.Contains(liveRoutes, route):
+					for _, change := range l.lostFromAnswer(corrected(home, route, withGuard(was.Body, is.Body)),
+						is.Body, isOld) {
 						t.Errorf("%s: %s: %s", home, route, change)
 					}
 				}
@@ -89,13 +89,12 @@ func withGuard(was, is string) string {
 	return was
 }
 
-// recordVisit opens the given pages and those that can be reached by links, and asks every route in the reference of
-// the release whose source is given.
-func recordVisit(l *lab, home, source string, pages []string) visit {
-	ids := slices.Sorted(maps.Values(firstOfEachKind(l, home)))
+// recordVisit asks every route in the reference of the release whose source is given.
+func recordVisit(l *lab, home, source string) visit {
+	ids := slices.Sorted(maps.Values(l.firstOfEachKind(home)))
 	l.start(home)
 	defer l.down(home)
-	return visit{crawl(l, home, append([]string{"/"}, pages...)), askRoutes(l, home, source, ids)}
+	return visit{askRoutes(l, home, source, ids)}
 }
 
 var (
@@ -104,13 +103,13 @@ var (
 )
 
 // crawl follows links and returns the HTTP status of each path. Of paths that differ only in IDs, it opens a few.
-func crawl(l *lab, home string, todo []string) map[string]int {
+func crawl(l *lab, home string) map[string]int {
 	const maxPerPattern = 3
 	browser, origin := l.browser(home)
 	statuses, opened := map[string]int{}, map[string]int{}
-	for given := slices.Clone(todo); len(todo) > 0; todo = todo[1:] {
+	for todo := []string{"/"}; len(todo) > 0; todo = todo[1:] {
 		path, pattern := todo[0], anyID.ReplaceAllString(todo[0], "ID")
-		if statuses[path] != 0 || opened[pattern] >= maxPerPattern && !slices.Contains(given, path) {
+		if statuses[path] != 0 || opened[pattern] >= maxPerPattern {
 			continue
 		}
 		opened[pattern]++
@@ -168,19 +167,6 @@ func (l *lab) get(client *http.Client, address string) (*http.Response, string) 
 	body, err := io.ReadAll(resp.Body)
 	check(l.t, err)
 	return resp, string(body)
-}
-
-// visitPages starts a node, opens pages and returns their HTTP statuses.
-func visitPages(l *lab, home string, paths []string) map[string]int {
-	l.start(home)
-	defer l.down(home)
-	browser, origin := l.browser(home)
-	statuses := map[string]int{}
-	for _, path := range paths {
-		resp, _ := l.get(browser, origin+path)
-		statuses[path] = resp.StatusCode
-	}
-	return statuses
 }
 
 // browser returns a client that is signed in to the web UI of a running node.

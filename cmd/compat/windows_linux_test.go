@@ -95,11 +95,13 @@ func TestWindowsNodeTakesPart(t *testing.T) {
 	if _, err := exec.LookPath("wine"); err != nil {
 		machine.Lacks(t, "there is no wine: install wine and wine64")
 	}
-	linux := currentProgram(t)
+	current(t, 0) // builds it before the environment is set for Windows
 	windows, prefix := wineProgram(t)
 	check(t, inWine(prefix, "wine", "reg", "add", `HKCR\.css`, "/v", "Content Type", "/d", "text/plain", "/f").Run())
-	l := newLab(t, func(home string) string { return map[string]string{"ana": linux, "bo": windows}[home] })
-	l.do("ana", "found", "--name", "Garden", "--as", "Ana", "--unit", "euro", "--bylaw", "credit-limit/euro=50")
+	l := newLab(t, func(home string) program {
+		return map[string]program{"ana": current, "bo": builtAt(windows)}[home]
+	})
+	l.do("ana", "create", "--name", "Garden", "--as", "Ana", "--unit", "euro", "--bylaw", "credit-limit/euro=50")
 	l.up("ana")
 	l.join("bo", l.do("ana", "invite", "--quiet"), "Bo")
 	l.do("ana", "vote", l.propose("ana", "Bo", "members:Bo"), "yes")
@@ -119,9 +121,7 @@ func TestWindowsNodeTakesPart(t *testing.T) {
 	if status := l.field("status", "bo", "proposal", "show", poll); status != "passed" {
 		t.Errorf("the proposal is %s", status)
 	}
-	if last := l.field(fmt.Sprint("to_confirm.", kills-1, ".amount"), "ana", "status"); last != "1.00" {
-		t.Errorf("Ana lacks a payment:\n%s", l.do("ana", "status"))
-	}
+	l.want("1.00", fmt.Sprint("payments.", kills-1, ".amount"), "ana", "ledger", "payments", "--status", "pending")
 
 	client, origin := l.browser("bo")
 	response, home := l.get(client, origin+"/")

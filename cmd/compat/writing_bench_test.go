@@ -3,6 +3,7 @@ package compat
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -14,9 +15,12 @@ import (
 	"coop/crdt/record"
 	"coop/internal/live"
 	"coop/internal/target"
+	"coop/node"
 	"coop/node/desk"
+	"coop/node/keys"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/sync/p2p"
 )
 
 // earlierTyping is a command that adds a word to the start of a draft's line in each of many records.
@@ -125,4 +129,52 @@ func reportDelays(b *testing.B, what string, delays map[rune]time.Duration, pres
 	slices.Sort(all)
 	b.ReportMetric(all[len(all)/2], fmt.Sprintf("s-%s-median", what))
 	target.AtMost(b, all[len(all)-1], fmt.Sprintf("s-%s-max", what), maxSeconds)
+}
+
+// goOnline gives a node in this process a real network on loopback.
+func goOnline(t testing.TB, n *node.Node, home *keys.Home) *p2p.Net {
+	secrets := home.Secrets()
+	network, err := p2p.New(context.Background(), p2p.Config{
+		Seed: secrets.Transport, Secret: secrets.Network, Handler: n, Listen: []string{"127.0.0.1:0"},
+		Log: slog.New(slog.DiscardHandler), Addrs: n.KnownAddrs,
+	})
+	check(t, err)
+	t.Cleanup(network.Stop)
+	check(t, n.Attach(network))
+	check(t, network.Start())
+	return network
+}
+
+// A liveEditor has a draft open on a node in this process.
+type liveEditor struct {
+	*live.Client
+	t testing.TB
+	n *node.Node
+}
+
+func openLive(t testing.TB, n *node.Node, draft record.ID) liveEditor {
+	e := liveEditor{live.NewClient(), t, n}
+	e.Watch = true
+	_, err := e.Open(t.Context(), n.Writing, draft)
+	check(t, err)
+	return e
+}
+
+func (e liveEditor) types(splices ...live.Splice) live.Update {
+	check(e.t, e.Type(splices...))
+	u, err := e.Sync(e.t.Context(), e.n.Writing)
+	check(e.t, err)
+	return u
+}
+
+// seen returns the editor's text with the others' unsigned words.
+func (e liveEditor) seen() string {
+	people := e.types().People
+	text := []rune(e.Text())
+	for _, p := range people {
+		for _, words := range slices.Backward(p.Words) {
+			text = slices.Insert(text, words.At, []rune(words.Text)...)
+		}
+	}
+	return string(text)
 }

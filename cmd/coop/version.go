@@ -12,8 +12,8 @@ var version string
 // releaseName is the release that this source belongs to.
 const releaseName = product.Release
 
-// lastRelease is the commit of the latest release that this source includes, which is 0.8.
-const lastRelease = "97b918f"
+// lastRelease is the commit of the latest release that this source includes, which is 0.9.
+const lastRelease = "f6dd37bf2"
 
 // resolveVersion returns the version that was linked in, or else the one that
 // the Go tool recorded, which is all that "go install" provides. A build without

@@ -1,6 +1,5 @@
-// Package release extracts and builds earlier releases of Coop from the
-// repository's history. The compatibility tests run them next to the current
-// program.
+// Package release extracts and builds a release of Coop from the repository's history. The compatibility tests run the
+// last release next to the current program.
 package release
 
 import (
@@ -10,7 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/gofrs/flock"
@@ -18,6 +17,10 @@ import (
 
 // Format0 is the release that introduced storage format 0.
 const Format0 = "3a2c32c"
+
+// Flags make the Go tool fast on a release's source. Without the tag, 0.9 takes a quarter of an hour to compile.
+// Leaving Coop's own packages unoptimized halves the remaining time.
+var Flags = []string{"-buildvcs=false", "-tags=lean", "-gcflags=coop/...=-N -l -dwarf=false"}
 
 // ErrNoHistory means that the source tree is not a full git clone, so earlier
 // releases are unavailable.
@@ -27,6 +30,27 @@ var ErrNoHistory = errors.New("the repository's git history is not available")
 func Root() (string, error) {
 	out, err := run(".", "go", "list", "-m", "-f", "{{.Dir}}")
 	return strings.TrimSpace(string(out)), err
+}
+
+// Last returns the commit of the release that was pinned last.
+func Last() (string, error) {
+	root, err := Root()
+	if err != nil {
+		return "", err
+	}
+	index, err := os.ReadFile(filepath.Join(root, "testdata", "releases", "pinned.txt"))
+	lines := strings.Split(strings.TrimSpace(string(index)), "\n")
+	commit, _, _ := strings.Cut(lines[len(lines)-1], " ")
+	return commit, err
+}
+
+// LastProgram returns the [Program] of the [Last] release.
+func LastProgram() (string, error) {
+	commit, err := Last()
+	if err != nil {
+		return "", err
+	}
+	return Program(commit)
 }
 
 // Extract writes the source of a commit into dir, which must exist.
@@ -53,28 +77,37 @@ func Program(commit string) (string, error) {
 	return build(commit, "coop-"+commit, func(string) error { return nil })
 }
 
-// BackdatedProgram is like [Program], but the program's clock is some days slow.
-// It lets a test open a proposal whose deadline has passed by today.
-func BackdatedProgram(commit string, days int) (string, error) {
-	return build(commit, fmt.Sprintf("coop-%s-%d-days-slow", commit, days), func(dir string) error {
-		files, _ := filepath.Glob(filepath.Join(dir, "cmd", "coop", "*.go"))
-		for _, file := range append(files, filepath.Join(dir, "cmd", "coop", "internal", "cli", "terminal.go")) {
-			b, _ := os.ReadFile(file)
-			if slow, ok := backdate(b, days); ok && !strings.HasSuffix(file, "_test.go") {
-				return os.WriteFile(file, slow, 0o644)
-			}
-		}
-		return fmt.Errorf("cmd/coop of %s does not contain %q", commit, clock)
+// SlowProgram is like [Program], but the program has a [SlowClock].
+func SlowProgram(commit string) (string, error) {
+	return build(commit, "coop-"+commit+"-slow", func(dir string) error {
+		dir = filepath.Join(dir, "cmd", "coop")
+		return SlowClock(dir, dir)
 	})
 }
 
-// clock matches the source text that sets the program's clock, in the field now or Now of its terminal.
-var clock = regexp.MustCompile(`([nN]ow): time\.Now,`)
+// slowNow is a clock that is slow by the duration that its program is named after, so one build serves all dates.
+const slowNow = `package main
+import ("os"; "path/filepath"; "time")
+var clockLag, _ = time.ParseDuration(filepath.Base(os.Args[0]))
+func slowNow() time.Time { return time.Now().Add(-clockLag) }
+`
 
-// backdate returns a source file of cmd/coop with the clock some days slow. The result is false if it sets no clock.
-func backdate(source []byte, days int) ([]byte, bool) {
-	slow := fmt.Sprintf("$1: func() time.Time { return time.Now().AddDate(0, 0, %d) },", -days)
-	return clock.ReplaceAll(source, []byte(slow)), clock.Match(source)
+// SlowClock reads the source of cmd/coop in from, and writes main.go and slow.go into to. With these two files, the
+// program's clock is slow by the duration that is its file name, such as "960h". That lets a test pass a deadline.
+func SlowClock(from, to string) error {
+	const start = "return execute(ctx, t,"
+	main, err := os.ReadFile(filepath.Join(from, "main.go"))
+	if err != nil {
+		return err
+	}
+	if !bytes.Contains(main, []byte(start)) {
+		return fmt.Errorf("main.go in %s does not contain %q", from, start)
+	}
+	main = bytes.Replace(main, []byte(start), []byte("t.Now = slowNow\n"+start), 1)
+	return errors.Join(
+		os.WriteFile(filepath.Join(to, "main.go"), main, 0o644),
+		os.WriteFile(filepath.Join(to, "slow.go"), []byte(slowNow), 0o644),
+	)
 }
 
 // build compiles a commit's source, after edit has changed it, into bin/releases/name.
@@ -117,10 +150,8 @@ func build(commit, name string, edit func(dir string) error) (string, error) {
 		return "", err
 	}
 	partial := program + ".partial" // an interrupted build must not leave a program
-	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w -X main.version=" + commit, "-o", partial}
-	// Coop's own packages are compiled without optimization, which halves the time.
-	args = append(args, "-gcflags=coop/...=-N -l -dwarf=false")
-	if _, err := run(dir, "go", append(args, "./cmd/coop")...); err != nil {
+	args := []string{"-ldflags=-s -w -X main.version=" + commit, "-o", partial, "./cmd/coop"}
+	if _, err := run(dir, "go", slices.Concat([]string{"build"}, Flags, args)...); err != nil {
 		return "", err
 	}
 	return program, os.Rename(partial, program)

@@ -1,0 +1,85 @@
+package compat
+
+import (
+	"slices"
+	"strings"
+)
+
+// changes lists what the changelog takes from earlier releases. The tests allow no other difference.
+var changes = struct {
+	// spellings has the present name of each former one that a recorded call uses.
+	spellings map[string]string
+	// flags and codes are those that the last release's help or docs show.
+	flags, codes []string
+	// routes are paths, or parameters as PATH?NAME.
+	routes []string
+	// fields are named as SCHEMA.FIELD, by the last release's OpenAPI reference.
+	fields []string
+	// offers are the fields that say what one can do next. Under rules 1 to 6, they say what the upgrade will allow.
+	offers []string
+	// tasks are the kinds that a status leaves out under rules 1 to 6, because they ask for new work.
+	tasks []string
+	// corrected are the values that a release's routes gave wrongly.
+	corrected []correction
+}{
+	spellings: map[string]string{"--preview": "--dry-run"},
+	flags:     []string{"help --all"},
+	codes:     []string{},
+	routes:    []string{"/v2/do/vote", "/v2/listings?newest"},
+	fields: []string{
+		"Status.to_vote", "Status.to_confirm", "Status.to_admit", "Status.to_settle", "Status.restart",
+	},
+	offers: []string{},
+	tasks:  []string{},
+	corrected: []correction{
+		// The first period was closed early, and seven later payments are dated in it.
+		{"/v2/report", `"turnover":"22.50","payments":8,`, `"turnover":"42.50","payments":15,`},
+		{"/v2/report", `"turnover":"23.00","payments":10,"active":2`, `"turnover":"3.00","payments":3,"active":1`},
+		// The table left out the vote that Eva cast for Max.
+		{"/v2/meeting-minutes", `| no | 0 |\n| abstain | 0 |\n\n| Member`, `| no | 1 |\n| abstain | 0 |\n\n| Member`},
+		{"/v2/meeting-minutes", `["no","0"],["abstain","0"]]},{"head"`, `["no","1"],["abstain","0"]]},{"head"`},
+	},
+}
+
+// A correction replaces a wrong part of a route's answer about [correctedHome].
+type correction struct{ route, was, is string }
+
+const correctedHome = "rules3/eva"
+
+// corrected returns a recorded answer with its corrections.
+func corrected(home, route, answer string) string {
+	path, _, _ := strings.Cut(route, "?")
+	for _, c := range changes.corrected {
+		if home == correctedHome && c.route == path {
+			answer = strings.Replace(answer, c.was, c.is, 1)
+		}
+	}
+	return answer
+}
+
+// respelled returns the arguments of a recorded call as they are spelled today.
+func respelled(args []string) []string {
+	args = slices.Clone(args)
+	for i, arg := range args {
+		if present, ok := changes.spellings[arg]; ok {
+			args[i] = present
+		}
+	}
+	return args
+}
+
+// isRemovedField reports whether the changelog removes a field of this name from some answer.
+func isRemovedField(name string) bool {
+	return slices.ContainsFunc(changes.fields, func(field string) bool { return strings.HasSuffix(field, "."+name) })
+}
+
+// isRemovedFromReference reports whether the changelog removes what is at a path of the OpenAPI reference.
+func isRemovedFromReference(path string) bool {
+	for _, route := range changes.routes {
+		if path == ".paths."+strings.Replace(route, "?", ".get.parameters.", 1) {
+			return true
+		}
+	}
+	inSchema := strings.NewReplacer(".components.schemas.", "", ".properties.", ".", ".required.", ".").Replace(path)
+	return slices.Contains(changes.fields, inSchema)
+}

@@ -1,9 +1,0 @@
-package compat
-
-import "testing"
-
-// tellAll plays the stories that write a fixture. The clocks of backdated and later are 40 and 10 days slow.
-func tellAll(t *testing.T, program, backdated, later string) (*story, *secondStory, *thirdStory) {
-	s := tell(newLab(t, only(program)), backdated)
-	return s, tellSecond(s.lab, backdated, later), tellThird(newLab(t, only(program)), program, backdated)
-}
