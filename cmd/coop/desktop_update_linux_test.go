@@ -13,14 +13,15 @@ import (
 
 	"coop/cmd/internal/release"
 	"coop/internal/lab/browse"
+	"coop/internal/product"
 	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
-// program08 returns the program of release 0.8, which knows nothing of takeovers.
-func program08(t *testing.T) string {
+// releasedProgram returns the program of the last release.
+func releasedProgram(t *testing.T) string {
 	t.Helper()
-	path, err := release.Program("97b918f")
+	path, err := release.LastProgram()
 	if errors.Is(err, release.ErrNoHistory) {
 		machine.Lacks(t, "%v", err)
 	}
@@ -28,12 +29,12 @@ func program08(t *testing.T) string {
 	return path
 }
 
-// TestSecondDayOnADesktop joins two co-ops with 0.8 on an X display with a real notification service, updates,
-// deletes both downloads and logs in again. Both co-ops must sync, and a click on a reminder must open its page.
+// TestSecondDayOnADesktop joins two co-ops with the last release, updates, deletes both downloads and logs in again,
+// on an X display with a real notification service. Both co-ops must sync, and a click on a reminder must open its page.
 func TestSecondDayOnADesktop(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
-	old := program08(t)
+	old := releasedProgram(t)
 	if !isolated(t) {
 		return
 	}
@@ -53,23 +54,22 @@ func TestSecondDayOnADesktop(t *testing.T) {
 		"[urgency_normal]\ntimeout = 0\n"))
 	u.background(u.command("dunst", "-config", u.path("dunstrc")))
 
-	pages := u.open(u.unpack("coop-0.8", old))
+	pages := u.open(u.unpack("coop-old", old))
 	join := func(name string) {
 		pages.post("/join", url.Values{"code": {ana.mustRun(name, "invite")}, "as": {"Mia"}})
 		pages.waitForText("/wait", "Your balance")
 	}
 	join("Mill")
-	pages.post("/settings", url.Values{"do": {"habits"}, "login": {"1"}, "menu": {"1"}})
 	mill := pages
 	pages = pages.postAndSwitch("/homes", url.Values{"do": {"open"}})
 	join("Garden")
+	wantIn(t, mill.post("/", url.Values{"do": {"keep-running"}, "keep-running": {"1"}}), "will start when you log in")
 
 	u.open(u.unpack("coop-new", program(t)))
 	placed := u.path(placedCoop)
 	u.awaitRunning(placed, "default", "home-2")
 	wantIn(t, u.read(menuEntry), "Exec="+placed)
-	wantIn(t, mill.get("/"), "Keep Coop running") // her bookmark still works
-	wantIn(t, mill.post("/", url.Values{"do": {"keep-running"}, "keep-running": {"1"}}), "will start when you log in")
+	wantIn(t, mill.get("/settings"), "Version "+product.Release) // her bookmark still works
 	u.awaitReminders("default", "home-2")
 	mill.post("/settings/reminders", url.Values{"do": {"topics"}, "topic": {"money"}}) // without quiet hours
 	mill.post("/settings", stopCoop)
@@ -104,12 +104,13 @@ func TestSecondDayOnADesktop(t *testing.T) {
 	}
 }
 
-// TestTakeoverSurvivesBeingKilled kills a takeover from 0.8 at each of its steps, while a word is half typed. The
-// entries must then name a program that starts, and opening the download again must finish the update with that word.
+// TestTakeoverSurvivesBeingKilled kills a takeover from the last release at each of its steps, while a word is half
+// typed. The entries must then name a program that starts, and opening the download again must finish the update with
+// that word.
 func TestTakeoverSurvivesBeingKilled(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
-	old := program08(t)
+	old := releasedProgram(t)
 	if !isolated(t) {
 		return
 	}
@@ -120,7 +121,7 @@ func TestTakeoverSurvivesBeingKilled(t *testing.T) {
 			u.program = old
 			u.create("default", "second")
 			draft := u.mustRun("default", "proposal", "draft", "--title", "Flour", "--text", "We buy", "--quiet")
-			first := u.unpack("coop-0.8", old)
+			first := u.unpack("coop-old", old)
 			u.run(first, "service", "install", "--all")
 			u.run(first, "menu", "add")
 			u.logIn()

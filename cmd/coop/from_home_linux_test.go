@@ -1,18 +1,14 @@
 package main_test
 
 import (
-	"errors"
 	"net/netip"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"coop/cmd/internal/release"
 	"coop/internal/dht"
 	"coop/internal/tier"
-	"coop/node/keys"
 	"coop/node/nodetest/internet"
 	"coop/ui/api"
 )
@@ -294,44 +290,5 @@ func TestRelaySaysWhetherItWasReached(t *testing.T) {
 	if said := ana.run("doctor") + ana.run("peers", "--json"); strings.Contains(said, "relay") ||
 		strings.Contains(said, router.IP) {
 		t.Errorf("after the relay was ended:\n%s", said)
-	}
-}
-
-// TestRelease07SyncsWithMembersAtHome has a computer with release 0.7 in the hall, and Bo at home.
-func TestRelease07SyncsWithMembersAtHome(t *testing.T) {
-	tier.Repetition(t)
-	t.Parallel()
-	const release07 = "1453f42a"
-	program, err := release.Program(release07)
-	if errors.Is(err, release.ErrNoHistory) {
-		t.Skip(err)
-	} else if err != nil {
-		t.Fatal(err)
-	}
-	l := newHomeLab(t, "--rules", "6") // the newest that 0.7 knows
-	ana, bo, old := l.ana, l.joinInHall("Bo"), l.computerAt(l.hall)
-	ana.run("up", "--from-home")
-	atOld := old.Capture()
-	oldCoop := func(args ...string) *exec.Cmd {
-		return old.Command(program, append([]string{"--home", old.home}, args...)...)
-	}
-	if out, err := oldCoop("join", ana.run("invite"), "--as", "Olga", "--wait", "3m").CombinedOutput(); err != nil {
-		t.Fatalf("release 0.7 cannot join: %v\n%s", err, out)
-	}
-	old.start(oldCoop("up", "--no-browser"))
-	boHome := l.goHome(bo)
-	bo.run("up", "--from-home")
-	ana.awaitPeer("Bo", boHome.IP+"/")
-	bo.run("listing", "add", "--offer", "--title", "Bread")
-	if out, err := oldCoop("listing", "add", "--offer", "--title", "Eggs").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	ana.run("pay", "Olga", "1")
-	awaitAgreement(ana, bo, old)
-	bo.awaitOutput("Eggs", "listing", "list")
-	wantNoOutsider(t, atOld)
-	status, err := api.Ask(t.Context(), api.Dial(keys.Socket(old.home)), api.StatusR, api.StatusQ{})
-	if err != nil || slices.ContainsFunc(status.Events, func(e api.Event) bool { return e.Trouble }) {
-		t.Errorf("release 0.7 reports %+v, %v", status.Events, err)
 	}
 }

@@ -1,27 +1,22 @@
 package main_test
 
 import (
-	"errors"
 	"os/exec"
+	"slices"
 	"testing"
 
-	"coop/cmd/internal/release"
 	"coop/internal/tier"
+	"coop/node/keys"
 	"coop/node/nodetest/internet"
+	"coop/ui/api"
 )
 
-// TestRelease08IsMetFromHome has a computer with release 0.8 join by email, and return at another address.
-func TestRelease08IsMetFromHome(t *testing.T) {
+// TestLastReleaseIsMetFromHome has a computer with the last release join by email, and return at another address.
+func TestLastReleaseIsMetFromHome(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
-	const release08 = "97b918f"
-	program, err := release.Program(release08)
-	if errors.Is(err, release.ErrNoHistory) {
-		t.Skip(err)
-	} else if err != nil {
-		t.Fatal(err)
-	}
-	l := newHomeLab(t, "--rules", "7") // the newest that 0.8 knows
+	program := releasedProgram(t)
+	l := newHomeLab(t)
 	ana := l.ana
 	ana.run("up", "--from-home")
 	old := l.computerAt(l.Router(internet.Tracking))
@@ -30,9 +25,42 @@ func TestRelease08IsMetFromHome(t *testing.T) {
 	}
 	join := oldCoop(l.withDHT("join", ana.run("invite"), "--as", "Olga", "--from-home", "--wait", "3m")...)
 	if out, err := join.CombinedOutput(); err != nil {
-		t.Fatalf("release 0.8 cannot join: %v\n%s", err, out)
+		t.Fatalf("the release cannot join: %v\n%s", err, out)
 	}
 	oldHome := l.goHome(old, internet.Tracking)
 	old.start(oldCoop("up", "--no-browser"))
 	ana.awaitPeer("Olga", oldHome.IP+"/")
+}
+
+// TestLastReleaseSyncsWithMembersAtHome has a computer with the last release in the hall, and Bo at home.
+func TestLastReleaseSyncsWithMembersAtHome(t *testing.T) {
+	tier.Repetition(t)
+	t.Parallel()
+	program := releasedProgram(t)
+	l := newHomeLab(t)
+	ana, bo, old := l.ana, l.joinInHall("Bo"), l.computerAt(l.hall)
+	ana.run("up", "--from-home")
+	atOld := old.Capture()
+	oldCoop := func(args ...string) *exec.Cmd {
+		return old.Command(program, append([]string{"--home", old.home}, args...)...)
+	}
+	if out, err := oldCoop("join", ana.run("invite"), "--as", "Olga", "--wait", "3m").CombinedOutput(); err != nil {
+		t.Fatalf("the release cannot join: %v\n%s", err, out)
+	}
+	old.start(oldCoop("up", "--no-browser"))
+	boHome := l.goHome(bo)
+	bo.run("up", "--from-home")
+	ana.awaitPeer("Bo", boHome.IP+"/")
+	bo.run("listing", "add", "--offer", "--title", "Bread")
+	if out, err := oldCoop("listing", "add", "--offer", "--title", "Eggs").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	ana.run("pay", "Olga", "1")
+	awaitAgreement(ana, bo, old)
+	bo.awaitOutput("Eggs", "listing", "list")
+	wantNoOutsider(t, atOld)
+	status, err := api.Ask(t.Context(), api.Dial(keys.Socket(old.home)), api.StatusR, api.StatusQ{})
+	if err != nil || slices.ContainsFunc(status.Events, func(e api.Event) bool { return e.Trouble }) {
+		t.Errorf("the release reports %+v, %v", status.Events, err)
+	}
 }

@@ -34,9 +34,6 @@ func TestMain(m *testing.M) {
 		fetch := exec.Command("go", "list", "-deps", ".")
 		fetch.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 		_ = fetch.Run() // the build reports what is missing
-		fetch = exec.Command("go", "mod", "download", releaseOnlyModule)
-		fetch.Dir = os.TempDir()
-		_ = fetch.Run()
 
 		again := exec.Command("/proc/self/exe", os.Args[1:]...)
 		again.Stdout, again.Stderr, again.Env = os.Stdout, os.Stderr, append(os.Environ(), namespaceVariable+"=1")

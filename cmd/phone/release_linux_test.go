@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"coop/cmd/internal/release"
@@ -13,16 +14,13 @@ import (
 	"coop/node/nodetest/machine"
 )
 
-// releaseOnlyModule is the one dependency of release 0.3 that go.mod no longer has.
-const releaseOnlyModule = "github.com/mtibben/confusables@v0.0.0-20210201002637-9d1b0723b659"
-
-// TestPhoneUpdateFromReleaseKeepsData installs the app of release 0.3, and lets it update itself while it holds the
-// only copy of a listing.
+// TestPhoneUpdateFromReleaseKeepsData installs the app of the last release, and lets it update itself while it holds
+// the only copy of a listing.
 func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
-	ana, host := newShopWithRules(t, 2), newAppHost(t)
-	old, current := releasedApp(t, "056cc02", site.Fastest), appFiles(t)
+	ana, host := newShop(t), newAppHost(t)
+	old, current := releasedApp(t), appFiles(t)
 	host.change(func() { host.files = old })
 	bo := newPhone(t, host)
 	bo.join(ana, "Bo")
@@ -47,14 +45,11 @@ func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	bo.awaitSame(ana)
 }
 
-// releasedApp returns the app's files for a commit. It builds them on first use and keeps them in bin/releases.
-func releasedApp(t testing.TB, commit string, effort site.Effort) site.Files {
-	name, arguments := "phone-"+commit, []string{"run", "./cmd/phone", "-version", commit}
-	if effort == site.Fastest {
-		name += "-quick"
-		arguments = append(arguments, "-quick")
-	}
-	out, err := filepath.Abs(filepath.Join(moduleRoot, "bin", "releases", name))
+// releasedApp returns the files of the last release's app. It builds them on first use and keeps them in bin/releases.
+func releasedApp(t testing.TB) site.Files {
+	commit, err := release.Last()
+	check(t, err)
+	out, err := filepath.Abs(filepath.Join(moduleRoot, "bin", "releases", "phone-"+commit))
 	check(t, err)
 	if _, err := os.Stat(out); err != nil {
 		source, partial := t.TempDir(), out+".partial" // an interrupted build must not leave an app
@@ -63,7 +58,8 @@ func releasedApp(t testing.TB, commit string, effort site.Effort) site.Files {
 			machine.Lacks(t, "%v", err)
 		}
 		check(t, err)
-		build := exec.Command("go", append(arguments, "-o", partial)...)
+		arguments := []string{"./cmd/phone", "-version", commit, "-quick", "-o", partial}
+		build := exec.Command("go", slices.Concat([]string{"run"}, release.Flags, arguments)...)
 		build.Dir = source
 		if printed, err := build.CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, printed)

@@ -150,33 +150,30 @@ func describe(samples []sample) string {
 		medianOf(samples), slices.Min(times), slices.Max(times), incomplete)
 }
 
-// BenchmarkTargetConnectAndPay compares this program with release 0.8 and Syncthing on three poor links.
+// BenchmarkTargetConnectAndPay compares this program with Syncthing on three poor links.
 func BenchmarkTargetConnectAndPay(b *testing.B) {
-	const bytesOfRelease = 0.55
 	syncthing, err := exec.LookPath("syncthing")
 	if err != nil {
 		machine.Lacks(b, "%v", err)
 	}
-	current, released := measuredProgram(b), releasedProgram(b, release08)
+	current := measuredProgram(b)
 	all := sampleSideBySide(b, *sampleCount, []func() *trial{
 		func() *trial { return coopTrial(b, current, current) },
-		func() *trial { return coopTrial(b, released, released) },
 		func() *trial { return syncthingTrial(b, syncthing) },
 	}, nearIP, farIP, slowLink, lossyLink, worstLink)
 	for link, want := range []struct {
-		name                           string
-		timeOfRelease, timeOfSyncthing float64
+		name                string
+		timeOfSyncthing, kB float64
 	}{
-		{"64kbit", 0.85, 1.0},
-		{"10%loss", 0.85, 1.2},
-		{"20%loss", 0.7, 1.4},
+		{"64kbit", 1.0, 9},
+		{"10%loss", 1.2, 11},
+		{"20%loss", 1.4, 12},
 	} {
-		own, old, other := all[0][link], all[1][link], all[2][link]
-		b.Logf("%s: Coop %s; 0.8 %s; Syncthing %s", want.name, describe(own), describe(old), describe(other))
+		own, other := all[0][link], all[1][link]
+		b.Logf("%s: Coop %s; Syncthing %s", want.name, describe(own), describe(other))
 		got := medianOf(own)
-		target.AtMost(b, got.seconds/medianOf(old).seconds, want.name+"-time/0.8", want.timeOfRelease)
 		target.AtMost(b, got.seconds/medianOf(other).seconds, want.name+"-time/Syncthing", want.timeOfSyncthing)
-		target.AtMost(b, got.kB/medianOf(old).kB, want.name+"-bytes/0.8", bytesOfRelease)
+		target.AtMost(b, got.kB, want.name+"-kB", want.kB)
 	}
 }
 
@@ -296,28 +293,26 @@ func TestQUICConnectsWithSmallMTU(t *testing.T) {
 	settle(r.ana, r.bo)
 }
 
-func TestReleasesConnectOnSlowLinks(t *testing.T) {
+func TestLastReleaseConnectsOnSlowLinks(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
 	links := []netlab.Quality{slowLink, lossyLink, worstLink}
 	var running sync.WaitGroup
-	for _, commit := range []string{release07, release08} {
-		current, released := measuredProgram(t), releasedProgram(t, commit)
-		for role, programs := range map[string][2]string{"teller": {released, current}, "payer": {current, released}} {
-			for _, ips := range [][2]string{{nearIP, farIP}, {nearPublicIP, farPublicIP}} {
-				running.Go(func() {
-					t.Run(commit+"/"+role+"/"+ips[0], func(t *testing.T) {
-						r := coopTrial(t, programs[0], programs[1])
-						r.pair = mixedPair{coopPair{r.ana, r.bo}, released}
-						for i, s := range r.connectOnEach(ips[0], ips[1], *lossSeed, links...) {
-							t.Logf("%+v: %v", links[i], s)
-							if !s.complete {
-								t.Errorf("%+v: the payment is not confirmed", links[i])
-							}
+	current, released := measuredProgram(t), releasedProgram(t)
+	for role, programs := range map[string][2]string{"teller": {released, current}, "payer": {current, released}} {
+		for _, ips := range [][2]string{{nearIP, farIP}, {nearPublicIP, farPublicIP}} {
+			running.Go(func() {
+				t.Run(role+"/"+ips[0], func(t *testing.T) {
+					r := coopTrial(t, programs[0], programs[1])
+					r.pair = mixedPair{coopPair{r.ana, r.bo}, released}
+					for i, s := range r.connectOnEach(ips[0], ips[1], *lossSeed, links...) {
+						t.Logf("%+v: %v", links[i], s)
+						if !s.complete {
+							t.Errorf("%+v: the payment is not confirmed", links[i])
 						}
-					})
+					}
 				})
-			}
+			})
 		}
 	}
 	running.Wait()

@@ -46,15 +46,10 @@ func measuredProgram(t testing.TB) string {
 	return buildProgram(t)
 }
 
-// The commits of releases.
-const (
-	release07 = "1453f42"
-	release08 = "97b918f"
-)
-
-func releasedProgram(t testing.TB, commit string) string {
+// releasedProgram returns the program of the last release.
+func releasedProgram(t testing.TB) string {
 	t.Helper()
-	program, err := release.Program(commit)
+	program, err := release.LastProgram()
 	if errors.Is(err, release.ErrNoHistory) {
 		machine.Lacks(t, "%v", err)
 	}
