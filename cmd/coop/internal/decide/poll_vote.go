@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/listing"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -39,31 +40,30 @@ const choicesHelp = `In a poll with options, name each by its text or number. Li
 ranked poll or an election. Use OPTION=N for scores, dots and equal ranks, and OPTION=yes or
 OPTION=if-need-be for dates. Use "none" if no option suits you.`
 
-// parseVoteOption maps a vote typed in any supported language, or its first letter in English, to the API's value. It
-// returns other input unchanged, for the node to reject.
-func parseVoteOption(typed string) string {
+// parseVoteOption maps a vote typed in any supported language, or its first letter in English, to the API's value.
+func parseVoteOption(typed string) (string, error) {
 	for said, option := range map[string]string{"Yes": "yes", "No": "no", "Abstain": "abstain"} {
 		for _, l := range words.Languages() {
 			own := strings.ReplaceAll(l.Sentence(said), "\u00ad", "") // drop soft hyphens
 			if listing.Fold(typed) == listing.Fold(own) || strings.EqualFold(typed, option[:1]) {
-				return option
+				return option, nil
 			}
 		}
 	}
-	return typed
+	return "", reason.New("vote/option", typed)
 }
 
 // translateAnswer maps the answer to a question without options, typed in the user's language, to the API's value.
-func translateAnswer(p api.Proposal, typed string) string {
+func translateAnswer(p api.Proposal, typed string) (string, error) {
 	if isSimple(p) {
 		return parseVoteOption(typed)
 	}
 	for _, a := range p.Poll.Answers { // not by its first letter, because "a" could also mean agree or accept
 		if listing.Fold(a.Label.Text) == listing.Fold(typed) {
-			return a.Name
+			return a.Name, nil
 		}
 	}
-	return typed
+	return typed, nil
 }
 
 func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err error) {
@@ -74,7 +74,11 @@ func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err erro
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
 		if len(w.Choices) == 1 && (p.Poll == nil || len(p.Poll.Options) == 0) {
-			w.Choices = []string{translateAnswer(p, w.Choices[0])}
+			answer, err := translateAnswer(p, w.Choices[0])
+			if err != nil {
+				return err
+			}
+			w.Choices = []string{answer}
 		}
 		m, err := c.Do(ctx, w)
 		if err != nil {
