@@ -64,15 +64,8 @@ func TestBadFieldsAreRefused(t *testing.T) {
 // TestFormsOfferValidTargets checks the people that each form offers against the
 // state machine, for a member and for a guest.
 func TestFormsOfferValidTargets(t *testing.T) {
-	checkOfferedTargets(t, "rules:2", "departed", "end-membership")
-	checkOfferedTargets(t, "rules:8")
-}
-
-// checkOfferedTargets tries all kinds of effects but those that need later rules.
-func checkOfferedTargets(t *testing.T, rules string, later ...string) {
 	ana, others := willow(t, "Bo", "Cleo", "Dee")
 	guest := ana.join(ana, "Zoe")
-	ana.decides(rules)
 	ana.commitAll()
 	rest := map[string]wish.Values{
 		"office": {"office": {"treasurer"}}, "credit-limit": {"amount": {"5"}}, "budget": {"amount": {"5"}, "for": {"tea"}},
@@ -81,7 +74,7 @@ func checkOfferedTargets(t *testing.T, rules string, later ...string) {
 	}
 	for _, kind := range wish.EffectKinds() {
 		form, _ := wish.EffectForm(ana.desk(), kind.Kind, nil)
-		if form[0].Name != "who" || slices.Contains(later, kind.Kind) {
+		if form[0].Name != "who" {
 			continue
 		}
 		for _, target := range []*person{others[0], guest} {

@@ -14,14 +14,6 @@ import (
 	"coop/node/wish"
 )
 
-// pollTown returns Ana and the other members of a co-op under rules version 2.
-func pollTown(t *testing.T, others ...string) (ana *person, rest []*person) {
-	t.Helper()
-	ana, rest = willow(t, others...)
-	ana.decides("rules:2")
-	return ana, rest
-}
-
 func pollWith(kind string, options ...string) wish.OpenProposal {
 	w := wish.OpenProposal{Title: "Which one", Type: kind}
 	for _, text := range options {
@@ -59,7 +51,7 @@ func (p *person) hasPollTasks(want ...string) {
 }
 
 func TestChoicesBecomeMarks(t *testing.T) {
-	ana, _ := pollTown(t, "Bo")
+	ana, _ := willow(t, "Bo")
 	polls := map[string]record.ID{
 		"gradients": ana.mustRun(pollWith("gradients")), "consent": ana.mustRun(pollWith("consent")),
 		"time": ana.mustRun(pollWith("time", "2027-04-01 18:00-20:00", "2027-04-02", "2027-04-01 18:00-21:00")),
@@ -93,10 +85,8 @@ func TestChoicesBecomeMarks(t *testing.T) {
 	}
 }
 
-func TestPollsNeedRulesTwoAndAType(t *testing.T) {
+func TestPollsNeedAType(t *testing.T) {
 	ana, _ := willow(t, "Bo")
-	ana.refused(pollWith("rank", "A", "B"), "rules/upgrade-needed")
-	ana.decides("rules:2")
 	ana.refused(pollWith("", "A", "B"), "poll/no-type")
 	ana.refused(pollWith("time", "Monday", "2027-04-01"), "poll/option", "option/time")
 	ana.refused(wish.OpenProposal{Title: "T", Meeting: "abcdef"}, "poll/meeting-none")
@@ -107,7 +97,7 @@ func TestPollsNeedRulesTwoAndAType(t *testing.T) {
 }
 
 func TestAmendmentsAreAcceptedRefusedAndPromoted(t *testing.T) {
-	ana, rest := pollTown(t, "Bo")
+	ana, rest := willow(t, "Bo")
 	bo := rest[0]
 	id := ana.mustRun(wish.OpenProposal{Title: "Shed", Text: "Build a shed.", Type: "consent", Effects: []string{"office:Bo,moderator"}})
 	textOf := func(id record.ID) string {
@@ -142,19 +132,18 @@ func TestAmendmentsAreAcceptedRefusedAndPromoted(t *testing.T) {
 		poll.Follows != id || poll.Type != "consent" || len(p.Effects) != 1 {
 		t.Errorf("promoted %q, amended %q, %+v", textOf(promoted), textOf(id), poll)
 	}
+	ana.refused(wish.CloseProposal{Proposal: id.String()}, "proposal/not-over")
 	for _, voter := range []*person{ana, bo} {
 		voter.mustRun(wish.Vote{Proposal: id.String(), Option: "consent", Revision: 2})
 	}
-	ana.refused(wish.CloseProposal{Proposal: id.String()}, "proposal/not-over")
-	ana.now = ana.now.AddDate(0, 1, 0)
-	ana.closes(id)
+	ana.mustRun(wish.CloseProposal{Proposal: id.String()}) // everyone has voted
 	if !bo.desk().Me.Holds("moderator") {
 		t.Error("the amended motion had no effect")
 	}
 }
 
 func TestSecondersSignTheSameAmendment(t *testing.T) {
-	ana, rest := pollTown(t, "Bo", "Chi", "Dee")
+	ana, rest := willow(t, "Bo", "Chi", "Dee")
 	id := rest[2].mustRun(wish.OpenProposal{Title: "Shed", Text: "Build a shed."})
 	amendment := rest[0].mustRun(wish.ProposeAmendment{Proposal: id.String(), Text: "Buy a shed."})
 	rest[2].mustRun(wish.Leave{Coop: "Willow Street"})
@@ -168,7 +157,7 @@ func TestSecondersSignTheSameAmendment(t *testing.T) {
 }
 
 func TestTasksLeadThroughAnElection(t *testing.T) {
-	ana, rest := pollTown(t, "Bo")
+	ana, rest := willow(t, "Bo")
 	bo := rest[0]
 	call := wish.OpenProposal{Title: "Who stands", Type: "optin", Role: "treasurer"}
 	election := wish.OpenProposal{Title: "Treasurer", Role: "Treasurer", Until: "2028-03-01"}

@@ -44,7 +44,7 @@ type person struct {
 	clockDoubt *reason.Reason // why this computer's clock is suspect
 }
 
-// found returns a co-op that uses hours and euros. Its founder Ana is the only teller.
+// found returns a co-op on the latest rules that uses hours and euros. Its founder Ana is the only teller.
 func found(t *testing.T) (w *town, ana *person) {
 	t.Helper()
 	return foundWith(t, "hour", "euro")
@@ -69,6 +69,7 @@ func foundWith(t *testing.T, codes ...string) (w *town, ana *person) {
 		t.Fatal(err)
 	}
 	w.add(record.Header{Seq: 1, Depth: 1, Kind: member.KindFound, Time: w.now.UnixMilli()}, body, ana.key)
+	ana.decides(fmt.Sprintf("rules:%d", member.Rules))
 	return w, ana
 }
 
