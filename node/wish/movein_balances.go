@@ -99,7 +99,7 @@ func (a *Author) readDecidedDay(typed string) (int64, error) {
 		return 0, nil
 	}
 	day, err := a.readPaymentDay(typed)
-	return int64(day), cmp.Or(a.State.People.Need(member.DatedPayments), err)
+	return int64(day), err
 }
 
 // decisions returns the effects of each proposal that the rows need. empty names their source and unit.

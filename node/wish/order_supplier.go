@@ -5,12 +5,10 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/pricelist"
 )
@@ -49,7 +47,6 @@ type CatalogueChange struct {
 
 	layout string          // the choices to remember, if they have changed
 	same   map[string]bool // the keys of the codes whose articles stay the same under a new name
-	binds  bool            // whether the rules are told which those are
 
 	corrections []articleCorrection // those to record
 }
@@ -136,7 +133,7 @@ func checkRoom(s *coop.State, changes []CatalogueChange) error {
 }
 
 func (a *Author) checkBuyer() error {
-	return cmp.Or(a.State.People.Need(member.Trading), order.CheckBuyer(a.State.People, a.Me))
+	return order.CheckBuyer(a.State.People, a.Me)
 }
 
 // compare returns what the list changes in its supplier's catalogue. With keep, it removes only withdrawn articles.
@@ -212,7 +209,7 @@ func (w ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[reco
 
 // keepNames notes the codes of articles that stay the same under a new name.
 func (c *CatalogueChange) keepNames(s *coop.State, codes ...string) {
-	c.same, c.binds = map[string]bool{}, edition.Of(s.People).Orders.BindsArticles
+	c.same = map[string]bool{}
 	for _, code := range codes {
 		c.same[order.CodeKey(text.Line(code))] = true
 	}
@@ -245,7 +242,7 @@ func (c CatalogueChange) statements() (all []Statement) {
 	for _, run := range splitForBodies(codes, func(code string) int { return len(record.Marshal(code)) }) {
 		add(order.CatalogueBody{Remove: run})
 	}
-	isSame := func(a order.Article) bool { return c.binds && len(c.same) > 0 && c.same[order.CodeKey(a.Code)] }
+	isSame := func(a order.Article) bool { return len(c.same) > 0 && c.same[order.CodeKey(a.Code)] }
 	size := func(a order.Article) int {
 		if isSame(a) {
 			return fieldsSize(a) + len(record.Marshal(a.Code))

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/pricelist"
 )
@@ -59,7 +58,7 @@ func (w EditCatalogueArticle) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, err := findArticle(a.Desk, supplier, w.Article)
+	before, err := FindInCatalogue(a.State, supplier, w.Article)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +89,7 @@ func (w RemoveCatalogueArticles) change(a *Author) (change CatalogueChange, err 
 	}
 	corrections := readArticleCorrections(a.Desk, change.Supplier.ID)
 	for _, typed := range w.Articles {
-		article, err := findArticle(a.Desk, change.Supplier, typed)
+		article, err := FindInCatalogue(a.State, change.Supplier, typed)
 		if err != nil {
 			return change, err
 		}
@@ -164,7 +163,7 @@ func (f CatalogueFields) save(d *desk.Desk, supplier order.Supplier, before orde
 	case order.CodeKey(before.Code) == order.CodeKey(after.Code):
 		change.Added, change.Changed = nil, [][2]order.Article{{before, after}}
 		change.keepNames(s, after.Code)
-		if change.binds && before.Name != after.Name {
+		if before.Name != after.Name {
 			body.Same = []string{after.Code}
 		}
 	case len(details.Names) > 0:
@@ -190,9 +189,7 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 		a.Step = 0
 		if *f.Weighed {
 			a.Per = order.Kilogram
-			if edition.Of(s.People).Orders.PriceByKilogram {
-				priceByKilogram(&a)
-			}
+			priceByKilogram(&a)
 		}
 	}
 	if a.Name == "" {
@@ -226,7 +223,7 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 	}
 	applyQuote(s, &a, f.Price != nil, f.WithTax)
 	if f.Deposit != nil && f.DepositWithTax {
-		a.SetGrossDeposit(a.Deposit, edition.Of(s.People).Orders.QuotedDeposits)
+		a.SetGrossDeposit(a.Deposit, true)
 	}
 	if noCase && f.Case == nil {
 		a.Case = 0
@@ -235,8 +232,7 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 	return a, nil
 }
 
-// applyQuote completes an edit of an article. If a price was typed, a.Net has it, with or without tax. Older rules keep
-// only the nearest net price.
+// applyQuote completes an edit of an article. If a price was typed, a.Net has it, with or without tax.
 func applyQuote(s *coop.State, a *order.Article, typed, withTax bool) {
 	switch {
 	case typed && withTax:
@@ -245,7 +241,7 @@ func applyQuote(s *coop.State, a *order.Article, typed, withTax bool) {
 		a.Quoted = 0
 	}
 	a.Quoted = a.Quote()
-	if a.Tax == 0 || !edition.Of(s.People).Orders.QuotedPrices {
+	if a.Tax == 0 {
 		a.Quoted = 0
 	}
 }

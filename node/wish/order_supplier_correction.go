@@ -11,7 +11,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/pricelist"
 )
@@ -27,13 +26,10 @@ func (c articleCorrection) added() bool   { return c.listed.Per == 0 }
 func (c articleCorrection) removed() bool { return c.chosen.Per == 0 }
 
 // articleCorrections has the corrections of one catalogue, by listed article. They outlast an article's absence from
-// the list. It is nil under rules that cannot record any.
+// the list.
 type articleCorrections map[articleIdentity]articleCorrection
 
 func readArticleCorrections(d *desk.Desk, supplier record.ID) articleCorrections {
-	if !edition.Of(d.State.People).Orders.FollowsArticles {
-		return nil
-	}
 	all := articleCorrections{}
 	for r := range acceptedActs(d, order.KindCatalogue) {
 		replayBody(r, func(b order.CatalogueBody) {
@@ -57,9 +53,6 @@ func (all articleCorrections) sorted() []articleCorrection {
 // edit returns what to record when a buyer changes an article. before has no code if they add it, and after is zero if
 // they remove it.
 func (all articleCorrections) edit(before, after order.Article) []articleCorrection {
-	if all == nil {
-		return nil
-	}
 	listed, isNew := before, before.Code == ""
 	if isNew {
 		listed = order.Article{Code: after.Code, Name: after.Name}
@@ -126,9 +119,7 @@ func (list *supplierList) keepCorrections(d *desk.Desk, same []string) (notes []
 		}
 	}
 	list.articles = articles
-	if edition.Of(d.State.People).Orders.FollowsArticles {
-		list.keepWeighed(d.State)
-	}
+	list.keepWeighed(d.State)
 	if replaced != nil {
 		notes = append(notes, reason.New("supplier/edits-conflict", replaced))
 	}

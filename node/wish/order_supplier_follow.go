@@ -10,7 +10,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -34,9 +33,6 @@ type OrderUpdate struct {
 // leave alone.
 func (c CatalogueChange) updateOrders(d *desk.Desk, skip []order.Order) (updates []OrderUpdate, all []Statement) {
 	s := d.State
-	if !edition.Of(s.People).Orders.Correctable {
-		return nil, nil
-	}
 	for o := range s.Orders.Active() {
 		if o.Status != order.Open || o.Supplier != c.Supplier.ID {
 			continue

@@ -12,7 +12,6 @@ import (
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/internal/tabular"
-	"coop/node/sheet"
 )
 
 // maxOpeningLines limits the lines of a table, so that a form can still post them all.
@@ -25,18 +24,6 @@ var openingFields = []tabular.Field{
 	{Name: "shares", Kind: tabular.Amount, Headings: "shares anteile participaciones"},
 	{Name: "class", Headings: "class klasse clase"},
 	{Name: "unit", Headings: "currency wahrung moneda"},
-}
-
-// ReadOpeningFile returns the lines of a table with a column of names, and one of balances or shares. encoding may be
-// empty.
-//
-// Deprecated: Use [ProposeOpening.ReadTable], which also returns warnings and takes the answers to its questions.
-func ReadOpeningFile(data []byte, encoding string) (lines []OpeningLine, err error) {
-	t, err := ProposeOpening{Table: data, Layout: sheet.Layout{Encoding: encoding}}.findRows()
-	for _, r := range t.Rows {
-		lines = append(lines, openingLineOf(r))
-	}
-	return lines, err
 }
 
 func openingLineOf(r tabular.Row) OpeningLine {

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -26,7 +26,7 @@ type StatementImport struct {
 
 // latestImports returns those of an account's latest imports that still have entries, or were undone.
 func (v *View) latestImports(a desk.BankAccount) (all []StatementImport) {
-	if !edition.Of(v.State.People).Books.KnownImports {
+	if !v.State.People.Has(member.BooksInAnyOrder) {
 		return nil
 	}
 	seen := 0

@@ -213,14 +213,6 @@ func (s StockedA) Alters() bool {
 	return slices.ContainsFunc(s.Catalogues, func(c CatalogueChange) bool { return len(c.Changed)+len(c.Removed) > 0 })
 }
 
-// PreviewCatalogue reports what importing a price list would change.
-//
-// Deprecated: Use [View.ReviewCatalogue], which also says how the file was read.
-func (v *View) PreviewCatalogue(w wish.ImportCatalogue) (StockedA, error) {
-	out, _, err := v.ReviewCatalogue(w)
-	return out, err
-}
-
 // ReviewCatalogue reports what importing a price list would change. The plan has the file even if there is an error.
 func (v *View) ReviewCatalogue(w wish.ImportCatalogue) (StockedA, wish.Stocking, error) {
 	_, plan, err := w.Plan(&wish.Author{Desk: v.Desk})
