@@ -115,7 +115,7 @@ func BenchmarkTargetBankImportMemory(b *testing.B) {
 	for name, content := range largestStatements() {
 		b.Run(name, func(b *testing.B) {
 			h := newBankHome(b)
-			c := exec.Command("coop", h.args("bank", "import", h.file(content()))...)
+			c := exec.Command("coop", h.args("bank", "import", "--encoding", "Windows-1252", h.file(content()))...)
 			c.Env = append(os.Environ(), "GOGC=100")
 			debug.FreeOSMemory()
 			_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) // or the command inherits this process's peak

@@ -170,8 +170,6 @@ func findHeader(rows []SourceRow, o TableOptions) (best columns, body []SourceRo
 		}
 		c, below := columns{row: row.Number}, rows[i+1:]
 		switch n := len(row.Cells); {
-		case row.Err != nil:
-			c.note("", row.Err)
 		case n > maxColumns:
 			c.note("", reason.New("table/many-columns", n, maxColumns))
 		default:
@@ -204,7 +202,7 @@ func twoRowHeader(upper SourceRow, below []SourceRow, o TableOptions) []string {
 		return nil
 	}
 	lower := below[0]
-	if lower.Err != nil || lower.Number != upper.Number+1 || len(lower.Cells) > maxColumns || one.isSection(lower) {
+	if lower.Number != upper.Number+1 || len(lower.Cells) > maxColumns || one.isSection(lower) {
 		return nil
 	}
 	header := joinHeaderRows(upper.Cells, lower.Cells)
@@ -223,7 +221,7 @@ func findColumns(header []string, row int, o TableOptions) columns {
 	if o.Roles != nil {
 		for at, field := range o.Roles[:min(len(o.Roles), len(header))] {
 			if other, twice := c.of[field]; twice {
-				c.note(c.name(at), reason.New("column/either", other.name, c.name(at), field))
+				c.note(c.name(at), whichColumn(field, other.name, c.name(at)))
 			} else if field != "" {
 				c.choose(field, at)
 			}
@@ -280,7 +278,7 @@ func (c *columns) recognize(field string, col column) {
 	case plainName(other.name) == plainName(col.name):
 		c.note(col.name, reason.New("column/twice"))
 	default:
-		c.note(col.name, reason.New("column/either", other.name, col.name, field))
+		c.note(col.name, whichColumn(field, other.name, col.name))
 	}
 }
 
@@ -312,6 +310,11 @@ func (c *columns) note(column string, why error) { c.bad = append(c.bad, RowErro
 
 // name returns the heading of a column in lower case.
 func (c columns) name(at int) string { return strings.ToLower(cellAt(c.header, at)) }
+
+// whichColumn asks which of the columns with the given headings holds a field.
+func whichColumn(field string, headings ...string) *reason.Reason {
+	return reason.New("table/which-column", field, headings)
+}
 
 // fieldAt returns the field that a column holds, or "".
 func (c columns) fieldAt(at int) (field string) {

@@ -77,7 +77,7 @@ type TableOptions struct {
 type Table struct {
 	Rows      []Row      // the valid rows
 	Bad       []RowError // one error per invalid cell, in row order
-	Encoding  string     // the detected character encoding
+	Encoding  string     // the character encoding
 	Separator string     // the name of the detected cell separator
 	Marks     amount.Marks
 	Shown     reason.Reason    // the cell that revealed Marks, or zero if none did
@@ -143,7 +143,6 @@ type SourceRow struct {
 	Cells  []string // blank cells at the end may be left out
 	Typed  []bool   // which cells begin with a workbook's number, which has a decimal point; may be nil
 	Width  int      // the number of cells in a CSV row, or 0 if the format cannot lose any
-	Err    error    // why the row could not be split into cells
 }
 
 // ReadRows interprets the rows of a file of listings: the output of [WriteCSV], or a price list from
@@ -176,6 +175,17 @@ func ReadRows(rows []SourceRow, separator rune, o TableOptions) (t Table) {
 	}
 	t.fill(t.collect(body, cols, separator), cols, o)
 	return t
+}
+
+// separatorNames are the values of [Table].Separator.
+var separatorNames = map[rune]string{0: "", ',': "commas", ';': "semicolons", '\t': "tabs", '|': "bars"}
+
+// separatorName returns the name of a cell separator, or else the separator itself.
+func separatorName(separator rune) string {
+	if name, ok := separatorNames[separator]; ok {
+		return name
+	}
+	return string(separator)
 }
 
 // HasHeader reports whether the header of a price list was found, even if it has errors.
@@ -245,10 +255,10 @@ func (t *Table) collect(rows []SourceRow, cols columns, separator rune) (lines [
 			t.Bad = append(t.Bad, RowError{row.Number, "", reason.New("table/many-rows", MaxFileRows)})
 			break
 		}
-		if row.Err == nil && !cols.has("kind") && t.skip(row, cols) {
+		if !cols.has("kind") && t.skip(row, cols) {
 			continue
 		}
-		if err := cmp.Or(row.Err, row.fits(len(cols.header), separator)); err != nil {
+		if err := row.fits(len(cols.header), separator); err != nil {
 			t.Bad = append(t.Bad, RowError{row.Number, "", err})
 			continue
 		}
@@ -262,6 +272,14 @@ func (t *Table) collect(rows []SourceRow, cols columns, separator rune) (lines [
 		lines = append(lines, l)
 	}
 	return lines
+}
+
+// trimEmpty removes the empty cells that spreadsheets append to rows.
+func trimEmpty(cells []string) []string {
+	for len(cells) > 0 && strings.TrimSpace(cells[len(cells)-1]) == "" {
+		cells = cells[:len(cells)-1]
+	}
+	return cells
 }
 
 // fits returns an error if a CSV row does not have the given number of columns.

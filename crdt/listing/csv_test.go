@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"testing/iotest"
 	"time"
 
 	"pgregory.net/rapid"
@@ -19,6 +18,7 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/node/sheet"
 )
 
 const (
@@ -34,11 +34,24 @@ func parse(file string) ([]listing.Draft, []listing.RowError) {
 
 // readCSV reads a file whose prices are in unit.
 func readCSV(r io.Reader, unit string) (drafts []listing.Draft, bad []listing.RowError) {
-	t := listing.ReadTable(r, listing.TableOptions{Reader: listing.Reader{Unit: unit}})
+	t := readTable(r, listing.TableOptions{Reader: listing.Reader{Unit: unit}})
 	for _, row := range t.Rows {
 		drafts = append(drafts, row.Draft)
 	}
 	return drafts, t.Bad
+}
+
+// readTable splits a CSV file into rows, and interprets them.
+func readTable(r io.Reader, o listing.TableOptions) listing.Table {
+	file, err := sheet.Read(r, sheet.Options{})
+	if err != nil {
+		return listing.Table{Bad: []listing.RowError{{Why: err}}}
+	}
+	var rows []listing.SourceRow
+	for _, row := range file.Sheets[0].Rows {
+		rows = append(rows, listing.SourceRow{Number: row.Number, Cells: row.Texts(), Width: row.Width})
+	}
+	return listing.ReadRows(rows, file.Separator, o)
 }
 
 // TestWholePriceListIsRead reads cmd/coop/demo/price-list.csv, the price list of a small food
@@ -188,9 +201,9 @@ func TestTableErrorsNameTheirPlace(t *testing.T) {
 		{"broken header", "name,\"price\nRye,1\n", 0, []string{"import/row(1, row/quotes("}},
 		{"column twice", "name,price,unit,Price\nRye,1,kg,2\n", 0, []string{"import/cell(1, price, column/twice)"}},
 		{"two columns that may be the price", "name,net price,retail price\nRye,1,2\n", 0,
-			[]string{"import/cell(1, retail price, column/either(net price, retail price, price))"}},
+			[]string{"import/cell(1, retail price, table/which-column(price, [net price retail price]))"}},
 		{"two prices, one for a time", "name,price,sale price\nRye,1,2\n", 0,
-			[]string{"import/cell(1, sale price, column/either(price, sale price, price))"}},
+			[]string{"import/cell(1, sale price, table/which-column(price, [price sale price]))"}},
 		{"how much the price is for", "name;price;price unit;unit\nRye;1,50;none;kg\nOats;1,50;0;kg\nSpelt;1,50;-1;kg\nCorn;1,50;1.000;kg\n", 2,
 			[]string{"import/cell(3, price unit, price/per-unknown(0))", "import/cell(4, price unit, price/per-unknown(-1))"}},
 		{"how much the price is for, unclear", "name;price;per;unit\nCorn;1;1.000;kg\n", 0,
@@ -204,9 +217,6 @@ func TestTableErrorsNameTheirPlace(t *testing.T) {
 		{"column unknown", "name,price,unit,catgory\nRye,1,kg,x\n", 1, nil},
 		{"column without a name", "name,,price,unit\nRye,,1,kg\n", 1, nil},
 		{"columns missing in a price list", "name,origin\nRye,NL\n", 0, []string{"import/cell(1, price, column/missing)"}},
-		{"an encoding that nobody knows", "name,price,unit\nCr\x81me,1,kg\n", 0, []string{"table/unknown-encoding"}},
-		{"a spreadsheet", "PK\x03\x04\x14\x00", 0, []string{"table/not-csv"}},
-		{"an old spreadsheet", "\xd0\xcf\x11\xe0\xa1\xb1", 0, []string{"table/not-csv"}},
 		{"a day that may be another", ownHeader + "Rye,need,,,,,,,5/1/2027,\n", 0,
 			[]string{"import/cell(2, expires, date/unreadable(5/1/2027))"}},
 		{"too large", "name,price,unit\n" + strings.Repeat("x", listing.MaxFileLen), 0, []string{"table/large(4)"}},
@@ -217,13 +227,8 @@ func TestTableErrorsNameTheirPlace(t *testing.T) {
 		{"too few cells", "name,price,unit\nRye,1\nOats,1,kg\n", 1, []string{"import/row(2, row/short(2, 3))"}},
 		{"too many cells", "name,price,unit\nRye,1,50,kg\nOats,1,kg\n", 1, []string{"import/row(2, row/long(4, 3, ,))"}},
 		{"too many cells with semicolons", "name;price;unit\nRye;1;50;kg\n", 0, []string{"import/row(2, row/long(4, 3, ;))"}},
-		{"bare quotation mark", "name,price,unit\n5\" pot,1,kg\nOats,1,kg\n", 1, []string{"import/row(2, row/quotes(2, 2))"}},
-		{"text behind a quotation mark", "name,price,unit\n\"a\"b,1,kg\nOats,1,kg\n", 1,
-			[]string{"import/row(2, row/quotes("}},
-		{"quotation mark never closed", "name,price,unit\nOats,1,kg\n\"Rye,1,kg\nCorn,1,kg\n", 1,
-			[]string{"import/row(3, row/quotes(3, 4))"}},
-		{"rows are counted, not lines", "name,price,unit,note\nRye,1,kg,\"a\n\nb\"\n\n,1,kg,\n\"x\ny\"z,1,kg,\n\nOats,,kg,\n", 1,
-			[]string{"import/cell(4, name, title/empty)", "import/row(5, row/quotes(", "import/cell(7, price, price/empty)"}},
+		{"rows are counted, not lines", "name,price,unit,note\nRye,1,kg,\"a\n\nb\"\n\n,1,kg,\n\"x\ny\",1,kg,\n\nOats,,kg,\n", 2,
+			[]string{"import/cell(4, name, title/empty)", "import/cell(7, price, price/empty)"}},
 		{"thousands that other rows explain", "name;price;unit\nRye;1.250;kg\nOats;1,25;kg\nCorn;1250;kg\n", 3, nil},
 		{"thousands that nothing explains", "name;price;unit\nRye;1.250;kg\nCorn;1250;kg\n", 1,
 			[]string{"import/cell(2, price, amount/unclear(1.250, 1250, 1.250, 1.25))"}},
@@ -292,7 +297,7 @@ func TestTableErrorCodeIndicatesRemedy(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			o := listing.TableOptions{Reader: listing.Reader{Unit: "euro", Marks: tt.marks}}
-			table := listing.ReadTable(strings.NewReader(tt.file), o)
+			table := readTable(strings.NewReader(tt.file), o)
 			err := table.Err()
 			if err == nil || !strings.HasPrefix(err.Error(), tt.want) {
 				t.Fatalf("got %v, want %s", err, tt.want)
@@ -303,7 +308,7 @@ func TestTableErrorCodeIndicatesRemedy(t *testing.T) {
 			}
 		})
 	}
-	if err := listing.ReadTable(strings.NewReader("name,price\nRye,1 euro\n"), listing.TableOptions{}).Err(); err != nil {
+	if err := readTable(strings.NewReader("name,price\nRye,1 euro\n"), listing.TableOptions{}).Err(); err != nil {
 		t.Errorf("a good file: %v", err)
 	}
 }
@@ -359,13 +364,6 @@ func TestTablePriceNeedsUnit(t *testing.T) {
 	want := "import/cell(2, price, price/no-unit(2.20, 2.20, euro))"
 	if len(bad) != 1 || bad[0].Error() != want {
 		t.Errorf("got %v, want %q", bad, want)
-	}
-}
-
-func TestReadTableReportsReadError(t *testing.T) {
-	drafts, bad := readCSV(iotest.ErrReader(errors.New("the stick was pulled out")), "")
-	if len(drafts) != 0 || len(bad) != 1 || bad[0].Error() != "other(the stick was pulled out)" {
-		t.Errorf("got %v, %v", drafts, bad)
 	}
 }
 
@@ -492,6 +490,9 @@ func TestExportedListingsImportUnchanged(t *testing.T) {
 			t.Fatalf("got %d drafts and %v, want %d, from\n%s", len(got), bad, len(drafts), file)
 		}
 		for i := range got {
+			if strings.TrimSpace(drafts[i].Text) == "" { // a cell with only spaces counts as empty
+				drafts[i].Text = ""
+			}
 			if !reflect.DeepEqual(got[i], drafts[i]) {
 				t.Fatalf("got %+v, want %+v, from\n%s", got[i], drafts[i], file)
 			}
@@ -500,7 +501,7 @@ func TestExportedListingsImportUnchanged(t *testing.T) {
 	})
 }
 
-// FuzzReadTable checks that ReadTable never panics, and that accepted rows survive an export and
+// FuzzReadTable checks that reading never panics, and that accepted rows survive an export and
 // import.
 func FuzzReadTable(f *testing.F) {
 	f.Add([]byte(priceHeader + "A,Rye,Bread,1.10,kg,5,NL,organic\nB,,x,0,,,\"\n"))

@@ -83,7 +83,7 @@ func (c *columns) checkAmountIsPrice(rows []SourceRow) {
 	}
 	for at := range c.header {
 		if c.fieldAt(at) == "" && slices.ContainsFunc(values(rows, at), looksLikeMoney().MatchString) {
-			c.note(price.name, reason.New("column/either", price.name, c.name(at), "price"))
+			c.note(price.name, whichColumn("price", price.name, c.name(at)))
 			return
 		}
 	}

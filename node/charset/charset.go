@@ -1,163 +1,97 @@
-// Package charset decodes the text that people bring in files, pipes and pastes.
+// Package charset decodes the text that people bring in files and pipes.
 //
-// Unicode is recognized reliably. A legacy code page can only be guessed, so [Decode] reports how sure it is, and the
-// caller must show an unsure result to the user before anything is signed. No result contains U+FFFD.
+// It never guesses. A text is UTF-8, or what its byte order mark, its own header or the user says. For any other,
+// [Decode] returns a [Question].
 package charset
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
+	"golang.org/x/text/transform"
 
 	"coop/crdt/reason"
 )
 
-// Confidence says how sure [Decode] is of an encoding.
-type Confidence int
-
-// The levels of confidence.
-const (
-	Unsure  Confidence = iota // the best of several guesses, which the user must confirm
-	Likely                    // Windows-1252 reads as ordinary Western text, and nothing reads better
-	Certain                   // the text is Unicode, or the user named the encoding
-)
-
 // Decoded is the result of [Decode].
 type Decoded struct {
-	Text       string // valid UTF-8, without a byte order mark; line endings are unchanged
-	Encoding   string // a name that Decode accepts
-	Confidence Confidence
+	Text     string // valid UTF-8, without a byte order mark, NUL or U+FFFD; line endings are unchanged
+	Encoding string // "UTF-8", what a byte order mark says, or one of [Names]
+
+	// Notice is set if an assumed encoding was used. It shows a sample, because a header or an earlier answer can be
+	// wrong. The caller must show it to the user.
+	Notice *reason.Reason
 }
 
-// Decode converts data to UTF-8. It detects the encoding if name is empty. A byte order mark overrides name.
-func Decode(data []byte, name string) (Decoded, error) {
-	named, ok := lookup(name)
-	if !ok && name != "" {
-		return Decoded{}, reason.New("charset/unknown", name, Names())
+// Decode converts data to UTF-8.
+//
+// Text that is valid UTF-8 or has a byte order mark is read as that, whatever the other arguments say. Any other is
+// read in the encoding that the user has chosen. If that is empty, the assumed ones apply in order: those that the
+// file's header names, or that the user chose for an earlier file. One that cannot hold the text does not count.
+func Decode(data []byte, chosen string, assumed ...string) (Decoded, error) {
+	named, ok := lookup(chosen)
+	if !ok && chosen != "" {
+		return Decoded{}, reason.New("charset/unknown", chosen, Names())
 	}
-	for _, m := range marks {
-		if rest, ok := bytes.CutPrefix(data, []byte(m.mark)); ok {
-			return m.decode(rest, Certain)
+	if own, ok := findUnicode(data); ok {
+		return own.decode(data)
+	}
+	if chosen != "" {
+		d, err := named.decode(data)
+		if err != nil {
+			return Decoded{}, ask(data, named.name)
+		}
+		return d, nil
+	}
+	for _, name := range assumed {
+		// In a file that has parts in UTF-8, a code page would garble those.
+		if c, ok := lookup(name); ok && (c.isWide() || !hasUTF8Word(data)) {
+			if d, err := c.decode(data); err == nil {
+				d.Notice = reason.New("charset/assumed", c.name, c.sample(data))
+				return d, nil
+			}
 		}
 	}
-	if wide, ok := detectUTF16(data); ok && (name == "" || named.name == utf16LE.name) {
-		return wide.decode(data, Certain)
+	return Decoded{}, ask(data, "")
+}
+
+// Text is [Decode] without assumed encodings.
+func Text(data []byte, chosen string) (string, error) {
+	d, err := Decode(data, chosen)
+	return d.Text, err
+}
+
+// Head returns the ASCII characters at the start of data, in which a caller can find a format's header before the
+// encoding is known.
+func Head(data []byte) []byte {
+	const maxBytes = 4096
+	head := bytes.Clone(data[:min(len(data), maxBytes)])
+	return slices.DeleteFunc(head, func(b byte) bool { return b == 0 || b >= utf8.RuneSelf })
+}
+
+// findUnicode returns the encoding of text that has a byte order mark or is UTF-8. That includes UTF-8 with a few
+// stray bytes, which is then refused as damaged, because a code page would garble all of its accents.
+func findUnicode(data []byte) (codec, bool) {
+	startsWith := func(marks ...string) bool {
+		return slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(data, []byte(mark)) })
 	}
 	switch {
-	case name != "":
-		return named.decode(data, Certain)
-	case isMostlyUTF8(data):
-		return plainUTF8.decode(data, Certain)
+	case startsWith("\xff\xfe\x00\x00", "\x00\x00\xfe\xff"):
+		return codec{name: "UTF-32", encoding: utf32.UTF32(utf32.BigEndian, utf32.ExpectBOM)}, true
+	case startsWith("\xff\xfe", "\xfe\xff"):
+		return codec{name: "UTF-16"}, true
 	}
-	page, confidence := guess(data)
-	return page.decode(data, confidence)
+	return plainUTF8, startsWith("\ufeff") || (!hasZero(data) && isMostlyUTF8(data))
 }
 
-// Text is [Decode] for callers that show no preview. It refuses an unsure guess.
-func Text(data []byte, name string) (string, error) {
-	d, err := Decode(data, name)
-	if err == nil {
-		err = d.Doubt()
-	}
-	if err != nil {
-		return "", err
-	}
-	return d.Text, nil
-}
+func hasZero(data []byte) bool { return bytes.IndexByte(data, 0) >= 0 }
 
-// Doubt returns an error that shows the guess and a sample of it if d is [Unsure], and nil otherwise.
-func (d Decoded) Doubt() error {
-	if d.Confidence != Unsure {
-		return nil
-	}
-	return reason.New("charset/unsure", d.Encoding, d.Sample())
-}
-
-// Sample returns the first few words that contain a character outside ASCII. They show whether a guess is right.
-func (d Decoded) Sample() string {
-	const maxWords, maxLetters = 4, 24
-	var words []string
-	for word := range strings.FieldsFuncSeq(d.Text, func(r rune) bool { return r <= ' ' || r == ';' || r == ',' }) {
-		if utf8.RuneCountInString(word) == len(word) {
-			continue
-		}
-		letters := []rune(word[:min(len(word), utf8.UTFMax*(maxLetters+1))])
-		if words = append(words, string(letters[:min(len(letters), maxLetters)])); len(words) == maxWords {
-			break
-		}
-	}
-	return strings.Join(words, " ")
-}
-
-// codec is an encoding with the name by which users choose it.
-type codec struct {
-	name     string
-	encoding encoding.Encoding
-}
-
-var (
-	plainUTF8 = codec{"UTF-8", unicode.UTF8}
-	utf16LE   = codec{"UTF-16", unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)}
-	utf16BE   = codec{"UTF-16", unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)}
-	utf32LE   = codec{"UTF-32", utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)}
-	utf32BE   = codec{"UTF-32", utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)}
-)
-
-// marks are the byte order marks. UTF-32 comes first, because its mark begins with that of UTF-16.
-var marks = []struct {
-	mark string
-	codec
-}{
-	{"\xff\xfe\x00\x00", utf32LE}, {"\x00\x00\xfe\xff", utf32BE},
-	{"\xff\xfe", utf16LE}, {"\xfe\xff", utf16BE}, {"\xef\xbb\xbf", plainUTF8},
-}
-
-// decode converts data, and refuses it if a character is lost or if it is not text.
-func (c codec) decode(data []byte, confidence Confidence) (Decoded, error) {
-	out, err := c.encoding.NewDecoder().Bytes(data)
-	if err != nil {
-		return Decoded{}, err
-	}
-	// DOS programs end a file with Ctrl-Z, and joined files have a byte order mark in the middle.
-	text := strings.ReplaceAll(strings.TrimSuffix(string(out), "\x1a"), "\ufeff", "")
-	if strings.Contains(text, "\x00") {
-		return Decoded{}, reason.New("charset/binary")
-	}
-	if at := strings.IndexFunc(text, isLost); at >= 0 {
-		line := 1 + max(strings.Count(text[:at], "\n"), strings.Count(text[:at], "\r"))
-		return Decoded{}, reason.New("charset/damaged", line, c.name)
-	}
-	return Decoded{text, c.name, confidence}, nil
-}
-
-// isLost reports whether r stands for a byte that the encoding does not define.
-func isLost(r rune) bool { return r == utf8.RuneError }
-
-// detectUTF16 recognizes UTF-16 without a byte order mark by its zero bytes, which digits, spaces and line breaks
-// have in every script, and nearly always on the same side.
-func detectUTF16(data []byte) (codec, bool) {
-	var zeros [2]int
-	head := data[:min(len(data), 4096)]
-	for i, b := range head {
-		if b == 0 {
-			zeros[i%2]++
-		}
-	}
-	switch enough := max(2, len(head)/20); {
-	case zeros[1] >= enough && zeros[1] > 4*zeros[0]:
-		return utf16LE, true
-	case zeros[0] >= enough && zeros[0] > 4*zeros[1]:
-		return utf16BE, true
-	}
-	return codec{}, false
-}
-
-// isMostlyUTF8 reports whether data has at least as many UTF-8 sequences as stray bytes. Such a file is damaged UTF-8,
-// and a code page would garble all of its accents.
+// isMostlyUTF8 reports whether data has at least as many UTF-8 sequences as stray bytes.
 func isMostlyUTF8(data []byte) bool {
 	balance := 0
 	for len(data) > 0 {
@@ -171,3 +105,39 @@ func isMostlyUTF8(data []byte) bool {
 	}
 	return balance >= 0
 }
+
+// transformer returns the conversion from c to UTF-8.
+func (c codec) transformer() transform.Transformer {
+	if c.encoding == nil {
+		return unicode.BOMOverride(encoding.UTF8Validator) // UTF-8's decoder would replace bad bytes
+	}
+	return c.encoding.NewDecoder()
+}
+
+// decode converts data, and refuses it if a character is lost or if it is not text.
+func (c codec) decode(data []byte) (Decoded, error) {
+	out, _, err := transform.Bytes(c.transformer(), data)
+	// DOS programs end a file with Ctrl-Z, and joined files have a byte order mark in the middle.
+	text := strings.ReplaceAll(strings.TrimSuffix(string(out), "\x1a"), "\ufeff", "")
+	lost := strings.IndexRune(text, utf8.RuneError)
+	if lost < 0 && err != nil {
+		lost = len(text) // the validator stops at the first bad byte
+	}
+	switch {
+	case strings.Contains(text, "\x00"), c.isWide() && !isUTF16Text(text):
+		return Decoded{}, reason.New("charset/binary")
+	case lost >= 0:
+		return Decoded{}, reason.New("charset/damaged", lastLine(text[:lost]), c.name)
+	}
+	return Decoded{Text: text, Encoding: c.name}, nil
+}
+
+// isUTF16Text reports whether text can have been UTF-16. Almost any bytes decode as that, but those of a code page give
+// no ASCII, and the wrong byte order turns a line feed into U+0A00, which is not a character.
+func isUTF16Text(text string) bool {
+	hasASCII := strings.ContainsFunc(text, func(r rune) bool { return r < utf8.RuneSelf })
+	return hasASCII && !strings.ContainsRune(text, 0x0a00)
+}
+
+// lastLine returns the number of the line in which text ends.
+func lastLine(text string) int { return 1 + max(strings.Count(text, "\n"), strings.Count(text, "\r")) }

@@ -1,6 +1,10 @@
 package movein
 
-import "testing"
+import (
+	"testing"
+
+	"coop/node/sheet"
+)
 
 func TestFoodsoftsUnitsKeepTheirMeaning(t *testing.T) {
 	// The cells are the supplier's unit, the custom unit, the ratios, the minimum, the billing unit, the step, the
@@ -20,7 +24,7 @@ func TestFoodsoftsUnitsKeepTheirMeaning(t *testing.T) {
 		";kg;;;;1;;2.34;":                                 "2.34,kg,1,1",
 		";500 g;20 Piece;;;1;;1.2;":                       "1.20,20 Piece,1,1",
 	} {
-		e, err := Read([]byte(ratioArticles+"Yes;1;Food;"+cells+";7;0\n"), Options{Source: Foodsoft, Scale: 2})
+		e, err := Read([]byte(ratioArticles+"Yes;1;Food;"+cells+";7;0\n"), Options{Source: Foodsoft, Scale: 2}, sheet.Layout{})
 		e.LeftOut = nil
 		if got := summarize(e, err); got != "1,Food,,,,"+want+",7%,0.00" {
 			t.Errorf("%s: got %s, want %s", cells, got, want)
@@ -30,7 +34,7 @@ func TestFoodsoftsUnitsKeepTheirMeaning(t *testing.T) {
 
 func TestTransfersAreRecognizedAfterAnEdit(t *testing.T) {
 	stored := func(source Source, file string) Document {
-		e, _ := Read([]byte(file), Options{Source: source})
+		e, _ := Read([]byte(file), Options{Source: source}, sheet.Layout{})
 		return Documents(source, e.History, nil)[0]
 	}
 	d := stored(TimeOverflow, timeTransfers)

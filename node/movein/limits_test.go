@@ -19,7 +19,7 @@ func TestEachSourceNamesItsOwnLimit(t *testing.T) {
 		{Loomio, make([]byte, MaxBytes+1), "movein/large(15)"},
 		{Loomio, bytes.Repeat([]byte("x\n"), maxLoomioLines+1), "movein/many-lines(100000)"},
 	} {
-		if _, err := Read(c.data, Options{Source: c.source}); err == nil || err.Error() != c.want {
+		if _, err := Read(c.data, Options{Source: c.source}, sheet.Layout{}); err == nil || err.Error() != c.want {
 			t.Errorf("%d bytes from %s: got %v, want %s", len(c.data), c.source, err, c.want)
 		}
 	}

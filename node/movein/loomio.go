@@ -69,11 +69,11 @@ type loomioArchive struct {
 const maxLoomioLines = 100_000
 
 // readLoomio reads a group's export, which has one JSON object on each line.
-func (e *Export) readLoomio(data []byte) error {
+func (e *Export) readLoomio(data []byte, encoding string) error {
 	if bytes.Count(data, []byte("\n")) > maxLoomioLines {
 		return reason.New("movein/many-lines", maxLoomioLines)
 	}
-	lines, err := charset.Text(data, "")
+	lines, err := charset.Text(data, encoding)
 	if err != nil {
 		return err
 	}

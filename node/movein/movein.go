@@ -59,10 +59,9 @@ const (
 
 // Options says how to read an export.
 type Options struct {
-	Source   Source
-	Encoding string // of a CSV file; empty detects it
-	Scale    int    // the number of decimals to which balances and prices are rounded
-	Details  bool   // whether to read the [Contact] of each balance
+	Source  Source
+	Scale   int  // the number of decimals to which balances and prices are rounded
+	Details bool // whether to read the [Contact] of each balance
 }
 
 // Export is the content of one file. Only the field for its Kind is set.
@@ -103,15 +102,12 @@ type Post struct {
 }
 
 // Read reads an export and detects its kind. If any row is bad, it returns an error that lists the bad rows.
-func Read(data []byte, o Options) (Export, error) { return ReadWith(data, o, sheet.Layout{}) }
-
-// ReadWith is like [Read], with the user's answers about a table. The fields of a list of accounts are key, name and
-// balance.
-func ReadWith(data []byte, o Options, l sheet.Layout) (e Export, err error) {
+// The layout has the user's answers about a table. The fields of a list of accounts are key, name and balance.
+func Read(data []byte, o Options, l sheet.Layout) (e Export, err error) {
 	if limit, tooLarge := o.Source.Limit(); len(data) > limit {
 		err = tooLarge
 	} else if o.Source == Loomio {
-		err = e.readLoomio(data)
+		err = e.readLoomio(data, l.Encoding)
 	} else {
 		err = e.readTable(data, o, l)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/node/sheet"
 )
 
 const (
@@ -113,7 +114,7 @@ var samples = []struct {
 
 func TestSamplesGiveExpectedEntries(t *testing.T) {
 	for _, c := range samples {
-		if got := summarize(Read([]byte(c.file), Options{Source: c.source, Scale: 2})); got != c.want {
+		if got := summarize(Read([]byte(c.file), Options{Source: c.source, Scale: 2}, sheet.Layout{})); got != c.want {
 			t.Errorf("%s %q:\n got %q\nwant %q", c.source, c.file, got, c.want)
 		}
 	}
@@ -148,7 +149,7 @@ func FuzzRead(f *testing.F) {
 		if err != nil {
 			return
 		}
-		e, err := Read(file, Options{Source: source, Scale: 2})
+		e, err := Read(file, Options{Source: source, Scale: 2}, sheet.Layout{})
 		if (err == nil) == (e.Kind == "") {
 			t.Fatalf("kind %q, error %v", e.Kind, err)
 		}
@@ -159,7 +160,7 @@ func FuzzRead(f *testing.F) {
 }
 
 func TestFoodsoftsEncodingNeedsNoConfirmation(t *testing.T) {
-	e, err := Read([]byte(groups+"1;M\xfcller;zahlt 5 \xa4;-12.25;;;;;;;;\n"), Options{Source: Foodsoft, Scale: 2})
+	e, err := Read([]byte(groups+"1;M\xfcller;zahlt 5 \xa4;-12.25;;;;;;;;\n"), Options{Source: Foodsoft, Scale: 2}, sheet.Layout{})
 	if err != nil || e.Balances[0].Names[0] != "Müller" {
 		t.Errorf("got %+v, %v", e.Balances, err)
 	}

@@ -42,8 +42,7 @@ func (f format) spec() tabular.Spec {
 			{Name: "key", Headings: f.keys, Required: true}, {Name: "name", Headings: f.names},
 			{Name: "balance", Headings: f.balances, Kind: tabular.Amount, Required: true},
 		},
-		Limits:        sheet.Options{TooManyRows: reason.New("movein/many-rows", sheet.MaxRows)},
-		UsualEncoding: f.encoding,
+		Limits: sheet.Options{Assumed: f.encoding, TooManyRows: reason.New("movein/many-rows", sheet.MaxRows)},
 		Export: func(header []string) (map[string]int, bool) {
 			read, columns := f.recognize(&table{header: header})
 			return columns, read != nil || columns != nil
@@ -56,7 +55,6 @@ func (e *Export) readTable(data []byte, o Options, l sheet.Layout) error {
 	if !known {
 		f = foodsoft
 	}
-	l.Encoding = cmp.Or(l.Encoding, o.Encoding)
 	found, err := tabular.Read(data, l, f.spec())
 	switch {
 	case reason.Is(err, "table/which-sheet"):

@@ -1,7 +1,6 @@
 package pricelist
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"math/big"
@@ -9,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"coop/crdt/amount"
 	"coop/crdt/ledger"
@@ -27,7 +25,7 @@ const BNN sheet.Format = "bnn"
 // The fields of the header record.
 const (
 	bnnVersion    = 1
-	bnnCharset    = 2 // 0 for DOS, 1 for Windows
+	bnnCharset    = 2 // see [bnnEncodings]
 	bnnSender     = 3
 	bnnScope      = 4 // V for the complete list, T for a part, S for special offers
 	bnnCurrency   = 6
@@ -64,6 +62,9 @@ const (
 	bnnAvailableUntil = 68
 )
 
+// bnnEncodings are the encodings that the header record can name.
+var bnnEncodings = map[string]string{"0": "CP850", "1": charset.Western}
+
 // bnnRates are the German rates of the tax codes, in millionths. Code 3 is the flat rate for farmers, which changes too
 // often to be assumed.
 var bnnRates = map[string]int64{"1": 70_000, "2": 190_000}
@@ -83,9 +84,12 @@ var bnnUnits = map[string]string{
 func Abbreviates(short, measure string) bool { return measure != "" && bnnUnits[short] == measure }
 
 func isBNN(file []byte) bool {
-	file = bytes.TrimLeft(bytes.TrimPrefix(file, []byte("\ufeff")), "\r\n")
-	return bytes.HasPrefix(file, []byte("BNN;")) || bytes.HasPrefix(file, []byte(`"BNN";`))
+	head := bnnHead(file)
+	return strings.HasPrefix(head, "BNN;") || strings.HasPrefix(head, `"BNN";`)
 }
+
+// bnnHead returns the ASCII characters at the start of a file, without empty lines.
+func bnnHead(file []byte) string { return strings.TrimLeft(string(charset.Head(file)), "\r\n") }
 
 // bnnRecord is the fields of one line.
 type bnnRecord []string
@@ -161,7 +165,7 @@ type bnnReader struct {
 // readBNN reads a file for which [isBNN] holds.
 func (c *Catalogue) readBNN(file []byte, units []string, ctx Context) {
 	c.Format = BNN
-	lines, err := c.decodeBNN(file)
+	lines, err := c.decodeBNN(file, parseLayout(ctx.Layout("")).Encoding)
 	if err != nil {
 		c.List = c.refuse(err)
 		return
@@ -193,29 +197,28 @@ func (c *Catalogue) readBNN(file []byte, units []string, ctx Context) {
 		c.Notices = append(c.Notices, reason.New("supplier/expired", until.Format(time.DateOnly)))
 	}
 	chose := c.hasChoices()
-	if earlier := parseLayout(ctx.Layout(c.Sender)); earlier.Headings == string(BNN) && earlier.TaxCodes != nil {
+	earlier := parseLayout(ctx.Layout(c.Sender))
+	c.noteEncoding(earlier)
+	if earlier.Headings == string(BNN) && earlier.TaxCodes != nil {
 		c.recall(layout{Pricing: Pricing{TaxCodes: earlier.TaxCodes}}, header{})
 	}
 	if chose {
-		c.Layout = layout{Headings: string(BNN), Pricing: Pricing{TaxCodes: c.Pricing.TaxCodes}}.String()
+		c.Layout = layout{Headings: string(BNN), Encoding: c.Options.Encoding,
+			Pricing: Pricing{TaxCodes: c.Pricing.TaxCodes}}.String()
 	}
 	lines[top] = ""
 	r.readRecords(lines, head)
 }
 
-// decodeBNN returns the lines of a file. Unicode counts, whatever the header says.
-func (c *Catalogue) decodeBNN(file []byte) ([]string, error) {
-	name := "UTF-8"
-	if !utf8.Valid(file) {
-		const maxHeadLen = 100
-		head := bnnRecord{}.split(string(file[:min(len(file), maxHeadLen)]))
-		name = map[bool]string{false: "CP850", true: "Windows-1252"}[head.whole(bnnCharset) == 1]
-	}
-	decoded, err := charset.Decode(file, cmp.Or(c.Options.Encoding, name))
+// decodeBNN returns the lines of a file. earlier is the encoding that the user chose for an earlier one.
+func (c *Catalogue) decodeBNN(file []byte, earlier string) ([]string, error) {
+	declared := bnnEncodings[bnnRecord{}.split(bnnHead(file)).text(bnnCharset)]
+	decoded, err := charset.Decode(file, c.Options.Encoding, declared, earlier)
 	if err != nil {
 		return nil, err
 	}
 	c.Encoding = decoded.Encoding
+	c.notice = decoded.Notice
 	all := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(decoded.Text)
 	switch n := strings.Count(all, "\n"); {
 	case n > 2*sheet.MaxRows:
@@ -352,7 +355,7 @@ func (b *bnnReader) readArticle(row int, r bnnRecord, price *big.Rat) {
 		a.Measure = ""
 	}
 	a.Measure = cmp.Or(bnnUnits[a.Measure], a.Measure)
-	rounded := setPrice(&a, price, false, false)
+	rounded := setPrice(&a, price, false)
 	if a.Net == 0 {
 		b.skip(row, a.Name, r.text(bnnPrice))
 		return

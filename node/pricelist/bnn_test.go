@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
 
 	"coop/crdt/order"
 	"coop/node/pricelist"
@@ -36,7 +37,8 @@ func TestBNNArticleReadsAlikeInEachEncoding(t *testing.T) {
 	windows, _ := charmap.Windows1252.NewEncoder().String(bnnFile("1", "V", line))
 	want := order.Article{Code: "0071", Name: `Müsli; "fein"`, Measure: "500 g", Net: 260, Tax: 70_000, Per: 1, Case: 6,
 		Step: 1, Category: "Nudeln, Müsli und Trockenobst", Note: "ungesüßt, VAL, DE, DD"}
-	for _, file := range []string{dos + "\x1a", windows, "\ufeff" + bnnFile("0", "V", line)} {
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(bnnFile("1", "V", line))
+	for _, file := range []string{dos + "\x1a", windows, wide, bnnFile("0", "V", line), "\ufeff" + bnnFile("0", "V", line)} {
 		c, err := supplier{}.read(file)
 		if err != nil || len(c.Entries) != 1 || c.Entries[0].Article != want ||
 			c.Partial || c.Sender != "Valley Wholesale" {

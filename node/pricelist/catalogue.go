@@ -52,12 +52,6 @@ type Context struct {
 	// Layout returns the [Catalogue.Layout] of the supplier's last file. Its argument is [Catalogue.Sender].
 	Layout func(sender string) string
 
-	// Assume takes an unclear price as net for one piece, with a notice instead of a question.
-	Assume bool
-	// ExactDeposits is like Quotes, for deposits.
-	ExactDeposits bool
-	// Quotes keeps prices that include tax as they are, in [order.Article.Quoted].
-	Quotes bool
 	// Now tells whether a list has expired. It may be zero.
 	Now time.Time
 }

@@ -20,13 +20,12 @@ type supplier struct {
 	pricelist.Options
 	pricelist.Pricing
 	layout string
-	assume bool
 }
 
 func (s supplier) read(file string) (pricelist.Catalogue, error) {
 	s.Unit = "euro"
 	c, err := pricelist.ReadCatalogue([]byte(file), s.Options, s.Pricing, pricelist.Context{
-		Scales: map[string]int{"euro": 2}, Assume: s.assume, Layout: func(string) string { return s.layout },
+		Scales: map[string]int{"euro": 2}, Layout: func(string) string { return s.layout },
 	})
 	if err == nil {
 		err = c.Check()
@@ -144,7 +143,7 @@ func TestUnclearPricesGetAQuestion(t *testing.T) {
 		"name,case,price\nRice,6x500g,15.60":               "!supplier/ask-basis(price, Rice)",
 		"name,net price,MwSt\nTea,1,1\nSoap,2,2":           "!supplier/ask-tax-codes(MwSt, [1 2])",
 		"name,Preis inkl. Pfand\nBeer,1.08":                "!column/unclear-heading(pfand)",
-		"name,cost,price\nTea,1,2":                         "!column/either(cost, price, price)",
+		"name,cost,price\nTea,1,2":                         "!table/which-column(price, [cost price])",
 		"Gewas,Prijs per colli\nSla,2.50":                  "!supplier/no-name-column([Gewas Prijs per colli])",
 		"name,RRP\nTea,2":                                  "!supplier/no-price-column([name RRP])",
 		"Produktnaam,Prijs,Produktnaam,Prijs\nSla,1,Ui,2":  "!column/twice",
@@ -153,12 +152,11 @@ func TestUnclearPricesGetAQuestion(t *testing.T) {
 		"name,Units per case,price\nRice,6,15.60 per case": "Rice 6× 260+0 0%",
 	})
 	for want, s := range map[string]supplier{
-		"Reis 6× 200+0 7%":                           {Pricing: pricelist.Pricing{Basis: "case", Prices: "gross"}},
-		"Reis 6× 1284+0 7%":                          {Pricing: pricelist.Pricing{Basis: "piece", Prices: "net"}},
-		"Reis 6000g/100g 1284+0 7%":                  {Pricing: pricelist.Pricing{Basis: "kg", Prices: "net"}},
-		"Reis 6× 1284+0 7%; supplier/assumed(Preis)": {assume: true},
-		"!supplier/basis(box)":                       {Pricing: pricelist.Pricing{Basis: "box"}},
-		"!supplier/tax-rate(high)":                   {Pricing: pricelist.Pricing{TaxRate: "high"}},
+		"Reis 6× 200+0 7%":          {Pricing: pricelist.Pricing{Basis: "case", Prices: "gross"}},
+		"Reis 6× 1284+0 7%":         {Pricing: pricelist.Pricing{Basis: "piece", Prices: "net"}},
+		"Reis 6000g/100g 1284+0 7%": {Pricing: pricelist.Pricing{Basis: "kg", Prices: "net"}},
+		"!supplier/basis(box)":      {Pricing: pricelist.Pricing{Basis: "box"}},
+		"!supplier/tax-rate(high)":  {Pricing: pricelist.Pricing{TaxRate: "high"}},
 	} {
 		s.expect(t, map[string]string{bothOpen: want})
 	}
@@ -286,7 +284,7 @@ func FuzzReadCatalogue(f *testing.F) {
 	f.Add("code;name;contents;case price incl. VAT;Vat per case;deposit\n1;Rice;6x500g;16,69;1,09;0,15\n", "")
 	f.Add("name,unit,case,step,price/kg,btw\nFigs,250 g,4,,9,L\n", `{"headings":"x","roles":["price"],"header_row":2}`)
 	f.Fuzz(func(t *testing.T, file, layout string) {
-		checkCatalogue(t, supplier{layout: layout, assume: true}, file)
+		checkCatalogue(t, supplier{layout: layout, Pricing: pricelist.Pricing{Basis: "piece", Prices: "net"}}, file)
 	})
 }
 

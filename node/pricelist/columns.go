@@ -81,8 +81,10 @@ func (h header) chooseColumns(chosen map[string]string) (columns map[string]stri
 			bad = append(bad, listing.RowError{Row: h.row, Column: strings.ToLower(first.text), Why: why})
 		}
 		switch columns[field] = first.text; {
+		case len(candidates) > 1 && strings.EqualFold(first.text, candidates[1].text):
+			ask(reason.New("column/twice"))
 		case len(candidates) > 1:
-			ask(tabular.PriceLists.WhichColumn(field, first.text, candidates[1].text))
+			ask(reason.New("table/which-column", field, []string{first.text, candidates[1].text}))
 		case field == "price" && !first.isPrice():
 			ask(reason.New("column/unclear-heading", strings.Join(first.unknown, " ")))
 		}

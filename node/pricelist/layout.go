@@ -12,10 +12,11 @@ import (
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/node/charset"
 )
 
 // layout holds the choices that a user made about a supplier's file. They apply to a later file only if it has the same
-// headings, since a column with a new name may have a new meaning.
+// headings, since a column with a new name may have a new meaning. The encoding applies to any that is not UTF-8.
 type layout struct {
 	Headings  string   `json:"headings"` // see [header.digest]
 	HeaderRow int      `json:"header_row,omitempty"`
@@ -93,6 +94,19 @@ func (c *Catalogue) recall(l layout, h header) {
 		p.TaxCodes = l.TaxCodes
 	}
 	c.Notices = append(c.Notices, reason.New("supplier/remembered"))
+}
+
+// noteEncoding tells the user if the encoding was assumed. It keeps the earlier answer among the choices, so that a
+// file in UTF-8 does not erase it.
+func (c *Catalogue) noteEncoding(earlier layout) {
+	if c.notice != nil {
+		c.Notices = append(c.Notices, c.notice)
+	}
+	if charset.IsNamed(c.Encoding) {
+		c.Options.Encoding = c.Encoding
+	} else if c.Options.Encoding == "" && charset.IsNamed(earlier.Encoding) {
+		c.Options.Encoding = earlier.Encoding
+	}
 }
 
 // hasChoices reports whether the user has said anything that is worth remembering.

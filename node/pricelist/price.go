@@ -66,7 +66,7 @@ func withoutTax(gross *big.Rat, rate int64) *big.Rat {
 
 // setPrice sets the net price of an article from the exact price of one piece or kilogram, and reports whether members
 // pay a rounded price. If pieces are so cheap that rounding changes their price by over 5%, they order whole cases.
-func setPrice(a *order.Article, price *big.Rat, gross, quotes bool) (rounded bool) {
+func setPrice(a *order.Article, price *big.Rat, gross bool) (rounded bool) {
 	net := price
 	if gross {
 		net = withoutTax(price, a.Tax)
@@ -77,16 +77,12 @@ func setPrice(a *order.Article, price *big.Rat, gross, quotes bool) (rounded boo
 		pieces := a.Case
 		a.Measure = strings.TrimSuffix(strconv.FormatInt(pieces, 10)+" × "+a.Measure, " × ")
 		a.Case, a.Step, a.Deposit = 1, 1, round(times(big.NewRat(a.Deposit, 1), pieces, 1))
-		return setPrice(a, times(price, pieces, 1), gross, quotes)
+		return setPrice(a, times(price, pieces, 1), gross)
 	}
-	if gross && quotes && a.Tax > 0 {
+	if gross && a.Tax > 0 {
 		return keepQuote(a, price)
 	}
-	paid := a.Net
-	if gross {
-		paid = order.Article{Net: a.Net, Tax: a.Tax}.Gross()
-	}
-	return price.Cmp(big.NewRat(paid, 1)) != 0
+	return price.Cmp(big.NewRat(a.Net, 1)) != 0
 }
 
 // rateOfAmount returns the roundest rate, in millionths, that gives an amount of tax on a net price. Both are in minor

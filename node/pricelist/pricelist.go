@@ -14,13 +14,14 @@ import (
 	"coop/crdt/lazy"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/node/charset"
 	"coop/node/internal/tabular"
 	"coop/node/sheet"
 )
 
 // Options are a user's corrections to how a file is read. The zero value detects everything.
 type Options struct {
-	// the text encoding of a CSV file, such as "Windows-1250"
+	// the text encoding of a file that is not UTF-8, such as "Windows-1252"
 	Encoding string `json:"encoding,omitempty"`
 	// the sheet of a workbook; needed if several have a price list
 	Sheet string `json:"sheet,omitempty"`
@@ -45,7 +46,8 @@ type List struct {
 	Format sheet.Format // empty if the file could not be read at all
 	Sheet  string       // the sheet that was read
 	Sheets []string     // the sheets of a workbook
-	Doubt  error        // set if the encoding is an unsure guess
+
+	notice *reason.Reason // see [charset.Decoded]
 }
 
 // Read reads a price list for a co-op with the given units. Dates are days in the local time zone. The error is for
@@ -69,13 +71,13 @@ func Read(file []byte, units []string, o Options) (List, error) {
 // interpreter turns the cells of a sheet into a table.
 type interpreter func(s sheet.Sheet, separator rune) listing.Table
 
-// Check returns an error if the list must not be imported as it is: it has errors, or the user has yet to confirm its
-// encoding by naming it in [Options].
+// Check returns an error if the list must not be imported as it is: it has errors, or the user has yet to name its
+// encoding in [Options].
 func (l List) Check() error {
-	if err := l.Err(); err != nil || l.Doubt == nil {
-		return err
+	if len(l.Bad) > 0 && reason.Is(l.Bad[0].Why, charset.Question) {
+		return l.Bad[0].Why
 	}
-	return reason.New("table/unsure-encoding", l.Doubt, l.Encoding)
+	return l.Err()
 }
 
 func (o Options) forTable(units []string) (t listing.TableOptions, err error) {
@@ -114,9 +116,14 @@ func read(file []byte, o sheet.Options, name string, interpret interpreter) (l L
 		return tables[key]
 	}
 	fits := func(s sheet.Sheet, separator rune) bool { return tableOf(s, separator).HasHeader() }
-	f, err := tabular.PriceLists.Open(file, sheet.Layout{Sheet: name, Encoding: o.Encoding}, o, fits)
+	f, err := tabular.Open(file, sheet.Layout{Sheet: name, Encoding: o.Encoding}, o, fits)
 	if f.Sheets != nil {
-		l.Format, l.Doubt, l.Encoding = f.Format, f.Doubt, cmp.Or(f.Encoding, "UTF-8")
+		l.Format = f.Format
+		l.Encoding = cmp.Or(f.Encoding, "UTF-8")
+		l.notice = f.Notice
+	}
+	if len(f.Picked) > 1 {
+		err = reason.New("table/which-sheet", tabular.Names(f.Picked))
 	}
 	if l.Format != sheet.CSV {
 		l.Sheets = tabular.Names(f.Sheets)

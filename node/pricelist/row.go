@@ -50,7 +50,7 @@ func newRowReader(c *Catalogue, ctx Context) *rowReader {
 			packs++
 		}
 	}
-	r.packsInMeasure = 2*packs > len(c.Rows) && (r.basis != "" || !ctx.Assume)
+	r.packsInMeasure = 2*packs > len(c.Rows)
 	return r
 }
 
@@ -91,17 +91,11 @@ func (r *rowReader) readRows() {
 
 // ask adds the questions whose answers would change a price. Coop's own headings, "price" and "tax", need none.
 func (r *rowReader) ask() {
-	unclearTax := r.prices == "" && r.taxed && !(r.price.is("price") && r.tax.is("tax"))
-	switch {
-	case r.ctx.Assume && (r.unclearBasis != "" || unclearTax):
-		r.Notices = append(r.Notices, reason.New("supplier/assumed", r.price.text))
-	default:
-		if r.unclearBasis != "" {
-			r.questions = append(r.questions, reason.New("supplier/ask-basis", r.price.text, r.unclearBasis))
-		}
-		if unclearTax {
-			r.questions = append(r.questions, reason.New("supplier/ask-prices", r.price.text))
-		}
+	if r.unclearBasis != "" {
+		r.questions = append(r.questions, reason.New("supplier/ask-basis", r.price.text, r.unclearBasis))
+	}
+	if r.prices == "" && r.taxed && !(r.price.is("price") && r.tax.is("tax")) {
+		r.questions = append(r.questions, reason.New("supplier/ask-prices", r.price.text))
 	}
 	if r.basis == perCase && !r.hasCases && r.hasContents {
 		r.questions = append(r.questions, reason.New("supplier/ask-case-size", r.price.text))
@@ -213,9 +207,9 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	r.checkTax(row, a.Tax)
 	r.taxed = r.taxed || a.Tax > 0
 	if r.prices == grossPrices {
-		a.SetGrossDeposit(a.Deposit, r.ctx.ExactDeposits)
+		a.SetGrossDeposit(a.Deposit, true)
 	}
-	rounded := setPrice(a, each, r.prices == grossPrices, r.ctx.Quotes)
+	rounded := setPrice(a, each, r.prices == grossPrices)
 	if a.Net == 0 {
 		r.skip(row.Row, a.Name, text.Line(row.Cells["price"]))
 		return nil

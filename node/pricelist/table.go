@@ -32,13 +32,10 @@ func (c *Catalogue) readTable(file []byte, units []string, ctx Context) {
 		}
 		return one.Table
 	}
-	limits := sheet.Options{Encoding: c.Options.Encoding, MaxBytes: MaxCatalogueBytes}
+	limits := sheet.Options{Encoding: c.Options.Encoding, Assumed: earlier.Encoding, MaxBytes: MaxCatalogueBytes}
 	list := read(file, limits, c.Options.Sheet, interpret)
-	if len(list.Bad) > 0 && reason.Is(list.Bad[0].Why, "table/several-sheets") && sheets[earlier.Sheet] != nil {
+	if len(list.Bad) > 0 && reason.Is(list.Bad[0].Why, "table/which-sheet") && sheets[earlier.Sheet] != nil {
 		list = read(file, limits, earlier.Sheet, interpret)
-	}
-	if list.Doubt != nil && list.Encoding == earlier.Encoding {
-		list.Doubt = nil
 	}
 	s := sheets[list.Sheet]
 	if s == nil {
@@ -47,6 +44,7 @@ func (c *Catalogue) readTable(file []byte, units []string, ctx Context) {
 	}
 	*c = s.Catalogue
 	c.List = list
+	c.noteEncoding(earlier)
 	if len(c.Bad) == 0 {
 		r := newRowReader(c, ctx)
 		r.unread = s.unread
@@ -54,8 +52,8 @@ func (c *Catalogue) readTable(file []byte, units []string, ctx Context) {
 	}
 	c.Rows = nil
 	if given.hasChoices() {
-		c.Layout = layout{s.header.digest(), c.HeaderRow, rolesOf(c.Table), c.Sheet, c.Encoding, c.Options.Decimals,
-			c.Pricing}.String()
+		c.Layout = layout{s.header.digest(), c.HeaderRow, rolesOf(c.Table), c.Sheet, c.Options.Encoding,
+			c.Options.Decimals, c.Pricing}.String()
 	}
 }
 

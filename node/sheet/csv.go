@@ -48,7 +48,7 @@ func readCSV(text charset.Decoded, separator rune) (File, error) {
 		}
 	}
 	c.endSheet("")
-	return File{CSV, c.sheets, separator, text.Encoding, text.Doubt()}, nil
+	return File{CSV, c.sheets, separator, text.Encoding, text.Notice}, nil
 }
 
 // detectSeparator returns the separator that splits the most of the first rows into the same number of cells.

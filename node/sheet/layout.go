@@ -2,7 +2,7 @@ package sheet
 
 // Layout holds a user's answers to the questions about a table. The zero value detects everything.
 type Layout struct {
-	// the text encoding of a CSV file, such as "Windows-1250"
+	// the text encoding of a CSV file that is not UTF-8, such as "Windows-1252"
 	Encoding string `json:"encoding,omitempty"`
 	// the name of the sheet to read, or "all"
 	Sheet string `json:"sheet,omitempty"`

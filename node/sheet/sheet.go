@@ -95,12 +95,14 @@ type File struct {
 	Sheets    []Sheet // the visible sheets that have rows; at least one
 	Separator rune    // CSV only
 	Encoding  string  // CSV only
-	Doubt     error   // set if the encoding is an unsure guess, which the user must confirm before anything is signed
+
+	Notice *reason.Reason // see [charset.Decoded]
 }
 
 // Options override what [Read] detects in a CSV file, and what it says about its limits.
 type Options struct {
-	Encoding  string // see [charset.Names]
+	Encoding  string // the one that the user has chosen; see [charset.Decode]
+	Assumed   string // the encoding that applies if the user has chosen none
 	Separator rune
 	MaxBytes  int // replaces [MaxBytes], unless it is 0
 
@@ -128,7 +130,7 @@ func Read(r io.Reader, o Options) (File, error) {
 		err = reason.New("sheet/not-a-table")
 	default:
 		var text charset.Decoded
-		if text, err = charset.Decode(data, o.Encoding); err == nil {
+		if text, err = charset.Decode(data, o.Encoding, o.Assumed); err == nil {
 			f, err = readCSV(text, o.Separator)
 		}
 	}

@@ -114,9 +114,9 @@ func TestEveryFormGivesTheSameCells(t *testing.T) {
 			w.Comma, w.UseCRLF = rune(sheet.Separators[random.IntN(len(sheet.Separators))]), random.IntN(2) == 0
 			w.WriteAll(want)
 		}
-		f, err := sheet.Read(bytes.NewReader(file.Bytes()), sheet.Options{})
-		if err != nil || f.Doubt != nil {
-			t.Fatalf("%q: %v, %v", file.Bytes(), err, f.Doubt)
+		f, err := sheet.Read(bytes.NewReader(file.Bytes()), sheet.Options{Encoding: "Windows-1252"})
+		if err != nil {
+			t.Fatalf("%q: %v", file.Bytes(), err)
 		}
 		var got [][]string
 		for _, r := range f.Sheets[0].Rows {

@@ -8,6 +8,7 @@ import (
 	"path"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/charset"
 )
@@ -17,7 +18,10 @@ func readAny(data []byte, layout Layout) (File, error) {
 	if err := layout.check(); err != nil {
 		return File{}, err
 	}
-	if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); err == nil && !isWorkbook(archive) {
+	if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); err == nil {
+		if isWorkbook(archive) {
+			return readTable(data, layout)
+		}
 		return readArchive(archive, layout)
 	}
 	if f, known, err := readMessages(data, layout); known {
@@ -30,12 +34,9 @@ func readAny(data []byte, layout Layout) (File, error) {
 }
 
 // readMessages reads camt, MT940, OFX or QIF. known is false if data is none of them.
-//
-// An unsure guess of the encoding is accepted, because dates, amounts and references are ASCII.
 func readMessages(data []byte, layout Layout) (f File, known bool, err error) {
 	// Banks frame MT940 messages with control characters, which a text file does not have.
-	swift := mtStart().Match(data)
-	if swift {
+	if mtStart().Match(data) {
 		data = bytes.Clone(data)
 		for i, b := range data {
 			if b < '\t' || b == 0x1a {
@@ -43,13 +44,11 @@ func readMessages(data []byte, layout Layout) (f File, known bool, err error) {
 			}
 		}
 	}
-	decoded, err := charset.Decode(data, "")
-	if err != nil && swift { // the text of each entry is in whatever encoding its sender used
-		decoded.Text, err = strings.ToValidUTF8(string(data), "_"), nil
-	}
+	head := charset.Head(data)
+	decoded, err := charset.Decode(data, layout.Encoding, declaredEncoding(head), layout.EarlierEncoding)
 	switch text := strings.TrimSpace(decoded.Text); {
 	case err != nil:
-		return f, false, nil
+		return f, isBankFormat(head), err
 	case ofxStart().MatchString(text[:min(len(text), maxOFXHeader)]):
 		f, err = readOFX(text, layout)
 	case qifStart().MatchString(text):
@@ -61,7 +60,36 @@ func readMessages(data []byte, layout Layout) (f File, known bool, err error) {
 	default:
 		return f, false, nil
 	}
+	f.noteEncoding(decoded.Encoding, decoded.Notice)
 	return f, true, err
+}
+
+// isBankFormat reports whether the [charset.Head] of a file is that of camt, MT940, OFX or QIF.
+func isBankFormat(head []byte) bool {
+	head = bytes.TrimSpace(head)
+	return bytes.HasPrefix(head, []byte("<")) || qifStart().Match(head) || ofxStart().Match(head) ||
+		mtStart().Match(head)
+}
+
+// declaration matches the encoding in an XML declaration, or in the header of OFX 1.
+var declaration = lazy.Regexp(`(?i)^\s*(?:<\?xml[^>]*\sencoding\s*=\s*["']|OFXHEADER[^<]*\sCHARSET\s*: *)([\w-]+)`)
+
+// declaredEncoding returns the encoding that a file's header names, or "".
+func declaredEncoding(head []byte) string {
+	if m := declaration().FindSubmatch(head); m != nil {
+		return string(m[1])
+	}
+	return ""
+}
+
+// noteEncoding records how f was decoded.
+func (f *File) noteEncoding(encoding string, notice *reason.Reason) {
+	if charset.IsNamed(encoding) {
+		f.Encoding = encoding
+	}
+	if notice != nil {
+		f.Doubts = append(f.Doubts, notice)
+	}
 }
 
 func isWorkbook(archive *zip.Reader) bool {
@@ -103,6 +131,10 @@ func readArchive(archive *zip.Reader, layout Layout) (all File, err error) {
 		}
 		if err != nil {
 			return File{}, reason.New("statement/in-archive", entry.Name, err)
+		}
+		if all.Encoding == "" { // camt and MT940 raise no other doubts
+			all.Encoding = f.Encoding
+			all.Doubts = f.Doubts
 		}
 		all.Format = f.Format
 		all.notification = f.notification

@@ -26,10 +26,12 @@ type Layout struct {
 	Sheet string `json:"sheet,omitempty"`
 	// Words says what a word in a row means: "in" or "out" for a direction, and otherwise "booked" or "skip".
 	Words map[string]string `json:"words,omitempty"`
-	// Encoding is that of a CSV file, such as "Windows-1250". HeaderRow is the number of the row with the headings.
-	// Both apply to one file only.
-	Encoding  string `json:"encoding,omitempty"`
-	HeaderRow int    `json:"header_row,omitempty"`
+	// HeaderRow is the number of the row with the headings. It applies to one file only.
+	HeaderRow int `json:"header_row,omitempty"`
+	// Encoding is that of a file in any format that is not UTF-8, such as "Windows-1252".
+	Encoding string `json:"encoding,omitempty"`
+	// EarlierEncoding is the one that was chosen for the account's earlier files. A file's own header overrides it.
+	EarlierEncoding string `json:"-"`
 }
 
 // Equal reports whether l and o make the same choices.
@@ -43,7 +45,7 @@ func (l Layout) Over(earlier Layout) Layout {
 	both := Layout{
 		Columns: map[string]string{}, Dates: cmp.Or(l.Dates, earlier.Dates), Signs: cmp.Or(l.Signs, earlier.Signs),
 		Words: map[string]string{}, Decimal: cmp.Or(l.Decimal, earlier.Decimal), Sheet: cmp.Or(l.Sheet, earlier.Sheet),
-		Encoding: l.Encoding, HeaderRow: l.HeaderRow,
+		Encoding: l.Encoding, EarlierEncoding: l.EarlierEncoding, HeaderRow: l.HeaderRow,
 	}
 	maps.Copy(both.Columns, earlier.Columns)
 	if l.chose("in") && l.chose("out") {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/node/charset"
 	"coop/node/sheet"
 )
 
@@ -71,14 +72,11 @@ func TooLarge(data []byte) error {
 	if bytes.HasPrefix(data, []byte("%PDF")) {
 		return reason.New("statement/pdf")
 	}
-	head := bytes.ReplaceAll(data[:min(len(data), 4096)], []byte{0}, nil) // UTF-16 then reads as ASCII
+	head := charset.Head(data)
 	isArchive := bytes.HasPrefix(head, []byte("PK\x03\x04"))
 	isWorkbook := bytes.Contains(head, []byte("[Content_Types].xml")) || bytes.Contains(head, []byte("mimetype")) ||
 		bytes.Contains(head, []byte("xl/"))
-	start := bytes.TrimLeft(head, "\ufeff\xff\xfe \t\r\n")
-	isBankFormat := bytes.HasPrefix(start, []byte("<")) || qifStart().Match(start) || ofxStart().Match(head) ||
-		mtStart().Match(head)
-	if (isArchive && !isWorkbook) || (!isArchive && isBankFormat) {
+	if (isArchive && !isWorkbook) || (!isArchive && isBankFormat(head)) {
 		return reason.New("statement/too-large", MaxBytes>>20)
 	}
 	return tableLimits().TooLarge

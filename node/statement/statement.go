@@ -32,6 +32,7 @@ const (
 type File struct {
 	Format     string
 	Statements []Statement // one for each account and currency, in the order of the file
+	Encoding   string      // the encoding that was chosen or assumed; empty if the file revealed its own
 	Pending    int         // entries that were skipped because the bank has not booked them
 	Header     []string    // a table's header row, or else its first entry; for OFX and QIF, the format
 
@@ -81,8 +82,8 @@ type Line struct {
 	former    former
 }
 
-// Read reads a statement file. The layout may be zero, and does not apply to camt and MT940. If the file needs
-// a layout, the result has everything but its statements despite the error.
+// Read reads a statement file. The layout may be zero, and only its encoding applies to camt and MT940. If the file
+// needs a layout, the result has everything but its statements despite the error.
 func Read(data []byte, layout Layout) (File, error) {
 	switch {
 	case bytes.HasPrefix(data, []byte("%PDF")):

@@ -40,24 +40,51 @@ type table struct {
 
 // readTable reads a CSV file or a spreadsheet.
 func readTable(data []byte, layout Layout) (File, error) {
-	file, err := tabular.Statements.Open(data, sheet.Layout{Sheet: layout.Sheet, Encoding: layout.Encoding},
-		tableLimits(), hasEntries)
-	if file.Sheets == nil {
+	limits := tableLimits()
+	limits.Assumed = layout.EarlierEncoding
+	file, err := tabular.Open(data, sheet.Layout{Encoding: layout.Encoding}, limits, hasEntries)
+	if err != nil {
 		return File{}, err
 	}
 	if slices.ContainsFunc(file.Sheets, hasHugeCell) {
 		return File{}, errTooComplex()
 	}
-	f := File{Format: FormatTable, Sheets: file.Choices, Doubts: file.Warnings}
+	f := File{Format: FormatTable}
+	f.noteEncoding(file.Encoding, file.Notice)
+	picked, err := f.pickSheets(file, layout.Sheet)
 	if err != nil {
 		return f, err
 	}
-	for _, s := range file.Picked {
+	for _, s := range picked {
 		if err := f.addSheet(s, layout); err != nil {
 			return f, err
 		}
 	}
 	return f, nil
+}
+
+// pickSheets returns the chosen ones among the sheets that have entries, or asks for them. A choice may be remembered
+// from another file, so the only sheet with entries overrides it.
+func (f *File) pickSheets(file tabular.Source, chosen string) ([]sheet.Sheet, error) {
+	if file.Format == sheet.CSV {
+		return file.Picked, nil
+	}
+	fitting := tabular.Names(file.Picked)
+	picked, err := tabular.FindSheets(file.Sheets, chosen, func(s sheet.Sheet) bool {
+		return slices.Contains(fitting, s.Name)
+	})
+	wrong := err != nil || !slices.Contains(fitting, picked[0].Name)
+	if len(fitting) == 1 {
+		if wrong {
+			f.Doubts = append(f.Doubts, reason.New("table/other-sheet", chosen, fitting[0]))
+		}
+		return file.Picked, nil
+	}
+	f.Sheets = fitting
+	if wrong || chosen == "" {
+		return nil, reason.New("table/which-sheets", fitting)
+	}
+	return picked, nil
 }
 
 // hasEntries reports whether a sheet may be a statement. One with a huge cell is refused later, so it is not searched.

@@ -132,7 +132,7 @@ func (t *table) doubtDay() error {
 	}
 	for _, i := range t.spare {
 		if !lesserDate[t.heading(i)] && every(t.values(i), tabular.IsDay) && t.differs(i, "day") {
-			return tabular.Statements.WhichColumn("day", t.title(day), t.title(i))
+			return reason.New("table/which-column", "day", []string{t.title(day), t.title(i)})
 		}
 	}
 	return nil
@@ -148,7 +148,7 @@ func (t *table) doubtAmount() error {
 		known := foreignHeading().MatchString(heading) || currencyWord().MatchString(heading) || partHeadings[heading]
 		isMoney := amountHeading().MatchString(heading) || slices.ContainsFunc(values, hasDecimals)
 		if !known && isMoney && every(values, isAmount) && t.differs(i, "amount") && !t.includesFee(i) {
-			return tabular.Statements.WhichColumn("amount", t.title(t.columns["amount"][0]), t.title(i))
+			return reason.New("table/which-column", "amount", []string{t.title(t.columns["amount"][0]), t.title(i)})
 		}
 	}
 	return nil

@@ -47,8 +47,8 @@ func TestAmbiguousTablesNeedLayout(t *testing.T) {
 			layout{Columns: choices{"sign": "Way"}, Words: choices{"tulo": "in", "Meno": "out"}}},
 		{"Date,Status,Amount|@14,Fine,50|@15,Fine,-20|@15,Odd,1", "row-status",
 			layout{Words: choices{"Fine": "booked", "Odd": "skip"}}},
-		{"Date,Cleared,Amount|@01,@14,50|@02,@15,-20", "which-day", layout{Columns: choices{"day": "2"}}},
-		{"Date,Amount,Settled|@14,51,50.00|@15,-19,-20.00", "which-amount", layout{Columns: choices{"amount": "3"}}},
+		{"Date,Cleared,Amount|@01,@14,50|@02,@15,-20", "table/which-column", layout{Columns: choices{"day": "2"}}},
+		{"Date,Amount,Settled|@14,51,50.00|@15,-19,-20.00", "table/which-column", layout{Columns: choices{"amount": "3"}}},
 		{"Credit card 1234|Date,Amount|@14,-50|@15,20", "signs", layout{Signs: "flip"}},
 		{"Date,Card,Amount|@14,1,-50|@15,1,20", "signs", layout{Signs: "flip"}},
 		{"Date,Debit,Credit|@14,,-50|@15,20,", "refunds", layout{Signs: "ignore"}},
@@ -58,7 +58,11 @@ func TestAmbiguousTablesNeedLayout(t *testing.T) {
 		{"Date,Amount|26-03-14,50|26-03-15,-20", "year-order", layout{Dates: "ymd"}},
 		{"Date,Account,Amount|@14,A,50|@15,B,-20", "accounts", layout{Columns: choices{"account": "none"}}},
 	} {
-		expect(t, march(c.text), layout{}, "statement/"+c.question)
+		code := c.question
+		if !strings.Contains(code, "/") {
+			code = "statement/" + code
+		}
+		expect(t, march(c.text), layout{}, code)
 		expect(t, march(c.text), c.answer, inAndOut)
 	}
 }
@@ -89,7 +93,7 @@ func TestSeveralSheetsNeedAChoice(t *testing.T) {
 	if err := sheet.WriteXLSX(&b, tab("A", "2026-03-14", "50"), tab("B", "2026-03-15", "-20")); err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]string{"": "statement/sheets", "all": inAndOut, "B": "2026-03-15 -20.00"} {
+	for name, want := range map[string]string{"": "table/which-sheets", "all": inAndOut, "B": "2026-03-15 -20.00"} {
 		expect(t, b.String(), statement.Layout{Sheet: name}, want)
 	}
 }

@@ -26,7 +26,7 @@ type Import struct {
 	List string `json:"list,omitempty"`
 	// close listings that the price list no longer has
 	CloseGone bool `json:"close_gone,omitempty"`
-	// the text encoding of a CSV file; empty detects it, and refuses an unsure guess
+	// the text encoding of a CSV file that is not UTF-8, such as "Windows-1252"
 	Encoding string `json:"encoding,omitempty"`
 	// the sheet of a workbook; needed if several have a price list
 	Sheet string `json:"sheet,omitempty"`
@@ -49,7 +49,6 @@ type Imported struct {
 	Changes []ImportChange   // each changed field of the listings in Changed
 	Reused  []*reason.Reason // a warning for each code that now names a different product
 	Sheet   string           // the sheet of a workbook that was read
-	Doubt   error            // set if the encoding is an unsure guess; [Import.Statements] then returns it
 }
 
 // ImportChange is a field of a listing before and after an import.
@@ -64,26 +63,21 @@ type ImportChange struct {
 }
 
 func (w Import) Statements(a *Author) ([]Statement, error) {
-	all, out, err := w.Plan(a)
-	if err = cmp.Or(err, out.Doubt); err != nil {
-		return nil, err
-	}
-	return all, nil
+	all, _, err := w.Plan(a)
+	return all, err
 }
 
 // Plan returns the statements of the import and its summary. If rows cannot be parsed,
-// the summary's table holds their errors. The statements must not be signed if the
-// summary has a Doubt.
+// the summary's table holds their errors.
 func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	list, err := pricelist.Read(w.File, desk.Units(a.State), pricelist.Options{
 		Encoding: w.Encoding, Sheet: w.Sheet, HeaderRow: w.HeaderRow, Roles: w.Roles, Columns: w.Columns,
 		Decimals: w.Decimals, Unit: w.Unit, List: w.List,
 	})
 	out.Table, out.Sheet = list.Table, list.Sheet
-	if err = cmp.Or(err, list.Err()); err != nil {
+	if err = cmp.Or(err, list.Check()); err != nil {
 		return nil, out, err
 	}
-	out.Doubt = list.Check()
 	out.countUnits(a.State)
 	out.Table.Rows, out.Twice = dropDuplicateRows(out.Table.Rows)
 	m := a.matchRows(out.Table.Rows, w.TrustCodes)

@@ -31,5 +31,5 @@ func TestImportMatchesPlausibly(t *testing.T) {
 			t.Errorf("%s: got %s, %v, want %s", w.File, got, err, want)
 		}
 	}
-	ana.refused(file("3,K\x8ase,1\n"), "table/unsure-encoding", "Macintosh")
+	ana.refused(file("3,K\x8ase,1\n"), "charset/which", "Käse")
 }

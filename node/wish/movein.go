@@ -24,7 +24,6 @@ import (
 type MoveIn struct {
 	From     string `json:"from"` // komunitin, timeoverflow, foodsoft or loomio
 	File     []byte `json:"file"`
-	Encoding string `json:"encoding,omitempty"` // of a CSV file; detected by default
 	Unit     string `json:"unit,omitempty"`     // of balances and prices; needed if several could be meant
 	Supplier string `json:"supplier,omitempty"` // whose articles the file lists
 	Title    string `json:"title,omitempty"`    // of the proposals that move balances
@@ -93,12 +92,12 @@ func (w MoveIn) Statements(a *Author) ([]Statement, error) {
 // despite the error.
 func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 	source, err := movein.ParseSource(w.From)
-	if err := cmp.Or(a.State.People.Need(member.Bookkeeping), err); err != nil {
+	if err != nil {
 		return nil, out, err
 	}
 	unit, noUnit := w.unit(a.State, source) // history and listings need none
-	options := movein.Options{Source: source, Encoding: w.Encoding, Scale: int(unit.Scale), Details: w.Details}
-	e, err := movein.ReadWith(w.File, options, w.Layout)
+	options := movein.Options{Source: source, Scale: int(unit.Scale), Details: w.Details}
+	e, err := movein.Read(w.File, options, w.Layout)
 	if err != nil {
 		return nil, out, err
 	}

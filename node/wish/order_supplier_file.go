@@ -13,7 +13,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/pricelist"
 )
@@ -86,10 +85,7 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 	if f.Unit = cmp.Or(f.Unit, defaultPriceUnit(s, f.Supplier)); f.Unit != "" {
 		f.Unit = cmp.Or(desk.UnitCalled(s, f.Unit), f.Unit)
 	}
-	// Older rules cannot remember an answer, and scripts for them must keep working without one.
-	remembers := edition.Of(s.People).Orders.Catalogues
-	ctx := pricelist.Context{Scales: map[string]int{}, Assume: !remembers, Now: now,
-		Quotes: edition.Of(s.People).Orders.QuotedPrices, ExactDeposits: edition.Of(s.People).Orders.QuotedDeposits}
+	ctx := pricelist.Context{Scales: map[string]int{}, Now: now}
 	ctx.Layout = func(sender string) string {
 		known, _ := desk.FindSupplier(s, cmp.Or(text.Line(f.Supplier), sender))
 		return s.Orders.LayoutOf(known.ID)
@@ -117,7 +113,7 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 			return nil, err
 		}
 		list.partial, list.withdrawn = file.Partial, map[string]bool{}
-		if remembers && f.Supplier != "" {
+		if f.Supplier != "" {
 			list.layout = file.Layout
 		}
 		for _, code := range file.Withdrawn {
@@ -207,10 +203,8 @@ func readList(s *coop.State, name string, entries []pricelist.Entry, report *Sto
 		}
 		seen[a], codes[key], list.articles = e.Row, e.Row, append(list.articles, a)
 	}
-	if edition.Of(s.People).Orders.FollowsArticles {
-		list.distinguishNamesakes()
-		list.reuseCodes(s, codes)
-	}
+	list.distinguishNamesakes()
+	list.reuseCodes(s, codes)
 	deriveCodes(list.articles, codes)
 	return list, nil
 }

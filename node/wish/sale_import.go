@@ -23,10 +23,12 @@ import (
 type ImportSale struct {
 	File   []byte `json:"file"`             // the list for the supplier, as CSV or xlsx
 	Amount string `json:"amount,omitempty"` // the total; needed only if the file's prices differ from the listed ones
+
+	Encoding string `json:"encoding,omitempty"` // of a CSV file that is not UTF-8, such as "Windows-1252"
 }
 
 func (w ImportSale) Statements(a *Author) ([]Statement, error) {
-	file, err := sheet.Read(bytes.NewReader(w.File), sheet.Options{})
+	file, err := sheet.Read(bytes.NewReader(w.File), sheet.Options{Encoding: w.Encoding})
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile"
 	"coop/node/statement"
@@ -22,7 +21,7 @@ type (
 		File    []byte           `json:"file"`              // camt, MT940, OFX, QIF or a table
 		Account string           `json:"account,omitempty"` // the account in Coop; needed only if several fit
 		Number  string           `json:"number,omitempty"`  // the account number to read from a file that has several
-		Layout  statement.Layout `json:"layout,omitzero"`   // for a table; this computer remembers it
+		Layout  statement.Layout `json:"layout,omitzero"`   // how to read it; this computer remembers that
 		Assign  []BankChoice     `json:"assign,omitempty"`
 		DryRun  bool             `json:"dry_run,omitempty"` // only preview the result
 		Forget  bool             `json:"forget,omitempty"`  // ignore and replace the remembered layout
@@ -215,7 +214,7 @@ func (s *Server) readStatement(ctx context.Context, q BankImportQ, in *reconcile
 		memory.Layouts = nil
 	}
 	var unread error
-	f, layout, err := memory.ReadFor(q.File, q.Layout, func(f statement.File) (account record.ID) {
+	f, layout, err := readRemembered(memory, q.File, q.Layout, func(f statement.File) (account record.ID) {
 		in.File = f
 		unread = s.node.Read(ctx, func(d *desk.Desk) {
 			if d.State != nil {
@@ -224,9 +223,10 @@ func (s *Server) readStatement(ctx context.Context, q BankImportQ, in *reconcile
 		})
 		return account
 	})
+	layout.Encoding = f.Encoding
 	in.File = f
 	out := BankReading{Header: f.Header, Columns: f.Columns, Sheets: f.Sheets, Unknown: f.Unknown, Layout: layout,
-		Remembered: !layout.Equal(q.Layout)}
+		Remembered: !layout.Equal(q.Layout) || (f.Encoding != "" && f.Encoding == layout.EarlierEncoding)}
 	for _, part := range f.Statements {
 		out.Numbers = append(out.Numbers, part.Account)
 	}
@@ -269,7 +269,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		return out, err
 	}
 	return out, s.node.UpdateBankMemory(ctx, func(m *reconcile.Memory) {
-		m.Learn(w.Plan, w.File.Header, reading.Layout)
+		learnLayout(m, q, w, reading.Layout)
 		w.Plan = reconcile.Plan{} // makes room for saving m
 	})
 }
@@ -313,7 +313,7 @@ func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) B
 func categoryWords(v *View, lines []reconcile.Line) (all []CategoryWord) {
 	seen := map[string]bool{"": true}
 	for i := 0; i < len(lines) && len(all) < category.MaxCategories; i++ {
-		if word := lines[i].Category; !seen[word] && edition.Of(v.State.People).Books.Categories {
+		if word := lines[i].Category; !seen[word] {
 			c, _ := desk.FindCategory(v.State, v.EnglishCategory(word))
 			seen[word], all = true, append(all, CategoryWord{word, string(c.Code)})
 		}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"coop/crdt/listing"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -43,29 +42,23 @@ type (
 		Changes []wish.ImportChange `json:"changes,omitempty"` // old and new values of the changed listings
 		Notes   []*Said             `json:"notes,omitempty"`   // other rows that were skipped, and untrusted codes
 		Reused  []*Said             `json:"reused,omitempty"`  // codes that now name a different product
-		// in a preview: the encoding is an unsure guess, and the import needs it to be named
-		Doubt *Said `json:"doubt,omitempty"`
 	}
 )
 
 // plannedImport is an import command that keeps its report.
 type plannedImport struct {
 	wish.Import
-	dryRun bool
-	out    wish.Imported
+	out wish.Imported
 }
 
 func (p *plannedImport) Statements(a *wish.Author) (all []wish.Statement, err error) {
 	all, p.out, err = p.Plan(a)
-	if err == nil && !p.dryRun && p.out.Doubt != nil {
-		return nil, p.out.Doubt
-	}
 	return all, err
 }
 
 // importListings imports a price list or previews the import.
 func (s *Server) importListings(ctx context.Context, q ImportQ) (out ImportA, err error) {
-	p := &plannedImport{Import: q.Import, dryRun: q.Look}
+	p := &plannedImport{Import: q.Import}
 	if !q.Look {
 		_, err = s.node.Do(ctx, p, func(d *desk.Desk, ids []record.ID, refused error) {
 			if refused == nil {
@@ -90,10 +83,6 @@ func describeImport(v *View, i wish.Imported, ids []record.ID) ImportA {
 	}
 	out.Sums, out.Twice = appendEach(nil, i.Table.Sums, v.localize), appendEach(nil, i.Twice, v.localize)
 	out.Notes, out.Reused = appendEach(nil, i.Table.Notes, v.localize), appendEach(nil, i.Reused, v.localize)
-	if i.Doubt != nil {
-		doubt := reason.Of(i.Doubt).Args[0].Reason()
-		out.Doubt = v.localize(&doubt)
-	}
 	for _, row := range i.Table.Rows[:min(len(i.Table.Rows), 3)] {
 		out.First = append(out.First, strings.TrimSuffix(row.Title+": "+row.Price, ": "))
 	}

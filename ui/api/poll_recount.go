@@ -1,10 +1,8 @@
 package api
 
 import (
-	"bytes"
 	"encoding/hex"
 	"strconv"
-	"unicode/utf8"
 
 	"coop/crdt/reason"
 	"coop/crdt/tally"
@@ -63,16 +61,10 @@ type CountLot struct {
 	Hashes  []string `json:"hashes"`          // of each of those options, in hexadecimal
 }
 
-// RecountFile counts a BLT file as a poll of type [tally.TypeElect] or [tally.TypeRank].
-//
-// Deprecated: Use [RecountFileWith].
-func RecountFile(data []byte, t tally.Type, seed tally.Seed, speaker words.Speaker) (Recount, error) {
-	return RecountFileWith(data, t, &seed, speaker)
-}
-
-// RecountFileWith is like [RecountFile], but a nil seed stands for [blt.File.SeedForLots].
-func RecountFileWith(data []byte, t tally.Type, seed *tally.Seed, speaker words.Speaker) (Recount, error) {
-	file, err := readBLT(data)
+// RecountFile counts a BLT file as a poll of type [tally.TypeElect] or [tally.TypeRank]. The encoding is for a file
+// that is not UTF-8. A nil seed stands for [blt.File.SeedForLots].
+func RecountFile(data []byte, encoding string, t tally.Type, seed *tally.Seed, speaker words.Speaker) (Recount, error) {
+	file, err := readBLT(data, encoding)
 	if err != nil {
 		return Recount{}, err
 	}
@@ -99,27 +91,16 @@ func RecountFileWith(data []byte, t tally.Type, seed *tally.Seed, speaker words.
 	return r, nil
 }
 
-// readBLT decodes and parses a file. A wrong guess of the encoding or a damaged character can affect only a name,
-// because the parser refuses them in a ballot, so neither prevents the count.
-func readBLT(data []byte) (blt.File, error) {
+// readBLT decodes and parses a file.
+func readBLT(data []byte, encoding string) (blt.File, error) {
 	if len(data) > MaxRecountBytes {
 		return blt.File{}, reason.New("blt/too-large", MaxRecountBytes>>20)
 	}
-	decoded, err := charset.Decode(data, "")
-	if reason.Is(err, "charset/damaged") && !bytes.Contains(data, []byte{0}) { // UTF-16 has zero bytes
-		decoded, err = charset.Decode(bytes.Map(replaceDamaged, data), "")
-	}
+	text, err := charset.Text(data, encoding)
 	if err != nil {
 		return blt.File{}, err
 	}
-	return blt.Parse(decoded.Text)
-}
-
-func replaceDamaged(r rune) rune {
-	if r == utf8.RuneError {
-		return '?'
-	}
-	return r
+	return blt.Parse(text)
 }
 
 // countDetailsOf converts an outcome. The seed is nil if it is not known.

@@ -1,8 +1,8 @@
 package api
 
 import (
-	"bytes"
 	"encoding/json"
+	"strings"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -37,12 +37,18 @@ func (t PollTemplate) File() []byte {
 	return append(b, '\n')
 }
 
-// ReadPollTemplate returns the command that saves a [PollTemplate.File].
-func ReadPollTemplate(file []byte) (w wish.SavePollTemplate, err error) {
-	decoded, err := charset.Decode(file, "")
-	d := json.NewDecoder(bytes.NewBufferString(decoded.Text))
+// ReadPollTemplate returns the command that saves a [PollTemplate.File]. The encoding is for a file that is not UTF-8.
+func ReadPollTemplate(file []byte, encoding string) (w wish.SavePollTemplate, err error) {
+	if len(file) > MaxTemplateBytes {
+		return w, reason.New("template/file")
+	}
+	text, err := charset.Text(file, encoding)
+	if err != nil && !reason.Is(err, "charset/binary") {
+		return w, err
+	}
+	d := json.NewDecoder(strings.NewReader(text))
 	d.DisallowUnknownFields()
-	if err != nil || len(file) > MaxTemplateBytes || d.Decode(&w.PollOutline) != nil || d.More() {
+	if d.Decode(&w.PollOutline) != nil || d.More() {
 		return w, reason.New("template/file")
 	}
 	return w, nil

@@ -2,7 +2,6 @@ package api
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
 
 	"coop/crdt/reason"
@@ -18,39 +17,48 @@ type TableQuestion struct {
 	Choices []TableChoice
 }
 
-// TableChoice is an answer to a [TableQuestion]. An empty label stands for all sheets.
-type TableChoice struct{ Value, Label string }
+// TableChoice is an answer to a [TableQuestion].
+type TableChoice struct {
+	Value  string
+	Label  string // empty for all sheets
+	Sample string // for an encoding, some words of the file as it reads them
+}
 
-// TableQuestionIn returns the first question about a table in a message or its arguments, or nil. Importers have their
-// own codes for the same questions.
+// TableQuestionIn returns the first question about a table in a message or its arguments, or nil.
 func TableQuestionIn(s Said) *TableQuestion {
 	q := &TableQuestion{Said: s}
 	word := func(i int) string { return argument[string](s, i) }
 	switch s.Code {
-	case "table/which-sheet", "table/several-sheets":
+	case "table/which-sheet":
 		q.offer("sheet", "", argument[[]string](s, 0)...)
-	case "table/which-sheets", "statement/sheets":
+	case "table/which-sheets":
 		q.offer("sheet", "", argument[[]string](s, 0)...)
 		q.Choices = append(q.Choices, TableChoice{Value: "all"})
 	case "table/which-column", "table/which-amount", "table/no-column":
 		q.offer("map", word(0), argument[[]string](s, 1)...)
 		for i, c := range q.Choices {
-			q.Choices[i].Value, _, _ = strings.Cut(c.Label, ":")
+			// A label is a heading, with or without the column's number before it.
+			if number, _, _ := strings.Cut(c.Label, ":"); strings.Trim(number, "0123456789") == "" {
+				q.Choices[i].Value = number
+			}
 		}
-	case "column/either":
-		q.offer("map", word(2), word(0), word(1))
-	case "statement/which-amount", "statement/which-day":
-		q.offer("map", strings.TrimPrefix(s.Code, "statement/which-"), slices.Compact([]string{word(0), word(1)})...)
 	case "opening/which-name":
 		q.offer("assign", word(0), argument[[]string](s, 1)...)
 	case "table/which-decimals", "statement/decimal", "table/bad-decimals":
-		q.Option, q.Choices = "decimals", []TableChoice{{"point", "1,234.50"}, {"comma", "1.234,50"}}
+		q.Option = "decimals"
+		q.Choices = []TableChoice{{Value: "point", Label: "1,234.50"}, {Value: "comma", Label: "1.234,50"}}
 	case "statement/date-order", "statement/year-order":
 		q.Option = "dates"
-		q.Choices = []TableChoice{{"dmy", "31/12/2027"}, {"mdy", "12/31/2027"}, {"ymd", "2027/12/31"}}
-	case "charset/unsure":
-		others := slices.DeleteFunc(charset.Names(), func(name string) bool { return name == word(0) })
-		q.offer("encoding", "", append([]string{word(0)}, others...)...)
+		q.Choices = []TableChoice{
+			{Value: "dmy", Label: "31/12/2027"}, {Value: "mdy", Label: "12/31/2027"},
+			{Value: "ymd", Label: "2027/12/31"},
+		}
+	case charset.Question:
+		q.offer("encoding", "", argument[[]string](s, 3)...)
+		samples := argument[[]string](s, 4)
+		for i := range min(len(samples), len(q.Choices)) {
+			q.Choices[i].Sample = samples[i]
+		}
 	}
 	if len(q.Choices) > 0 {
 		return q
@@ -68,7 +76,7 @@ func TableQuestionIn(s Said) *TableQuestion {
 func (q *TableQuestion) offer(option, field string, values ...string) {
 	q.Option, q.Field = option, field
 	for _, value := range values {
-		q.Choices = append(q.Choices, TableChoice{value, value})
+		q.Choices = append(q.Choices, TableChoice{Value: value, Label: value})
 	}
 }
 

@@ -21,7 +21,7 @@ func (r *reader) chooseColumns(p part) error {
 		if len(rivals) == 1 {
 			continue
 		}
-		question := general.WhichColumn(f.Name, p.labels(rivals)...)
+		question := reason.New("table/which-column", f.Name, p.labels(rivals))
 		likeliest, ok := r.likeliest(p, f, rivals)
 		if !ok {
 			return question

@@ -16,14 +16,13 @@ const maxPreamble = 40
 // Source is a file with the sheets to read.
 type Source struct {
 	sheet.File
-	Picked   []sheet.Sheet
-	Choices  []string // the sheets of a statement that fit, if several do
-	Warnings []*reason.Reason
+	Picked []sheet.Sheet
 }
 
-// Open reads a CSV file or a workbook, and picks its sheets. fits reports whether a sheet has the importer's table.
-// If the error is a question about the sheets, the result still has the file.
-func (f Family) Open(data []byte, l sheet.Layout, limits sheet.Options, fits func(s sheet.Sheet, separator rune) bool) (
+// Open reads a CSV file or a workbook. It picks the sheet that the user has named, or else those that fit, or else the
+// first. fits reports whether a sheet has the importer's table. If the named sheet is missing, the result still has the
+// file.
+func Open(data []byte, l sheet.Layout, limits sheet.Options, fits func(s sheet.Sheet, separator rune) bool) (
 	src Source, err error,
 ) {
 	limits.Encoding = l.Encoding
@@ -31,7 +30,7 @@ func (f Family) Open(data []byte, l sheet.Layout, limits sheet.Options, fits fun
 		return src, err
 	}
 	if src.Format != sheet.CSV {
-		err = src.pickSheets(f, l.Sheet, func(s sheet.Sheet) bool { return fits(s, 0) })
+		src.Picked, err = FindSheets(src.Sheets, l.Sheet, func(s sheet.Sheet) bool { return fits(s, 0) })
 		return src, err
 	}
 	src.Picked = src.Sheets

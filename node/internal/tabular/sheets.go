@@ -12,34 +12,8 @@ import (
 // AllSheets is the answer that selects every sheet that fits.
 const AllSheets = "all"
 
-// pickSheets picks the sheets of a workbook, or asks for them.
-func (src *Source) pickSheets(f Family, chosen string, fits func(sheet.Sheet) bool) (err error) {
-	src.Picked, err = findSheets(src.Sheets, chosen, fits)
-	switch {
-	case f == PriceLists && len(src.Picked) > 1:
-		return f.whichSheet(Names(src.Picked))
-	case f != Statements:
-		return err
-	}
-	// A statement's choice may be remembered from another file, so the only sheet that fits overrides it.
-	fitting, _ := findSheets(src.Sheets, "", fits)
-	wrong := err != nil || !slices.Contains(Names(fitting), src.Picked[0].Name)
-	if len(fitting) == 1 {
-		src.Picked = fitting
-		if wrong {
-			src.Warnings = append(src.Warnings, reason.New("table/other-sheet", chosen, fitting[0].Name))
-		}
-	} else {
-		src.Choices = Names(fitting)
-		if wrong || chosen == "" {
-			return f.whichSheet(src.Choices)
-		}
-	}
-	return nil
-}
-
-// findSheets returns the sheet that the user has named, or else those that fit, or else the first.
-func findSheets(all []sheet.Sheet, chosen string, fits func(sheet.Sheet) bool) ([]sheet.Sheet, error) {
+// FindSheets returns the sheet that the user has named, or else those that fit, or else the first.
+func FindSheets(all []sheet.Sheet, chosen string, fits func(sheet.Sheet) bool) ([]sheet.Sheet, error) {
 	if chosen != "" && all[0].Name != "" {
 		i := slices.Index(Names(all), chosen)
 		if i < 0 && chosen != AllSheets {
@@ -96,9 +70,9 @@ func (r *reader) pickParts(all, picked []sheet.Sheet) (parts []part, err error) 
 	case r.layout.Sheet == AllSheets:
 		return parts, nil
 	case r.Joins && !r.overlap(parts):
-		return parts, r.guess(general.whichSheet(names), strings.Join(names, " + "))
+		return parts, r.guess(reason.New("table/which-sheets", names), strings.Join(names, " + "))
 	}
-	return nil, general.whichSheet(names)
+	return nil, reason.New("table/which-sheets", names)
 }
 
 // overlap reports whether two sheets give the same field an amount for the same value of the first field.

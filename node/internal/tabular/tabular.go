@@ -5,8 +5,7 @@
 // answers.
 //
 // Bank statements and price lists have vocabularies of their own, and also infer columns from their contents. They
-// pass that knowledge to the single steps: [Family.Open], [FindHeader], [Spec.BestColumns] or [ChosenColumns], and
-// [Family.WhichColumn].
+// pass that knowledge to the single steps: [Open], [FindHeader], and [Spec.BestColumns] or [ChosenColumns].
 package tabular
 
 import (
@@ -46,7 +45,7 @@ type Field struct {
 // Spec describes the tables that an importer reads. Only Fields is needed.
 type Spec struct {
 	Fields []Field
-	Limits sheet.Options // without the encoding
+	Limits sheet.Options // without the chosen encoding
 
 	// Positional is how many of the first fields a table without a header has, in order. With 0 it needs a header.
 	Positional int
@@ -61,8 +60,6 @@ type Spec struct {
 	// Export recognizes the header of another program's export, and returns the columns that its format fixes. If it is
 	// set, only one sheet is read, and the caller accounts for the rows and cells that no field has.
 	Export func(header []string) (columns map[string]int, ok bool)
-	// UsualEncoding is an encoding that needs no confirmation.
-	UsualEncoding string
 }
 
 // Table is the result of [Read]. The header and the columns are those of the first sheet that was read.
@@ -101,12 +98,12 @@ func Read(data []byte, l sheet.Layout, s Spec) (Table, error) {
 		return Table{}, err
 	}
 	r := &reader{Spec: s, layout: l}
-	file, err := general.Open(data, l, s.Limits, r.fits)
-	if file.Encoding != s.UsualEncoding {
-		err = cmp.Or(err, file.Doubt)
-	}
+	file, err := Open(data, l, s.Limits, r.fits)
 	if err != nil {
 		return Table{}, err
+	}
+	if file.Notice != nil {
+		r.warnings = append(r.warnings, file.Notice)
 	}
 	r.separator = file.Separator
 	parts, err := r.pickParts(file.Sheets, file.Picked)

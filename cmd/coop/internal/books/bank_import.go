@@ -34,7 +34,8 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 			}
 			if err == nil && cli.IsLargeInput(q.File) {
 				// The node may remember the answer to a question about the file.
-				if f, unread := statement.Read(q.File, q.Layout); f.Header == nil && f.Sheets == nil {
+				f, unread := statement.Read(q.File, q.Layout)
+				if unread != nil && f.Header == nil && api.TableQuestionIn(t.Localize(unread).Said) == nil {
 					err = unread
 				}
 			}
@@ -114,7 +115,7 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) err
 // confirmGuesses asks if a preview has a guess about a line, or about how to read the file.
 func confirmGuesses(t *cli.Terminal, out api.BankImportA) error {
 	lines := slices.DeleteFunc(slices.Clone(out.Lines), func(l api.BankLine) bool { return !l.Guess && l.Doubt == nil })
-	aboutFile := func(w *api.Said) bool { return !strings.HasPrefix(w.Code, "bank/") }
+	aboutFile := func(w *api.Said) bool { return !strings.HasPrefix(w.Code, "bank/") && w.Code != "charset/assumed" }
 	if t.JSON || t.Quiet || (len(lines) == 0 && !slices.ContainsFunc(out.Warnings, aboutFile)) {
 		return nil
 	}

@@ -44,7 +44,6 @@ left. A later sheet replaces the lines that it has.`,
 	fs.StringVar(&q.Day, "day", "", "date of the balances, such as 2026-12-31")
 	fs.StringVar(&q.Unit, "unit", "", "currency (default: that of the bank account)")
 	fs.StringArrayVar(&choices, "assign", nil, "say what a name in the table means, as NAME=WHAT; NAME=- skips it")
-	fs.StringVar(&q.Layout.Encoding, "encoding", "", "text encoding of a CSV file, if it is not detected")
 	fs.BoolVar(&dryRun, "dry-run", false, "preview the import without changing anything")
 	t.TableFlags(c, &q.Layout)
 	return c

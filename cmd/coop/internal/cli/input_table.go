@@ -90,6 +90,9 @@ func (t *Terminal) askAboutTable(q *api.TableQuestion) (answer string, ok bool) 
 	t.Note("! %s", q.Text)
 	for i, choice := range q.Choices {
 		label := strings.TrimPrefix(choice.Label, choice.Value+": ") // a column's number would confuse
+		if choice.Sample != "" {
+			label += ": " + choice.Sample
+		}
 		fmt.Fprintf(t.Err, "  %d) %s\n", i+1, cmp.Or(Line(label), t.Tr("all sheets")))
 	}
 	typed, err := t.ReadLine(t.Tr("Type the number of your choice, or nothing to cancel: "), false)

@@ -3,13 +3,12 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"coop/crdt/reason"
 	"coop/node/charset"
 )
 
 // EncodingFlag adds --encoding to a command.
 func EncodingFlag(c *cobra.Command, name *string) {
-	c.Flags().StringVar(name, "encoding", "", "text encoding of the input, such as Windows-1250 (default: detected)")
+	c.Flags().StringVar(name, "encoding", "", "text encoding of input that is not UTF-8, such as Windows-1252")
 }
 
 // AddEncodingFlags adds --encoding to each command below c that can read a text from standard input.
@@ -33,9 +32,5 @@ func (t *Terminal) ReadText(text string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	d, err := charset.Decode(b, t.encoding)
-	if doubt := d.Doubt(); err == nil && doubt != nil {
-		return "", reason.New("text/unsure-encoding", doubt, d.Encoding)
-	}
-	return d.Text, err
+	return charset.Text(b, t.encoding)
 }

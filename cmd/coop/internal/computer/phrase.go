@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/crdt/reason"
 	"coop/node/charset"
 	"coop/node/start"
 	"coop/node/wish"
@@ -161,11 +162,14 @@ func readPhrase(t *cli.Terminal, file, prompt string) (string, error) {
 	} else if begin, _ := lines.Peek(2); !utf8.Valid(begin) || slices.Contains(begin, 0) {
 		// A byte order mark or UTF-16: the lines cannot be told apart before the whole text is decoded.
 		b, err := io.ReadAll(lines)
-		d, undecodable := charset.Decode(b, "")
+		decoded, undecodable := charset.Text(b, "")
+		if reason.Is(undecodable, charset.Question) { // it would quote the phrase
+			undecodable = reason.New("charset/damaged", 1, "UTF-8")
+		}
 		if err = cmp.Or(err, undecodable); err != nil {
 			return "", err
 		}
-		lines.Reset(strings.NewReader(d.Text))
+		lines.Reset(strings.NewReader(decoded))
 	}
 	text, n := "", 0
 	for err := error(nil); n < wordsInPhrase && err == nil; {

@@ -98,8 +98,8 @@ func meetingRollCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func meetingCountCmd(t *cli.Terminal) *cobra.Command {
-	var path string
-	return cli.Declare(t, &cobra.Command{
+	var path, encoding string
+	c := cli.Declare(t, &cobra.Command{
 		Use: "count PROPOSAL [CHOICE=N]...", Short: "Sign the votes cast in the room, as a scrutineer",
 		Long:    "It counts when a second scrutineer has signed the same.",
 		Example: "coop meeting count 5k2mq7xa yes=41 no=6 abstain=3",
@@ -125,7 +125,7 @@ func meetingCountCmd(t *cli.Terminal) *cobra.Command {
 			if len(file) > maxPapersBytes {
 				return cli.UsageError("this file is too large for the papers of one meeting")
 			} else if err == nil {
-				w.BLT, err = charset.Text(file, "")
+				w.BLT, err = charset.Text(file, encoding)
 			}
 			if err != nil {
 				return err
@@ -139,4 +139,6 @@ func meetingCountCmd(t *cli.Terminal) *cobra.Command {
 		}
 		return nil
 	})
+	cli.EncodingFlag(c, &encoding)
+	return c
 }

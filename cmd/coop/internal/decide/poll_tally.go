@@ -17,7 +17,7 @@ import (
 var tallyMethods = map[string]tally.Type{"stv": tally.TypeElect, "schulze": tally.TypeRank}
 
 func tallyCmd(t *cli.Terminal) *cobra.Command {
-	var method, seedHex string
+	var method, seedHex, encoding string
 	c := &cobra.Command{
 		Use: "tally FILE", Short: "Count the ranked ballots in a BLT file",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -40,7 +40,7 @@ files the seed comes from the names and ballots, however the file is laid out.`,
 			if err != nil {
 				return err
 			}
-			out, err := api.RecountFileWith(data, pollType, seed, words.Speaker{Language: t.Language()})
+			out, err := api.RecountFile(data, encoding, pollType, seed, words.Speaker{Language: t.Language()})
 			if err != nil {
 				return err
 			}
@@ -49,6 +49,7 @@ files the seed comes from the names and ballots, however the file is laid out.`,
 	}
 	c.Flags().StringVar(&method, "method", "stv", "Counting method: stv or schulze")
 	c.Flags().StringVar(&seedHex, "seed", "", "Seed for lots, as 64 hexadecimal digits")
+	cli.EncodingFlag(c, &encoding)
 	return c
 }
 

@@ -34,20 +34,27 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 			}
 			return t.Export(q.path, template.File())
 		}),
-		cli.Declare(t, &cobra.Command{
-			Use: "import FILE", Short: "Save a template from a file",
-		}, func(q *transfer, in *cli.Inputs) { in.Required(&q.path) }, func(ctx context.Context, q transfer) error {
-			file, err := t.ReadInput(q.path, api.MaxTemplateBytes)
-			if err != nil {
-				return err
-			}
-			w, err := api.ReadPollTemplate(file)
-			if err != nil {
-				return err
-			}
-			return t.Sign(ctx, w, "template saved")
-		}),
+		importTemplateCmd(t),
 	)
+	return c
+}
+
+func importTemplateCmd(t *cli.Terminal) *cobra.Command {
+	var encoding string
+	c := cli.Declare(t, &cobra.Command{
+		Use: "import FILE", Short: "Save a template from a file",
+	}, func(path *string, in *cli.Inputs) { in.Required(path) }, func(ctx context.Context, path string) error {
+		file, err := t.ReadInput(path, api.MaxTemplateBytes)
+		if err != nil {
+			return err
+		}
+		w, err := api.ReadPollTemplate(file, encoding)
+		if err != nil {
+			return err
+		}
+		return t.Sign(ctx, w, "template saved")
+	})
+	cli.EncodingFlag(c, &encoding)
 	return c
 }
 

@@ -97,18 +97,13 @@ func importFile(t *cli.Terminal, ctx context.Context, f importFlags, fromInput b
 			t.Note("nothing was imported (--dry-run)")
 		})
 	}
-	// --yes does not confirm a guessed encoding, because nobody has seen the text. The node then refuses the import.
-	asksEncoding := would.Doubt != nil && !f.yes && !fromInput && !t.JSON && !t.Quiet && t.CanPrompt()
 	changes := len(would.Changed)+len(would.Reused) > 0 || (f.CloseGone && len(would.Gone) > 0)
-	if asksEncoding || (!f.yes && changes && would.Doubt == nil) {
+	if !f.yes && changes {
 		if !t.JSON {
 			printImportPreview(t, would, f.CloseGone)
 		}
 		if err := t.Confirm("Import the file?", "the import would change existing listings", fromInput); err != nil {
 			return err
-		}
-		if asksEncoding {
-			f.Encoding = would.Encoding
 		}
 	}
 	out, err := callImport(t, ctx, f.ImportQ)
@@ -222,9 +217,7 @@ func printImportNotes(t *cli.Terminal, out api.ImportA) {
 	if out.Shown != "" {
 		t.Note("  detected the decimal separator (%s) from %s", t.Word(out.Decimals), out.Shown)
 	}
-	if out.Doubt != nil {
-		t.Note("! %s", cli.FormatMessage(out.Doubt))
-	} else if out.Encoding != "UTF-8" {
+	if out.Encoding != "UTF-8" {
 		t.Note("  the file was read as %s. Check that accented letters look right", out.Encoding)
 	}
 	rows := slices.Concat(out.Reused, out.Sums, out.Notes, out.Twice)

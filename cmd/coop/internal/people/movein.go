@@ -45,7 +45,7 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 				return err
 			}
 			if cli.IsLargeInput(q.File) {
-				if _, err := movein.Read(q.File, movein.Options{Source: source}); err != nil {
+				if _, err := movein.Read(q.File, movein.Options{Source: source}, q.Layout); err != nil {
 					return err
 				}
 			}
@@ -66,7 +66,6 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 	fs.StringVar(&q.Day, "day", "", "date of the balances, before any slips that you have yet to enter")
 	fs.StringVar(&q.Supplier, "supplier", "", "supplier whose articles the file lists")
 	fs.StringVar(&q.Title, "title", "", "title of the proposals for the balances")
-	fs.StringVar(&q.Encoding, "encoding", "", "text encoding of a CSV file, if it is not detected")
 	t.TableFlags(c, &q.Layout)
 	return c
 }

@@ -65,7 +65,8 @@ func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 	q = api.BankImportQ{Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != ""}
 	q.Confirmed = true // the preview shows what a confirmation allows, and checkConfirmed requires it
 	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
-		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet")}
+		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet"),
+		Encoding: v.Typed("encoding")}
 	first := !v.PostForm.Has("described") // only a preview has the fields for names and categories
 	q.Names, q.Texts = first || v.Typed("names") != "", v.Typed("texts") != ""
 	q.Categories = map[string]string{}
@@ -131,6 +132,10 @@ func postedChoice(v *kit.Visit, line int) api.BankChoice {
 func previewBankImport(v *kit.Visit, q api.BankImportQ) error {
 	q.DryRun = true
 	preview, err := kit.Ask(v, api.BankImportR, q)
+	if shared.AsksEncoding(v, err) {
+		v.PostForm.Set("packed", kit.PackFile(q.File))
+		return err
+	}
 	failed := err
 	if failed != nil && q.Assign != nil {
 		q.Assign = nil

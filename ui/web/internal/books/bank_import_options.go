@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coop/crdt/text"
+	"coop/node/charset"
 	bankfile "coop/node/statement"
 )
 
@@ -57,6 +58,11 @@ func (d bankImportPage) Options() []statementOption {
 	all = append(all, statementOption{"account", v.Say("Account"), accounts, ""})
 	if len(d.Numbers) > 1 {
 		all = append(all, statementOption{"number", v.Say("Account number in the file"), literalChoices(d.Numbers), ""})
+	}
+	if d.Layout.Encoding != "" {
+		encodings := literalChoices(charset.Names())
+		encodings[slices.Index(charset.Names(), charset.Western)].Label = v.Say("Western (Windows-1252)")
+		all = append(all, statementOption{"encoding", v.Say("Text encoding"), encodings, d.Layout.Encoding})
 	}
 	if d.Header == nil {
 		return all

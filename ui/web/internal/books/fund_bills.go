@@ -9,8 +9,6 @@ import (
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
-	"coop/internal/edition"
-	"coop/node/charset"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -36,7 +34,7 @@ func showBill(v *api.View, r *kit.Visit) (kit.Page, error) {
 		api.Bill
 		Mine bool // whether the user may cancel it
 	}{b, b.By.ID == v.Me.ID}
-	if edition.Of(v.State.People).Books.BillsOfOffice && v.State.Ledger.IsFund(v.State.People, b.To.ID) {
+	if v.State.Ledger.IsFund(v.State.People, b.To.ID) {
 		d.Mine = v.Me.Holds(member.Treasurer)
 	}
 	return kit.Page{Template: "bill", Title: "Bill", Style: "funds", Data: d}, err
@@ -61,7 +59,6 @@ type batchForm struct {
 	Funds          []api.Fund
 	Payers, Payees []api.Who // the accounts that a leg can name, apart from the treasury
 	Legs           []int     // the numbers of the rows for legs
-	Encodings      []string
 	Today          string
 	Categories     []api.Category
 }
@@ -85,8 +82,7 @@ func showBatchForm(file, title string) func(*api.View, *kit.Visit) (kit.Page, er
 		funds, err := api.FundsR.Answer(v, api.Nothing{})
 		d := batchForm{
 			Unit: shared.LikeliestCurrency(desk.Units(v.State)), People: shared.TradingPeople(v, true),
-			Funds:     funds.Funds,
-			Encodings: charset.Names(), Today: r.Today(), Categories: v.Categories(),
+			Funds: funds.Funds, Today: r.Today(), Categories: v.Categories(),
 		}
 		d.Payers = slices.Concat(d.People, ownersOfKind(v, ledger.OwnerSupplier, ledger.OwnerSuspense))
 		d.Payees = slices.Concat(d.Payers, ownersOfKind(v, ledger.OwnerFund))
@@ -136,7 +132,7 @@ func postedLegs(v *kit.Visit) (legs []wish.JournalLeg, rows int) {
 
 // batchCommand reads a posted [batchForm]. It moves an uploaded file into the form's fields.
 func batchCommand(v *kit.Visit) (wish.Wish, error) {
-	file := wish.BatchFile{Encoding: v.Typed("encoding"), Again: v.Typed("again") != ""}
+	file := wish.BatchFile{Again: v.Typed("again") != ""}
 	if v.URL.Path == "/bills/import" {
 		var err error
 		if file.Table, file.Layout, err = shared.CarryTable(v); err != nil {

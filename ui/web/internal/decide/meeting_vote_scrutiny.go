@@ -152,10 +152,10 @@ func signRoomCount(v *kit.Visit) (string, error) {
 	w.FromApp = v.Typed("app") == "add"
 	w.KeepList = true
 	w.CastingVote, w.Majority = v.Typed("casting"), v.Typed("first") == "absolute"
-	file, unread := shared.PostedTable(v)
+	file, layout, unread := shared.CarryTable(v)
 	if unread == nil {
 		w.Papers = ""
-		w.BLT, unread = charset.Text(file, "")
+		w.BLT, unread = charset.Text(file, layout.Encoding)
 	} else if reason.Is(unread, "table/empty") {
 		unread = nil
 	}

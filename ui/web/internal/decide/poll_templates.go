@@ -9,6 +9,7 @@ import (
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
 )
 
 const templatesPath = "/poll-templates"
@@ -30,11 +31,14 @@ func savePollTemplate(v *kit.Visit) (string, error) {
 
 func importPollTemplate(v *kit.Visit) (string, error) {
 	limit := func([]byte) (int64, error) { return api.MaxTemplateBytes, reason.New("template/file") }
-	file, err := v.Files.ReadOne(limit)
+	file, err := shared.PostedImportFile(v, limit)
 	if err != nil {
 		return "", err
 	}
-	w, err := api.ReadPollTemplate(file)
+	w, err := api.ReadPollTemplate(file, v.Typed("encoding"))
+	if shared.AsksEncoding(v, err) {
+		v.PostForm.Set("packed", kit.PackFile(file))
+	}
 	if err != nil {
 		return "", err
 	}

@@ -26,7 +26,7 @@ func uploadPages(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"import":         importPath,
-		"import-preview": importPath + " with table=" + base64.RawURLEncoding.EncodeToString([]byte(file)),
+		"import-preview": importPath + " with encoding=Macintosh&table=" + base64.RawURLEncoding.EncodeToString([]byte(file)),
 	})
 }
 
@@ -60,8 +60,10 @@ func TestPriceListIsImportedOnceAndUpdated(t *testing.T) {
 	webtest.WantText(t, uploadTable(a.User, http.StatusBadRequest, "%PDF-1.7"), "not a table")
 	webtest.WantText(t, uploadTable(a.User, http.StatusBadRequest, strings.Repeat("a", sheet.MaxBytes+1)), "larger than 4 MiB")
 
-	page := uploadTable(a.User, http.StatusOK, "Artikel;Menge;Einheit;Preis\nK\x8ase;5;kg;6,90\nReis;2;kg;3,00\n")
-	webtest.WantText(t, page, "could be the contents of one item", "spelled correctly? “Käse”")
+	page := uploadTable(a.User, http.StatusBadRequest, "Artikel;Menge;Einheit;Preis\nK\x8ase;5;kg;6,90\nReis;2;kg;3,00\n")
+	webtest.WantText(t, page, "not UTF-8", "KŠse", "Käse")
+	page = a.Submit(form(page, "", "encoding", "Macintosh"))
+	webtest.WantText(t, page, "could be the contents of one item")
 	webtest.WantNoText(t, page, "Import and publish")
 	corrected := form(page, "")
 	corrected.Values["role"][1] = "measure"

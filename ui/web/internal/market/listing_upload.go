@@ -12,7 +12,7 @@ import (
 
 // priceList reads the price list of the posted form. It returns an error if there is nothing to preview.
 func priceList(v *kit.Visit) (u shared.PriceListUpload, err error) {
-	if u.File, err = shared.PostedTable(v); err != nil {
+	if u.File, _, err = shared.CarryTable(v); err != nil {
 		return u, err
 	}
 	if err := v.ReadView(func(view *api.View) error { u.Units = desk.Units(view.State); return nil }); err != nil {
@@ -33,7 +33,7 @@ func priceList(v *kit.Visit) (u shared.PriceListUpload, err error) {
 	if u.List, err = pricelist.Read(u.File, u.Units, o); err != nil {
 		return u, err
 	}
-	if u.List.Format == "" && o.Encoding == "" {
+	if u.List.Format == "" {
 		return u, u.List.Bad[0].Why
 	}
 	u.SetOptions(o)

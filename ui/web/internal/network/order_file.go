@@ -7,6 +7,7 @@ import (
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
 )
 
 func showOrderFile(*api.View, *kit.Visit) (kit.Page, error) {
@@ -14,11 +15,16 @@ func showOrderFile(*api.View, *kit.Visit) (kit.Page, error) {
 }
 
 func importOrderFile(v *kit.Visit) (string, error) {
-	file, err := v.Files.ReadOne(func([]byte) (int64, error) {
+	file, err := shared.PostedImportFile(v, func([]byte) (int64, error) {
 		return sheet.MaxBytes, reason.New("sale/not-an-order", sale.MaxLines)
 	})
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/sales/", wish.ImportSale{File: file, Amount: v.Typed("total")})
+	w := wish.ImportSale{File: file, Amount: v.Typed("total"), Encoding: v.Typed("encoding")}
+	path, err := v.SignAndOpen("/sales/", w)
+	if shared.AsksEncoding(v, err) {
+		v.PostForm.Set("packed", kit.PackFile(file))
+	}
+	return path, err
 }

@@ -8,6 +8,7 @@ import (
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
 )
 
 // maxListedChanges is how many articles or skipped rows each list of a preview shows.
@@ -35,6 +36,9 @@ func showCatalogueImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.setPlan(plan)
 		} else if upload == nil || upload.List.Check() == nil { // otherwise the form lists the errors
 			r.Err = cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
+		}
+		if shared.AsksEncoding(r, err) {
+			r.PostForm.Set(kit.TableField, carryCatalogue(w.File))
 		}
 	}
 	return kit.Page{Template: "supplier-import", Title: "Import a catalogue", Data: d, Style: "upload"}, nil

@@ -83,7 +83,7 @@ func postedCatalogue(v *kit.Visit) (w wish.ImportCatalogue, err error) {
 	}))
 }
 
-// reviewCatalogue previews an import. The upload is nil if no choice can make the file readable.
+// reviewCatalogue previews an import. The upload is nil if the file cannot be read, or needs its encoding named.
 func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalogueUpload, error) {
 	out, plan, err := v.ReviewCatalogue(w)
 	if reason.Is(err, "supplier/tax-rate") { // show the form, so that the rate can be corrected
@@ -93,14 +93,14 @@ func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalo
 		plan.File.Pricing = w.Pricing
 	}
 	f := plan.File
-	if (f.Format == "" && (w.Encoding == "" || f.Bad == nil)) || (f.Format == pricelist.BNN && f.Bad != nil) {
+	if f.Format == "" || (f.Format == pricelist.BNN && f.Bad != nil) {
 		if f.Bad != nil {
 			err = f.Bad[0].Why
 		}
 		return out, nil, err
 	}
 	u := &catalogueUpload{Supplier: w.Supplier, Keep: w.Keep, Pricing: f.Pricing, TaxCodes: f.TaxCodes,
-		carried: compressedMark + kit.PackFile(w.File),
+		carried: carryCatalogue(w.File),
 	}
 	u.List, u.Units = f.List, desk.Units(v.State)
 	u.SetOptions(f.Options)
@@ -113,6 +113,8 @@ func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalo
 	}
 	return out, u, err
 }
+
+func carryCatalogue(file []byte) string { return compressedMark + kit.PackFile(file) }
 
 // Carried returns the file as the value of a hidden field.
 func (u catalogueUpload) Carried() string { return u.carried }

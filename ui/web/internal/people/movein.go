@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"coop/crdt/member"
-	"coop/node/charset"
 	"coop/node/desk"
 	"coop/node/movein"
 	"coop/node/wish"
@@ -17,15 +16,15 @@ import (
 
 // moveInPage is the form for uploading another program's export, and then its preview.
 type moveInPage struct {
-	Sources, Units, Encodings []string
-	Names                     []string     // the accounts to suggest
-	Packed                    string       // the file, compressed for a hidden field
-	Preview                   *api.MoveInA // nil before a readable file is uploaded
-	Helpers                   helperChoices
+	Sources, Units []string
+	Names          []string     // the accounts to suggest
+	Packed         string       // the file, compressed for a hidden field
+	Preview        *api.MoveInA // nil before a readable file is uploaded
+	Helpers        helperChoices
 }
 
 func showMoveIn(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(v.State), Encodings: charset.Names()}
+	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(v.State)}
 	if w, ok := r.Result.(wish.MoveIn); ok {
 		d.Helpers = newMemberChoices(v)
 		preview, err := v.PreviewMoveIn(w)

@@ -1,7 +1,6 @@
 package shared
 
 import (
-	"cmp"
 	"encoding/base64"
 	"fmt"
 	"slices"
@@ -55,9 +54,6 @@ func (u *PriceListUpload) SetOptions(o pricelist.Options) {
 	o.Sheet = u.List.Sheet
 	o.HeaderRow = u.List.HeaderRow
 	o.Roles = nil
-	if len(u.List.Sheets) == 0 {
-		o.Encoding = cmp.Or(o.Encoding, u.List.Encoding)
-	}
 	for _, c := range u.List.Columns {
 		o.Roles = append(o.Roles, c.Field)
 	}
@@ -70,14 +66,8 @@ func (u PriceListUpload) Choices() string { return fmt.Sprintf("%+q", fmt.Sprint
 // Carried returns the file as the value of a hidden field.
 func (u PriceListUpload) Carried() string { return base64.RawURLEncoding.EncodeToString(u.File) }
 
-// Encodings returns the encodings that the user can choose.
-func (u PriceListUpload) Encodings() []string {
-	names := charset.Names()
-	if u.Options.Encoding != "" && !slices.Contains(names, u.Options.Encoding) {
-		names = append(names, u.Options.Encoding)
-	}
-	return names
-}
+// NeedsEncoding reports whether the file was read in an encoding that the user may have to correct.
+func (u PriceListUpload) NeedsEncoding() bool { return charset.IsNamed(u.List.Encoding) }
 
 // MaxPreviewRows is how many products, errors or changes a preview lists.
 const MaxPreviewRows = 10
@@ -94,14 +84,6 @@ func (u PriceListUpload) Problems() (all []error) {
 		all = append(all[:MaxPreviewRows], reason.New("table/more-errors", len(u.List.Bad)-MaxPreviewRows))
 	}
 	return all
-}
-
-// Doubt returns a sample of the text if its encoding is an unsure guess.
-func (u PriceListUpload) Doubt() string {
-	if u.List.Doubt == nil {
-		return ""
-	}
-	return reason.Of(u.List.Doubt).Args[1].String()
 }
 
 // FirstRows returns the rows that the preview shows.

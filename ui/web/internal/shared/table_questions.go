@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/node/charset"
 	"coop/node/sheet"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -60,6 +61,42 @@ func (f tableHelpers) Question() *tableQuestion {
 	})}
 }
 
+// LikelyEncodings returns the choices that the page shows at once: Western, or all if that cannot hold the file.
+func (q tableQuestion) LikelyEncodings() []api.TableChoice {
+	if q.Choices[0].Value == charset.Western {
+		return q.Choices[:1]
+	}
+	return q.Choices
+}
+
+// OtherEncodings returns the choices that [tableQuestion.LikelyEncodings] leaves out.
+func (q tableQuestion) OtherEncodings() []api.TableChoice {
+	return q.Choices[len(q.LikelyEncodings()):]
+}
+
+// IsWestern reports whether an encoding is the one to preselect.
+func (tableHelpers) IsWestern(encoding string) bool { return encoding == charset.Western }
+
+// Encodings returns the encodings that the user can choose.
+func (tableHelpers) Encodings() []string { return charset.Names() }
+
+// EncodingLabel returns the name of an encoding for a menu.
+func (f tableHelpers) EncodingLabel(encoding string) any {
+	if encoding == charset.Western {
+		return f.Say("Western (Windows-1252)")
+	}
+	return encoding
+}
+
+// AsksEncoding reports whether an error is the question for a file's encoding.
+func AsksEncoding(v *kit.Visit, err error) bool {
+	if err == nil {
+		return false
+	}
+	q := api.TableQuestionIn(v.LocalizeError(err).Said)
+	return q != nil && q.Option == "encoding"
+}
+
 // Answers returns the posted fields that [PostedLayout] reads.
 func (f tableHelpers) Answers() []kit.Field {
 	return f.posted(func(name string) bool {
@@ -70,8 +107,11 @@ func (f tableHelpers) Answers() []kit.Field {
 
 func (f tableHelpers) posted(keep func(name string) bool) (all []kit.Field) {
 	for _, name := range slices.Sorted(maps.Keys(f.Form)) {
-		if keep(name) {
-			all = append(all, kit.Field{Name: name, Value: f.Form.Get(name)})
+		if !keep(name) {
+			continue
+		}
+		for _, value := range f.Form[name] {
+			all = append(all, kit.Field{Name: name, Value: value})
 		}
 	}
 	return all

@@ -1,7 +1,6 @@
-package listing_test
+package pricelist_test
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +10,7 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/listing"
+	"coop/node/pricelist"
 )
 
 // TestDialectsGiveExpectedRows reads invented files in the formats of spreadsheets, shops, food co-ops and banks.
@@ -68,7 +68,10 @@ func TestDialectsGiveExpectedRows(t *testing.T) {
 				t.Fatal(err)
 			}
 			units := []string{"hour", "gbp", "franken", "dollar", "sek", "euro"}
-			got := listing.ReadTable(bytes.NewReader(file), listing.TableOptions{Reader: listing.Reader{Unit: "euro", Units: units}, Columns: tt.columns})
+			got, err := pricelist.Read(file, units, pricelist.Options{Unit: "euro", Columns: tt.columns, Encoding: tt.encoding})
+			if err != nil {
+				t.Fatal(err)
+			}
 			if len(got.Bad) > 0 || got.Encoding != tt.encoding || got.Separator != tt.separator || got.Marks != tt.marks {
 				t.Errorf("got %v, %s, %s, decimals by %s, want %s, %s, %s", got.Bad, got.Encoding, got.Separator, got.Marks, tt.encoding, tt.separator, tt.marks)
 			}
