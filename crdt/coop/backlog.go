@@ -28,6 +28,7 @@ type backlog struct {
 	order    []*waiting                   // the applied records of all queues, sorted by History.Before
 	deferred table.Table[record.ID, bool] // acts beyond their party's limit, which are not applied
 	acts     int                          // number of uncommitted acts, including deferred ones
+	numbers  usedNumbers
 
 	checkpoint              // the state after the applied prefix of order
 	earlier    []checkpoint // older checkpoints, sparser further back
@@ -52,6 +53,15 @@ type waiting struct {
 	leftOut bool // whether it panics at its current position, and so is not applied
 }
 
+// usedNumbers indexes the records of the provisional order that are not acts. Each list is sorted like that order.
+type usedNumbers map[sequenceNumber][]history.Ref
+
+// sequenceNumber is a position in a device's chain. Only a forked device has several records there.
+type sequenceNumber struct {
+	device record.Key
+	seq    uint64
+}
+
 // checkpoint is the committed state plus the first layered records of the
 // provisional order.
 type checkpoint struct {
@@ -71,7 +81,7 @@ func (p checkpoint) clone() checkpoint {
 // rebuildBacklog recomputes the backlog from the history and the committed log.
 func (c *Coop) rebuildBacklog() {
 	c.backlog = backlog{queues: map[Party]*queue{}, deferred: table.New[record.ID, bool](), valid: -1,
-		checkpoint: c.checkpoint}
+		numbers: usedNumbers{}, checkpoint: c.checkpoint}
 	c.parties = parties{}
 	beyond := c.h.Beyond([]history.Ref{c.minutes.Last()})
 	c.branch.records = c.h.Len() - len(beyond)
@@ -123,11 +133,13 @@ func (c *Coop) enqueue(ref history.Ref) {
 	at := c.searchOrder(c.order, ref)
 	c.order = slices.Insert(c.order, at, w)
 	c.valid = min(c.valid, at)
+	c.noteNumber(ref, true)
 	q.folded = slices.Insert(q.folded, c.searchOrder(q.folded, ref), w)
 	q.weight += weight
 	for last := q.last(); q.weight-last.weight >= MaxProvisional; last = q.last() {
 		at = c.searchOrder(c.order, last.ref)
 		c.order = slices.Delete(c.order, at, at+1)
+		c.noteNumber(last.ref, false)
 		q.folded = q.folded[:len(q.folded)-1]
 		q.weight = q.weight - last.weight
 		c.deferRecord(q, last.ref)
@@ -139,6 +151,25 @@ func (q *queue) last() *waiting { return q.folded[len(q.folded)-1] }
 func (c *Coop) searchOrder(list []*waiting, ref history.Ref) int {
 	at, _ := slices.BinarySearchFunc(list, ref, func(w *waiting, ref history.Ref) int { return c.compare(w.ref, ref) })
 	return at
+}
+
+// noteNumber adds a record to [usedNumbers] or removes it. It ignores acts.
+func (c *Coop) noteNumber(ref history.Ref, used bool) {
+	n := c.h.At(ref)
+	if isAct(n.Kind) {
+		return
+	}
+	number := sequenceNumber{n.Device, n.Seq}
+	refs := c.numbers[number]
+	at, _ := slices.BinarySearchFunc(refs, ref, c.compare)
+	switch {
+	case used:
+		c.numbers[number] = slices.Insert(refs, at, ref)
+	case len(refs) > 1:
+		c.numbers[number] = slices.Delete(refs, at, at+1)
+	default:
+		delete(c.numbers, number)
+	}
 }
 
 func (c *Coop) deferRecord(q *queue, ref history.Ref) {
@@ -161,6 +192,7 @@ func (c *Coop) dequeueCommitted(came bool) {
 			again = append(again, q.rest...)
 			for _, w := range q.folded {
 				again = append(again, w.ref)
+				c.noteNumber(w.ref, false)
 				w.ref = history.None
 			}
 		}
@@ -224,18 +256,27 @@ func (c *Coop) applyWaiting(upTo []*waiting) {
 		c.work.Copies++
 	}
 	for _, w := range todo {
-		if !w.leftOut && !c.repeatsNumber(w.ref) {
+		if !w.leftOut && c.mayChangeLenient(w.ref) {
 			c.apply(c.lenient, w)
 		}
 	}
 }
 
-// repeatsNumber reports whether the lenient state has passed a record's sequence number. It excludes nobody for that,
-// so the record cannot change it. Most of what an equivocating device writes is like this.
-func (c *Coop) repeatsNumber(ref history.Ref) bool {
+// mayChangeLenient reports whether the lenient state must apply a record. Most of what an equivocating device writes
+// cannot change it.
+//
+// That state excludes nobody for repeating a sequence number, and only ignores the later record. So a record that is
+// not an act matters only to a later act with its number, which looks it up here. Higher numbers need no lookup,
+// because their records follow an ancestor with that number.
+func (c *Coop) mayChangeLenient(ref history.Ref) bool {
 	n := c.h.At(ref)
-	d, known := c.lenient.People.Devices.Get(n.Device)
-	return known && n.Seq <= d.LastSeq
+	if !isAct(n.Kind) {
+		return false
+	}
+	if others := c.numbers[sequenceNumber{n.Device, n.Seq}]; len(others) > 0 && c.h.Before(others[0], ref) {
+		return false
+	}
+	return n.Seq > c.lenient.People.Slots(n.Device).LastSeq
 }
 
 // Backlogged returns an error if another act by the device would be deferred until

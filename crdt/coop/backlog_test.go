@@ -121,3 +121,68 @@ func TestDeferredEquivocationIsReportedAlike(t *testing.T) {
 	equal(t, "kind", hers[0].Kind, coop.TroubleFork)
 	equalSlices(t, "evidence", hers[0].Evidence, his[0].Evidence)
 }
+
+// Every start applies the backlog again. The acknowledgements of a forked device cost one step each, although a
+// removal is pending and there are two provisional states.
+func TestForkedAcksAreAppliedOnce(t *testing.T) {
+	w, ds := found(t, "Ana", "Ben", "Cleo")
+	ana, ben := ds[0], ds[1]
+	twin := w.desk("Ben", "Ben", ben.held)
+	ben.ack()
+	const acks = 300
+	for range acks {
+		twin.ack()
+	}
+	ana.pull(ben, twin)
+
+	started, _ := restore(t, ana.held, cached(ana.c), nil)
+	equal(t, "digest", started.State().Digest(), ana.c.State().Digest())
+	if n := started.Work().Folded; n > acks+1 {
+		t.Errorf("%d records were folded, of %d", n, acks+1)
+	}
+}
+
+// The state without removals rejects an act whose sequence number an earlier acknowledgement has used.
+func TestRepeatedNumberIntroducesNobody(t *testing.T) {
+	for _, tt := range []struct {
+		name       string
+		acks       int  // on the branch of Ben's laptop, whose twin signs one and then an admission
+		ackIsLater bool // whether the last of them sorts after the admission
+		introduced bool
+	}{
+		{name: "the number is unused", acks: 1, introduced: true},
+		{name: "the number was used earlier", acks: 2},
+		{name: "higher numbers were used too", acks: 4},
+		{name: "the number is used later", acks: 2, ackIsLater: true, introduced: true},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			w, ds := found(t, "Ana", "Ben", "Cleo")
+			ana, ben, cleo := ds[0], ds[1], ds[2]
+			card := ben.invited("Eve")
+			twin := w.desk("Ben", "Ben", ben.held)
+			for range 10 {
+				cleo.ack() // what descends from these sorts after what does not
+			}
+			twin.pull(cleo).ack()
+			twin.act(member.KindAdmit, member.Admit(card, twin.key))
+			for range tt.acks - 1 {
+				ben.ack()
+			}
+			if tt.ackIsLater {
+				for range 10 {
+					cleo.ack()
+				}
+				ben.pull(cleo)
+			}
+			ben.ack()
+
+			eve := key("Eve").Public()
+			ana.pull(twin).c.State()
+			ana.pull(ben).c.State()
+			equal(t, "Eve, if her admission arrives first", ana.c.Introduced(eve), tt.introduced)
+			cleo.pull(ben).c.State()
+			cleo.pull(twin).c.State()
+			equal(t, "Eve, if it arrives last", cleo.c.Introduced(eve), tt.introduced)
+		})
+	}
+}
