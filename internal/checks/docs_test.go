@@ -71,7 +71,7 @@ func manual(t *testing.T) map[string]string {
 }
 
 func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
-	const upgrading, releases = "docs/admin/upgrading.md", "docs/reference/releases.md"
+	const upgrading = "docs/admin/upgrading.md"
 	pages := manual(t)
 	for pattern, alsoIn := range map[string][]string{
 		`(?i)\brules,? (in |older than )?(version )?\d|version \d of the rules|(with|under|on) (older|earlier) rules`: nil,
@@ -83,9 +83,9 @@ func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
 			t.Errorf("%s matches nothing in %s", pattern, upgrading)
 		}
 		for doc, text := range pages {
-			allowed := doc == upgrading || doc == releases || slices.Contains(alsoIn, doc)
+			allowed := doc == upgrading || slices.Contains(alsoIn, doc)
 			if found := version.FindString(text); found != "" && !allowed {
-				t.Errorf("%s has %q: say what differs between versions in %s", doc, found, releases)
+				t.Errorf("%s has %q: say what differs between versions in %s", doc, found, upgrading)
 			}
 		}
 	}
