@@ -9,28 +9,35 @@ import (
 var changes = struct {
 	// spellings has the present name of each former one that a recorded call uses.
 	spellings map[string]string
-	// flags and codes are those that the last release's help or docs show.
-	flags, codes []string
+	// flags are those that the last release's help shows.
+	flags []string
+	// codes are documented reason codes that are gone, and any that have another status.
+	codes []string
 	// routes are paths, or parameters as PATH?NAME.
 	routes []string
 	// fields are named as SCHEMA.FIELD, by the last release's OpenAPI reference.
 	fields []string
-	// offers are the fields that say what one can do next. Under rules 1 to 6, they say what the upgrade will allow.
-	offers []string
-	// tasks are the kinds that a status leaves out under rules 1 to 6, because they ask for new work.
-	tasks []string
-	// corrected are the values that a release's routes gave wrongly.
+
+	// oldRules has what differs only while a co-op must upgrade.
+	oldRules oldRulesChanges
+
 	corrected []correction
 }{
 	spellings: map[string]string{"--preview": "--dry-run"},
 	flags:     []string{"help --all"},
-	codes:     []string{},
+	codes:     []string{"node/other-version"},
 	routes:    []string{"/v2/do/vote", "/v2/listings?newest"},
 	fields: []string{
 		"Status.to_vote", "Status.to_confirm", "Status.to_admit", "Status.to_settle", "Status.restart",
 	},
-	offers: []string{},
-	tasks:  []string{},
+	oldRules: oldRulesChanges{
+		tasks: []string{
+			"agreement", "audit", "confirm-hours", "elect-board", "fill-basket", "final-balance", "limit",
+			"meeting-sign", "outcome", "renew-helper", "room-sign", "settle-order", "time-zone", "wages",
+		},
+		offers: []string{"actions", "checklist", "may_change"},
+		routes: []string{"/v2/private-register"},
+	},
 	corrected: []correction{
 		// The first period was closed early, and seven later payments are dated in it.
 		{"/v2/report", `"turnover":"22.50","payments":8,`, `"turnover":"42.50","payments":15,`},
@@ -41,7 +48,13 @@ var changes = struct {
 	},
 }
 
-// A correction replaces a wrong part of a route's answer about [correctedHome].
+type oldRulesChanges struct {
+	tasks  []string // the kinds that a status leaves out, because they ask for new work
+	offers []string // the fields that say what one can do next
+	routes []string // those that had an empty answer, and now have that of the latest rules
+}
+
+// A correction replaces a part of a route's answer that a release gave wrongly for [correctedHome].
 type correction struct{ route, was, is string }
 
 const correctedHome = "rules3/eva"

@@ -152,6 +152,7 @@ func forEachFixture(t *testing.T, test func(*testing.T, *lab, manifest)) {
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
+			t.Parallel()
 			l, m := openFixture(t, commit)
 			test(t, l, m)
 		})
@@ -164,6 +165,7 @@ func forEachRecording(t *testing.T, test func(*testing.T, *lab, manifest)) {
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
+			t.Parallel()
 			l, m := openFixture(t, commit)
 			l.lag = time.Since(pinnedAt(t, commit))
 			test(t, l, m)

@@ -81,9 +81,11 @@ func TestReasonCodesRemain(t *testing.T) {
 	for code, status := range readManifest(t, lastRelease(t)).Codes {
 		entry, ok := words.English.Says[code]
 		was, is := cmp.Or(words.Status(status), words.Refused), cmp.Or(entry.Status, words.Refused)
-		if !ok && shown[code] && !slices.Contains(changes.codes, code) {
+		switch {
+		case slices.Contains(changes.codes, code):
+		case !ok && shown[code]:
 			t.Errorf("the code %s is gone", code)
-		} else if ok && is != was {
+		case ok && is != was:
 			t.Errorf("%s had the status %q and now has %q", code, was, is)
 		}
 	}

@@ -23,8 +23,7 @@ func halves(first, second program) func(home string) program {
 }
 
 // TestLastReleaseSharesCoops plays each chapter with the last release on half of the computers, and then on the other
-// half. Each program thus writes every kind of record for the other to apply. A story compares the state digests after
-// every step.
+// half. Each program thus writes the records for the other to apply. A story compares state digests after every step.
 func TestLastReleaseSharesCoops(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()

@@ -109,21 +109,20 @@ func (l *lab) lostFromAnswer(was, is string, isOld bool) []string {
 		alignTasks(before[0], now[0], isOld)
 	}
 	return lost("", before, now, func(f field) bool {
-		return mayDiffer(f) || (f.isGone && isRemovedField(f.name)) || (isOld && slices.Contains(changes.offers,
-			f.name))
+		isOffer := isOld && slices.Contains(changes.oldRules.offers, f.name)
+		return isOffer || mayDiffer(f) || (f.isGone && isRemovedField(f.name))
 	})
 }
 
 // alignTasks removes from two statuses the task to upgrade, which depends on the program's latest rules. Of a co-op
-// that
-// must upgrade, it also removes the tasks that ask for new work.
+// that must upgrade, it also removes the tasks that ask for new work.
 func alignTasks(was, is any, isOld bool) {
 	for _, answer := range []any{was, is} {
 		status, _ := answer.(map[string]any)
 		if tasks, ok := status["tasks"].([]any); ok && status["standing"] != nil {
 			status["tasks"] = slices.DeleteFunc(tasks, func(task any) bool {
 				kind := task.(map[string]any)["kind"].(string)
-				return kind == "upgrade" || (isOld && slices.Contains(changes.tasks, kind))
+				return kind == "upgrade" || (isOld && slices.Contains(changes.oldRules.tasks, kind))
 			})
 		}
 	}
@@ -134,7 +133,8 @@ func mayDiffer(f field) bool {
 	_, isMessage := f.object["code"]
 	switch f.name {
 	case "text", "hint":
-		return isMessage
+		_, hasValue := f.object["value"] // a field of a record, which the text only labels
+		return isMessage || (hasValue && strings.HasPrefix(f.path, "[0].fields["))
 	case "time":
 		return f.path == "[0]" && f.object["people"] != nil // the time of a status
 	}

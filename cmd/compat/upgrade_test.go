@@ -88,6 +88,9 @@ func TestStoredCoopsWorkAfterUpgrade(t *testing.T) {
 		s := resumeWillow(l)
 		if s.mustUpgrade("bo") {
 			s.wantPaymentRefused("bo")
+			if status := s.do("bo", "status", "--json"); !strings.Contains(status, `"kind":"upgrade"`) {
+				t.Errorf("no task asks for the upgrade: %s", status)
+			}
 			s.vote(s.proposeUpgrade("bo"), "yes", "passed")
 			s.want(strconv.Itoa(member.Rules), "rules", "cleo", "status")
 		}

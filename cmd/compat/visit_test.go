@@ -43,7 +43,7 @@ func TestPagesOpen(t *testing.T) {
 // compared.
 var liveRoutes = []string{
 	"/v2/alive", "/v2/calendar", "/v2/devices", "/v2/ical", "/v2/news", "/v2/participation", "/v2/peers",
-	"/v2/report-file", "/v2/status",
+	"/v2/report-file", "/v2/status", "/v2/tax/file",
 }
 
 func TestRoutesAnswerTheSame(t *testing.T) {
@@ -57,14 +57,16 @@ func TestRoutesAnswerTheSame(t *testing.T) {
 					continue
 				}
 				is := l.query(client, route)
+				lackedFeature := lookup(was.Body, "error.code") == "rules/upgrade-needed" ||
+					slices.Contains(changes.oldRules.routes, route)
 				switch {
-				case isOld && lookup(was.Body, "error.code") == "rules/upgrade-needed" && is.Status < 500:
+				case isOld && lackedFeature && is.Status < http.StatusInternalServerError:
 					// It answers as it does after the upgrade.
 				case is.Status != was.Status:
 					t.Errorf("%s: %s answered %d and now answers %d", home, route, was.Status, is.Status)
 				case !slices.Contains(liveRoutes, route):
-					for _, change := range l.lostFromAnswer(corrected(home, route, withGuard(was.Body, is.Body)),
-						is.Body, isOld) {
+					want := corrected(home, route, withGuard(was.Body, is.Body))
+					for _, change := range l.lostFromAnswer(want, is.Body, isOld) {
 						t.Errorf("%s: %s: %s", home, route, change)
 					}
 				}

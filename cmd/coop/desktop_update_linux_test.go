@@ -30,7 +30,8 @@ func releasedProgram(t *testing.T) string {
 }
 
 // TestSecondDayOnADesktop joins two co-ops with the last release, updates, deletes both downloads and logs in again,
-// on an X display with a real notification service. Both co-ops must sync, and a click on a reminder must open its page.
+// on an X display with a real notification service. Both co-ops must sync, and a click on a reminder must open its
+// page.
 func TestSecondDayOnADesktop(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
