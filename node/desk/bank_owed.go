@@ -12,7 +12,6 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // A bank line pays the debts that it names; see [bank.Paid]. For a line that names none, and for what a line pays too
@@ -279,9 +278,6 @@ func debtCause(s *coop.State, p ledger.Payment, owner record.ID) (cause record.I
 
 // visitUnposted visits what a supplier has invoiced for orders in progress, and the costs that await a review.
 func visitUnposted(s *coop.State, k ledger.AccountKey, visit func(cause record.ID, day bank.Day, n int64)) {
-	if !edition.Of(s.People).Books.Invoices {
-		return
-	}
 	for v := range firstOf(s.Invoices.From(k.Owner), maxOwedInvoices) {
 		for _, p := range v.Parts {
 			if o, _ := s.Orders.Orders.Get(p.Order); !v.Withdrawn && v.Unit == k.Unit && !o.Status.Final() {

@@ -16,7 +16,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/wage"
 	"coop/crdt/year"
-	"coop/internal/edition"
 )
 
 // Debt describes something that a line can name, paid or not, without [Unpaid.Left]. See [bank.Paid].
@@ -73,12 +72,9 @@ func FindDebts(s *coop.State, typed string) (all []Unpaid, err error) {
 	return all, nil
 }
 
-// LatestDebts returns an account's latest invoices, claims and dues, oldest first, if the rules let lines name them.
+// LatestDebts returns an account's latest invoices, claims and dues, oldest first.
 func LatestDebts(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
 	const maxDebts = 24
-	if !edition.Of(s.People).Books.NamesWhatItPays {
-		return nil
-	}
 	add := func(id record.ID) {
 		if u, ok := Debt(s, id); ok && u.Party == k.Owner && u.Unit == k.Unit && u.Total != 0 && len(all) < maxDebts {
 			all = append(all, u)
@@ -164,8 +160,7 @@ func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x 
 	return x
 }
 
-// A Pairer chooses the debts that new lines name. It counts what waiting lines and its own earlier results pay. Under
-// rules without [member.SettledBooks], it names none.
+// A Pairer chooses the debts that new lines name. It counts what waiting lines and its own earlier results pay.
 type Pairer struct {
 	state  *coop.State
 	unit   string
@@ -231,9 +226,6 @@ func (p *Pairer) open(party record.ID, amount int64) (all []Unpaid) {
 // Pair returns what the line k pays. chosen has the debts that its signer or its text names. Without any, the
 // result is nil unless only one reading fits the debts up to its day, and unclear reports that several do.
 func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank.Paid, unclear bool) {
-	if !edition.Of(p.state.People).Books.NamesWhatItPays {
-		return nil, false
-	}
 	amount := k.Amount
 	all := p.open(party, amount)
 	open := slices.DeleteFunc(slices.Clone(all), func(u Unpaid) bool { return u.PayableFrom() > k.Day })

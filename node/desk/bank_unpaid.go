@@ -11,11 +11,11 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
-	"coop/internal/edition"
 )
 
 const (
@@ -45,7 +45,8 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	for _, u := range untransferredClaims(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		m, _ := s.People.Members.Get(u.Party)
-		if inBalance := s.People.HasLeft(m) && edition.Of(s.People).Books.PaysAnyone; free > 0 && !inBalance {
+		inBalance := s.People.HasLeft(m) && s.People.Has(member.BooksInAnyOrder)
+		if free > 0 && !inBalance {
 			all = append(all, u)
 		}
 	}
@@ -159,7 +160,7 @@ func unpaidOfPeople(s *coop.State) (all []Unpaid) {
 		leaving[k] += n
 	}
 	for id, m := range s.People.Members.All() {
-		if !s.People.HasLeft(m) || !edition.Of(s.People).Books.PaysAnyone {
+		if !s.People.HasLeft(m) || !s.People.Has(member.BooksInAnyOrder) {
 			continue
 		}
 		for _, unit := range Units(s) {
@@ -195,8 +196,7 @@ func FindPayee(s *coop.State, typed string) (string, bool) {
 // unidentified or count as income or spending, which u then does a second time. They have its amount, or else are no
 // older than u and pay its supplier; see [paysSupplier].
 func MaybePaid(s *coop.State, owed *OwedCache, u Unpaid) (found []bank.Key) {
-	unavailable := u.Kind == "claim" && s.People.Members.Has(u.Party) && !edition.Of(s.People).Books.PaysAnyone
-	if u.Kind == "transfer" || u.Day == 0 || unavailable || !edition.Of(s.People).Books.Correctable {
+	if u.Kind == "transfer" || u.Day == 0 {
 		return nil
 	}
 	if u.Kind == "dues" && !owed.hasDuesLines(s) {

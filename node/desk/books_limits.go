@@ -5,14 +5,13 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 )
 
 // LimitWarning says whether a person's account would be near or beyond one of its limits after a change in minor
 // units. Reserved amounts count as spent. It returns nil if there is nothing to warn of, and under rules version 1.
 func (d *Desk) LimitWarning(k ledger.AccountKey, change int64) *reason.Reason {
 	people, accounts := d.State.People, d.State.Ledger
-	if m, ok := people.Members.Get(k.Owner); !edition.Of(people).Books.Kept || !ok || m.Gone() {
+	if m, ok := people.Members.Get(k.Owner); !people.Has(member.Bookkeeping) || !ok || m.Gone() {
 		return nil
 	}
 	near := func(n, limit int64) bool {

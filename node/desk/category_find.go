@@ -12,24 +12,20 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 )
 
-// OffersCategory reports whether the co-op's forms offer a category.
+// OffersCategory reports whether the co-op's forms offer a category. Reports mark the others as hidden.
 func OffersCategory(s *coop.State, code category.Code) bool {
-	return edition.Of(s.People).Books.Categories && s.Categories.Offered(code, s.People.Bylaws.Text(member.CategorySet))
+	return s.People.Has(member.Categories) && s.Categories.Offered(code, s.People.Bylaws.Text(member.CategorySet))
 }
 
-// Categories returns the categories that forms offer, by kind. There are none under older rules.
+// Categories returns the categories that forms offer, by kind.
 func Categories(s *coop.State) []category.Category {
 	return slices.DeleteFunc(s.Categories.All(), func(c category.Category) bool { return !OffersCategory(s, c.Code) })
 }
 
 // FindCategory returns the category that has a code, a name or an accountant's number.
 func FindCategory(s *coop.State, typed string) (category.Category, error) {
-	if err := s.People.Need(member.Categories); err != nil {
-		return category.Category{}, err
-	}
 	typed = strings.TrimSpace(typed)
 	if c, ok := s.Categories.Get(category.Code(typed)); ok {
 		return c, nil
@@ -44,9 +40,6 @@ func FindCategory(s *coop.State, typed string) (category.Category, error) {
 
 // FindEntryOrCorrection returns the ID of the entry between categories, or the correction, that has an ID prefix.
 func FindEntryOrCorrection(s *coop.State, typed string) (record.ID, error) {
-	if err := s.People.Need(member.EntryCorrections); err != nil {
-		return record.ID{}, err
-	}
 	none := reason.New("entry/none", typed)
 	if c, err := findRow(s.Bank.Corrections, typed, none); !reason.Is(err, none.Code) {
 		return c.ID, err

@@ -5,18 +5,15 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // OwedTo returns what the co-op owes a supplier, including costs that await approval. It is negative for a customer
 // who has yet to pay.
 func OwedTo(s *coop.State, unit string, supplier record.ID) int64 {
 	owed := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: supplier}).Balance
-	if !edition.Of(s.People).Orders.Allowances {
-		return owed
-	}
 	for c := range s.Allowances.Unreviewed() {
 		if isAwaitedDebt(s, c) && c.To == supplier && c.Unit == unit {
 			owed += c.Amount
@@ -52,6 +49,6 @@ func isAwaitedDebt(s *coop.State, c allowance.Cost) bool {
 		return false
 	}
 	v, _ := s.Invoices.Invoices.Get(c.Cause)
-	isNote := v.Direct.Issued && v.Direct.Total < 0 && edition.Of(s.People).Books.NamesWhatItPays
+	isNote := v.Direct.Issued && v.Direct.Total < 0 && s.People.Has(member.SettledBooks)
 	return !isCredit(s, c.Cause) && !isNote && !followsLedger(v)
 }

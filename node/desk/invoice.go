@@ -13,7 +13,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/reminder"
 )
 
@@ -22,9 +21,6 @@ type invoiceSubject struct{ noSubject }
 
 // FindInvoice returns the invoice that Coop gave the number typed, or else the one whose ID starts with it.
 func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
-	if err := s.People.Need(member.Invoices); err != nil {
-		return invoice.Invoice{}, err
-	}
 	if v, _ := s.Invoices.WithNumber(typed); s.Invoices.Bills.Has(v.ID) {
 		return v, nil
 	}
@@ -32,9 +28,6 @@ func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 }
 
 func (invoiceSubject) identify(s *coop.State, id record.ID) Thing {
-	if !edition.Of(s.People).Books.Invoices {
-		return Thing{}
-	}
 	if v, ok := s.Invoices.Invoices.Get(id); ok {
 		return Thing{Kind: "invoice", ID: id, Title: cmp.Or(InvoiceNumber(s, v), v.Day.String())}
 	}
@@ -161,9 +154,6 @@ func invoiceNamedBy(r *record.Record) (id, about record.ID) {
 // HeldFromSupplier says how much of what an order's supplier is owed in the state a is not posted, and why. It returns
 // nil if all of it is.
 func HeldFromSupplier(a *coop.Acts, o order.Order) *reason.Reason {
-	if !edition.Of(a.People).Books.Invoices {
-		return nil
-	}
 	return HeldBack(a, o.ID, o.Supplier, o.Unit)
 }
 

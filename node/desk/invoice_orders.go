@@ -10,7 +10,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // For how many days after it opened an order still expects an invoice.
@@ -31,7 +30,7 @@ type OrderMatch struct {
 // that is not paid, and then the latest.
 func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (m OrderMatch) {
 	party, _ := s.Ledger.Owners.Get(supplier)
-	if total <= 0 || party.Kind != ledger.OwnerSupplier || !edition.Of(s.People).Books.Invoices {
+	if total <= 0 || party.Kind != ledger.OwnerSupplier {
 		return m
 	}
 	var owed OwedCache

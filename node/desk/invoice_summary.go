@@ -5,7 +5,6 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/invoice"
 	"coop/crdt/order"
-	"coop/internal/edition"
 )
 
 // OrderSummary compares what the members pay for an order with what its supplier gets, in minor units.
@@ -51,11 +50,9 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 	if s.Supplier, s.Invoiced = bill.Owed(s.Estimate), bill.Goods; s.Invoiced {
 		s.Unexplained = s.Estimate
 	}
-	if edition.Of(a.People).Books.Invoices {
-		for v := range a.Invoices.Of(o.ID) {
-			part, _ := v.For(o.ID)
-			s.addInvoice(part)
-		}
+	for v := range a.Invoices.Of(o.ID) {
+		part, _ := v.For(o.ID)
+		s.addInvoice(part)
 	}
 	if o.Status.Final() && o.Status != order.Settled {
 		s.Cancelled, s.Unexplained = s.Unexplained, 0
@@ -110,13 +107,11 @@ func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 			s.Corrections += max(0, adjustment.Amount)
 		}
 	}
-	if edition.Of(a.People).Orders.Correctable {
-		for d := range a.Orders.DebtsIn(o.ID) {
-			if d.Status.Unpaid() {
-				s.Owed -= d.Amount
-			} else if d.Status == order.DebtWaived {
-				s.Waived -= d.Amount
-			}
+	for d := range a.Orders.DebtsIn(o.ID) {
+		if d.Status.Unpaid() {
+			s.Owed -= d.Amount
+		} else if d.Status == order.DebtWaived {
+			s.Waived -= d.Amount
 		}
 	}
 }

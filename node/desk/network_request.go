@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -40,15 +39,6 @@ func (d *Desk) addRequestTasks(list *TaskList) {
 		}
 		list.addUpTo(network.MaxListed, task)
 	}
-}
-
-// SoleDelegateWarning warns that a delegate's money can hang, because the co-op's rules let nobody approve it from
-// home. It returns nil if they do, or if there is a second delegate.
-func (d *Desk) SoleDelegateWarning(delegates []record.ID) *reason.Reason {
-	if len(delegates) != 1 || d.State.People.Has(member.NetworkRequests) {
-		return nil
-	}
-	return reason.New("caution/network-sole", delegates[0])
 }
 
 // RefusedApproval says why the payment that a record approved was refused nevertheless, and goes back to its payer.

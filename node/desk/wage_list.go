@@ -54,9 +54,6 @@ func daysOf(m books.Month) (first, last bank.Day) {
 
 // FindPayList returns the list of a month that has begun, given as YYYY-MM or by the ID of its list.
 func (d *Desk) FindPayList(typed string) (PayList, error) {
-	if err := d.State.People.Need(member.ClientWork); err != nil {
-		return PayList{}, err
-	}
 	now := year.MonthOf(d.Today())
 	start, ok := parse.Month(typed)
 	for _, m := range d.PayMonths() {

@@ -16,7 +16,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/reminder"
 	"coop/node/zone"
@@ -89,7 +88,7 @@ func (d *Desk) CheckYearOver(y year.Year) error {
 
 // MaySignYear returns why the user cannot sign a year now, or nil.
 func (d *Desk) MaySignYear(y year.Year) error {
-	return cmp.Or(d.State.People.Need(member.FinancialYears), d.State.YearEnv().MaySign(d.Me, y), d.CheckYearOver(y))
+	return cmp.Or(d.State.YearEnv().MaySign(d.Me, y), d.CheckYearOver(y))
 }
 
 // AdoptionProposal returns an open proposal to adopt a year's current figures, or zero.
@@ -117,7 +116,7 @@ func (yearSubject) identify(s *coop.State, id record.ID) Thing {
 func (yearSubject) kinds() []thingKind { return []thingKind{{"year", menu.Books, reminder.Money}} }
 
 func (yearSubject) searchable(d *Desk) (ids []record.ID) {
-	if !edition.Of(d.State.People).Books.Years || d.State.Bank.Accounts.Len()+len(d.State.Years.Signed()) == 0 {
+	if d.State.Bank.Accounts.Len()+len(d.State.Years.Signed()) == 0 {
 		return nil
 	}
 	for _, y := range d.State.YearEnv().UpTo(d.Today()) {

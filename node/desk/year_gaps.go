@@ -10,11 +10,11 @@ import (
 	"coop/crdt/fund"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
 	"coop/crdt/year"
-	"coop/internal/edition"
 )
 
 // Gap is something that a year's accounts still lack.
@@ -101,7 +101,7 @@ func (d *Desk) bankGaps(last bank.Day) (gaps []Gap) {
 
 func (d *Desk) categoryGaps(y year.Year) (gaps []Gap) {
 	for _, unit := range Units(d.State) {
-		if n := d.uncategorized(unit, y); n > 0 && edition.Of(d.State.People).Books.Categories {
+		if n := d.uncategorized(unit, y); n > 0 {
 			gaps = append(gaps, Gap{Kind: GapCategory, What: reason.New("gap/category", n, unit), Unit: unit})
 		}
 	}
@@ -164,7 +164,7 @@ func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
 		v, _ := s.Invoices.Invoices.Get(c.Cause)
 		day := cmp.Or(s.Invoices.AccountingDay(v), e.DeliveryDay(c.Cause), dayAt(c.Time))
 		bought, reverses := s.Ledger.Payments.Get(ledger.DerivedID(c.Cause, shelf.TakeLabel, c.To))
-		if reverses && edition.Of(s.People).Books.ReversesOnDay {
+		if reverses && s.People.Has(member.SettledBooks) {
 			day = e.DateOf(bought).Day
 		}
 		if c.Status == allowance.Waiting && day <= last {

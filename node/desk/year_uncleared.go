@@ -5,9 +5,9 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/year"
-	"coop/internal/edition"
 )
 
 // maxClearingDays is how long before the end of a year a payment is suspected of clearing after it.
@@ -18,7 +18,7 @@ const maxClearingDays = 31
 func (d *Desk) YearUncleared(y year.Year) (all []Gap) {
 	s, last := d.State, y.LastDay()
 	for _, a := range BankAccounts(s) {
-		if a.Kind != ledger.OwnerBank || a.Reconciled <= last || !edition.Of(s.People).Books.KnownImports {
+		if a.Kind != ledger.OwnerBank || a.Reconciled <= last || !s.People.Has(member.BooksInAnyOrder) {
 			continue
 		}
 		if typed := d.typedSinceAgreed(a, last); typed != 0 {

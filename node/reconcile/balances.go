@@ -6,12 +6,11 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/statement"
 )
 
 // planOpening books the opening balance of an account's earliest statement to the treasury. It is dated the day
-// before the first line, because formats disagree about its day. Where the rules allow, it replaces a later one.
+// before the first line, because formats disagree about its day. It replaces a later one.
 func (p *planner) planOpening(stated *statement.Balance) error {
 	k, found, err := p.findOpening(stated)
 	_, known := p.State.Bank.Line(k)
@@ -64,7 +63,7 @@ func (p *planner) findOpening(stated *statement.Balance) (k bank.Key, found bool
 			k.Amount -= l.Key.Amount
 		}
 	}
-	return k, old.N == 0 && old.Day > k.Day && edition.Of(p.State.People).Books.Correctable, nil
+	return k, old.N == 0 && old.Day > k.Day, nil
 }
 
 func (p *planner) waitingOpening() (bank.Key, bool) {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
-	"coop/internal/edition"
 	"coop/node/reconcile/internal/cheque"
 	"coop/node/reconcile/internal/names"
 )
@@ -112,7 +111,7 @@ func (p *planner) isSameCheque(known bank.Line, l *Line) bool {
 // unclearedCheques returns the numbers of the cheques that explain why the bank has more than the books at the end of
 // a day, or nil. They are the latest that were entered by hand, and that no statement has shown on this computer.
 func (p *planner) unclearedCheques(day bank.Day, excess int64) (numbers []string) {
-	if excess <= 0 || !edition.Of(p.State.People).Books.KnownImports {
+	if excess <= 0 {
 		return nil
 	}
 	typed := p.typedBetween(day-maxChequeDays, day)

@@ -6,13 +6,12 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
-// withheldFee returns the fee of a line in minor units. Under rules before version 5, only net amounts are booked.
+// withheldFee returns the fee of a line in minor units.
 func (p *planner) withheldFee(l *Line) int64 {
-	if l.Fee == 0 || l.Amount < 0 || !edition.Of(p.State.People).Books.NamesWhatItPays {
+	if l.Fee == 0 || l.Amount < 0 {
 		return 0
 	}
 	fee, _ := l.Fee.Minor(p.scale)
@@ -51,7 +50,7 @@ func (p *planner) doubtFee(l *Line) *reason.Reason {
 // addedFee returns the fee that a payment out includes, in minor units. It is 0 if the books have such a line whole.
 func (p *planner) addedFee(l *Line) int64 {
 	fee, _ := l.Fee.Minor(p.scale)
-	if fee == 0 || fee >= -l.Key.Amount || !edition.Of(p.State.People).Books.NamesWhatItPays ||
+	if fee == 0 || fee >= -l.Key.Amount ||
 		slices.ContainsFunc(p.State.Bank.Alike(l.Key), func(o bank.Line) bool { return len(o.Versions) > 0 }) {
 		return 0
 	}

@@ -5,10 +5,36 @@ import (
 	"strings"
 	"testing"
 
+	"coop/crdt/bank"
 	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/statement"
+	"coop/node/wish"
 )
+
+// newBankersOnRules2 is like [newBankers], for a co-op that release 0.3 can open.
+func newBankersOnRules2(t *testing.T) bankers {
+	street, ana, others := nodetest.OnRules(t, 2, "Bo")
+	b := bankers{t, ana, others[0], street}
+	b.pass(nodetest.AsEarlierRelease(wish.ProposeBankAccount{Name: "Current", IBAN: coopIBAN}))
+	return b
+}
+
+// signUnderRules2 has Ana sign the lines of a file, in a record that does not name its import.
+func (b bankers) signUnderRules2(in reconcile.Input) reconcile.Plan {
+	b.t.Helper()
+	p := b.plan(b.ana, in)
+	b.do(b.ana, wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) {
+		return []wish.Statement{{Kind: bank.KindBook, Body: record.MarshalFields(p.Body())}}, nil
+	}))
+	return p
+}
+
+func (b bankers) upgrade() {
+	nodetest.Decide([]string{fmt.Sprint("rules:", member.Rules)}, b.ana, b.bo)
+}
 
 // table reads a file in which | ends a row, and @13 is 13 January 2020.
 func (b bankers) table(text string, layout statement.Layout) reconcile.Input {
@@ -27,8 +53,9 @@ func booked(l reconcile.Line) any {
 
 func TestLinesThatWereDatedByAnotherColumnAreKnown(t *testing.T) {
 	const header = "Transaction Date,Posted Date,Debit,Credit|"
-	b := newBankersUnder(t, member.Bookkeeping.Since())
-	b.sign(b.ana, linesOf(line(10, -3, ""), line(13, -3, ""), line(17, 40, ""))) // as release 0.3 read them
+	b := newBankersOnRules2(t)
+	b.signUnderRules2(linesOf(line(10, -3, ""), line(13, -3, ""), line(17, 40, ""))) // as release 0.3 read them
+	b.upgrade()
 	in := b.table(header+"@10,@13,3.00,|@13,@16,3.00,|@17,@18,,40.00|@17,@19,,40.00", statement.Layout{})
 	b.expect(b.bo, in, booked,
 		"confirming signed 10 -300, confirming signed 13 -300, confirming signed 17 4000, unmatched 19 4000")
@@ -44,9 +71,10 @@ func TestLinesThatWereDatedByAnotherColumnAreKnown(t *testing.T) {
 
 func TestEqualPaymentOnTheOtherDateIsNew(t *testing.T) {
 	const header = "Transaction Date,Posted Date,Text,Amount,Balance|"
-	b := newBankersUnder(t, member.Bookkeeping.Since())
+	b := newBankersOnRules2(t)
 	var m reconcile.Memory
-	b.learn(&m, b.table(header+"@10,@13,Tea,-3,97", statement.Layout{}))
+	m.Learn(b.signUnderRules2(b.table(header+"@10,@13,Tea,-3,97", statement.Layout{})), nil, statement.Layout{})
+	b.upgrade()
 	next := b.table(header+"@13,@16,Tea,-3,", statement.Layout{})
 	b.expect(b.bo, b.table(header+"@13,@16,Tea,-3,94", statement.Layout{}), booked, "unmatched 16 -300")
 	b.expect(b.bo, next, func(l reconcile.Line) any { return l.Resembles }, "2020-01-13 -3.00") // nothing tells

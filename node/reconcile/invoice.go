@@ -9,7 +9,6 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
@@ -30,9 +29,6 @@ func plainNumber(s string) string { return strings.ReplaceAll(names.Spaced(s), "
 
 // enteredInvoices returns a supplier's latest invoices, newest first.
 func (m *Matcher) enteredInvoices(supplier record.ID) (all []enteredInvoice) {
-	if !edition.Of(m.state.People).Books.Invoices {
-		return nil
-	}
 	for v := range m.state.Invoices.From(supplier) {
 		if m.isGone(v) || v.Unit != m.unit || m.state.Invoices.DebtOf(v.ID) != v.ID {
 			continue

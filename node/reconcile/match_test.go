@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/record"
 	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
@@ -12,11 +13,7 @@ import (
 )
 
 func TestLinesMatchByReferenceOrSender(t *testing.T) {
-	checkMatches(newBankersUnder(t, 3), "-") // money reaches a person only through their request for a payout
-	checkMatches(newBankers(t), "Bo by sender")
-}
-
-func checkMatches(b bankers, transferToBo string) {
+	b := newBankers(t)
 	ana, bo := reference(b.ana), reference(b.bo)
 	from := func(l statement.Line) statement.Line {
 		l.Account = otherIBAN
@@ -29,7 +26,11 @@ func checkMatches(b bankers, transferToBo string) {
 	in.Memory.Senders = []reconcile.Sender{
 		{Key: "+" + otherIBAN, Owner: b.bo.See().Me.ID}, {Key: "-" + otherIBAN, Owner: b.bo.See().Me.ID},
 	}
-	b.expect(b.ana, in, b.match, "Bo by reference, -, Bo by reference, -, Bo by sender, Ana by reference, "+transferToBo)
+	b.expect(b.ana, in, b.match, "Bo by reference, -, Bo by reference, -, Bo by sender, Ana by reference, Bo by sender")
+
+	in = linesOf(from(line(2, -16, "")))
+	in.Memory.Senders = []reconcile.Sender{{Key: "-" + otherIBAN, Owner: record.ID{1}}} // the co-op has no such account
+	b.expect(b.ana, in, b.match, "-")
 }
 
 func TestPayoutMatchesOneLaterLine(t *testing.T) {
@@ -70,7 +71,7 @@ func TestSuppliersMatchByInvoice(t *testing.T) {
 }
 
 func TestWrongLinesAreRefused(t *testing.T) {
-	b := newBankersUnder(t, 3)
+	b := newBankers(t)
 	in := linesOf(line(2, 10, ""), line(2, -10, ""))
 	for _, c := range []struct {
 		in          reconcile.Input
@@ -78,7 +79,6 @@ func TestWrongLinesAreRefused(t *testing.T) {
 	}{
 		{choosing(in, 0, "Bo"), "bank/line-number", ""},
 		{choosing(in, 3, "Bo"), "bank/line-number", ""},
-		{choosing(in, 2, "Bo"), "bank/in-line", "bank/debits-person"},
 		{linesOf(statement.Line{Day: january(2), Amount: euros(1) + 100}), "bank/in-line", "bank/amount"},
 	} {
 		_, err := tryPlan(b.ana, c.in)

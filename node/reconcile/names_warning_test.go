@@ -4,13 +4,12 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/statement"
 )
 
 func TestImportWarnsIfItFindsNoNames(t *testing.T) {
-	b := newBankersUnder(t, member.Rules)
+	b := newBankers(t)
 	for name, want := range map[string]bool{"": true, "North Mill": false} {
 		in := b.table("Posted Transactions Date,Name,Amount|@13,"+name+",-3.00", statement.Layout{})
 		in.Names = true

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/wage"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile/internal/names"
 )
@@ -27,9 +26,9 @@ type candidate struct {
 
 // indexDues returns the wages, claims and balances that are unpaid. A member's whole credit has no kind.
 func (m *Matcher) indexDues() map[due][]desk.Unpaid {
-	all, paysAnyone := map[due][]desk.Unpaid{}, edition.Of(m.state.People).Books.PaysAnyone
+	all := map[due][]desk.Unpaid{}
 	for _, u := range m.unpaid() {
-		toPerson := paysAnyone && (u.Kind == "claim" || u.Kind == "balance") && m.state.People.Members.Has(u.Party)
+		toPerson := (u.Kind == "claim" || u.Kind == "balance") && m.state.People.Members.Has(u.Party)
 		k := (due{u.Party, u.Left})
 		if u.Unit == m.unit && (toPerson || m.isPay(u.Party)) {
 			all[k] = append(all[k], u)
@@ -37,7 +36,7 @@ func (m *Matcher) indexDues() map[due][]desk.Unpaid {
 	}
 	for id, who := range m.state.People.Members.All() {
 		k := due{id, -bank.Withdrawable(m.state.Ledger, ledger.AccountKey{Unit: m.unit, Owner: id})}
-		if paysAnyone && k.amount != 0 && !who.Gone() && all[k] == nil {
+		if k.amount != 0 && !who.Gone() && all[k] == nil {
 			all[k] = []desk.Unpaid{{}}
 		}
 	}

@@ -6,14 +6,12 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
 // isDivisible reports whether the import is the first to sign a line, and so can sign parts in its place.
 func (p *planner) isDivisible(l *Line) bool {
-	return (l.Status == Unmatched || l.Status == New) && l.Sign && !l.divided && !p.isKnown(l.Key) &&
-		edition.Of(p.State.People).Books.KnownImports
+	return (l.Status == Unmatched || l.Status == New) && l.Sign && !l.divided && !p.isKnown(l.Key)
 }
 
 // part returns the nth part of a line, counted from 0.
@@ -82,17 +80,14 @@ func (m *Matcher) debtsOfSeveral(l *Line) (all []desk.Unpaid) {
 	return all
 }
 
-// divideAmongParties signs a part for each of the [Matcher.debtsOfSeveral] of a new line, as a guess. Under older
-// rules it only warns.
+// divideAmongParties signs a part for each of the [Matcher.debtsOfSeveral] of a new line, as a guess.
 func (p *planner) divideAmongParties(m *Matcher, l *Line) {
 	debts := m.debtsOfSeveral(l)
 	if len(debts) == 0 {
 		return
 	}
 	other := debts[slices.IndexFunc(debts, func(u desk.Unpaid) bool { return u.Party != debts[0].Party })]
-	if !edition.Of(p.State.People).Books.NamesWhatItPays {
-		l.Doubt = reason.New("doubt/undivided", debts[0].Party, other.Party)
-	} else if p.isDivisible(l) && p.divideAmongDebts(l, debts) {
+	if p.isDivisible(l) && p.divideAmongDebts(l, debts) {
 		l.Evidence, l.Guess = byUnpaid, true
 		l.Doubt = reason.New("doubt/several-parties", debts[0].Party, other.Party)
 	}

@@ -14,7 +14,6 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/statement"
 )
@@ -343,7 +342,7 @@ func (p *planner) compare(l *Line) {
 	known, exists := p.State.Bank.Line(l.Key)
 	p.followPurpose(l, known)
 	agrees := func(v bank.Version) bool {
-		freeText := l.Description == "" || (v.By != p.Me.ID && edition.Of(p.State.People).Books.KnownImports)
+		freeText := l.Description == "" || v.By != p.Me.ID
 		return v.Other == l.Other && v.Payout == l.Payout && freeText &&
 			p.State.Bank.SignedPurpose(l.Key, v.By).Agrees(p.State.People, l.Purpose())
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -66,7 +65,7 @@ func TestLineStatusFollowsSignatures(t *testing.T) {
 }
 
 func TestOpeningAndClosingBalancesAreReconciled(t *testing.T) {
-	b := newBankersUnder(t, member.Bookkeeping.Since())
+	b := newBankers(t)
 	s := statement.Statement{
 		Opening: balance(5, 100), Lines: []statement.Line{line(5, 10, "")}, Closing: balance(9, 113),
 	}
@@ -97,9 +96,6 @@ func TestOpeningAndClosingBalancesAreReconciled(t *testing.T) {
 		t.Errorf("an earlier file has the difference %d and signs %+v, want it to replace the opening balance",
 			p.Difference, p.Body().Lines)
 	}
-
-	b.sign(b.bo, fileOf(s))
-	b.expect(b.ana, linesOf(line(6, 7, ""), line(10, 7, "")), status, "closed, unmatched signed")
 }
 
 func TestEarlierStatementsReplaceTheOpeningBalance(t *testing.T) {

@@ -3,7 +3,6 @@ package reconcile
 import (
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -37,9 +36,6 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string, guessMembers bool) 
 		l.Other = desk.TopUpOwner(p.State, l.Key, l.Other)
 	}
 	l.Description = text.Line(l.typed.Description)
-	if err := p.State.People.Need(member.EntryCorrections); err != nil && l.typed.Category+l.Description != "" {
-		return err
-	}
 	if l.typed.Category == "" {
 		p.repeatCategory(l)
 		return nil

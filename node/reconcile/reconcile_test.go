@@ -34,13 +34,9 @@ type bankers struct {
 	street  *nodetest.Street
 }
 
-func newBankers(t *testing.T) bankers { return newBankersUnder(t, 0) }
-
-// newBankersUnder takes a rules version, where 0 is the latest.
-func newBankersUnder(t *testing.T, rules int64) bankers {
+func newBankers(t *testing.T) bankers {
 	street := nodetest.NewStreet()
-	ana := nodetest.FoundWith(t, street,
-		start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: rules})
+	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}})
 	b := bankers{t, ana, nodetest.Join(t, street, ana.Code(0), "Bo"), street}
 	street.Meet(ana, b.bo)
 	b.bo.Await("joined", nodetest.Joined)

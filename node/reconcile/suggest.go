@@ -10,7 +10,6 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
@@ -74,7 +73,7 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 	if l.Evidence != "" && (l.Evidence != BySender || !isSpending) {
 		return
 	}
-	if edition.Of(p.State.People).Books.PaysAnyone && p.suggestUnpaid(m, l) {
+	if p.suggestUnpaid(m, l) {
 		return
 	}
 	if _, decided := m.senders[l.sender]; decided || l.Evidence != "" || l.Name+l.Text == "" {
@@ -88,7 +87,7 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 		return
 	}
 	other := last.Versions[0].Other
-	if !hasName(l.Line) && (p.isParty(other) || !edition.Of(p.State.People).Books.NamesWhatItPays) {
+	if !hasName(l.Line) && p.isParty(other) {
 		return // many people's payments can have one text
 	}
 	if p.mayBeFor(other, l.Key.Amount) {
@@ -173,8 +172,7 @@ func (p *planner) mentionedAccount(l *Line) (id record.ID, ok bool) {
 // wages and anyone who may be a customer get none.
 func (p *planner) describe(l *Line, in Input) {
 	_, exists := p.State.Bank.Line(l.Key)
-	if (!in.Names && !in.Texts) || exists || !l.Sign || l.Description != "" || l.typed.Unnamed ||
-		!edition.Of(p.State.People).Books.Correctable {
+	if (!in.Names && !in.Texts) || exists || !l.Sign || l.Description != "" || l.typed.Unnamed {
 		return
 	}
 	has := func(code category.Code) bool {

@@ -11,7 +11,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/wage"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/statement"
 )
@@ -22,9 +21,6 @@ const maxTypedDays = 6
 // recognizeTyped gives a line the day of the nearest one that was entered by hand with the same amount, unless the file
 // or its opening balance explains that one otherwise. Lines for the same cheque, account or sale go first.
 func (p *planner) recognizeTyped(opening *statement.Balance) {
-	if !edition.Of(p.State.People).Books.KnownImports { // earlier rules do not say which lines were imported
-		return
-	}
 	p.findCitedCheques()
 	typed := p.typedLines(opening)
 	if len(typed) == 0 {

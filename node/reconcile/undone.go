@@ -3,7 +3,6 @@ package reconcile
 import (
 	"coop/crdt/bank"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 )
 
 // Undoing an import leaves its top-ups posted until their members have answered. An import that has them again must
@@ -34,13 +33,9 @@ func (p *planner) repeatUndone(l *Line) bool {
 
 // keep stops the reversal of a line, and reports whether it has one.
 func (p *planner) keep(known bank.Line) bool {
-	c, undoing := p.State.Bank.Undoing(known.Key)
-	switch {
-	case !undoing:
-	case edition.Of(p.State.People).Books.RepeatsImports:
+	_, undoing := p.State.Bank.Undoing(known.Key)
+	if undoing {
 		p.repeated = append(p.repeated, Line{Key: known.Key, Version: known.Versions[0]})
-	default:
-		p.Cancels = append(p.Cancels, c.ID)
 	}
 	return undoing
 }

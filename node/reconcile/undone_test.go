@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -66,19 +65,17 @@ func (b bankers) wantBooks(want string) {
 
 func TestUndoneImportCanBeRepeated(t *testing.T) {
 	tier.Long(t)
-	for _, rules := range []int64{4, member.Rules} {
-		b := newBankersUnder(t, rules).withGuest()
-		b.do(b.ana, wish.EnterBankLine{Opening: true, Amount: "500", Day: "2020-01-09"})
-		b.confirmAll()
-		in := choosing(linesOf(line(2, 80, ""), line(3, -30, "")), 1, "Cy")
-		for i := range 2 {
-			if i > 0 {
-				b.undo()
-			}
-			b.sign(b.ana, in)
-			b.confirmAll()
-			b.wantBooks("50000 8000")
+	b := newBankers(t).withGuest()
+	b.do(b.ana, wish.EnterBankLine{Opening: true, Amount: "500", Day: "2020-01-09"})
+	b.confirmAll()
+	in := choosing(linesOf(line(2, 80, ""), line(3, -30, "")), 1, "Cy")
+	for i := range 2 {
+		if i > 0 {
+			b.undo()
 		}
+		b.sign(b.ana, in)
+		b.confirmAll()
+		b.wantBooks("50000 8000")
 	}
 }
 

@@ -14,7 +14,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/table"
 	"coop/crdt/text"
-	"coop/internal/edition"
 )
 
 // dialect writes the parts of a plain-text accounting journal in one program's syntax.
@@ -128,7 +127,7 @@ func (e Export) dayOf(ms int64) bank.Day { return bank.DayOf(timeOf(ms).In(e.Zon
 // dayOfEntry returns the day on which an entry was posted. Slips have their own day, as do all hours beside them.
 func (e Export) dayOfEntry(unit string, entry ledger.Entry) bank.Day {
 	l := e.State.Ledger
-	if day := l.DayOf(entry.Payment); day != 0 && edition.Of(e.State.People).Books.DatedPayments {
+	if day := l.DayOf(entry.Payment); day != 0 && e.State.People.Has(member.DatedPayments) {
 		if p, _ := l.Payments.Get(entry.Payment); amount.IsHour(unit) || l.StatedDay(p) != 0 {
 			return bank.Day(day)
 		}

@@ -6,15 +6,15 @@ import (
 
 	"coop/crdt/books"
 	"coop/crdt/coop"
+	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/year"
-	"coop/internal/edition"
 )
 
 // byDay reports whether the report for a span goes by accounting day. Otherwise entries belong to the period in which
 // they were confirmed, which is what auditors sign until the co-op has financial years.
 func (s Span) byDay(a *coop.Acts) bool {
-	return edition.Of(a.People).Books.Years && s.Last > a.Years.SignedByLog()
+	return a.People.Has(member.FinancialYears) && s.Last > a.Years.SignedByLog()
 }
 
 // months returns the months of a span. The first period has no beginning, and the open one no end.

@@ -7,9 +7,9 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 )
 
 // The ledger has one suspense account. The [Books] keep only money in transit there, and give the rest to these owners
@@ -122,7 +122,7 @@ func (b Books) inSuspense() iter.Seq[ledger.Payment] {
 
 // sidesOf returns the payer and the payee of p in the books.
 func (b Books) sidesOf(p ledger.Payment) (from, to record.ID) {
-	if (p.From != b.suspense.Owner && p.To != b.suspense.Owner) || !edition.Of(b.acts.People).Books.ReservesPayouts {
+	if (p.From != b.suspense.Owner && p.To != b.suspense.Owner) || !b.acts.People.Has(member.SettledBooks) {
 		return p.From, p.To
 	}
 	b.parts.once.Do(func() { b.parts.owners = b.divideSuspense() })

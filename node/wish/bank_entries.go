@@ -10,7 +10,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile"
 	"coop/node/statement"
@@ -43,7 +42,7 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 		lines = append(lines, lineToBook{l.Body(), l.Purpose(), l.Description})
 	}
 	unsigned := func(l reconcile.Line) bool { return l.Status == reconcile.New || l.Status == reconcile.Unmatched }
-	undoable := edition.Of(a.State.People).Books.KnownImports && slices.ContainsFunc(w.Plan.Lines, unsigned)
+	undoable := slices.ContainsFunc(w.Plan.Lines, unsigned)
 	for first := 0; first == 0 || first < len(lines); first += bank.MaxImportLines {
 		head, end := bank.BookBody{Account: w.Plan.Account.ID}, min(first+bank.MaxImportLines, len(lines))
 		if end == len(lines) {
@@ -57,9 +56,6 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 		if err != nil {
 			return nil, err
 		}
-	}
-	for _, id := range w.Plan.Cancels {
-		all = append(all, fieldStatement(bank.KindReview, bank.AnswerBody{ID: id})...)
 	}
 	for _, change := range w.Plan.Corrects {
 		all = append(all, fieldStatement(bank.KindCorrect, change)...)
@@ -125,8 +121,8 @@ func (w EnterBankLine) freeKey(a *Author, taken []bank.Key) (k bank.Key, err err
 }
 
 func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err error) {
-	corrects, read := edition.Of(a.State.People).Books.Correctable, readPositiveAmount
-	if w.Opening && corrects && account.Opened != 0 {
+	read := readPositiveAmount
+	if w.Opening && account.Opened != 0 {
 		w.Day, read = cmp.Or(w.Day, account.Opened.String()), ReadAmount
 	}
 	_, amount, wrongAmount := read(a.State, w.Amount, account.Unit)
@@ -138,8 +134,6 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 	switch err := cmp.Or(wrongAmount, wrongDay); {
 	case err != nil:
 		return k, err
-	case w.Opening && !corrects && !a.State.Bank.Accepts(account.Account, k):
-		return k, reason.New("bank/opened", account.ID)
 	case w.Opening && a.State.Bank.Posted.Has(k):
 		return k, reason.New("entry/unchanged")
 	case w.Opening:
@@ -157,9 +151,6 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 // firstNumber returns the lowest number that the line can have. Cash for a sale counts from the sale's
 // [bank.SaleNumber]. Other lines count from the device's, so that equal amounts that are typed concurrently both count.
 func (w EnterBankLine) firstNumber(a *Author, account record.ID) uint32 {
-	if !edition.Of(a.State.People).Books.SharedCashBox {
-		return 1
-	}
 	x, referenced := desk.ReferencedSale(a.State, statement.Line{Reference: w.Other})
 	if (!referenced && w.Sale == "") || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
 		return bank.SaleNumber(record.ID(a.Device))
@@ -270,8 +261,7 @@ func (a *Author) signerToDiscard(s desk.BankSignature) record.ID {
 	if s.Reassign {
 		versions, _ = a.State.Bank.Reassigning.Get(s.Key)
 	}
-	if !edition.Of(a.State.People).Books.DiscardsVersions || !a.Me.Holds(member.Treasurer) ||
-		(len(versions) > 1 && !s.Disputed) {
+	if !a.Me.Holds(member.Treasurer) || (len(versions) > 1 && !s.Disputed) {
 		return record.ID{}
 	}
 	return s.By

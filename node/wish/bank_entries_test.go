@@ -12,7 +12,6 @@ import (
 // a computer that is offline may not have.
 func TestCashLinesAreNumberedFromTheirSale(t *testing.T) {
 	_, ana := foundWith(t, "euro")
-	ana.decides("rules:4")
 	till := ana.mustRun(wish.ProposeBankAccount{Name: "Till", Cash: true})
 	ana.mustRun(wish.Vote{Proposal: till.String(), Option: "yes"})
 	ana.decides("storefront:shelf=yes")

@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -14,9 +13,6 @@ import (
 
 // divide signs two parts in place of the line s: one of this amount as the user has chosen, and the rest.
 func (w AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) ([]Statement, error) {
-	if err := a.State.People.Need(member.BooksInAnyOrder); err != nil {
-		return nil, err
-	}
 	if amount > s.Magnitude() || s.N == 0 {
 		return nil, reason.New("bank/no-part")
 	}
@@ -46,7 +42,7 @@ func (w AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) (
 // divideAmong signs a part for each row of a table in place of the line s, as for a batch of direct debits.
 func (w AssignBankEntry) divideAmong(a *Author, s desk.BankSignature) ([]Statement, error) {
 	rows, err := w.Among.rows(billColumns...)
-	if err := cmp.Or(a.State.People.Need(member.BooksInAnyOrder), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	if w.Other+w.Part+w.Sale != "" {

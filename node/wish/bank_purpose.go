@@ -8,7 +8,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile"
 	"coop/node/statement"
@@ -35,11 +34,6 @@ type side struct {
 func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ side, err error) {
 	people, l := a.State.People, a.State.Ledger
 	account, _ := l.Owners.Get(k.Account)
-	if w.Shares != "" || w.Returned {
-		if err := people.Need(member.EntryCorrections); err != nil {
-			return s, err
-		}
-	}
 	debts, err := desk.FindDebts(a.State, other)
 	if err != nil {
 		return s, err
@@ -132,7 +126,7 @@ func (a *Author) readOther(k bank.Key, unit, typed string, returned bool) (bank.
 	switch {
 	case returned:
 		return bank.Version{Other: id}, err
-	case a.State.Ledger.KindOf(id) == ledger.OwnerCapital && edition.Of(a.State.People).Books.Correctable:
+	case a.State.Ledger.KindOf(id) == ledger.OwnerCapital:
 		return bank.Version{}, reason.New("bank/whose-shares")
 	}
 	return reconcile.NewMatcher(a.State, unit, reconcile.Memory{}).Choose(typed, k.Amount)

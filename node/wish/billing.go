@@ -79,11 +79,10 @@ func (a *Author) issue(p PreparedInvoice, err error) ([]Statement, error) {
 }
 
 func (a *Author) checkBiller() error {
-	err := a.State.People.Need(member.ClientWork)
-	if err == nil && !a.Me.Holds(member.Treasurer) {
+	if !a.Me.Holds(member.Treasurer) {
 		return reason.New("billing/not-treasurer")
 	}
-	return err
+	return nil
 }
 
 // Prepare returns the invoice that w would issue. It fails only for what the user typed.
@@ -387,7 +386,7 @@ func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
 	a := &Author{Desk: d}
 	out.Through, err = readDayOrMonth(w.Through, d.UsualBillingDay())
 	_, doubt, wrongDay := a.readDraftDay(w.Day)
-	if err := cmp.Or(d.State.People.Need(member.ClientWork), err, wrongDay); err != nil {
+	if err := cmp.Or(err, wrongDay); err != nil {
 		return out, err
 	}
 	for _, x := range d.InvoiceDrafts(out.Through) {

@@ -167,8 +167,7 @@ func (a *Author) readHolding(holder, class, typed string) (books.HoldingKey, int
 		err = nil
 	}
 	m, unknown := desk.FindMember(a.State, holder)
-	err = cmp.Or(a.State.People.Need(member.SettledBooks), unknown, err)
-	return books.HoldingKey{Code: c.Code, Holder: m.ID}, count, err
+	return books.HoldingKey{Code: c.Code, Holder: m.ID}, count, cmp.Or(unknown, err)
 }
 
 // readShares resolves a class of shares, and a number of them whose price fits into one payment.

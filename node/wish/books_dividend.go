@@ -8,11 +8,9 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/year"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -123,7 +121,7 @@ func basisField() field {
 	form := FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}
 	f := offering(basisChoices, bodyField(form, "[,BASIS", readBasis))
 	f.family = func(d *desk.Desk) []FormField {
-		if !edition.Of(d.State.People).Books.Clients || d.State.Hours.Entries.Len() == 0 {
+		if d.State.Hours.Entries.Len() == 0 {
 			return nil
 		}
 		return []FormField{{
@@ -142,17 +140,14 @@ func basisField() field {
 
 func basisChoices(d *desk.Desk) []Choice {
 	byHours := d.State.Menus.Choice().Job() == menu.Hours
-	choices := []Choice{
+	return []Choice{
 		{Value: "orders", Label: reason.New("form/basis-orders"), Selected: !byHours},
 		{Value: "deals", Label: reason.New("form/basis-deals")},
+		{Value: "hours", Label: reason.New("form/basis-hours"), Selected: byHours},
 	}
-	if edition.Of(d.State.People).Books.Hours {
-		choices = append(choices, Choice{Value: "hours", Label: reason.New("form/basis-hours"), Selected: byHours})
-	}
-	return choices
 }
 
-func readBasis(a *Author, typed string, v Values, b *books.DividendBody) error {
+func readBasis(_ *Author, typed string, v Values, b *books.DividendBody) error {
 	options := map[string]*bool{
 		"travel": &b.Travel, "leave": &b.Leave, "sick": &b.Sick, "leavers": &b.Leavers, "voters": &b.Voters,
 	}
@@ -162,9 +157,6 @@ func readBasis(a *Author, typed string, v Values, b *books.DividendBody) error {
 		if option == nil || strings.TrimSpace(words[0]) != "hours" {
 			return reason.New("dividend/option", word)
 		}
-		if err := a.State.People.Need(member.ClientWork); err != nil {
-			return err
-		}
 		*option = true
 	}
 	switch strings.TrimSpace(words[0]) {
@@ -173,7 +165,6 @@ func readBasis(a *Author, typed string, v Values, b *books.DividendBody) error {
 		b.Deals = true
 	case "hours":
 		b.Hours = true
-		return a.State.People.Need(member.HoursWorked)
 	default:
 		return reason.New("dividend/basis", typed)
 	}
@@ -194,7 +185,7 @@ func surplusChoices(*desk.Desk) []Choice {
 }
 
 // readSurplusChoice refuses a dividend that exceeds the surplus if the user said that it must not. Otherwise it marks
-// such a dividend for the voters. Older rules cannot carry the mark.
+// such a dividend for the voters.
 func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody) error {
 	if err := a.checkCorrectedHours(*b); err != nil {
 		return err
@@ -207,7 +198,7 @@ func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody)
 	case withinSurplus:
 		return excess
 	case "", aboveSurplus:
-		b.AboveSurplus = (typed == aboveSurplus || excess != nil) && edition.Of(a.State.People).Books.Years
+		b.AboveSurplus = typed == aboveSurplus || excess != nil
 		return nil
 	}
 	return errSyntax
@@ -216,7 +207,7 @@ func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody)
 // checkCorrectedHours refuses a dividend by hours while a confirmed entry of its periods waits as a correction. The
 // dividend goes by what is confirmed when it is proposed, and would lack the whole entry.
 func (a *Author) checkCorrectedHours(b books.DividendBody) error {
-	if !b.Hours || !edition.Of(a.State.People).Books.Clients {
+	if !b.Hours {
 		return nil
 	}
 	first, _ := a.State.Books.Periods.Get(b.From)

@@ -15,7 +15,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/crdt/year"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -97,7 +96,7 @@ func readLevyKind(a *Author, typed string, _ Values, b *books.LevyBody) error {
 		b.Name = c.Name
 		b.Kind = ledger.LevyDues
 		b.Class = true
-		return cmp.Or(a.State.People.Need(member.SettledBooks), unknown)
+		return unknown
 	case slices.Contains(ledger.LevyKinds(), typed):
 		b.Kind = typed
 	case typed != endLevy:
@@ -126,7 +125,7 @@ func readLevyStart(a *Author, typed string, _ Values, b *books.LevyBody) error {
 		b.Unit = c.Unit
 		b.Class = true
 	}
-	return cmp.Or(a.State.People.Need(member.SettledBooks), b.Check())
+	return b.Check()
 }
 
 // knowsLevy reports whether a levy is in force, or decided for a later period.
@@ -148,7 +147,7 @@ func levyKindChoices(d *desk.Desk) []Choice {
 		{Value: ledger.LevyDebit, Label: reason.New("form/levy-debit")},
 	}
 	for _, c := range d.State.People.Classes.All() {
-		if c.OwnDues && d.State.People.Need(member.SettledBooks) == nil {
+		if c.OwnDues {
 			choices = slices.Insert(choices, 1, Choice{Value: classDues, Label: reason.New("form/levy-class")})
 			break
 		}
@@ -258,9 +257,7 @@ func adjustFields() []field {
 
 func categoryChoices(d *desk.Desk) (all []Choice) {
 	for _, c := range desk.Categories(d.State) {
-		if edition.Of(d.State.People).Books.DatedPayments {
-			all = append(all, Choice{Value: string(c.Code), Label: c.Title()})
-		}
+		all = append(all, Choice{Value: string(c.Code), Label: c.Title()})
 	}
 	return all
 }
@@ -270,15 +267,14 @@ func readAdjustedCategory(a *Author, typed string, _ Values, b *books.AdjustBody
 	if l, people := a.State.Ledger, a.State.People; l.IsFund(people, b.From) == l.IsFund(people, b.To) {
 		return nil // it is neither income nor spending
 	}
-	unsupported := a.State.People.Need(member.SettledBooks)
 	if typed != "" {
 		c, err := desk.FindCategory(a.State, typed)
 		b.Category = string(c.Code)
-		return cmp.Or(unsupported, err)
+		return err
 	}
-	if label, _ := a.State.Ledger.Labels.Get(b.Corrects); label == "levy/"+ledger.LevyDues && unsupported == nil {
+	if label, _ := a.State.Ledger.Labels.Get(b.Corrects); label == "levy/"+ledger.LevyDues {
 		b.Category = string(category.Dues)
-	} else if p, named := a.State.Ledger.Payments.Get(b.Corrects); named && unsupported == nil {
+	} else if p, named := a.State.Ledger.Payments.Get(b.Corrects); named {
 		code, _ := a.State.Bank.Requested.Get(cmp.Or(p.Request, p.ID))
 		b.Category = string(code)
 	}
@@ -288,7 +284,7 @@ func readAdjustedCategory(a *Author, typed string, _ Values, b *books.AdjustBody
 // scanCorrection takes the reason for a correction, which may contain commas. It leaves the last item if that is
 // the ID of a payment. It also takes a date and a category at the very end.
 func scanCorrection(a *Author, name, typed string, values Values) (rest string, err error) {
-	if before, after, ok := strings.Cut(typed, ",category="); ok && edition.Of(a.State.People).Books.DatedPayments {
+	if before, after, ok := strings.Cut(typed, ",category="); ok {
 		code, _, _ := strings.Cut(after, ",")
 		typed = before + after[len(code):]
 		values.set("category", code)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -33,8 +32,6 @@ func (w AddBookEntry) Statements(a *Author) ([]Statement, error) {
 	fund, wrongFund := desk.FindFund(a.State, w.Fund)
 	if fund == a.State.People.Coop {
 		fund = record.ID{}
-	} else if wrongFund == nil {
-		wrongFund = a.State.People.Need(member.SettledBooks)
 	}
 	if err := cmp.Or(wrongFrom, wrongTo, wrongAmount, wrongDay, wrongFund); err != nil {
 		return nil, err
@@ -46,11 +43,6 @@ func (w AddBookEntry) Statements(a *Author) ([]Statement, error) {
 	})
 }
 
-func (a *Author) findCorrectable(typed string) (record.ID, error) {
-	id, err := a.FindEntry(typed)
-	return id, cmp.Or(a.State.People.Need(member.EntryCorrections), err)
-}
-
 // CorrectBookEntry gives the first signature for a change to a booked entry. What is omitted stays as it is.
 type CorrectBookEntry struct {
 	Entry string `json:"entry"`           // its ID or a prefix of it
@@ -59,7 +51,7 @@ type CorrectBookEntry struct {
 }
 
 func (w CorrectBookEntry) Statements(a *Author) ([]Statement, error) {
-	id, err := a.findCorrectable(w.Entry)
+	id, err := a.FindEntry(w.Entry)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +89,7 @@ type ReverseBookEntry struct {
 }
 
 func (w ReverseBookEntry) Statements(a *Author) ([]Statement, error) {
-	id, err := a.findCorrectable(w.Entry)
+	id, err := a.FindEntry(w.Entry)
 	if err != nil {
 		return nil, err
 	}

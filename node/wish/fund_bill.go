@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -88,12 +87,6 @@ func (w SendBill) Body(d *desk.Desk) (b fund.BillBody, err error) {
 
 // readBooking sets the day and the category of b.
 func (w SendBill) readBooking(a *Author, b *fund.BillBody) error {
-	if strings.TrimSpace(w.Day+w.Category) == "" {
-		return nil
-	}
-	if err := a.State.People.Need(member.DatedPayments); err != nil {
-		return err
-	}
 	if strings.TrimSpace(w.Day) != "" {
 		day, err := a.readPaymentDay(w.Day)
 		b.Day = int64(day)

@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -41,9 +40,6 @@ func (w ClaimExpense) Statements(a *Author) (_ []Statement, err error) {
 	}
 	u, n, err := readPositiveAmount(a.State, w.Amount, cmp.Or(w.Unit, namedUnit(a.State, w.Amount), a.onlyUnit(b.Fund)))
 	b.Unit, b.Amount = u.Code, n
-	if err == nil && (w.Day != "" || len(w.Categories) > 0 || w.Attached != Attached{}) {
-		err = a.State.People.Need(member.Categories)
-	}
 	if err == nil && w.Day != "" {
 		b.Purpose.Day, err = a.readEntryDay(w.Day)
 	}

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/fund"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -77,7 +76,7 @@ func (w ProposeJournal) Body(d *desk.Desk) (b fund.JournalBody, err error) {
 func (w ProposeJournal) Doubts(d *desk.Desk) []*reason.Reason {
 	b, _ := w.Body(d)
 	for _, leg := range b.Legs {
-		if leg.From == bank.SuspenseID(d.State.People.Coop) && edition.Of(d.State.People).Books.KnownImports {
+		if leg.From == bank.SuspenseID(d.State.People.Coop) {
 			return []*reason.Reason{reason.New("journal/from-suspense")}
 		}
 	}

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -66,7 +65,7 @@ func (w EnterInvoice) Statements(a *Author) ([]Statement, error) {
 
 // Body returns the body of the record, with the document that the invoice has so far.
 func (w EnterInvoice) Body(d *desk.Desk) (b invoice.EnterBody, err error) {
-	if err := cmp.Or(d.State.People.Need(member.Invoices), order.CheckBuyer(d.State.People, d.Me)); err != nil {
+	if err := order.CheckBuyer(d.State.People, d.Me); err != nil {
 		return b, err
 	}
 	var old invoice.Invoice

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -95,7 +94,7 @@ func (w BookInvoice) findReduced(a *Author, b invoice.EnterBody) (record.ID, err
 	if !all.CanReduce(note, of) || -b.Direct.Total > of.Direct.Total {
 		return of.ID, reason.New("invoice/reduces", typed)
 	}
-	return of.ID, a.State.People.Need(member.SettledBooks)
+	return of.ID, nil
 }
 
 // findByNumber returns the invoice of b's party that has a number, or else the one with that ID, or zero.

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -123,8 +122,7 @@ func (w FinishNetworkPayment) Statements(a *Author) ([]Statement, error) {
 		b.Refusal = network.Closed
 	}
 	finish := fieldStatement(network.KindFinish, b)
-	if err != nil || !a.State.People.Has(member.NetworkRequests) ||
-		!reason.Is(a.Coop.Try(a.Device, finish[0].Kind, finish[0].Body), network.OwnBenefit) {
+	if err != nil || !reason.Is(a.Coop.Try(a.Device, finish[0].Kind, finish[0].Body), network.OwnBenefit) {
 		return finish, err
 	}
 	if link, _ := a.State.Network.Link(); p.To != link.Account || !link.IsDelegate(a.State.People, a.Me) {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -26,7 +25,7 @@ type ProposeNetwork struct {
 
 func (w ProposeNetwork) Statements(a *Author) ([]Statement, error) {
 	var t network.Terms
-	if err := cmp.Or(a.State.People.Need(member.Networks), readMembershipCode(a, w.Code, nil, &t)); err != nil {
+	if err := readMembershipCode(a, w.Code, nil, &t); err != nil {
 		return nil, err
 	}
 	if w.Limit != "" && w.Unit != "" && t.NetworkUnit != "" && namedUnit(a.State, w.Limit) == "" {
@@ -101,16 +100,12 @@ func readNetworkLimit(a *Author, typed string, v Values, t *network.Terms) error
 	return err
 }
 
-// fitTerms leaves out of t what the co-op's rules cannot state, and marks the terms that it does not change.
-func fitTerms(a *Author, t *network.Terms) {
-	people := a.State.People
+// markKeptTerms marks the terms that t does not change.
+func markKeptTerms(a *Author, t *network.Terms) {
 	present, _ := presentTerms(a)
-	if t.ID == present.ID && people.Has(member.NetworkChanges) {
+	if t.ID == present.ID {
 		t.KeepsLimit = t.Limit == present.Limit && t.Unit == present.Unit
 		t.KeepsDelegates = slices.Equal(t.Delegates, present.Delegates)
-	}
-	if !people.Has(member.NetworkUnits) {
-		t.NetworkUnit = ""
 	}
 }
 
@@ -132,7 +127,7 @@ func delegatesField() field {
 				t.Delegates, err = a.findMembers(v["who"])
 			}
 			err = cmp.Or(err, t.Check())
-			fitTerms(a, t)
+			markKeptTerms(a, t)
 		})
 		return err
 	}

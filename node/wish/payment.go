@@ -55,15 +55,6 @@ func ReadAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err 
 	return u, n, err
 }
 
-// PlainAmount parses an amount as [ReadAmount] does, and formats it with its unit and
-// without commas for the text syntax of effects.
-//
-// Deprecated: Give the amount and its unit as separate fields of a [Change].
-func PlainAmount(s *coop.State, typed, code string) (string, error) {
-	u, n, err := ReadAmount(s, typed, code)
-	return amount.Plain(ledger.FormatAmount(n, u)) + " " + u.Code, err
-}
-
 // readPositiveAmount is like [ReadAmount] but refuses zero.
 func readPositiveAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
 	if u, n, err = ReadAmount(s, typed, code); err == nil && n == 0 {
@@ -149,8 +140,7 @@ func (w Pay) Statements(a *Author) ([]Statement, error) {
 		w.For = ""
 	}
 	p, err := a.readPayment(w.Who, w.Amount, w.Unit, w.For)
-	calledGift := w.For == "" && parse.IsGiftNote(w.Note) && amount.IsHour(p.unit) &&
-		a.State.People.Need(member.DatedPayments) == nil
+	calledGift := w.For == "" && parse.IsGiftNote(w.Note) && amount.IsHour(p.unit)
 	if isGift || calledGift {
 		p.about = p.who
 	}
@@ -178,7 +168,7 @@ func (a *Author) datePayment(p payment, from, to record.ID, note, typed string) 
 	day, err := a.readPaymentDay(typed)
 	return fieldStatement(ledger.KindDated, ledger.DatedBody{
 		Day: int64(day), From: from, To: to, Unit: p.unit, Amount: p.amount, Note: text.Line(note), For: p.about,
-	}), cmp.Or(a.State.People.Need(member.DatedPayments), err)
+	}), err
 }
 
 // firstPaymentDay is 1 January 2000. An earlier date is a typo, which would open a financial year for good.
@@ -304,8 +294,7 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("bank/no-refund", p.From)
 	}
 	back := p.Amount // if nothing is left, the ledger refuses this with the best message
-	left := a.State.Ledger.Unreturned(p)
-	if left > 0 {
+	if left := a.State.Ledger.Unreturned(p); left > 0 {
 		back = left
 	}
 	if w.Amount != "" {
@@ -317,9 +306,6 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 		return fieldStatement(ledger.KindDated, ledger.DatedBody{
 			Day: day, From: p.To, To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(w.Note), Reverses: p.ID,
 		}), nil
-	}
-	if left < back && back <= a.State.Ledger.Reversible(p) { // earlier rules would accept it
-		return nil, reason.New("reversal/decided", reason.Amount{N: max(left, 0), Unit: p.Unit})
 	}
 	if err := a.Offline(p.Unit, back); err != nil {
 		return nil, err

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sealed"
@@ -116,7 +115,7 @@ func (w EnterSlips) Plan(d *desk.Desk) (plan SlipPlan, err error) {
 	if d.Own() != d { // each slip says whose account it uses
 		return plan, reason.New("helper/personal")
 	}
-	if err := cmp.Or(d.State.People.Need(member.DatedPayments), d.Coop.Backlogged(d.Device)); err != nil {
+	if err := d.Coop.Backlogged(d.Device); err != nil {
 		return plan, err
 	}
 	if plan, err = w.read(&Author{Desk: d}); err != nil {

@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/internal/parse"
@@ -19,17 +18,14 @@ const anyRecipient = "anyone"
 // recipientField is whom a budget pays.
 func recipientField() field {
 	person := personField(traders).labelled(reason.New("form/recipient"))
-	f, supported := person, func(d *desk.Desk) error { return d.State.People.Need(member.DatedPayments) }
+	f := person
 	f.choices = func(d *desk.Desk) []Choice {
-		if supported(d) != nil {
-			return person.choices(d)
-		}
 		return append(person.choices(d), Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})
 	}
 	f.read = func(a *Author, v Values, e *proposal.Effect) error {
 		err := person.read(a, v, e)
 		if err != nil && strings.EqualFold(v.get("who"), anyRecipient) {
-			return supported(a.Desk)
+			return nil
 		}
 		return err
 	}

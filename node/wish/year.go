@@ -5,12 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 	"coop/crdt/year"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -41,7 +39,7 @@ func (w SignYear) Statements(a *Author) ([]Statement, error) {
 		} else if !w.Incomplete {
 			return nil, reason.New("year/incomplete", y.Name(), g.What)
 		}
-		if !slices.Contains(kinds, g.Kind) && edition.Of(a.State.People).Books.SignsGaps {
+		if !slices.Contains(kinds, g.Kind) {
 			kinds = append(kinds, g.Kind)
 		}
 	}
@@ -73,7 +71,7 @@ var yearEffects = []effectSpec{{
 
 func readAdoption(a *Author, typed string, _ Values, b *year.AdoptBody) error {
 	y, err := a.FindYear(typed)
-	if err := cmp.Or(a.State.People.Need(member.FinancialYears), err); err != nil {
+	if err != nil {
 		return err
 	}
 	*b = year.AdoptBody{First: y.First, Until: y.Until, Digest: a.State.YearEnv().Digest(y)}

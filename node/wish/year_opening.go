@@ -97,9 +97,6 @@ func (w ProposeOpening) findUnit(d *desk.Desk) (member.Unit, error) {
 
 // Body returns the sheet that w proposes, which may have more items than one effect can.
 func (w ProposeOpening) Body(a *Author) (b year.OpeningBody, err error) {
-	if err := a.State.People.Need(member.OpeningSheet); err != nil {
-		return b, err
-	}
 	if w, _, err = w.ReadTable(a.Desk); err != nil {
 		return b, err
 	}

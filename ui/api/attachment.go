@@ -13,7 +13,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -145,9 +144,6 @@ func (v *View) attachment(id record.ID) Attachment {
 
 // papers returns the attachments of a proposal or a meeting in log order, including erased ones.
 func (v *View) papers(of record.ID) (all []Attachment) {
-	if !edition.Of(v.State.People).Books.Attachments {
-		return nil
-	}
 	papers, _ := v.State.Attachments.Papers.Get(of)
 	for _, p := range papers {
 		all = append(all, Attachment{Attached: *v.Attached(p.Doc), By: v.who(p.By), About: &of,

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/reconcile"
 	"coop/ui/api/internal/facts"
@@ -312,10 +311,10 @@ func describeBankEntry(v *View, a desk.BankAccount, k bank.Key, p bank.Purpose, 
 		Other: v.who(versions[0].Other), PayoutTo: payoutRecipient(v, versions[0].Payout), Opening: k.N == 0,
 		EntryPurpose: v.entryPurpose(p, a.Unit)}
 	if k.N != 0 {
-		bare := len(p.Split) == 0 && edition.Of(s.People).Books.Categories
+		bare := len(p.Split) == 0 && s.People.Has(member.Categories)
 		e.Uncategorized = bare && s.Ledger.IsFund(s.People, e.Other.ID)
 		e.Uninvoiced = bare && overpaysSupplier(v, k, ledger.AccountKey{Unit: a.Unit, Owner: e.Other.ID})
-	} else if old, ok := s.Bank.Opening(a.ID); ok && old != k && edition.Of(s.People).Books.Correctable {
+	} else if old, ok := s.Bank.Opening(a.ID); ok && old != k && s.People.Has(member.EntryCorrections) {
 		e.Replaces = v.amount(old.Amount, a.Unit)
 	}
 	if whole, ok := s.Bank.WholeOf(k); ok {

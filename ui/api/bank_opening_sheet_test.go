@@ -18,6 +18,7 @@ func TestEarlierStatementKeepsTheOpeningSheet(t *testing.T) {
 		Assign: []api.BankChoice{{Line: 1, Other: "Bo"}, {Line: 2, Other: "treasury"}}})
 	k.countersign()
 	k.wantBilled("the warning", out.Warnings[0].Code, "bank/opening-voted")
+	k.wantBilled("the earlier line", out.Lines[0].Status, "closed")
 	wantStrings(t, k.posted(), "-5.00 treasury, 4200.00 treasury")
 }
 

@@ -219,22 +219,6 @@ func TestWrittenOffDebtIsRecalledWhenItIsPaid(t *testing.T) {
 	k.wantBilled("left to recover", askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers[0].Recovered[0].Amount, "5.00")
 }
 
-func TestAdmissionWarnsOfAPeriodThatIsOver(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	k := newBookkeeping(t)
-	k.startDues()
-	admit := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{{Kind: proposal.EffectMembers}}}
-	d := k.ana.See()
-	k.wantBilled("during the period", len(facts.Cautions(d, admit)), "0")
-	d.Now = d.Now.AddDate(0, 0, 35)
-	k.wantBilled("under rules 5", len(facts.Cautions(d, admit)), "0")
-	older := *d.State
-	older.People = older.People.Clone()
-	older.People.Rules, d.State = 4, &older
-	k.wantBilled("after it", facts.Cautions(d, admit)[0].Code, "caution/overdue-period")
-}
-
 func TestNewDuesWarnOfAPeriodThatIsOver(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )
@@ -102,7 +102,8 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 			out.PaidOut, pending[k.Unit] = append(out.PaidOut, v.amountOf(n, k.Unit)), pending[k.Unit]+n
 		}
 	}
-	corrected, recovers := desk.BeingCorrected(v.State), edition.Of(v.State.People).Books.RecoversDebts
+	corrected := desk.BeingCorrected(v.State)
+	recovers := v.State.People.Has(member.SettledBooks)
 	for _, u := range v.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: who}
 		a := v.State.Ledger.Account(k)

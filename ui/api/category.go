@@ -5,7 +5,6 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -55,11 +54,8 @@ func listCategories(v *View, _ Nothing) (CategoriesA, error) {
 	return CategoriesA{v.Categories(), v.Me.Holds(member.Treasurer)}, nil
 }
 
-// Categories returns the categories by kind, including hidden ones. There are none under older rules.
+// Categories returns the categories by kind, including hidden ones.
 func (v *View) Categories() (all []Category) {
-	if !edition.Of(v.State.People).Books.Categories {
-		return nil
-	}
 	for _, c := range v.State.Categories.All() {
 		all = append(all, v.category(c.Code))
 	}

@@ -13,7 +13,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -114,7 +113,7 @@ func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
 			break
 		}
 	}
-	if v.Me.Holds(member.Treasurer) && edition.Of(s.People).Books.Correctable {
+	if v.Me.Holds(member.Treasurer) {
 		out.MayDiscard = out.Status == string(bank.StatusWaiting)
 		out.MayCorrect = out.Status == string(bank.StatusBooked) && !out.Final &&
 			(out.Kind != "payment" || bank.Categorizable(s.People, s.Ledger, p))

@@ -5,7 +5,6 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -67,7 +66,7 @@ func invoiceSummary(v *View, trial *coop.Trial, id record.ID) InvoiceSummary {
 		MembersPay: v.amount(s.Members, o.Unit), SupplierGets: v.amount(s.Supplier, o.Unit),
 		Estimate: v.amount(s.Estimate, o.Unit), Invoiced: s.Invoiced,
 		Difference: v.amount(s.Members-s.Supplier, o.Unit), Causes: differenceCauses(v, s, o.Unit),
-		MayEnter: buyer && edition.Of(acts.People).Books.Invoices && invoice.CheckOrder(o) == nil,
+		MayEnter: buyer && invoice.CheckOrder(o) == nil,
 	}
 	out.Supplier = v.optionalWho(o.Supplier)
 	if o.Status == order.Delivered && out.MayEnter {

@@ -136,9 +136,6 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 	slices.Sort(out.Coops)
 	out.Warnings = convertAll(v.NetworkWarnings(), v.localize)
 	out.Requests = networkRequests(v, link)
-	if linked && !link.Closed && !s.People.Independent(link.Terms.Delegates[0], account) {
-		out.Caution = v.localize(v.SoleDelegateWarning(link.Terms.Delegates))
-	}
 	if v.OverseesNetwork() {
 		out.Votes = report.Votes
 	}

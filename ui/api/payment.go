@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )
@@ -177,7 +177,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		Doubt: v.localize(v.SlipDoubt(p)),
 	}
 	out.Address = payeeAddress(v, p)
-	final := p.Reverses != record.ID{} && edition.Of(v.State.People).Books.FinalRefunds
+	final := p.Reverses != record.ID{} && v.State.People.Has(member.FinalRefunds)
 	if left := v.State.Ledger.Unreturned(p); left > 0 && !final && desk.TakesRefunds(v.State, p.From) {
 		out.Left = v.amount(left, p.Unit)
 	}

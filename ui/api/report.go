@@ -8,9 +8,9 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/books"
 	"coop/crdt/category"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/ui/api/internal/facts"
@@ -149,7 +149,7 @@ func getReport(v *View, q ReportQ) (out ReportA, err error) {
 	w := reportWriter{v: v, unit: unit.Code}
 	out.Unit, out.Heard, out.Circulation = unit.Code, v.localize(v.HeardOf()), w.circulation(r.Circulation)
 	assetNames := maps.Clone(debtNames)
-	if !edition.Of(v.State.People).Books.Clients { // programs know this name
+	if !v.State.People.Has(member.ClientWork) {
 		assetNames[report.Suppliers] = reason.New("report/supplier-advances")
 	}
 	out.Assets, out.Liabilities = w.side(r.Assets, assetNames), w.side(r.Liabilities, w.v.liabilityNames())

@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"
@@ -98,7 +98,7 @@ func newYearWriter(v *View, q YearReportQ) (yearWriter, error) {
 		return yearWriter{}, err
 	}
 	scope := ReportScope{
-		Year: v.financialYear(y), Unit: unit.Code, SecondView: !edition.Of(v.State.People).Books.Years,
+		Year: v.financialYear(y), Unit: unit.Code, SecondView: !v.State.People.Has(member.FinancialYears),
 		Unconfirmed: unconfirmedPayments(v, unit.Code), Heard: v.localize(v.HeardOf()),
 	}
 	export := report.Export{State: v.State, Purpose: purposeOr(v, v.PaymentPurpose),

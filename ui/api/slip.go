@@ -6,9 +6,9 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"
@@ -123,7 +123,7 @@ func statedDay(v *View, p ledger.Payment) string {
 // acceptedLater returns [Payment.Counts].
 func acceptedLater(v *View, p ledger.Payment) string {
 	if p.Asked || p.Status != ledger.StatusAccepted || statedDay(v, p) != "" || v.State.Ledger.Labels.Has(p.ID) ||
-		!edition.Of(v.State.People).Books.Years {
+		!v.State.People.Has(member.FinancialYears) {
 		return ""
 	}
 	if day := v.State.YearEnv().DateOf(p).Day; int64(day) > ledger.DayAt(p.Time) {

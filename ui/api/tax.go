@@ -8,7 +8,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
@@ -112,7 +111,7 @@ func (q *TaxReportQ) complete(v *View) (first, last bank.Day, err error) {
 	unit, wrongUnit := desk.FindTaxUnit(v.State, q.Unit)
 	first, last = bank.DayOf(from), bank.DayOf(until)
 	*q = TaxReportQ{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit}
-	switch err = cmp.Or(v.State.People.Need(member.ClientWork), wrongFrom, wrongUntil, wrongUnit); {
+	switch err = cmp.Or(wrongFrom, wrongUntil, wrongUnit); {
 	case err != nil:
 	case first > last:
 		err = reason.New("billing/period")

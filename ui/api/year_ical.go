@@ -6,7 +6,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )
@@ -21,7 +20,7 @@ func writeYearEvents(w *ical.Writer, v *View) {
 		}
 	}
 	keepsBooks := v.Me.Holds(member.Treasurer) || v.Me.Holds(member.Auditor)
-	if keepsBooks && edition.Of(v.State.People).Books.Years && v.State.Bank.Accounts.Len() > 0 {
+	if keepsBooks && v.State.Bank.Accounts.Len() > 0 {
 		y := v.State.YearEnv().Of(v.Today())
 		day := "DTSTART;VALUE=DATE:" + strings.ReplaceAll(y.LastDay().String(), "-", "")
 		w.Event("year", desk.YearID(v.State, y), day, v.label(reason.New("year/last-day", y.Name())))

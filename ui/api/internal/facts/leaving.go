@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sealed"
-	"coop/internal/edition"
 	"coop/node/desk"
 )
 
@@ -39,7 +39,7 @@ func PayableToLeaver(d *desk.Desk, k ledger.AccountKey) int64 {
 	if !s.People.HasLeft(m) || account.Balance <= 0 {
 		return 0
 	}
-	if !edition.Of(s.People).Books.PaysAnyone || !s.Bank.Holds(s.Ledger, k.Unit) {
+	if !s.People.Has(member.BooksInAnyOrder) || !s.Bank.Holds(s.Ledger, k.Unit) {
 		return 0
 	}
 	missedDues, _ := desk.MissedDues(d, k)

@@ -29,8 +29,6 @@ func termsCautions(d *desk.Desk, t network.Terms) (all []*reason.Reason) {
 		if warning := d.LeavingWarning(); warning != nil {
 			all = append(all, warning)
 		}
-	} else if warning := d.SoleDelegateWarning(t.Delegates); warning != nil {
-		all = append(all, warning)
 	}
 	for _, id := range t.Delegates {
 		if !t.KeepsDelegates && t.ID == link.Terms.ID && slices.Contains(link.Former, id) {

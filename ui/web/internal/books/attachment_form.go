@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	attached "coop/crdt/attachment"
-	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -30,7 +29,7 @@ func attachedIn(form url.Values) (w wish.Attached) {
 // attachmentForm is the data of the fields for a description and files.
 type attachmentForm struct {
 	attached.Set
-	Supported, Phone       bool
+	Phone                  bool
 	MaxFiles, MaxMegabytes int
 	MaxDescriptionLen      int
 }
@@ -45,7 +44,7 @@ func (f booksHelpers) AttachmentForm(was *api.Attached) attachmentForm {
 	}
 	set, _ := attachedIn(f.Form).Apply(before) // the command reports the error
 	return attachmentForm{
-		Set: set, Supported: f.Supports(member.Attachments), Phone: f.Phone, MaxFiles: attached.MaxFiles,
+		Set: set, Phone: f.Phone, MaxFiles: attached.MaxFiles,
 		MaxMegabytes: attached.MaxFileBytes >> 20, MaxDescriptionLen: attached.MaxDescriptionLen,
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/internal/alphabet"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -28,10 +27,10 @@ const maxBankRows = 200
 type bankBase struct {
 	api.BankA
 	api.BankNotesA
-	Others       []string       // what can be typed as a counter-account
-	Unpaid       []api.Unpaid   // what else can be chosen as one
-	Debts        []api.Unpaid   // on the page of one entry, those of its counter-account
-	Chart        []api.Category // empty under rules that have no categories
+	Others       []string     // what can be typed as a counter-account
+	Unpaid       []api.Unpaid // what else can be chosen as one
+	Debts        []api.Unpaid // on the page of one entry, those of its counter-account
+	Chart        []api.Category
 	ShareClasses []string
 	MayReturn    bool // whether the page's form can be about a returned direct debit
 	OfMember     bool // on the page of one entry, whether it is booked to a member or to pay
@@ -65,14 +64,13 @@ func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 func counterAccounts(v *api.View) []string {
 	var names []string
 	labels := v.Labels()
-	anyOrder := edition.Of(v.State.People).Books.PaysAnyone
 	for id, m := range v.State.People.Members.All() {
 		if !m.Gone() && m.Status != member.StatusArchive {
 			names = append(names, labels.Name(id))
 		}
 	}
 	for _, o := range v.State.Ledger.Owners.All() {
-		if (anyOrder || !v.State.Bank.Accounts.Has(o.ID)) && o.Kind != ledger.OwnerCapital {
+		if o.Kind != ledger.OwnerCapital {
 			names = append(names, v.OwnerName(o))
 		}
 	}

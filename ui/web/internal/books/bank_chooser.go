@@ -32,10 +32,7 @@ func (d bankBase) PurposeChoice(c categoryChoice, account api.Who, unit, amount 
 		g[0], g[1] = g[1], g[0]
 	}
 	if len(d.Others) <= maxNamedChoices {
-		out.Accounts = d.Others
-		if len(d.Chart) > 0 {
-			out.Accounts = d.Others[1:] // a category stands for the treasury
-		}
+		out.Accounts = d.Others[1:] // a category stands for the treasury
 	}
 	return out
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"coop/crdt/ledger"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -38,9 +37,7 @@ func showBookEntries(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	if accounts := desk.BankAccounts(v.State); len(accounts) > 0 {
 		d.Unit = accounts[0].Unit
 	}
-	if edition.Of(v.State.People).Books.EntriesOfFunds {
-		d.Funds = ownersOfKind(v, ledger.OwnerFund)
-	}
+	d.Funds = ownersOfKind(v, ledger.OwnerFund)
 	q := api.BookEntriesQ{Search: d.Search, Page: api.Page{After: r.Query("after")}}
 	d.BookEntriesA, err = api.BookEntriesR.Answer(v, q)
 	return kit.Page{Template: "category-entries", Title: "Entries and corrections", Data: d}, err

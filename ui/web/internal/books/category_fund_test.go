@@ -11,7 +11,7 @@ import (
 
 func TestDepreciationLowersTheEquityOfItsFund(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	c.Confirm(wish.EnterBankLine{Amount: "2000", Other: "treasury"})
 	decide(c, "fund:Roof,1100 euro")
 	c.Confirm(wish.EnterBankLine{

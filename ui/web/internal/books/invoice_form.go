@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -77,7 +76,7 @@ func (invoiceForm) MaxPhotos() int { return invoice.MaxPhotos }
 func checkInvoiceAuthor(v *api.View, issued bool) error {
 	people := v.State.People
 	terms := invoice.Direct{Fund: people.Coop, Issued: issued}
-	return cmp.Or(people.Need(member.Invoices), invoice.CheckAuthor(people, v.Me, terms))
+	return invoice.CheckAuthor(people, v.Me, terms)
 }
 
 // newInvoice returns the initial values of a new invoice.

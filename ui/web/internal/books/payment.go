@@ -3,7 +3,6 @@ package books
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -60,9 +59,8 @@ func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if who := d.correctedBy(); who != nil && who.ID != me && v.Own().PaysFor(who.ID) {
 		d.Corrector = who
 	}
-	refused := d.Reverses != nil && edition.Of(v.State.People).Books.Kept // also under rules that would accept it
 	forFund := v.State.CheckSlipRefund(v.Me, stored)
-	d.CanRefund = d.Left != "" && (d.To.ID == me || (forFund == nil && v.Own() == v.Desk)) && !refused
+	d.CanRefund = d.Left != "" && (d.To.ID == me || (forFund == nil && v.Own() == v.Desk))
 	if v.State.Network.Steps.Has(d.ID) {
 		d.CanRefund = d.ReturnAddress != "" && d.To.ID == me
 	}

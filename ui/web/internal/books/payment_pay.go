@@ -10,7 +10,6 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/outside"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -42,7 +41,7 @@ type payPage struct {
 
 	// The form only.
 	OffersGift   bool             // whether reports tell gifts from exchanges
-	Today        string           // the latest day to offer, or "" if the co-op's payments cannot state one
+	Today        string           // the latest day to offer
 	People       []string         // the names to suggest
 	Subjects     []paymentSubject // the listings to choose from
 	Recent       []api.Who        // those whom the user last paid or, for a request, was last paid by
@@ -61,9 +60,7 @@ var payActions = kit.Actions{"look": reviewPayment, "change": kit.Redisplay, "si
 func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := payPage{IsRequest: r.URL.Path == requestPaymentPath, To: r.FormValue("to"), Amount: r.FormValue("amount"),
 		Unit: r.FormValue("unit"), For: r.FormValue("for"), Note: r.FormValue("note"), Day: r.Typed("day")}
-	if edition.Of(v.State.People).Books.DatedPayments {
-		d.Today = r.Today()
-	}
+	d.Today = r.Today()
 	d.OffersGift = !d.IsRequest && slices.ContainsFunc(desk.Units(v.State), amount.IsHour)
 	d.Gift = d.OffersGift && r.Typed("gift") != ""
 	if d.Subject, err = findPaymentSubject(v, d.For); err != nil {

@@ -30,7 +30,7 @@ type treasuryPage struct {
 	Treasurers     []api.Who
 	IsTreasurer    bool // whether the user is one of them
 
-	Fund   api.Fund           // the treasury as claims see it; zero if the rules have none
+	Fund   api.Fund           // the treasury as claims see it
 	Claims []api.ExpenseClaim // those that are open
 }
 
@@ -57,10 +57,8 @@ func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.arrange(accounts, items.Budgets)
-	if v.State.People.Has(member.Bookkeeping) {
-		if d.Fund, d.Claims, err = loadFund(v, d.Who.ID.String()); err != nil {
-			return out, err
-		}
+	if d.Fund, d.Claims, err = loadFund(v, d.Who.ID.String()); err != nil {
+		return out, err
 	}
 	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/internal/edition"
+	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -36,7 +36,7 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		q.From, q.To = q.To, q.From
 	}
 	isDefault := !slices.ContainsFunc([]string{"from", "to", "first", "last", "save"}, asked.Has) &&
-		edition.Of(v.State.People).Books.Years // under older rules, auditors sign the report by period
+		v.State.People.Has(member.FinancialYears) // under older rules, auditors sign the report by period
 	if isDefault {
 		q.FirstDay = v.State.YearEnv().Of(v.Today()).FirstDay().String()
 	}

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -92,19 +91,6 @@ func TestAnnualFiguresLeadToTheirEntries(t *testing.T) {
 		}
 		q.After = a.Next
 	}
-}
-
-func TestSignedYearCanBeViewedByAccountingDay(t *testing.T) {
-	tier.Long(t)
-	c := newYearCoop(t, 2)
-	decide(c, "bylaw:period-first=219901")
-	c.Do(c.Ana, endPeriod{})
-	c.Do(c.Bo, wish.SignPeriod{Period: "1"})
-	c.Confirm(wish.EnterBankLine{Amount: "8", Other: "treasury", Day: "2020-12-31"})
-	c.Ana.Await("it is confirmed", func(d *desk.Desk) bool { return d.State.Minuted.Bank.Posted.Len() == 1 })
-	ana := webtest.OpenAsMember(t, c.Ana)
-	webtest.WantText(t, ana.Get("/books?to=1"), "Signed by the auditor Bo", "no confirmed payments", "View by accounting day")
-	webtest.WantText(t, ana.Get("/books/report?year=2020"), "Second view", "Surplus or deficit €0.00 €8.00")
 }
 
 func TestAuditorsDownloadHasReportsAndJournal(t *testing.T) {

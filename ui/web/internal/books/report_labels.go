@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/category"
+	"coop/crdt/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -21,6 +22,9 @@ func relabelReport(v *api.View, t kit.Translator, a *api.ReportA) {
 	}
 	setApartFromFormer(a.Assets.Lines, t.Language.Say("Current members' debts"))
 	setApartFromFormer(a.Liabilities.Lines, t.Language.Say("Current members' credit"))
+	if !v.State.People.Has(member.Categories) {
+		return
+	}
 
 	flows := [][]api.FlowLine{a.Income.Lines, a.Spending.Lines}
 	for _, f := range a.Funds {

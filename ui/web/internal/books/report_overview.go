@@ -7,7 +7,6 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/member"
 	"coop/crdt/menu"
-	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -48,10 +47,13 @@ func showOverview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 func (d *overviewPage) loadBooks(v *api.View) error {
-	overdue, _ := api.OverdueR.Answer(v, api.Nothing{}) // older rules have none
+	overdue, err := api.OverdueR.Answer(v, api.Nothing{})
+	if err != nil {
+		return err
+	}
 	d.Overdue = overdue.Invoices[:min(len(overdue.Invoices), maxOverviewRows)]
 	invoices := &v.State.Invoices
-	if edition.Of(v.State.People).Books.Clients && (invoices.Tax().From != 0 || invoices.Invoices.Len() > 0) {
+	if invoices.Tax().From != 0 || invoices.Invoices.Len() > 0 {
 		d.Quarter = new(quarterOf(v.Today().Time()).Add(-1))
 	}
 	all, err := api.BankR.Answer(v, api.Nothing{})

@@ -170,5 +170,5 @@ func enterSlips(v *kit.Visit) (string, error) {
 
 // UsesSlips reports whether Money links to the slips. Where a co-op does not count in hours, only Helpers does.
 func (f booksHelpers) UsesSlips() bool {
-	return f.Supports(member.DatedPayments) && f.HasHours() && f.Status.Standing == member.StatusMember.String()
+	return f.HasHours() && f.Status.Standing == member.StatusMember.String()
 }

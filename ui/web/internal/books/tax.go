@@ -150,8 +150,7 @@ func (d *taxPage) fillReport(v *api.View, r *kit.Visit, q api.TaxReportQ) error 
 	}
 	d.Report = &report
 	d.HasEnded = report.Until <= v.Today().String()
-	mayFile := v.Me.Holds(member.Treasurer) && v.State.People.Has(member.FiledReturns)
-	d.CanFile = mayFile && d.HasEnded && len(report.Filed) == 0
+	d.CanFile = v.Me.Holds(member.Treasurer) && d.HasEnded && len(report.Filed) == 0
 	d.RateOptions = taxRateOptions(r.Translator, v.Categories())
 	if len(report.Filed) == 1 && report.Filed[0].Paid != "" {
 		d.Filed = &report.Filed[0]

@@ -1,7 +1,6 @@
 package books
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -37,15 +36,10 @@ var yearSubject = kit.Subject{
 	StreamedFields: map[string]string{openingPath: "file"},
 	Parts:          map[string]menu.Part{yearsPath: menu.Books, openingPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		if !f.Supports(member.FinancialYears) {
-			return nil
+		return []kit.MenuLink{
+			{Menu: kit.ManageTab, Path: yearsPath, Label: f.Say("Year end")},
+			{Menu: kit.ManageTab, Path: openingPath, Label: f.Say("Opening balance sheet")},
 		}
-		links := []kit.MenuLink{{Menu: kit.ManageTab, Path: yearsPath, Label: f.Say("Year end")}}
-		if f.Supports(member.OpeningSheet) {
-			links = append(links, kit.MenuLink{Menu: kit.ManageTab, Path: openingPath,
-				Label: f.Say("Opening balance sheet")})
-		}
-		return links
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{Tab: kit.ManageTab, Heading: f.Say("Year end"), Action: f.Say("Review the accounts")}

@@ -2,12 +2,10 @@ package books_test
 
 import (
 	"context"
-	"encoding/json"
 	"html"
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -25,10 +23,10 @@ import (
 
 // newYearCoop returns a co-op with a bank account, in which Ana is the treasurer, Bo the auditor, and Chiara the
 // second signer.
-func newYearCoop(t *testing.T, rules int64) webtest.BooksCoop {
+func newYearCoop(t *testing.T) webtest.BooksCoop {
 	street := nodetest.NewStreet()
 	ana := nodetest.FoundWith(t, street, start.FoundAs{
-		Name: "Willow Street", As: "Ana", Device: "laptop", Units: []string{"euro"}, Rules: rules,
+		Name: "Willow Street", As: "Ana", Device: "laptop", Units: []string{"euro"},
 	})
 	ana.Does(wish.ProposeBankAccount{Name: "Current"})
 	webtest.PassOpen("Current", ana)
@@ -54,7 +52,7 @@ func leaveGaps(c webtest.BooksCoop) {
 
 func TestYearPageListsWhatIsMissing(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	leaveGaps(c)
 	bo := webtest.OpenAsMember(t, c.Bo)
 	page := bo.Get("/books/year")
@@ -67,7 +65,7 @@ func TestYearPageListsWhatIsMissing(t *testing.T) {
 
 func TestViewsOfReportsKeepTheChosenYear(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	leaveGaps(c)
 	bo := webtest.OpenAsMember(t, c.Bo)
 	follow := func(page, label string) string {
@@ -90,7 +88,7 @@ func TestViewsOfReportsKeepTheChosenYear(t *testing.T) {
 
 func TestYearPageListsUnfinishedBusiness(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	c.PayRent("2020-03-01", "100")
 	for id := range c.Ana.See().State.Bank.Bookings.All() {
 		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
@@ -113,7 +111,7 @@ func TestYearPageListsUnfinishedBusiness(t *testing.T) {
 
 func TestYearInSearchAndCalendar(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	c.Confirm(wish.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
 	for id := range c.Ana.See().State.Bank.Bookings.All() {
 		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
@@ -134,7 +132,7 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const path = "/books/year?year=2020"
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	ana, bo := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Bo)
 	c.PayRent("2020-12-31", "120")
 	stale, _ := webtest.FillForm(t, path, bo.Get(path), "sign", "incomplete", "yes")
@@ -165,60 +163,9 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 	webtest.WantText(t, ana.Get("/money/statement?who=treasury&from=2020-12-01&to=2020-12-31"), "2 payments in this period")
 }
 
-// TestYearKeepsFiguresSignedUnderRules2 books a period's last rent after it has closed.
-func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	c := newYearCoop(t, 2)
-	bo, yesterday := webtest.OpenAsMember(t, c.Bo), time.Now().UTC().AddDate(0, 0, -1)
-	day := yesterday.Format(time.DateOnly)
-	decide(c, "bylaw:period-months=12", "bylaw:period-first="+yesterday.Format("200601"))
-	c.Confirm(wish.EnterBankLine{Amount: "184.48", Other: "treasury", Day: day})
-	buy(c, c.Chi, "10 euro")
-	c.Do(c.Ana, endPeriod{})
-	c.Do(c.Bo, wish.SignPeriod{Period: "1"})
-	figures := func() string {
-		return nodetest.Ask(c.Bo, func(d *desk.Desk) string {
-			v := api.ViewOf(d, words.Speaker{Language: words.English})
-			p, _ := api.PeriodR.Answer(v, api.IDQ{ID: "1"})
-			r, _ := api.ReportR.Answer(v, api.ReportQ{From: "1", To: "1"})
-			all, _ := json.Marshal([]any{p.Period, p.Accounts, p.Signatures, r.Assets, r.Liabilities, r.Equity, r.Funds})
-			return string(all)
-		})
-	}
-	signed := figures()
-	check := func(when string) {
-		if got := figures(); got != signed || !strings.Contains(got, `"closing":"-184.48"`) {
-			t.Errorf("%s the figures are\n%s, but Bo signed\n%s", when, got, signed)
-		}
-	}
-
-	c.Confirm(wish.EnterBankLine{Amount: "104.90", Out: true, Other: "treasury", Day: day})
-	check("after the rent")
-	webtest.WantText(t, bo.Get("/books/periods/1"), "leave out 1 entry dated in this one", "Current €0.00 €184.48 €0.00 €184.48")
-	webtest.WantText(t, bo.Get("/books/periods/2"), "include 1 entry dated in other periods")
-	decide(c, "rules:3")
-	check("after the upgrade")
-
-	decide(c, "dividend:50 euro,1,1,deals")
-	check("after a dividend")
-	c.Confirm(wish.EnterBankLine{Amount: "500", Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"loans"}}})
-	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
-		"year/above-surplus")
-	client := api.Direct(api.New(c.Ana.Node, words.English, api.Process{}))
-	more, err := client.Do(t.Context(), wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
-	if err != nil || len(more.Warnings) != 1 || !strings.Contains(more.Warnings[0].Text, "more than the surplus") {
-		t.Fatalf("its author got %+v and %v", more, err)
-	}
-	nodetest.AwaitSame(c.Ana, c.Bo, c.Chi)
-	webtest.WantText(t, bo.Get("/decisions/"+more.ID.String()), "is more than the surplus for")
-	decide(c, "dividend:29.58 euro,1,1,deals")
-	decide(c, "dividend:1 euro,1,1,deals,100,,above-surplus")
-}
-
 // yearPages visits the auditor's page for [TestPages].
 func yearPages(t *testing.T, ctx context.Context) {
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	leaveGaps(c)
 	b := webtest.OpenAsMember(t, c.Bo)
 	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
@@ -243,7 +190,7 @@ func yearPages(t *testing.T, ctx context.Context) {
 }
 
 func yearForms(t *testing.T, covered map[string]bool) {
-	bo := webtest.FormTrial{User: webtest.OpenAsMember(t, newYearCoop(t, 0).Bo), T: t, Covered: covered}
+	bo := webtest.FormTrial{User: webtest.OpenAsMember(t, newYearCoop(t).Bo), T: t, Covered: covered}
 	bo.Send("/books/opening", "propose", "day", "2019-12-31", "amount-2", "120")
 	bo.Send("/books/year/2020", "sign", "incomplete", "yes")
 	bo.Send("/books/year/2020", "withdraw", "note", "Wrong year")
@@ -251,7 +198,7 @@ func yearForms(t *testing.T, covered map[string]bool) {
 
 func TestLeaverIsNotOfferedWhatACorrectionTakesBack(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	c.Confirm(wish.EnterBankLine{Amount: "20", Other: "Bo", Day: "2020-03-01"})
 	for id := range c.Ana.See().State.Bank.Bookings.All() {
 		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
@@ -268,7 +215,7 @@ func TestLeaverIsNotOfferedWhatACorrectionTakesBack(t *testing.T) {
 
 func TestYearPageShowsWhatMayHaveClearedLater(t *testing.T) {
 	tier.Long(t)
-	c := newYearCoop(t, 0)
+	c := newYearCoop(t)
 	c.Confirm(wish.EnterBankLine{Amount: "500", Other: "Bo", Day: "2020-03-01"})
 	c.PayRent("2020-12-29", "85")
 	c.Confirm(wish.StateBankBalance{Balance: "415", Day: "2021-01-22"})

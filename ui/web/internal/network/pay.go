@@ -21,13 +21,12 @@ type payPage struct {
 	Preview          *api.PreviewA // nil for the form
 	Echo             *shared.HoursEcho
 	Repeated         bool // whether the user has just paid the same amount to the same address
-	Caution          *api.Said
 }
 
 func showPayForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	a, err := api.NetworkR.Answer(v, api.WhoQ{})
 	d := payPage{
-		To: r.FormValue("to"), Amount: r.FormValue("amount"), Unit: a.Unit, Caution: a.Caution,
+		To: r.FormValue("to"), Amount: r.FormValue("amount"), Unit: a.Unit,
 		Note: r.FormValue("note"), Day: r.FormValue("day"), TakesNote: !v.State.People.IsNetwork(),
 	}
 	if err == nil && r.Err == nil && r.PostFormValue("do") == "look" {

@@ -59,8 +59,7 @@ func showSetup(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	d := newSetupPage(v, r)
 	d.Code, _ = r.Result.(*handedCode)
-	return kit.Page{Template: "network-setup", Title: "Set up a network", Data: d, Live: "setup", Style: "network"},
-		v.State.People.Need(member.Networks)
+	return kit.Page{Template: "network-setup", Title: "Set up a network", Data: d, Live: "setup", Style: "network"}, nil
 }
 
 func newSetupPage(v *api.View, r *kit.Visit) setupPage {

@@ -191,18 +191,3 @@ func TestReceiptNamesThePayeesAddress(t *testing.T) {
 	}
 	webtest.WantNoText(t, webtest.OpenAsMember(t, v.bo).Get("/payments/"+id.String()), "Ring")
 }
-
-func TestSoleDelegateIsWarnedUnderRules6(t *testing.T) {
-	for version, warned := range map[int64]bool{member.Networks.Since(): true, member.Rules: false} {
-		ana := nodetest.FoundWith(t, nodetest.NewStreet(), start.FoundAs{Name: "Valley", As: "Ana", Rules: version})
-		nodetest.Decide([]string{"network:Ring/" + record.ID{1}.String() + ",20 hour,Ana"}, ana)
-		user := webtest.OpenAsMember(t, ana)
-		for _, path := range []string{"/network", "/network/pay"} {
-			if warned {
-				webtest.WantOnPage(t, user, path, "is the only delegate")
-			} else {
-				webtest.WantNoText(t, user.Get(path), "is the only delegate")
-			}
-		}
-	}
-}

@@ -8,7 +8,6 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -22,14 +21,12 @@ import (
 
 // termsForm is the form that proposes a limit and delegates.
 type termsForm struct {
-	Code       string // the membership code, unless the co-op's present one will do
-	Limit      string
-	Unit       string
-	OtherUnit  string // the network's unit if it is unlike Unit
-	StatesRate bool   // whether the co-op's rules let the vote state the rate of the two units
-	Seats      []delegateField
-	People     []api.Who // who can be a delegate
-	SoleHangs  bool      // whether the co-op's rules need a second delegate
+	Code      string // the membership code, unless the co-op's present one will do
+	Limit     string
+	Unit      string
+	OtherUnit string // the network's unit if it is unlike Unit
+	Seats     []delegateField
+	People    []api.Who // who can be a delegate
 }
 
 // A delegateField chooses one of the delegates.
@@ -47,10 +44,9 @@ func delegateFieldName(i int) string { return fmt.Sprint("delegate-", i+1) }
 // newTermsForm returns a form with a field for each delegate, and a spare one. networkUnit may be "".
 func newTermsForm(v *api.View, unit, networkUnit string, delegates []record.ID) termsForm {
 	people := v.State.People
-	f := termsForm{Unit: unit, SoleHangs: !people.Has(member.NetworkRequests)}
+	f := termsForm{Unit: unit}
 	if networkUnit != "" && !amount.Same(unit, networkUnit) {
 		f.OtherUnit = networkUnit
-		f.StatesRate = people.Has(member.NetworkUnits)
 	}
 	var fit []record.ID
 	for id, m := range people.Members.All() {
