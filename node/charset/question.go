@@ -67,8 +67,9 @@ func (c codec) canHoldStart(data []byte) bool {
 // start returns the start of data, as read in c.
 func (c codec) start(data []byte) string {
 	const maxBytes = 4096
-	text, _ := c.encoding.NewDecoder().String(string(data[:min(len(data), maxBytes)])) // it replaces what it cannot read
-	return strings.TrimSuffix(text, "\ufffd")                                          // half of a surrogate pair
+	data = data[:min(len(data), maxBytes)]
+	text, _ := c.encoding.NewDecoder().String(string(data)) // it replaces what it cannot read
+	return strings.TrimSuffix(text, "\ufffd")               // half of a surrogate pair
 }
 
 // sample returns a few words of data as read in c, by which a person can tell whether c is right.

@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -90,13 +91,16 @@ func TestPagesAskForTheEncodingOnce(t *testing.T) {
 
 	for _, c := range []struct{ path, file, shows string }{
 		{"/offers/import", "name;price\nKäse;8,40\n", "Import and publish"},
-		{"/books/opening", "Name;Balance\nKäse;8,40\n", "Käse"},
-		{"/poll-templates", `{"name": "Käse", "type": "choose", "title": "Which?", "options": ["A", "B"]}`, "Saved"},
+		{"/books/opening", "Name;Balance\nKäse;8,40\n", "Balances at the end of"},
+		{"/poll-templates", `{"name": "Käse", "type": "approve", "title": "Which?", "options": ["A", "B"]}`, "Saved"},
 	} {
 		upload(c.path, western, c.file)
 		tab.WantText("Western (Windows-1252) Käse")
 		tab.Click("Continue")
-		tab.WantText("Käse", c.shows)
+		tab.WantText(c.shows)
+		if page := webtest.Evaluate[string](t, tab.Ctx, `document.body.innerHTML`); !strings.Contains(page, "Käse") {
+			t.Errorf("%s has lost the name", c.path)
+		}
 	}
 
 	const list = "name;price\nK\xe4se;4,50 \x80\nM\xf6hren;1,90\nCr\xe8me fra\xeeche;2,35\n"

@@ -90,7 +90,7 @@ func TestPriceListIsImportedOnceAndUpdated(t *testing.T) {
 		t.Fatal(err)
 	}
 	page = uploadTable(a.User, http.StatusOK, book.String())
-	webtest.WantText(t, page, "several sheets")
+	webtest.WantText(t, page, "Several sheets")
 	page = a.Submit(form(page, "", "sheet", "June"))
 	webtest.WantText(t, page, "6.90", "69.00", "Big change", "No longer in the file (1)", "Reis")
 	webtest.WantText(t, a.Submit(form(page, "import", "close", "1")), "0 new, 1 changed, 1 closed")
