@@ -27,7 +27,7 @@ import (
 //
 // A payment above the offline limit waits for the tellers to answer, which may
 // sign an acknowledgement and take several seconds. The node also
-// waits before it refuses a consent with [coop/crdt/coop.Unconfirmed],
+// waits before it refuses a ballot with [coop/crdt/coop.Unconfirmed],
 // and for a sync before a teller that is [desk.Desk.Unsynced] signs.
 func (n *Node) Do(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),

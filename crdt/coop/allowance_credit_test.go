@@ -54,13 +54,11 @@ func TestWithdrawnCreditNoteIsACost(t *testing.T) {
 		note := m.do(m.bo, invoice.KindEnter, m.farmInvoice("C1", id, invoice.Amounts{Total: -200_000}))
 		m.do(m.bo, order.KindAdjust, refundOf(id, 0, m.cy, 200_000))
 		m.do(m.ana, allowance.KindReview, review(false, m.latestCost(id)))
+		m.do(m.bo, invoice.KindWithdraw, m.withdrawing(note))
+		equal(t, "a cost waits", m.latestCost(id).Status == allowance.Waiting, closed)
 		if closed {
-			m.do(m.bo, invoice.KindWithdraw, m.withdrawing(note))
-			equal(t, "the cost", m.latestCost(id).Status, allowance.Waiting)
-		} else {
-			refuse(t, m.bo.tries(invoice.KindWithdraw, m.withdrawing(note)), "allowance/needs-upgrade")
+			m.books("after the withdrawal", 0, 0)
 		}
-		m.books("after the withdrawal", 0, 0)
 	})
 }
 

@@ -261,9 +261,4 @@ func TestOlderRulesWaitOnlyForWhatCanChange(t *testing.T) {
 
 	id = m.dividendOnUnseenHours()
 	waits(m.bo, true)(m.bo.ballot(id, tally.MarkYes))
-	m.settle()
-
-	cost := m.crossedSettlements()
-	waits(m.dee, true)(allowance.KindReview, review(false, cost))
-	waits(m.dee, false)(allowance.KindReview, review(true, cost))
 }

@@ -42,9 +42,6 @@ func (s *step) changeDeviceless(by member.Member, r *record.Record) error {
 	if err := s.People.DecodeBody(r, &c); err != nil {
 		return err
 	}
-	if err := s.checkAdmittedKnowingly(by, c); err != nil {
-		return err
-	}
 	left, err := s.People.ChangeDeviceless(by, c, r)
 	if err != nil {
 		return err

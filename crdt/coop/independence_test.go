@@ -70,15 +70,10 @@ func TestAutomaticAdmissionSignsNoLink(t *testing.T) {
 		guest := m.bo.join("Pat Ruiz")
 		m.settle()
 		link := member.DevicelessChange{Member: victim, What: member.ChangeLink, Guest: guest.id()}
+		m.do(m.ana, member.KindDevicelessChange, link)
+		equal(t, "without a device after one officer", m.ana.c.People().WithoutDevice(victim), closed)
 		if closed {
-			m.do(m.ana, member.KindDevicelessChange, link)
-		} else {
-			refuse(t, m.ana.tries(member.KindDevicelessChange, link), "deviceless/admitted-unasked")
-		}
-		equal(t, "without a device after one officer", m.ana.c.People().WithoutDevice(victim), true)
-		m.do(m.bo, member.KindDevicelessChange, link)
-		if !closed {
-			m.do(m.ana, member.KindDevicelessChange, link)
+			m.do(m.bo, member.KindDevicelessChange, link)
 		}
 		equal(t, "without a device after two", m.ana.c.People().WithoutDevice(victim), false)
 	})

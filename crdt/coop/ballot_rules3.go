@@ -3,10 +3,7 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/allowance"
 	"coop/crdt/books"
-	"coop/crdt/hours"
-	"coop/crdt/internal/consent"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -14,11 +11,12 @@ import (
 	counting "coop/crdt/tally"
 )
 
-// Unconfirmed is the reason code for a consent that a node does not sign yet. Before [member.BoundConsents], a body
-// cannot say what its signer saw, so its meaning must not depend on acts that are still pending.
+// Unconfirmed is the reason code for a ballot that a node does not sign yet. Members vote under every version of the
+// rules. Before [member.BoundConsents], a ballot cannot say what its voter saw, so its meaning must not depend on acts
+// that are still pending.
 const Unconfirmed = "consent/unconfirmed"
 
-// checkSettled returns [Unconfirmed] if the order of the pending acts could change what an unsigned act means.
+// checkSettled returns [Unconfirmed] if the order of the pending acts could change what an unsigned ballot means.
 func (c *Coop) checkSettled(r *record.Record) error {
 	if c.layer.People.Has(member.BoundConsents) || c.isSettled(r) {
 		return nil
@@ -37,24 +35,6 @@ func (c *Coop) isSettled(r *record.Record) bool {
 	case proposal.KindProxyBallot:
 		b := fieldsBody[proposal.ProxyBallotBody](r)
 		return c.isBallotSettled(b.Poll, b.Revision, b.Marks)
-	case proposal.KindConclude:
-		b := fieldsBody[proposal.ConclusionBody](r)
-		return c.isQuestionSettled(b.Poll, b.Revision)
-	case proposal.KindCount:
-		b := fieldsBody[proposal.CountBody](r)
-		poll := c.layer.Proposals.PollOf(b.Poll)
-		return c.isQuestionSettled(b.Poll, b.Revision) && c.settledOptions(poll) >= len(poll.Choices)
-	case allowance.KindReview:
-		b := fieldsBody[allowance.ReviewBody](r)
-		terms := costTerms(c.layer, b)
-		return len(terms) == 0 || slices.EqualFunc(costTerms(c.committed, b), terms, consent.Term.Same)
-	case hours.KindReview:
-		b := fieldsBody[hours.ReviewBody](r)
-		return b.Decline || !slices.ContainsFunc(b.Entries, func(seen hours.Seen) bool {
-			pending, _ := c.layer.Hours.Entries.Get(seen.Entry)
-			committed, _ := c.committed.Hours.Entries.Get(seen.Entry)
-			return seen.Version == pending.Version && seen.Version > committed.Version
-		})
 	}
 	return true
 }
