@@ -38,6 +38,9 @@ coop create --name Riverside --as Ana --template time-bank --unit hour:6
 coop create --from OLD-FOLDER --yes
 coop create --from OLD-FOLDER --unit rsd:2`,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if err := start.CheckRules(in.Rules); err != nil {
+				return err
+			}
 			switch {
 			case from != "" && in.Template != "":
 				return cli.UsageError("--template cannot be used with --from")
