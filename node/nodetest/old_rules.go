@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/node"
 	"coop/node/start"
 	"coop/node/wish"
 )
@@ -22,17 +23,22 @@ func OnRules(t testing.TB, rules int64, others ...string) (street *Street, ana *
 	return street, ana, ana.gather(street, true, others)
 }
 
-// earlierCode is [House.Code] for a co-op that must upgrade.
-func (h *House) earlierCode() string {
-	h.t.Helper()
-	code, err := member.ParseInvite(h.RecoveryCode(h.Name))
+// InviteAsEarlierRelease returns an invitation to a co-op that must upgrade. The node's user is called inviter.
+func InviteAsEarlierRelease(t testing.TB, n *node.Node, inviter string) string {
+	t.Helper()
+	unsigned, err := n.InviteOne(t.Context(), 0, inviter)
 	if err != nil {
-		h.t.Fatal(err)
+		t.Fatal(err)
+	}
+	code, err := member.ParseInvite(unsigned.Code)
+	if err != nil {
+		t.Fatal(err)
 	}
 	code.Member = record.ID{}
-	body := member.NewInvite(code.Key().Public(), 1, code.Expires, false)
-	h.Does(wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) {
-		return []wish.Statement{{Kind: member.KindInvite, Body: body}}, nil
-	}))
+	invite := wish.Statement{Kind: member.KindInvite, Body: member.NewInvite(code.Key().Public(), 1, code.Expires, false)}
+	sign := wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) { return []wish.Statement{invite}, nil })
+	if _, err := n.Do(t.Context(), sign); err != nil {
+		t.Fatal(err)
+	}
 	return code.String()
 }

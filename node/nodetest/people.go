@@ -107,7 +107,7 @@ func Refuse(t testing.TB, err error, code string, says ...string) {
 func (h *House) Code(lasts time.Duration) string {
 	h.t.Helper()
 	if h.See().MustUpgrade() {
-		return h.earlierCode()
+		return InviteAsEarlierRelease(h.t, h.Node, h.Name)
 	}
 	return h.code(h.Invite(context.Background(), 1, lasts, false))
 }
