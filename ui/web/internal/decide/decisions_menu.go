@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/menu"
 	"coop/crdt/proposal"
+	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -41,6 +42,9 @@ var commonPurposes = []string{"time", "approve", "consent", forNominations}
 
 // newProposalMenu returns the menu. Its links keep what the proposal was started from.
 func newProposalMenu(v *api.View, r *kit.Visit) (m proposalMenu, err error) {
+	if v.MustUpgrade() {
+		return menuBeforeUpgrade(v, r), nil
+	}
 	m.addEffects(v, r)
 	m.addPurposes(r)
 	all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
@@ -49,6 +53,17 @@ func newProposalMenu(v *api.View, r *kit.Visit) (m proposalMenu, err error) {
 		m.add(r.Say("Poll templates"), menuChoice{kit.Isolated(t.Name), t.TypeName.Text, path})
 	}
 	return m, err
+}
+
+// menuBeforeUpgrade has all that a co-op can propose while it must upgrade, and takes the place of the form.
+func menuBeforeUpgrade(v *api.View, r *kit.Visit) (m proposalMenu) {
+	for _, k := range v.EffectKinds() {
+		if wish.EffectWorksBeforeUpgrade(k.Kind) {
+			path := formPath(newProposalPath, r.URL.Query(), "what", k.Kind)
+			m.Common = append(m.Common, menuChoice{k.Title.Text, k.Title.Hint, path})
+		}
+	}
+	return m
 }
 
 func (m *proposalMenu) addEffects(v *api.View, r *kit.Visit) {

@@ -79,6 +79,9 @@ func TestSoleVoterUpgradesInOneClick(t *testing.T) {
 		webtest.WantText(t, home, "must upgrade its rules", "Upgrade now")
 		webtest.WantNoText(t, home, "Send payment", "New proposal")
 		webtest.WantText(t, a.Get("/money/pay"), "must wait until your co-op has upgraded")
+		proposals := a.Get("/decisions/new")
+		webtest.WantText(t, proposals, "Mark a member inactive")
+		webtest.WantNoText(t, proposals, "Expel", "Preview")
 
 		form, _ := webtest.FillForm(t, "/", home, "upgrade")
 		webtest.WantText(t, a.Submit(form), "Decided", "Send payment")
