@@ -182,7 +182,7 @@ func TestNobodyBuriesOthers(t *testing.T) {
 	if len(s.ToVote) < 2 || s.ToVote[1].ID.String() != mine || s.More.Vote != 3 || s.More.Confirm != 1 {
 		t.Errorf("to vote on: %+v, and %+v", s.ToVote, s.More)
 	}
-	if l := ask(t, ana, api.ListingsR, api.ListingsQ{Newest: true}).Listings; l[0].Title != "Bread" {
+	if l := ask(t, ana, api.ListingsR, api.ListingsQ{Sort: api.SortNewest}).Listings; l[0].Title != "Bread" {
 		t.Errorf("the newest listing is %s", l[0].Title)
 	}
 	if p := ask(t, ana, api.ProposalsR, api.ProposalsQ{}).Proposals; p[0].ID.String() != mine ||

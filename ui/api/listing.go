@@ -87,9 +87,8 @@ type (
 		All      bool   `json:"all,omitempty"`    // include closed and expired listings
 		Over     bool   `json:"over,omitempty"`   // only closed and expired listings
 		Hidden   bool   `json:"hidden,omitempty"` // include hidden listings
-		Newest   bool   `json:"newest,omitempty"` // sort the latest first
 		Page
-		Sort string `json:"sort,omitempty"` // title (the default), newest or price; it overrides Newest
+		Sort string `json:"sort,omitempty"` // title (the default), newest or price
 	}
 	// ListingsA is a page of listings.
 	ListingsA struct {

@@ -62,18 +62,14 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		_, ofOwner := v.listedBy(l, owner)
 		return ofOwner && passesFilters(v, l, &q)
 	}
-	order := q.Sort
-	if order == "" && q.Newest {
-		order = SortNewest
-	}
 	var ids iter.Seq[record.ID]
 	switch {
-	case !slices.Contains([]string{"", SortTitle, SortNewest, SortPrice}, order):
+	case !slices.Contains([]string{"", SortTitle, SortNewest, SortPrice}, q.Sort):
 		err = reason.New("listings/sort", q.Sort, []string{SortTitle, SortNewest, SortPrice})
-	case order == SortPrice || q.Search != "" || q.Category != "":
-		ids, err = searchOrder(v, q, order, wanted)
+	case q.Sort == SortPrice || q.Search != "" || q.Category != "":
+		ids, err = searchOrder(v, q, q.Sort, wanted)
 	default:
-		ids, err = catalogOrder(v, order == SortNewest, q.After)
+		ids, err = catalogOrder(v, q.Sort == SortNewest, q.After)
 	}
 	if err != nil {
 		return out, err

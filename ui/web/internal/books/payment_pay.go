@@ -173,7 +173,8 @@ func (d *payPage) loadChoices(v *api.View) (err error) {
 		d.Subjects = append(d.Subjects, *d.Subject)
 	}
 	for _, q := range []api.ListingsQ{{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest}} {
-		q.Newest, q.Limit = true, maxPayFormListings
+		q.Sort = api.SortNewest
+		q.Limit = maxPayFormListings
 		found, err := api.ListingsR.Answer(v, q)
 		if err != nil {
 			return err

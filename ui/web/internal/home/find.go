@@ -71,7 +71,8 @@ func (p searchPage) HasResults() bool {
 
 func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error) {
 	page := api.Page{Limit: maxResultsPerKind}
-	if p.Offers, err = api.ListingsR.Answer(v, api.ListingsQ{Search: words, Newest: true, Page: page}); err != nil {
+	newest := api.ListingsQ{Search: words, Sort: api.SortNewest, Page: page}
+	if p.Offers, err = api.ListingsR.Answer(v, newest); err != nil {
 		return err
 	}
 	if p.People, err = api.MembersR.Answer(v, api.MembersQ{Search: words, Gone: true, Page: page}); err != nil {
