@@ -136,9 +136,11 @@ func (a Article) GrossDeposit() int64 {
 	return addRate(a.Deposit, a.Tax)
 }
 
-// SetGrossDeposit sets the deposit from an amount with tax. With exact, it keeps an amount that no net deposit gives.
-func (a *Article) SetGrossDeposit(gross int64, exact bool) {
-	if a.Deposit, a.QuotedDeposit = a.WithoutTax(gross), 0; exact && addRate(a.Deposit, a.Tax) != gross {
+// SetGrossDeposit sets the deposit from an amount with tax. It keeps an amount that no net deposit gives.
+func (a *Article) SetGrossDeposit(gross int64) {
+	a.Deposit = a.WithoutTax(gross)
+	a.QuotedDeposit = 0
+	if addRate(a.Deposit, a.Tax) != gross {
 		a.QuotedDeposit = gross
 	}
 }

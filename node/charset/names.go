@@ -3,6 +3,7 @@ package charset
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
@@ -56,6 +57,24 @@ func Names() (names []string) {
 
 // IsNamed reports whether a [Decoded.Encoding] was chosen or assumed, so that the user may want to correct it.
 func IsNamed(encoding string) bool { return slices.Contains(Names(), encoding) }
+
+// AreSameBytes reports whether two texts are what two code pages make of the same bytes.
+func AreSameBytes(a, b string) bool {
+	hideAccents := func(r rune) rune { return min(r, utf8.RuneSelf) }
+	if a == b || strings.Map(hideAccents, a) != strings.Map(hideAccents, b) {
+		return a == b
+	}
+	sources := func(text string) (all []string) {
+		for _, c := range codecs {
+			if data, err := c.encoding.NewEncoder().String(text); err == nil {
+				all = append(all, data)
+			}
+		}
+		return all
+	}
+	others := sources(b)
+	return slices.ContainsFunc(sources(a), func(data string) bool { return slices.Contains(others, data) })
+}
 
 // lookup finds an encoding by any of its usual names.
 func lookup(name string) (codec, bool) {

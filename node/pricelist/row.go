@@ -207,7 +207,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	r.checkTax(row, a.Tax)
 	r.taxed = r.taxed || a.Tax > 0
 	if r.prices == grossPrices {
-		a.SetGrossDeposit(a.Deposit, true)
+		a.SetGrossDeposit(a.Deposit)
 	}
 	rounded := setPrice(a, each, r.prices == grossPrices)
 	if a.Net == 0 {

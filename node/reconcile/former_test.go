@@ -146,3 +146,19 @@ func TestCashBookWhoseRefundWasMisreadIsKnown(t *testing.T) {
 		b.expect(b.ana, in, booked, "known 2 50000, "+c.want)
 	}
 }
+
+// TestLinesThatWereReadInAnotherEncodingAreKnown covers the wrong guesses of release 0.9, and wrong answers.
+func TestLinesThatWereReadInAnotherEncodingAreKnown(t *testing.T) {
+	b := newBankers(t)
+	row := func(name, encoding string) reconcile.Input {
+		return b.table("Date,Name,Amount|@03,"+name+",-7", statement.Layout{Encoding: encoding, Signs: "keep"})
+	}
+	const mill = "\xcc\xe5\xeb\xfc\xed\xe8\xf6\xe0" // Мельница
+	var m reconcile.Memory
+	b.learn(&m, row(mill, "Windows-1252"))
+	same, other := row(mill, "Windows-1251"), row("Пекарная", "")
+	same.Memory = m
+	other.Memory = m
+	b.expect(b.ana, same, booked, "known 3 -700")
+	b.expect(b.ana, other, booked, "unmatched signed 3 -700")
+}

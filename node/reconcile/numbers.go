@@ -9,6 +9,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/charset"
 	"coop/node/desk"
 	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
@@ -228,6 +229,9 @@ func (g group) take(l *Line, candidates []bank.Key) []bank.Key {
 	for _, k := range candidates {
 		n, noted := g.notes[k]
 		if n.Reader == 0 && n.Text == formerText(l.Line) {
+			n.Text = text
+		}
+		if charset.AreSameBytes(n.Text, text) { // one of the two imports had the wrong encoding
 			n.Text = text
 		}
 		if n.Name != name && hasNameElsewhere(l.Line, n.Name) {

@@ -19,9 +19,8 @@ import (
 // BatchFile is a table with the lines of a bill or the legs of a journal entry. The same file with the same note is
 // accepted only once, on any computer.
 type BatchFile struct {
-	Table    []byte `json:"table,omitempty"`    // CSV, xlsx or ods; a header row is optional
-	Encoding string `json:"encoding,omitempty"` // of a CSV file; detected by default
-	Again    bool   `json:"again,omitempty"`    // whether to accept a file that was used before
+	Table []byte `json:"table,omitempty"` // CSV, xlsx or ods; a header row is optional
+	Again bool   `json:"again,omitempty"` // whether to accept a file that was used before
 
 	Layout sheet.Layout `json:"layout,omitzero"` // its fields are from, to, amount, unit and note
 }
@@ -112,7 +111,6 @@ func (f BatchFile) read(order []batchColumn) (t tabular.Table, err error) {
 		spec.Fields = append(spec.Fields,
 			tabular.Field{Name: string(columnUnit), Headings: batchHeadings[columnUnit]})
 	}
-	f.Layout.Encoding = cmp.Or(f.Layout.Encoding, f.Encoding)
 	switch t, err = tabular.Read(f.Table, f.Layout, spec); {
 	case reason.Is(err, "table/which-sheet"), reason.Is(err, "table/which-sheets"):
 		err = reason.New("batch/sheets", err)

@@ -193,7 +193,7 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 	set(&a.Tax, c.Tax, readTaxRate)
 	set(&a.Case, c.Case, quantity)
 	set(&a.Step, c.Step, quantity)
-	applyQuote(s, &a, c.Net != nil, c.WithTax)
+	applyQuote(&a, c.Net != nil, c.WithTax)
 	completeSizes(&a)
 	return a, cmp.Or(err, a.Check())
 }

@@ -50,7 +50,6 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 	if w.Seen != nil && *w.Seen != body.Seen {
 		return o, body, reason.New("order/adjusted-meanwhile", o.Title)
 	}
-	w.Article = currentCode(d, o, w.Article)
 	code, amounts, err := w.byArticle(d.State, o, &body)
 	if err == nil && w.RefundAll+w.ChargeAll != "" {
 		amounts, err = w.byValue(d.State, o)

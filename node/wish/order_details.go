@@ -43,7 +43,6 @@ func (w DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
 func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
 	if known, err := a.FindSupplier(w.Supplier); err == nil && w.Supplier != "" {
 		w.Supplier = known.Name
-		w.Article = currentCode(a.Desk, order.Order{Supplier: known.ID}, w.Article)
 	}
 	supplier, article, err := w.Find(a.State)
 	if err := cmp.Or(a.checkBuyer(), err); err != nil {

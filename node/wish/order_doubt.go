@@ -165,7 +165,7 @@ func (w CollectOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 // Doubts warns if baskets or standing orders would lose the article. It has none if w is invalid.
 func (w EditCatalogueArticle) Doubts(d *desk.Desk) []*reason.Reason {
 	supplier, _ := d.FindSupplier(w.Supplier)
-	before, unknown := findArticle(d, supplier, w.Article)
+	before, unknown := FindInCatalogue(d.State, supplier, w.Article)
 	after, err := w.apply(d.State, before, supplier.Unit)
 	same := before.Per == after.Per && (before.Measure == "" || order.SameMeasure(before.Measure, after.Measure))
 	change := CatalogueChange{Supplier: supplier}

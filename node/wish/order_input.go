@@ -129,11 +129,6 @@ func (f *articleFinder) find(typed string) (int, error) {
 		return i, nil
 	}
 	a, err := findByName(slices.Values(f.articles), typed)
-	if err != nil && f.desk != nil {
-		if i, ok := f.byCode[order.CodeKey(currentCode(f.desk, f.order, typed))]; ok {
-			return i, nil
-		}
-	}
 	return f.byCode[order.CodeKey(a.Code)], err
 }
 
@@ -173,11 +168,6 @@ func (f *articleFinder) findOffer(typed string) (i int, err error) {
 		offer.Article, err = findByName(func(yield func(order.Article) bool) {
 			orders.Offered(f.order)(func(o order.Offer) bool { return yield(o.Article) })
 		}, typed)
-	}
-	if err != nil {
-		if former, ok := orders.FindOffer(f.order, currentCode(f.desk, f.order, typed)); ok {
-			offer, err = former, nil
-		}
 	}
 	key := order.CodeKey(offer.Code)
 	if _, known := f.byCode[key]; !known && err == nil {

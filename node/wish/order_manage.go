@@ -92,7 +92,7 @@ type ArticleArrival struct {
 func (x ArticleArrival) priced(s *coop.State, a order.Article, unit string) (_ order.Article, err error) {
 	a.Net, err = readArticlePrice(s, a, x.Net, unit, a.Net)
 	if x.WithTax && strings.TrimSpace(x.Net) != "" {
-		applyQuote(s, &a, true, true)
+		applyQuote(&a, true, true)
 	}
 	return a, err
 }
@@ -362,9 +362,6 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 }
 
 func (w RefundOrder) Statements(a *Author) ([]Statement, error) {
-	if o, err := desk.FindOrder(a.State, w.Order); err == nil {
-		w.Code = currentCode(a.Desk, o, w.Code)
-	}
 	body, _, err := w.Resolve(a.State)
 	if err == nil && w.Undo {
 		return takeBackRefunds(a.Desk, body)

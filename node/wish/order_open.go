@@ -52,7 +52,7 @@ func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
 	for _, list := range lists {
 		if len(w.File) > 0 && list.supplier.Name != "" {
 			change := list.compare(a.State, true)
-			change.keepNames(a.State)
+			change.keepNames()
 			all, out.Catalogues = append(all, change.statements()...), append(out.Catalogues, change)
 		}
 		body, err := w.body(a, list, len(lists) > 1)

@@ -96,7 +96,7 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 		if list.matchRespelled(a.State, change) {
 			change = list.compare(a.State, w.Keep)
 		}
-		change.keepNames(a.State, same[list.supplier.ID]...)
+		change.keepNames(same[list.supplier.ID]...)
 		var updates []Statement
 		change.Orders, updates = change.updateOrders(a.Desk, skip)
 		change.Renamed = change.renamedInUse(a.State)
@@ -208,7 +208,7 @@ func (w ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[reco
 }
 
 // keepNames notes the codes of articles that stay the same under a new name.
-func (c *CatalogueChange) keepNames(s *coop.State, codes ...string) {
+func (c *CatalogueChange) keepNames(codes ...string) {
 	c.same = map[string]bool{}
 	for _, code := range codes {
 		c.same[order.CodeKey(text.Line(code))] = true

@@ -162,7 +162,7 @@ func (f CatalogueFields) save(d *desk.Desk, supplier order.Supplier, before orde
 	case before.Code == "":
 	case order.CodeKey(before.Code) == order.CodeKey(after.Code):
 		change.Added, change.Changed = nil, [][2]order.Article{{before, after}}
-		change.keepNames(s, after.Code)
+		change.keepNames(after.Code)
 		if before.Name != after.Name {
 			body.Same = []string{after.Code}
 		}
@@ -221,9 +221,9 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 			return a, reason.New("supplier/field", number.name, err)
 		}
 	}
-	applyQuote(s, &a, f.Price != nil, f.WithTax)
+	applyQuote(&a, f.Price != nil, f.WithTax)
 	if f.Deposit != nil && f.DepositWithTax {
-		a.SetGrossDeposit(a.Deposit, true)
+		a.SetGrossDeposit(a.Deposit)
 	}
 	if noCase && f.Case == nil {
 		a.Case = 0
@@ -233,7 +233,7 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 }
 
 // applyQuote completes an edit of an article. If a price was typed, a.Net has it, with or without tax.
-func applyQuote(s *coop.State, a *order.Article, typed, withTax bool) {
+func applyQuote(a *order.Article, typed, withTax bool) {
 	switch {
 	case typed && withTax:
 		a.Net, a.Quoted = a.WithoutTax(a.Net), a.Net

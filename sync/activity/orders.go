@@ -40,7 +40,7 @@ func article(a *Actor, n int) order.Article {
 	}
 	if n == 1 && a.People.Has(member.SettledOrders) {
 		out.Measure = []string{"500 g", "0,5kg"}[out.Net%2]
-		out.SetGrossDeposit(2+out.Net%7, true)
+		out.SetGrossDeposit(2 + out.Net%7)
 	}
 	if n == 0 {
 		out.Per = order.Kilogram

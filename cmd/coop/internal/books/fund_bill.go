@@ -40,7 +40,6 @@ func (b *batchFlags) add(t *cli.Terminal, c *cobra.Command, file *wish.BatchFile
 	fs.StringVar(unit, "unit", "", "the currency, if the amount names none")
 	fs.StringVar(about, "for", "", "the ID of a related listing or proposal")
 	fs.StringVar(&b.path, "file", "", "read the lines from a CSV, xlsx or ods file, or - for standard input")
-	fs.StringVar(&file.Encoding, "encoding", "", "the character encoding of a CSV file (default: detected)")
 	fs.BoolVar(&file.Again, "again", false, "accept a file that was already used with this note")
 	fs.BoolVar(&b.dryRun, "dry-run", false, "show the result without sending anything")
 	t.TableFlags(c, &file.Layout)

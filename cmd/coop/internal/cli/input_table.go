@@ -21,9 +21,7 @@ func (t *Terminal) TableFlags(c *cobra.Command, l *sheet.Layout) {
 	fs.StringVar(&l.Sheet, "sheet", "", "name of the sheet to read, or all")
 	fs.IntVar(&l.HeaderRow, "header-row", 0, "number of the row with the headings (default: detected)")
 	fs.StringVar(&l.Decimals, "decimals", "", "decimal separator: comma or point (default: detected from the file)")
-	if fs.Lookup("encoding") == nil {
-		EncodingFlag(c, &l.Encoding)
-	}
+	EncodingFlag(c, &l.Encoding)
 	c.RunE = func(c *cobra.Command, args []string) error {
 		for _, typed := range *columns {
 			field, column, ok := strings.Cut(typed, "=")

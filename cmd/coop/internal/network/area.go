@@ -55,7 +55,8 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 
 func importSaleCmd(t *cli.Terminal) *cobra.Command {
 	type typed struct{ file, total string }
-	return cli.Declare(t, &cobra.Command{Use: "enter FILE", Short: "Record another co-op's order file as one sale"},
+	var encoding string
+	c := cli.Declare(t, &cobra.Command{Use: "enter FILE", Short: "Record another co-op's order file as one sale"},
 		func(s *typed, in *cli.Inputs) {
 			in.Required(&s.file)
 			in.StringVar(&s.total, "total", "", "the total, if not at the listed prices")
@@ -64,8 +65,10 @@ func importSaleCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.Sign(ctx, wish.ImportSale{File: file, Amount: s.total}, "sale recorded")
+			return t.Sign(ctx, wish.ImportSale{File: file, Amount: s.total, Encoding: encoding}, "sale recorded")
 		})
+	cli.EncodingFlag(c, &encoding)
+	return c
 }
 
 func proposeCmd(t *cli.Terminal) *cobra.Command {
