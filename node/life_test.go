@@ -123,11 +123,11 @@ func TestRecoveryRequestsAreBounded(t *testing.T) {
 	if len(spoken) != len(tables) {
 		t.Errorf("%d cards have %d different words: %v", len(tables), len(spoken), spoken)
 	}
-	todo := ana.Await("all cards", func(d *desk.Desk) bool { return len(d.AtDoor()) == len(tables) }).Todo()
-	if len(todo.Admit) != 4 || todo.Hidden != 2 {
-		t.Errorf("%d cards are shown, and %d hidden", len(todo.Admit), todo.Hidden)
+	shown, hidden := ana.Await("all cards", func(d *desk.Desk) bool { return len(d.AtDoor()) == len(tables) }).AwaitingAdmission()
+	if len(shown) != 4 || hidden != 2 {
+		t.Errorf("%d cards are shown, and %d hidden", len(shown), hidden)
 	}
-	for i, c := range todo.Admit {
+	for i, c := range shown {
 		if d := tables[i].See(); c.Card.Device != d.Device || c.Words() != d.Card() {
 			t.Errorf("card %d is of device %s, with the words %q", i, c.Card.Device.Short(), c.Words())
 		}
@@ -162,7 +162,7 @@ func TestVoteRecoversLostAccount(t *testing.T) {
 		t.Error("the desk has no words of its own")
 	}
 	street.Meet(ana, table)
-	card := ana.Await("a card", func(d *desk.Desk) bool { return len(d.Todo().Admit) == 1 }).Todo().Admit[0]
+	card := ana.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 }).AtDoor()[0]
 	if card.Card.Device != table.See().Device || card.Words() != table.See().Card() {
 		t.Errorf("the card is of %s, with the words %q", card.Card.Device.Short(), card.Words())
 	}

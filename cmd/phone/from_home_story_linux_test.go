@@ -212,7 +212,7 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	bo.press("Turn on sync from home")
 	var requests []api.Newcomer
 	bo.eventually("the join request", func() bool {
-		requests = ask(t, ana.Client, api.StatusR, api.StatusQ{}).ToAdmit
+		requests = ask(t, ana.Client, api.StatusR, api.StatusQ{}).JoinRequests()
 		return len(requests) == 1
 	})
 	ana.do(wish.Admit{Who: requests[0].Words})

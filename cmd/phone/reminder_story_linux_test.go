@@ -65,8 +65,8 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	bo.launch(ask(t, ana.client, api.InviteR, api.InviteQ{Uses: 20, Asks: true}).Code)
 	bo.fill("[name=as]", "Bo")
 	bo.press("Ask to join")
-	bo.eventually("the join request", func() bool { return len(ana.status().ToAdmit) == 1 })
-	ana.do(wish.Admit{Who: ana.status().ToAdmit[0].Words})
+	bo.eventually("the join request", func() bool { return len(ana.status().JoinRequests()) == 1 })
+	ana.do(wish.Admit{Who: ana.status().JoinRequests()[0].Words})
 	bo.awaitTrue("Home", `!!page.querySelector('#nav')`)
 	bo.dismissNotices()
 	ana.do(wish.Vote{Proposal: ana.do(wish.OpenProposal{Title: "Welcome", Effects: []string{"members:Bo"}}), Option: "yes"})
@@ -181,7 +181,7 @@ func newHostedCoop(t *testing.T, in *internet.Internet, flags ...string) (ana, n
 	in.SetName(nodeName, node.IP)
 	in.SetName(siteName, node.IP)
 
-	ana.run("", "found", "--name", "Willow", "--as", "Ana", "--unit", "euro")
+	ana.run("", "create", "--name", "Willow", "--as", "Ana", "--unit", "euro")
 	ana.start("", "up", "--no-browser")
 	node.start(ask(t, ana.client, api.InviteR, api.InviteQ{Uses: 1}).Code,
 		append([]string{"host", nodeName, "--no-service", "--acme", internet.ACME, "--app", "--files", app}, flags...)...)

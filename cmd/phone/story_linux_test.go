@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -43,8 +44,8 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	bo.setInternet(false)
 	bo.fill("[name=as]", "Bo")
 	bo.press("Ask to join")
-	bo.eventually("the join request", func() bool { return len(shop.status().ToAdmit) == 1 })
-	verification := shop.status().ToAdmit[0].Words
+	bo.eventually("the join request", func() bool { return len(shop.status().JoinRequests()) == 1 })
+	verification := shop.status().JoinRequests()[0].Words
 	bo.await(verification)
 	bo.screenshot("waiting")
 	shop.do(wish.Admit{Who: verification})
@@ -105,8 +106,8 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	if len(baskets) != 1 || baskets[0].Who.Name != "Bo" || baskets[0].Charge != "3.00" {
 		t.Errorf("the shop has the baskets %+v", baskets)
 	}
-	payments := shop.status().ToConfirm
-	if len(payments) != 1 || payments[0].From.Name != "Bo" || payments[0].Amount != "4.40" {
+	payments := shop.status().TasksOf(desk.TaskConfirm)
+	if len(payments) != 1 || payments[0].Payment.From.Name != "Bo" || payments[0].Payment.Amount != "4.40" {
 		t.Errorf("the shop has the payments %+v", payments)
 	}
 	orderAndVoteAtOnce(t, shop, bo)

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -46,7 +45,7 @@ type Desk struct {
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [Desk.Section]
 
 	open     []*proposal.Proposal // the cache of [Desk.Open]
-	awaited  *awaitedVotes        // the cache of [Desk.awaitingVote]
+	awaited  *awaitedVotes        // the cache of [Desk.AwaitingVote]
 	helped   *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
 	products []Product            // the cache of [Desk.Quote]
 	usable   []record.ID          // the only accounts to show, or nil for all; see [Desk.ForPages]
@@ -81,28 +80,6 @@ func (d *Desk) Owner() record.ID {
 		return h.At(tips[0]).Owner
 	}
 	return d.State.People.OwnerOf(d.Device)
-}
-
-// Todo holds the votes, payments and join requests that wait for the user.
-//
-// Deprecated: Use [Desk.Tasks], which has all kinds of tasks.
-type Todo struct {
-	Vote    []*proposal.Proposal // open proposals on which the user has not voted
-	Confirm []ledger.Payment     // payments to accept and requests to pay
-	Admit   []Card               // join and recovery requests that the user may answer
-	Hidden  int                  // number of recovery requests that are left out, see [Shown]
-}
-
-// Todo returns the votes, payments and join requests that wait for the user.
-//
-// Deprecated: Use [Desk.Tasks].
-func (d *Desk) Todo() (t Todo) {
-	if d.Me.ID == (record.ID{}) {
-		return t
-	}
-	t.Vote, t.Confirm = d.awaitingVote(), d.awaitingAnswer()
-	t.Admit, t.Hidden = d.awaitingAdmission()
-	return t
 }
 
 // FormerMember returns the owner of this device if they have left the co-op or were expelled. [Desk.Me] is zero

@@ -32,12 +32,12 @@ func (d *Desk) reminders() (all []News) {
 	}
 	people := d.State.People
 	notice := time.Duration(people.Bylaws.Number(member.ShortestDays)) * day
-	for _, p := range d.awaitingVote() {
+	for _, p := range d.AwaitingVote() {
 		ends := time.UnixMilli(p.Over(people, p.Opened))
 		remind(ends.Add(-notice), News{ID: p.ID, About: p.ID, Time: time.UnixMilli(p.Opened), Until: ends,
 			What: reason.New("due/vote", p.ID)})
 	}
-	for _, p := range d.awaitingAnswer() {
+	for _, p := range d.AwaitingAnswer() {
 		made := time.UnixMilli(p.Time)
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		code := "due/accept"

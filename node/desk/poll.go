@@ -31,7 +31,7 @@ func (pollSubject) taskSources() []taskSource {
 }
 
 func (pollSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	for _, p := range d.awaitingVote() {
+	for _, p := range d.AwaitingVote() {
 		if p.ClosesAt > d.Now.UnixMilli() {
 			all = append(all, dateOf("vote", p.ClosesAt, Thing{"proposal", p.ID, p.Title}))
 		}

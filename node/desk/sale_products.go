@@ -68,10 +68,9 @@ type Product struct {
 
 	Invoiced bool // whether it is a service of the co-op; see [sale.Sale.Invoiced]
 
-	goods     sale.Goods // without a quantity
-	lasting   record.ID  // what identifies an order's article from week to week, or zero
-	spare     int64      // in a quote that a seller typed, what is left over after the delivery
-	formerKey string     // the key that a host of release 0.4 gives it
+	goods   sale.Goods // without a quantity
+	lasting record.ID  // what identifies an order's article from week to week, or zero
+	spare   int64      // in a quote that a seller typed, what is left over after the delivery
 }
 
 // FreeTime is a period in which Count items can be booked.
@@ -118,7 +117,8 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 			p.Key = p.ownKey()
 			p.CartKey = cmp.Or(p.CartKey, p.Key)
 			if p.lasting != (record.ID{}) && !taken[p.lasting] { // of two open orders, the older has that key
-				p.Key, p.formerKey, taken[p.lasting] = p.lasting.String()[:productKeyLen], p.Key, true
+				p.Key = p.lasting.String()[:productKeyLen]
+				taken[p.lasting] = true
 			}
 			return yield(p)
 		}
@@ -339,7 +339,7 @@ func findProduct(all []Product, typed string, sells func(Product) bool) (Product
 	typed = text.Line(typed)
 	for _, matches := range []func(Product) bool{
 		func(p Product) bool {
-			return typed != "" && (p.Key == typed || p.CartKey == typed || p.formerKey == typed)
+			return typed != "" && (p.Key == typed || p.CartKey == typed)
 		},
 		func(p Product) bool { return text.Same(p.Title, typed) },
 		func(p Product) bool { return p.Code != "" && order.CodeKey(p.Code) == order.CodeKey(typed) },

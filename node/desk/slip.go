@@ -25,7 +25,7 @@ func (d *Desk) PaysFor(owner record.ID) bool {
 // WaitingSlips returns the payments and requests that the user can accept, oldest first: their own, those of the
 // members without a device whom they help, and those that need them as a second signer.
 func (d *Desk) WaitingSlips() []ledger.Payment {
-	all, people := d.awaitingAnswer(), d.State.People
+	all, people := d.AwaitingAnswer(), d.State.People
 	for owner := range people.Helped.All() {
 		if !people.WithoutDevice(owner) {
 			continue

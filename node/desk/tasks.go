@@ -172,15 +172,15 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 	return slices.Concat(rounds...)
 }
 
-// awaitedVotes is a result of [Desk.awaitingVote]. It names its voter and time, because callers change both on a desk.
+// awaitedVotes is a result of [Desk.AwaitingVote]. It names its voter and time, because callers change both on a desk.
 type awaitedVotes struct {
 	voter record.ID
 	at    time.Time
 	open  []*proposal.Proposal
 }
 
-// awaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
-func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
+// AwaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
+func (d *Desk) AwaitingVote() (open []*proposal.Proposal) {
 	if a := d.awaited; a != nil && a.voter == d.Me.ID && a.at.Equal(d.Now) {
 		return slices.Clone(a.open)
 	}
@@ -194,7 +194,7 @@ func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
 }
 
 func (d *Desk) voteTasks() (list TaskList) {
-	open := append(d.awaitingVote(), d.awaitingAddedVote()...)
+	open := append(d.AwaitingVote(), d.awaitingAddedVote()...)
 	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
 	})
@@ -212,8 +212,8 @@ func (d *Desk) voteTasks() (list TaskList) {
 	return list
 }
 
-// awaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.
-func (d *Desk) awaitingAnswer() (pending []ledger.Payment) {
+// AwaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.
+func (d *Desk) AwaitingAnswer() (pending []ledger.Payment) {
 	for _, p := range d.State.Ledger.Pending(d.Me.ID) {
 		forOfficer := p.To == d.Own().Me.ID && d.Me.WithoutDevice() // a helper cannot pay their own request
 		if p.Answerer() == d.Me.ID && !forOfficer {
@@ -232,7 +232,7 @@ func initiator(p ledger.Payment) record.ID {
 }
 
 func (d *Desk) confirmTasks() (list TaskList) {
-	for _, p := range Interleave(d.awaitingAnswer(), initiator) {
+	for _, p := range Interleave(d.AwaitingAnswer(), initiator) {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		what := reason.New("task/accept", p.From, sum)
 		if p.Asked {
@@ -246,9 +246,9 @@ func (d *Desk) confirmTasks() (list TaskList) {
 	return list
 }
 
-// awaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
+// AwaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
 // that are left out.
-func (d *Desk) awaitingAdmission() (cards []Card, hidden int) {
+func (d *Desk) AwaitingAdmission() (cards []Card, hidden int) {
 	cards, hidden = Shown(d.AtDoor())
 	votes := d.Me.Status == member.StatusMember
 	if !votes {
@@ -269,7 +269,7 @@ func (d *Desk) mustForward(c Card) bool {
 }
 
 func (d *Desk) admitTasks() TaskList {
-	cards, hidden := d.awaitingAdmission()
+	cards, hidden := d.AwaitingAdmission()
 	list := TaskList{Hidden: hidden}
 	for _, c := range cards {
 		list.add(Task{What: d.Wants(c), Card: &c})

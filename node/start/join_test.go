@@ -29,7 +29,10 @@ func TestExpiredCodeAdmitsNobody(t *testing.T) {
 	bo := nodetest.Join(t, street, code, "Bo")
 	ana.Sleep(2 * time.Hour)
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 && len(d.Todo().Admit) == 1 })
+	ana.Await("Bo at the door", func(d *desk.Desk) bool {
+		cards, _ := d.AwaitingAdmission()
+		return len(d.AtDoor()) == 1 && len(cards) == 1
+	})
 	if nodetest.Joined(bo.See()) {
 		t.Fatal("Bo was admitted by a code that has ended")
 	}
@@ -205,8 +208,8 @@ func TestDebtorReturnsToSameAccount(t *testing.T) {
 
 	back := nodetest.JoinWith(t, street, start.JoinAs{Code: invited.Code, As: "Robert", Device: "new desk", Kept: old})
 	street.Meet(ana, back)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.Todo().Admit) == 1 })
-	wants := nodetest.Ask(ana, func(d *desk.Desk) string { return d.Wants(d.Todo().Admit[0]).Error() })
+	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
+	wants := nodetest.Ask(ana, func(d *desk.Desk) string { return d.Wants(d.AtDoor()[0]).Error() })
 	wasHere := "newcomer/was-here(Robert, Bo, gone/left)"
 	if !strings.HasPrefix(wants, "newcomer/joins-doubted(Robert") || !strings.Contains(wants, wasHere) {
 		t.Errorf("Ana is told: %s", wants)
@@ -243,7 +246,7 @@ func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
 		t.Errorf("Bo waits with the device of before (%t), or cannot read (%t)", d.Device == device, d.Known)
 	}
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.Todo().Admit) == 1 })
+	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
 	ana.Does(wish.Admit{Who: bo.See().Card(), Sure: true})
 	if d := bo.Await("joined", nodetest.Joined); d.Me.Name != "Bo" || d.Me.Status != member.StatusAssociate {
 		t.Errorf("Bo came back as %s, %s", d.Me.Name, d.Me.Status)

@@ -75,8 +75,8 @@ func TestPassedBudgetCanBePaid(t *testing.T) {
 		Title: "A roof", Text: "It rains.", Effects: []string{"budget:Cleo,10 hour,the roof", "office:Cleo,treasurer"},
 	})
 	typed := id.String()
-	if todo := cleo.desk().Todo(); len(todo.Vote) != 1 || todo.Vote[0].ID != id {
-		t.Errorf("Cleo has %d to vote on", len(todo.Vote))
+	if todo := cleo.desk().AwaitingVote(); len(todo) != 1 || todo[0].ID != id {
+		t.Errorf("Cleo has %d to vote on", len(todo))
 	}
 	cleo.refused(wish.Vote{Proposal: typed, Option: "maybe"}, "choice/no-answer", "maybe")
 	cleo.refused(wish.Vote{Proposal: "2222", Option: "yes"}, "proposal/none", "2222")

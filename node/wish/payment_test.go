@@ -79,8 +79,8 @@ func TestPaymentsAndRefundsMoveBalances(t *testing.T) {
 
 	asked := cleo.mustRun(wish.Request{Who: "Bo", Amount: "3"})
 	cleo.refused(wish.Request{Who: "treasury", Amount: "3"}, "treasury/undecided")
-	if todo := bo.desk().Todo(); len(todo.Confirm) != 1 || todo.Confirm[0].ID != asked {
-		t.Errorf("Bo has %d to confirm", len(todo.Confirm))
+	if todo := bo.desk().AwaitingAnswer(); len(todo) != 1 || todo[0].ID != asked {
+		t.Errorf("Bo has %d to confirm", len(todo))
 	}
 	bo.mustRun(wish.Accept{Payment: asked.String()})
 	balance(bo, -1550)

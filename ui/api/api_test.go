@@ -364,8 +364,8 @@ func TestEveryRouteAnswers(t *testing.T) {
 
 	gift := bo.do(t, wish.Pay{Who: "Ana", Amount: "3", Note: "thanks"})
 	same()
-	if s := ask(t, ana, api.StatusR, api.StatusQ{}); len(s.ToConfirm) != 1 || s.ToConfirm[0].ID.String() != gift {
-		t.Errorf("to confirm: got %+v", s.ToConfirm)
+	if s := ask(t, ana, api.StatusR, api.StatusQ{}); len(s.TasksOf(desk.TaskConfirm)) != 1 || s.TasksOf(desk.TaskConfirm)[0].Payment.ID.String() != gift {
+		t.Errorf("to confirm: got %+v", s.TasksOf(desk.TaskConfirm))
 	}
 	if m, err := ana.client.Do(t.Context(), wish.Accept{Payment: gift, Note: "welcome"}); err != nil || m.Payment == nil || m.Payment.Amount != "3.00" {
 		t.Errorf("accepted: got %+v, %v", m, err)
@@ -670,7 +670,7 @@ func TestNewcomerIsToldToWait(t *testing.T) {
 		t.Fatal(err)
 	}
 	bo := serve(t, nodetest.Join(t, street, code.Code, "Bo"))
-	if s := ask(t, bo, api.StatusR, api.StatusQ{}); s.Joined || s.Coop.Name != "" || s.Me != nil || s.Peers == nil || s.ToVote == nil || s.CardWords == "" {
+	if s := ask(t, bo, api.StatusR, api.StatusQ{}); s.Joined || s.Coop.Name != "" || s.Me != nil || s.Peers == nil || s.Tasks == nil || s.CardWords == "" {
 		t.Errorf("status: got %+v", s)
 	}
 	for _, path := range []string{

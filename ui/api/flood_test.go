@@ -11,6 +11,7 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -179,8 +180,8 @@ func TestNobodyBuriesOthers(t *testing.T) {
 	ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
 
 	s := ask(t, ana, api.StatusR, api.StatusQ{})
-	if len(s.ToVote) < 2 || s.ToVote[1].ID.String() != mine || s.More.Vote != 3 || s.More.Confirm != 1 {
-		t.Errorf("to vote on: %+v, and %+v", s.ToVote, s.More)
+	if len(s.TasksOf(desk.TaskVote)) < 2 || s.TasksOf(desk.TaskVote)[1].Proposal.ID.String() != mine || s.MoreTasks["vote"] != 3 || s.MoreTasks["confirm"] != 1 {
+		t.Errorf("to vote on: %+v, and %+v", s.TasksOf(desk.TaskVote), s.MoreTasks)
 	}
 	if l := ask(t, ana, api.ListingsR, api.ListingsQ{Sort: api.SortNewest}).Listings; l[0].Title != "Bread" {
 		t.Errorf("the newest listing is %s", l[0].Title)

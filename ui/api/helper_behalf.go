@@ -47,10 +47,6 @@ func (v *View) ViewFor(owner string) (_ *View, err error) {
 // WithAccount returns the user's status with the balances and tasks of the account that v shows.
 func (v *View) WithAccount(own Status) Status {
 	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, v.balances(v.Me.ID)
-	own.ToVote = nil
-	own.ToConfirm = nil
-	own.ToAdmit = nil
-	own.ToSettle = nil
 	v.fillTasks(&own)
 	return own
 }

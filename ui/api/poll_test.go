@@ -63,7 +63,7 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	bo.Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 1 })
 
 	next := ask(t, bo, api.ProposalR, api.IDQ{ID: again}).Poll.Next.ID.String()
-	if due := ask(t, bo, api.StatusR, api.StatusQ{}).ToVote; len(due) != 1 || due[0].ID.String() != next || !due[0].Minuted {
+	if due := ask(t, bo, api.StatusR, api.StatusQ{}).TasksOf(desk.TaskVote); len(due) != 1 || due[0].Proposal.ID.String() != next || !due[0].Proposal.Minuted {
 		t.Errorf("Bo is not asked to vote in the run-off: %+v", due)
 	}
 	bo.do(t, wish.Comment{About: next, Text: "Red, surely"})

@@ -50,24 +50,20 @@ type (
 		// own records that no other person is known to hold, up to 99
 		Undelivered int `json:"undelivered,omitempty"`
 		// own records that no other computer is known to hold, up to 99
-		Kept      int        `json:"kept,omitempty"`
-		Trouble   int        `json:"trouble"`    // number of problem reports
-		Costly    int        `json:"costly"`     // number of those in which someone lost something
-		News      int        `json:"news"`       // number of unread notifications
-		ToVote    []Proposal `json:"to_vote"`    // the subjects of the vote tasks
-		ToConfirm []Payment  `json:"to_confirm"` // the subjects of the confirm tasks
-		ToAdmit   []Newcomer `json:"to_admit"`   // the subjects of the admit tasks
-		ToSettle  []Listing  `json:"to_settle"`  // the subjects of the settle tasks
-		Gone      []Debt     `json:"gone"`       // former members with debts
-		More      More       `json:"more"`       // how many items these five lists leave out
-		Balances  []Balance  `json:"balances"`   // the user's balance in each unit
-		Addrs     []string   `json:"addrs"`      // this node's addresses
-		Words     bool       `json:"words"`      // whether the recovery phrase is on this computer
-		Events    []Event    `json:"events"`
-		Limits    []*Said    `json:"limits,omitempty"`  // the limits that the user has reached
-		Delayed   []Delayed  `json:"delayed,omitempty"` // up to ten people whose records are rate-limited
-		Locked    bool       `json:"locked,omitempty"`  // whether the passphrase is needed before signing
-		Full      *Full      `json:"full,omitempty"`    // diagnostics, if they were requested
+		Kept     int       `json:"kept,omitempty"`
+		Trouble  int       `json:"trouble"`  // number of problem reports
+		Costly   int       `json:"costly"`   // number of those in which someone lost something
+		News     int       `json:"news"`     // number of unread notifications
+		Gone     []Debt    `json:"gone"`     // former members with debts
+		More     More      `json:"more"`     // how many of them are left out
+		Balances []Balance `json:"balances"` // the user's balance in each unit
+		Addrs    []string  `json:"addrs"`    // this node's addresses
+		Words    bool      `json:"words"`    // whether the recovery phrase is on this computer
+		Events   []Event   `json:"events"`
+		Limits   []*Said   `json:"limits,omitempty"`  // the limits that the user has reached
+		Delayed  []Delayed `json:"delayed,omitempty"` // up to ten people whose records are rate-limited
+		Locked   bool      `json:"locked,omitempty"`  // whether the passphrase is needed before signing
+		Full     *Full     `json:"full,omitempty"`    // diagnostics, if they were requested
 
 		Tasks     []Task         `json:"tasks"`      // what the user is asked to do, grouped by kind
 		MoreTasks map[string]int `json:"more_tasks"` // by kind, the number of tasks that are left out
@@ -104,13 +100,9 @@ type (
 		Why *Said `json:"why"`
 	}
 
-	// More counts the items that the lists of a status leave out. Each list has about ten at most.
+	// More counts the items that a list of a status leaves out.
 	More struct {
-		Vote    int `json:"vote,omitempty"`
-		Confirm int `json:"confirm,omitempty"`
-		Admit   int `json:"admit,omitempty"`
-		Settle  int `json:"settle,omitempty"`
-		Gone    int `json:"gone,omitempty"`
+		Gone int `json:"gone,omitempty"`
 	}
 
 	// Full holds the diagnostics that are compared between nodes.
@@ -190,7 +182,6 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 		Broken: v.localize(v.Broken), Clock: v.localize(v.Clock), Waits: v.localize(v.Waits),
 		ShutOut: v.localize(v.ShutOut),
 		Peers:   v.peers(), Connecting: v.connecting(),
-		ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
 		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
 		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.versionWarning(), Damage: v.localize(v.Damage),
 	}

@@ -51,7 +51,7 @@ type (
 	}
 )
 
-// fillTasks sets the task list of a status, and the older per-kind fields that repeat parts of it.
+// fillTasks sets the task list of a status.
 func (v *View) fillTasks(out *Status) {
 	v.inTasks = true
 	defer func() { v.inTasks = false }()
@@ -66,18 +66,6 @@ func (v *View) fillTasks(out *Status) {
 		}
 		if more > 0 {
 			out.MoreTasks[string(list.Kind)] = more
-		}
-	}
-	for _, t := range out.Tasks {
-		switch desk.TaskKind(t.Kind) {
-		case desk.TaskVote:
-			out.ToVote, out.More.Vote = append(out.ToVote, *t.Proposal), out.MoreTasks[t.Kind]
-		case desk.TaskConfirm:
-			out.ToConfirm, out.More.Confirm = append(out.ToConfirm, *t.Payment), out.MoreTasks[t.Kind]
-		case desk.TaskAdmit:
-			out.ToAdmit, out.More.Admit = append(out.ToAdmit, *t.Newcomer), out.MoreTasks[t.Kind]
-		case desk.TaskSettle:
-			out.ToSettle, out.More.Settle = append(out.ToSettle, *t.Listing), out.MoreTasks[t.Kind]
 		}
 	}
 }

@@ -2,7 +2,6 @@ package api_test
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -42,8 +41,7 @@ func dismiss(t *testing.T, s *handlerEntry, task api.Task) {
 	ask(t, s, api.DismissTaskR, api.DismissQ{Key: task.Dismiss.Short()})
 }
 
-// TestTasksRepeatOlderFields checks that the task list and the per-kind fields agree, also beyond the limit per kind.
-func TestTasksRepeatOlderFields(t *testing.T) {
+func TestTasksAreLimitedByKind(t *testing.T) {
 	ana, bo := startPair(t)
 	for i := range 12 {
 		ana.do(t, wish.OpenProposal{Title: fmt.Sprint("Poll ", i)})
@@ -51,19 +49,19 @@ func TestTasksRepeatOlderFields(t *testing.T) {
 	ana.do(t, wish.Request{Who: "Bo", Amount: "2"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	s := ask(t, bo, api.StatusR, api.StatusQ{})
-	groups := s.TaskGroups()
-	if len(groups) != 2 || len(s.ToVote) != 10 || s.More.Vote != 2 || groups[0].More != 2 || s.TaskCount() != 13 {
-		t.Fatalf("got the groups %+v, %d to vote on and %+v more", groups, len(s.ToVote), s.More)
+	groups, votes := s.TaskGroups(), s.TasksOf(desk.TaskVote)
+	if len(groups) != 2 || len(votes) != 10 || s.MoreTasks["vote"] != 2 || groups[0].More != 2 || s.TaskCount() != 13 {
+		t.Fatalf("got the groups %+v, %d to vote on and %+v more", groups, len(votes), s.MoreTasks)
 	}
 	for i, task := range groups[0].Tasks {
-		if !reflect.DeepEqual(*task.Proposal, s.ToVote[i]) || task.Dismiss != nil {
-			t.Errorf("task %d is %+v, want an undismissible vote on %+v", i, task, s.ToVote[i])
+		if task.Proposal == nil || task.Dismiss != nil {
+			t.Errorf("task %d is %+v, want an undismissible vote", i, task)
 		}
 	}
-	if task := wantTasks(t, bo, desk.TaskConfirm, "Ana requested 2.00")[0]; task.Payment.ID != s.ToConfirm[0].ID {
+	if task := wantTasks(t, bo, desk.TaskConfirm, "Ana requested 2.00")[0]; task.Payment.Amount != "2.00" {
 		t.Errorf("got the payment %+v", task.Payment)
 	}
-	for _, key := range []string{"", "aaaa", s.ToVote[0].ID.String()} {
+	for _, key := range []string{"", "aaaa", votes[0].Proposal.ID.String()} {
 		_, err := api.Ask(t.Context(), bo.client, api.DismissTaskR, api.DismissQ{Key: key})
 		if statusOf(t, err) != words.NotFound {
 			t.Errorf("dismissing %q: got %v", key, err)

@@ -197,8 +197,8 @@ func TestCopyRenewedTwiceIsNoConflict(t *testing.T) {
 		time.Sleep(2 * time.Millisecond)
 	}
 	r.settle()
-	if all := ask(t, hill.seat, api.StatusR, api.StatusQ{}).ToSettle; len(all) > 0 {
-		t.Errorf("Hill is asked to choose between %v", all[0].Apart)
+	if all := ask(t, hill.seat, api.StatusR, api.StatusQ{}).TasksOf(desk.TaskSettle); len(all) > 0 {
+		t.Errorf("Hill is asked to choose between %v", all[0].Listing.Apart)
 	}
 }
 

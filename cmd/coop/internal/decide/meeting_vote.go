@@ -41,7 +41,7 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 
 func meetingMoveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "edit ID", Aliases: []string{"move"}, Short: "Change the time, place or agenda of a meeting",
+		Use: "edit ID", SuggestFor: []string{"move"}, Short: "Change the time, place or agenda of a meeting",
 	}, func(w *wish.MoveMeeting, in *cli.Inputs) {
 		in.Required(&w.Meeting)
 		in.StringVar(&w.Start, "from", "", "its date and start time")

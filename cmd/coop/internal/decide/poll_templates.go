@@ -21,7 +21,7 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 			Use: "list", Short: "List the templates for polls", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
-			Use: "remove NAME", Aliases: []string{"delete"}, Short: "Delete one of your templates",
+			Use: "remove NAME", SuggestFor: []string{"delete"}, Short: "Delete one of your templates",
 		}, func(w *wish.DeletePollTemplate, in *cli.Inputs) { in.Required(&w.Template) }, "template deleted"),
 		cli.Declare(t, &cobra.Command{
 			Use: "export NAME FILE", Short: "Write a template to a file for another co-op", Long: cli.NewFileHelp,

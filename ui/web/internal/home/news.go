@@ -172,11 +172,11 @@ const maxHomeNews = 5
 
 // latestNews returns the newest unread notifications, except those about something that Home shows as a task.
 func latestNews(v *api.View) (api.NewsA, error) {
-	waits, todo := map[record.ID]bool{}, v.Todo()
-	for _, p := range todo.Vote {
+	waits := map[record.ID]bool{}
+	for _, p := range v.AwaitingVote() {
 		waits[p.ID] = true
 	}
-	for _, p := range todo.Confirm {
+	for _, p := range v.AwaitingAnswer() {
 		waits[p.ID] = true
 	}
 	for _, l := range v.Unsettled() {

@@ -125,7 +125,7 @@ func (h *hubStatus) fill(hub *api.View) {
 	h.MayInvite = hub.Me.Holds(member.Sponsor)
 	h.HasPhrase = hub.Words
 	h.Alone = people.Members.Len() == 1
-	for _, n := range status.ToAdmit {
+	for _, n := range status.JoinRequests() {
 		if n.Of == nil && h.MayInvite {
 			h.Applicants = append(h.Applicants, n)
 		}

@@ -136,7 +136,7 @@ func RefuseRequest(v *kit.Visit) (string, error) {
 
 // Namesake reports whether another applicant uses the same name as n.
 func (f peopleHelpers) Namesake(n api.Newcomer) bool {
-	return slices.ContainsFunc(f.Status.ToAdmit, func(o api.Newcomer) bool {
+	return slices.ContainsFunc(f.Status.JoinRequests(), func(o api.Newcomer) bool {
 		return o.ID != n.ID && text.Same(o.Name, n.Name)
 	})
 }
