@@ -21,8 +21,7 @@ func TestSoleTellerIsToldThatThePeriodStaysOpen(t *testing.T) {
 	}
 }
 
-// Release 0.3 gave max_price for every line of an open order.
-func TestLineWithoutALimitHasAMaxPrice(t *testing.T) {
+func TestLineWithoutALimitHasNoMaxPrice(t *testing.T) {
 	ana, _ := startPair(t)
 	var list wish.SupplierFile
 	list.File, list.Unit = []byte("supplier,name,price,unit\nMill,Flour,1.50,piece\nMill,Rye,2,piece\n"), "euro"
@@ -31,7 +30,7 @@ func TestLineWithoutALimitHasAMaxPrice(t *testing.T) {
 		{Code: "Flour", Count: "1"}, {Code: "Rye", Count: "1", MaxPrice: "2.20"},
 	}})
 	shares := ask(t, ana, api.OrderR, api.OrderQ{ID: id}).Mine.Shares
-	if len(shares) != 2 || shares[0].MaxPrice == "" || !shares[0].NoLimit || shares[1].MaxPrice != "2.20" || shares[1].NoLimit {
+	if len(shares) != 2 || shares[0].MaxPrice != "" || !shares[0].NoLimit || shares[1].MaxPrice != "2.20" || shares[1].NoLimit {
 		t.Errorf("got %+v", shares)
 	}
 }
