@@ -220,7 +220,6 @@ var layers = map[string][]string{
 	"internal/lab/browse":    {},
 	"internal/lab/parsetest": {"crdt/", "node/desk", "node/nodetest", "node/wish", "ui/api", "ui/words"},
 	"internal/health":        {"crdt/reason"},
-	"internal/edition":       {"crdt/member"},
 	"internal/filetype":      {},
 	"internal/alphabet":      {},
 	"internal/iso4217":       {},
@@ -282,7 +281,7 @@ var layers = map[string][]string{
 
 // commonValues lists the packages that only define values, or read them from the state.
 var commonValues = []string{
-	"internal/alphabet", "internal/edition", "internal/health", "internal/iso4217", "internal/outside", "internal/parse",
+	"internal/alphabet", "internal/health", "internal/iso4217", "internal/outside", "internal/parse",
 	"internal/reach", "internal/scale", "internal/thread", "internal/conflict", "internal/product",
 	"internal/phoneaddr",
 }
