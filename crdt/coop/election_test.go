@@ -495,7 +495,7 @@ func TestMinutesGiveNoHolderTooManyProxies(t *testing.T) {
 	h.count(nil, proposal.CountBody{Poll: id, Totals: []uint32{2, 1}, Voters: 3})
 
 	m := meeting.Meeting{ID: h.at}
-	h.ana.c.State().Proposals.CountAttendance(h.ana.c.People(), &m, roll.Present)
+	h.ana.c.State().Proposals.CountAttendance(h.ana.c.People(), &m, h.ana.c.People().RoomVoters(), roll.Present)
 	equalSlices(t, "the proxies", m.Proxies, []meeting.Proxy{{Member: workers[2].id(), Holder: workers[0].id()}})
 	equal(t, "present or represented", m.Counted, 7)
 }

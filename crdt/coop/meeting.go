@@ -41,7 +41,7 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) (err error) {
 	}
 	signed, _ := m.Latest()
 	if m.Final {
-		s.Proposals.CountAttendanceAmong(s.People, &m, s.votersAt(s.h, m.ID), signed.Present)
+		s.Proposals.CountAttendance(s.People, &m, s.votersAt(s.h, m.ID), signed.Present)
 		s.Meetings.Meetings.Put(m.ID, m)
 	}
 	if m.Open() {
@@ -62,7 +62,7 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) (err error) {
 // present represents their earliest grantors, up to the limit in the bylaws.
 func (c *Coop) CountAttendance(m *meeting.Meeting, present []record.ID) {
 	c.settle()
-	c.layer.Proposals.CountAttendanceAmong(c.layer.People, m, c.layer.votersAt(c.h, m.ID), present)
+	c.layer.Proposals.CountAttendance(c.layer.People, m, c.layer.votersAt(c.h, m.ID), present)
 }
 
 // votersAt returns the sorted members who had a vote when a meeting ended, by the clocks of those who changed the

@@ -19,7 +19,7 @@ func TestMeetingOfTwoBoardsCountsOne(t *testing.T) {
 	h.at = h.do(h.bo, meeting.KindCall, call)
 	wantAllPresent := func(when string) {
 		s, m := h.ana.c.State(), meeting.Meeting{ID: h.at}
-		s.Proposals.CountAttendance(s.People, &m, idsOf(h.bo, h.cy, h.dee))
+		s.Proposals.CountAttendance(s.People, &m, s.People.RoomVoters(), idsOf(h.bo, h.cy, h.dee))
 		equal(t, "the attendance "+when, [2]uint32{m.Counted, m.Members}, [2]uint32{3, 3})
 	}
 	wantAllPresent("at the start")

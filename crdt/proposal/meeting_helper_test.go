@@ -50,7 +50,7 @@ func (w *roomWorld) try(by int, kind string, body any, want string) {
 		err = s.ApplyRoom(w.people, &meetings, author, r)
 	} else if m, err = meetings.Apply(w.people, author, r); err == nil {
 		signed, _ := m.Latest()
-		s.CountAttendance(w.people, &m, signed.Present)
+		s.CountAttendance(w.people, &m, w.people.RoomVoters(), signed.Present)
 		s.OpenMeeting(m.ID)
 		err = s.FollowMeeting(w.people, m, author.ID, r)
 	}

@@ -73,13 +73,9 @@ func (s *State) Represented(people *member.State, id record.ID, voters, present 
 	return all
 }
 
-// CountAttendance sets the members, proxies and count of m from the sorted list of those present.
-func (s *State) CountAttendance(people *member.State, m *meeting.Meeting, present []record.ID) {
-	s.CountAttendanceAmong(people, m, people.RoomVoters(), present)
-}
-
-// CountAttendanceAmong is like [State.CountAttendance] for the sorted list of the members who had a vote.
-func (s *State) CountAttendanceAmong(people *member.State, m *meeting.Meeting, voters, present []record.ID) {
+// CountAttendance sets the members, proxies and count of m from the sorted lists of those who had a vote and of those
+// present.
+func (s *State) CountAttendance(people *member.State, m *meeting.Meeting, voters, present []record.ID) {
 	if name := s.BoardOfMeeting(m.ID); name != "" {
 		voters = s.directorsAt(people, m.ID, name, voters, present)
 	} else {
