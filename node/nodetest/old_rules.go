@@ -35,7 +35,8 @@ func InviteAsEarlierRelease(t testing.TB, n *node.Node, inviter string) string {
 		t.Fatal(err)
 	}
 	code.Member = record.ID{}
-	invite := wish.Statement{Kind: member.KindInvite, Body: member.NewInvite(code.Key().Public(), 1, code.Expires, false)}
+	body := member.NewInvite(code.Key().Public(), 1, code.Expires, false)
+	invite := wish.Statement{Kind: member.KindInvite, Body: body}
 	sign := wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) { return []wish.Statement{invite}, nil })
 	if _, err := n.Do(t.Context(), sign); err != nil {
 		t.Fatal(err)
