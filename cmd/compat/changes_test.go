@@ -17,6 +17,9 @@ var changes = struct {
 	routes []string
 	// fields are named as SCHEMA.FIELD, by the last release's OpenAPI reference.
 	fields []string
+	// otherFields are in no recorded answer, so a field of the same name must not be missing there. A schema's name
+	// alone stands for all of it.
+	otherFields []string
 
 	// oldRules has what differs only while a co-op must upgrade.
 	oldRules oldRulesChanges
@@ -29,13 +32,19 @@ var changes = struct {
 	routes:    []string{"/v2/do/vote", "/v2/listings?newest"},
 	fields: []string{
 		"Status.to_vote", "Status.to_confirm", "Status.to_admit", "Status.to_settle", "Status.restart",
+		"NetworkA.caution",
+	},
+	otherFields: []string{
+		"More.vote", "More.confirm", "More.admit", "More.settle", "ImportA.doubt", "WaitingChange.admission",
+		"MoveInQ.encoding", "wish.BatchFile.encoding", "wish.ProposeJournal.encoding", "wish.SendBill.encoding",
+		"wish.Vote",
 	},
 	oldRules: oldRulesChanges{
 		tasks: []string{
 			"agreement", "audit", "confirm-hours", "elect-board", "fill-basket", "final-balance", "limit",
 			"meeting-sign", "outcome", "renew-helper", "room-sign", "settle-order", "time-zone", "wages",
 		},
-		offers: []string{"actions", "checklist", "may_change"},
+		offers: []string{"actions", "checklist", "may_change", "may_correct", "may_enter"},
 		routes: []string{"/v2/private-register"},
 	},
 	corrected: []correction{
@@ -94,5 +103,5 @@ func isRemovedFromReference(path string) bool {
 		}
 	}
 	inSchema := strings.NewReplacer(".components.schemas.", "", ".properties.", ".", ".required.", ".").Replace(path)
-	return slices.Contains(changes.fields, inSchema)
+	return slices.Contains(changes.fields, inSchema) || slices.Contains(changes.otherFields, inSchema)
 }
