@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"context"
 	"errors"
 	"net/url"
 	"os"
@@ -127,7 +128,7 @@ func TestTakeoverSurvivesBeingKilled(t *testing.T) {
 			u.run(first, "menu", "add")
 			u.logIn()
 			u.awaitRunning(first, "default", "second")
-			w := &typist{browserTab: openEditorTab(t, browser, u.home("default"), draft)}
+			w := u.editDraft(browser, first, draft)
 			w.waitFor(w.inPage(browse.SelectInEditor("We buy", "")))
 			w.do(chromedp.KeyEvent(" rye"))
 
@@ -156,6 +157,18 @@ func TestTakeoverSurvivesBeingKilled(t *testing.T) {
 			u.awaitStopped("default", "second")
 		})
 	}
+}
+
+// editDraft opens a draft of the default co-op for editing, at the address that a program prints.
+func (u *desktopUser) editDraft(browser context.Context, program, draft string) *typist {
+	address := printedAddress(u.t, u.command(program, "open", "--no-browser"))
+	tab, end := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
+	u.t.Cleanup(end)
+	w := &typist{browserTab: &browserTab{t: u.t, tab: tab, host: address.Host}}
+	w.do(chromedp.EmulateViewport(1280, 900), chromedp.Navigate(address.String()))
+	w.visit("/drafts/" + draft + "?edit")
+	w.waitFor(w.inPage(browse.EditorSaved))
+	return w
 }
 
 // killAtStep opens a program, and kills it once it has logged the nth step of its takeover. It returns that line.
