@@ -125,9 +125,9 @@ type Plan struct {
 	Questioned bool             // whether the statement may be for another account, which the first warning explains
 	Warnings   []*reason.Reason // what the user should know before anything is signed
 
-	// These concern the top-ups that an undone import has left, and are signed after the lines.
-	Cancels  []record.ID        // the reversals to discard, under rules in which signing the line does not
-	Corrects []bank.CorrectBody // for those that the user has assigned differently now
+	// Corrects is signed after the lines. It has the top-ups that an undone import has left, and that the user has
+	// assigned differently now.
+	Corrects []bank.CorrectBody
 
 	repeated  []Line // see [planner.repeatUndone]
 	parts     []Line // see [planner.divide]

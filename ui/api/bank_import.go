@@ -277,7 +277,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) BankImportA {
 	p := w.Plan
 	out := BankImportA{Format: w.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Pending: w.File.Pending,
-		Signs: p.Closes().Day != 0 || len(p.Cancels) > 0, ShutOut: v.localize(v.ShutOut), Reading: reading}
+		Signs: p.Closes().Day != 0, ShutOut: v.localize(v.ShutOut), Reading: reading}
 	for range p.Signed {
 		out.Signs = true
 	}

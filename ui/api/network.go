@@ -59,7 +59,6 @@ type (
 		// in the network itself, the membership code for the vote at home, which also names the network's unit
 		FullCode string           `json:"full_code,omitempty"`
 		Requests []NetworkRequest `json:"requests,omitempty"` // those that concern the user
-		Caution  *Said            `json:"caution,omitempty"`  // set if the account's money can hang under these rules
 	}
 
 	// NetworkRequest is money from the network that a delegate could spend, and that someone else must approve.

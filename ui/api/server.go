@@ -363,7 +363,6 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 			v.warnOfRounding(w, &out)
 			warnOfSale(v, w, &out)
 			warnOfKeys(v, w, &out)
-			warnOfUnstatedRate(v, w, &out)
 			out.Warnings = append(out.Warnings, v.tableWarnings(w)...)
 			warnOfDays(v, doubts, &out)
 			if doubt := v.doubtIntent(w); doubt != nil {

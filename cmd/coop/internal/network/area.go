@@ -134,7 +134,4 @@ func printNetwork(t *cli.Terminal, a api.NetworkA) {
 	for _, w := range a.Warnings {
 		t.Warn(w)
 	}
-	if a.Caution != nil {
-		t.Warn(a.Caution)
-	}
 }
