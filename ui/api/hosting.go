@@ -72,7 +72,7 @@ func (s *Server) connectHost(ctx context.Context, q ConnectHostQ) (out ConnectHo
 	unread := s.node.Read(ctx, func(d *desk.Desk) {
 		unable = d.NotIn
 		if d.Me.ID != (record.ID{}) {
-			unable = d.State.People.Need(member.Hosting)
+			unable = d.CheckNewWork()
 		}
 	})
 	out.Name, err = member.TidyHostName(q.Name)
