@@ -66,13 +66,19 @@ Join a co-op:    coop join - --as Bo`,
 	t.AddEncodingFlags(root)
 	t.AskAboutTables(root)
 	computer.RunAppAlone(t, root)
-	for _, c := range root.Commands() {
-		cli.RejectUnknownSubcommands(c, (*cobra.Command).Help)
-	}
+	rejectUnknownBelow(root)
 	cli.RejectSynonyms(root)
 	cli.ReadNumbersAlike(root)
 	root.SetHelpFunc(func(c *cobra.Command, _ []string) { printHelp(t, c) })
 	return root
+}
+
+// rejectUnknownBelow makes an unknown subcommand an error in every group below c, however deep.
+func rejectUnknownBelow(c *cobra.Command) {
+	for _, sub := range c.Commands() {
+		cli.RejectUnknownSubcommands(sub, (*cobra.Command).Help)
+		rejectUnknownBelow(sub)
+	}
 }
 
 // desktopEntry is also what packages install.
