@@ -8,9 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-
-	"coop/cmd/internal/release"
-	"coop/node/nodetest/machine"
 )
 
 // format0Archive holds data folders, exports and answers that release 3a2c32c
@@ -24,17 +21,6 @@ func check(t *testing.T, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
-}
-
-// format0Program returns the program of release 3a2c32c.
-func format0Program(t *testing.T) string {
-	t.Helper()
-	path, err := release.Program(release.Format0)
-	if errors.Is(err, release.ErrNoHistory) {
-		machine.Lacks(t, "%v", err)
-	}
-	check(t, err)
-	return path
 }
 
 // unpackFormat0 returns a fresh copy of the fixture, with the current program.

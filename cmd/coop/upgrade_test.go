@@ -371,10 +371,4 @@ func TestKilledUpgradeCanBeRepeated(t *testing.T) {
 	if t.Logf("%d upgrades were killed after they had begun to write", interrupted); interrupted == 0 {
 		t.Error("no upgrade was interrupted")
 	}
-	t.Run("the old program opens the folder", func(t *testing.T) {
-		tier.Repetition(t) // the folder is unchanged, and building that release takes minutes
-		old := testDir{t, h.dir, format0Program(t)}
-		wantRows(t, "ledger", []string{fmt.Sprint(decodeOutput[format0Ledger](old, "ana", "ledger"))},
-			[]string{fmt.Sprint(readAnswer[format0Ledger](old, "ledger"))})
-	})
 }

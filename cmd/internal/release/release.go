@@ -15,9 +15,6 @@ import (
 	"github.com/gofrs/flock"
 )
 
-// Format0 is the release that introduced storage format 0.
-const Format0 = "3a2c32c"
-
 // Flags make the Go tool fast on a release's source. Without the tag, 0.9 takes a quarter of an hour to compile.
 // Leaving Coop's own packages unoptimized halves the remaining time.
 var Flags = []string{"-buildvcs=false", "-tags=lean", "-gcflags=coop/...=-N -l -dwarf=false"}
