@@ -92,7 +92,7 @@ func TestFloodedProgramStaysBounded(t *testing.T) {
 	}
 	const maxGrowthMiB = 64 // allowed growth over the idle size
 	p := buildProgram(t)
-	p.run("ana", "found", "--name", "Mill", "--as", "Ana")
+	p.run("ana", "create", "--name", "Mill", "--as", "Ana")
 	up := p.command("ana", "up", "--listen", "127.0.0.1:0", "--no-mdns")
 	up.Env = append(up.Environ(), "GOGC=") // as a member runs it
 	ready := bufio.NewReader(must(up.StdoutPipe()))
