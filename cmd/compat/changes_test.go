@@ -29,7 +29,7 @@ var changes = struct {
 	spellings: map[string]string{"--preview": "--dry-run"},
 	flags:     []string{"help --all"},
 	codes:     []string{"node/other-version"},
-	routes:    []string{"/v2/do/vote", "/v2/listings?newest"},
+	routes:    []string{"/v2/do/vote", "/v2/listings?newest", "/v2/listing-facets?newest"},
 	fields: []string{
 		"Status.to_vote", "Status.to_confirm", "Status.to_admit", "Status.to_settle", "Status.restart",
 		"NetworkA.caution",
