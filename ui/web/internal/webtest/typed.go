@@ -8,10 +8,12 @@ import (
 // typeAndSendAnother is a script that types into each form of the page in turn, and sends another one. It returns the
 // names of the fields whose typing would have been lost without a question. It leaves the page as it was.
 const typeAndSendAnother = `(async () => {
-	const forms = [...document.querySelectorAll('main form[method=post]')]
-	if (forms.length < 2 || !document.getElementById('unsaved-question')) return []
+	const findForms = () => [...document.querySelectorAll('main form[method=post]')]
+	if (findForms().length < 2 || !document.getElementById('unsaved-question')) return []
 	dispatchEvent(new Event('input'))
 	for (let i = 0; i < 6000 && !('guarded' in document.body.dataset); i++) await new Promise(go => setTimeout(go, 10))
+	const forms = findForms() // a live update may have replaced one during the wait
+	if (forms.length < 2) return []
 	const lost = []
 	for (const form of forms.filter(form => !form.matches('[data-keep], [data-saved]'))) {
 		const field = [...form.querySelectorAll('textarea, input')]
