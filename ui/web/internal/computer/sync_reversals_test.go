@@ -2,6 +2,7 @@ package computer_test
 
 import (
 	"context"
+	"fmt"
 	"html"
 	"net/http"
 	"net/url"
@@ -12,6 +13,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/crdt/record"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -29,8 +31,8 @@ func startReplacement(t *testing.T, h *nodetest.House) []byte {
 	return made.File
 }
 
-// afterReversal returns a co-op on older rules in which the returning teller Ana has undone her replacement. That cost
-// a decision on Chi's credit limit, and Chi's payment of 150 euro to Bo.
+// afterReversal returns a co-op in which the returning teller Ana undid her replacement under older rules. That cost
+// a decision on Chi's credit limit, and Chi's payment of 150 euro to Bo. The co-op has upgraded since.
 func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 	street := nodetest.NewStreet()
 	ana = nodetest.FoundWith(t, street, start.FoundAs{Name: "Linden", As: "Ana", Units: []string{"euro"},
@@ -41,10 +43,13 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 		h.Await("joined", nodetest.Joined)
 		return h
 	}
+	propose := func(h *nodetest.House, title, effect string) record.ID {
+		return h.Does(nodetest.AsEarlierRelease(wish.OpenProposal{Title: title, Effects: []string{effect}}))
+	}
 	bo, chi = join("Bo"), join("Chi")
 	street.Part(join("Dee"))
-	nodetest.Decide([]string{"members:Bo,Chi"}, ana)
-	growth := ana.Does(wish.OpenProposal{Title: "Dee", Effects: []string{"members:Dee"}})
+	ana.Votes(propose(ana, "Bo and Chi", "members:Bo,Chi"), proposal.Yes)
+	growth := propose(ana, "Dee", "members:Dee")
 	bo.Votes(growth, proposal.Yes)
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
@@ -53,15 +58,23 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 		t.Fatal(err)
 	}
 	nodetest.AwaitSame(bo, chi)
-	nodetest.Decide([]string{"credit-limit:Chi,200 euro"}, bo, chi)
-	bo.Does(wish.Pay{Who: "treasury", Amount: "7"})
-	paid := chi.Does(wish.Pay{Who: "Bo", Amount: "150", Note: "Bike & lock"})
+	limit := propose(bo, "Let us", "credit-limit:Chi,200 euro")
+	bo.Votes(limit, proposal.Yes)
+	chi.Votes(limit, proposal.Yes)
+	nodetest.AwaitSame(bo, chi)
+	bo.Does(nodetest.AsEarlierRelease(wish.Pay{Who: "treasury", Amount: "7"}))
+	paid := chi.Does(nodetest.AsEarlierRelease(wish.Pay{Who: "Bo", Amount: "150", Note: "Bike & lock"}))
 	nodetest.AwaitSame(bo, chi)
 	bo.Does(wish.Accept{Payment: paid.String()})
 	nodetest.AwaitSame(bo, chi)
 	ana.Votes(growth, proposal.Yes)
 	street.Part(bo)
 	street.Meet(ana, bo, chi)
+	nodetest.AwaitSame(ana, bo, chi)
+	upgrade := propose(ana, "Upgrade", fmt.Sprint("rules:", member.Rules))
+	for _, h := range []*nodetest.House{ana, bo, chi} {
+		h.Votes(upgrade, proposal.Yes)
+	}
 	nodetest.AwaitSame(ana, bo, chi)
 	return ana, bo, chi
 }
