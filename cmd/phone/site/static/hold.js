@@ -6,12 +6,21 @@ const workingRules = 7 // as WorkingRules in node/desk
 const maxStatusWait = 120_000 // milliseconds; the installed app may have to apply all its records first
 const statusInterval = 2000 // milliseconds
 
-/** Throws if the installed app must stay for now. The browser tries again at its next check for updates. */
-async function checkMayReplace() {
-  if (!worker.registration.active) return
+/**
+ * @typedef {{frameType: string, postMessage(message: object, transfer: Transferable[]): void}} ShellClient
+ * @typedef {{matchAll(options: {includeUncontrolled: boolean}): Promise<readonly ShellClient[]>}} ShellClients
+ */
+
+/**
+ * Throws if the installed app must stay for now. The browser tries again at its next check for updates.
+ * @param {{registration: ServiceWorkerRegistration, clients: ShellClients}} scope that of the new service worker
+ */
+// eslint-disable-next-line no-unused-vars -- service-worker.js calls it, and the build joins the two files
+async function checkMayReplace(scope) {
+  if (!scope.registration.active) return
   const answers = [] // a slow node's answer to an earlier question counts too
   for (const end = Date.now() + maxStatusWait; Date.now() < end;) {
-    const clients = await worker.clients.matchAll({includeUncontrolled: true})
+    const clients = await scope.clients.matchAll({includeUncontrolled: true})
     const shells = clients.filter(client => client.frameType === 'top-level')
     if (shells.length === 0) throw new Error('the installed app was closed before it named its rules')
     /** @type {Promise<undefined>} */
@@ -27,7 +36,7 @@ async function checkMayReplace() {
 
 /**
  * Asks the node in a tab for its status. It never resolves if the node does not run there.
- * @param {Client} shell
+ * @param {ShellClient} shell
  * @returns {Promise<{me?: object, rules?: number}>}
  */
 function askStatus(shell) {

@@ -8,7 +8,7 @@ const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (
 // Installation fails unless every file arrives intact. Until then, the previous version stays in use.
 async function install() {
   try {
-    await checkMayReplace()
+    await checkMayReplace(worker)
     await Promise.all([...Object.keys(version.files).map(appFile), describeProgram()])
   } catch (error) {
     await reportFailure(String(error))
