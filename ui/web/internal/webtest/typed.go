@@ -10,8 +10,11 @@ import (
 const typeAndSendAnother = `(async () => {
 	const findForms = () => [...document.querySelectorAll('main form[method=post]')]
 	if (findForms().length < 2 || !document.getElementById('unsaved-question')) return []
-	dispatchEvent(new Event('input'))
-	for (let i = 0; i < 6000 && !('guarded' in document.body.dataset); i++) await new Promise(go => setTimeout(go, 10))
+	for (let i = 0; !('guarded' in document.body.dataset); i++) {
+		if (i == 6000) throw new Error('typing does not load its guard')
+		dispatchEvent(new Event('input')) // again, in case the page's script was not listening yet
+		await new Promise(go => setTimeout(go, 10))
+	}
 	const forms = findForms() // a live update may have replaced one during the wait
 	if (forms.length < 2) return []
 	const lost = []
