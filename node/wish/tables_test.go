@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"coop/crdt/reason"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -208,7 +209,6 @@ func (c importerCheck) resavedFiles() {
 		"commas":          replaced(";", ","),
 		"mark and CRLF":   "\ufeff" + replaced("\n", "\r\n"),
 		"UTF-16":          utf16,
-		"Windows-1252":    windows,
 		"empty cells":     replaced("\n", ";;\n;;;\n"),
 		"spaces":          replaced(";", " ; "),
 		"capitals":        replaced(header, strings.ToUpper(header)),
@@ -225,6 +225,10 @@ func (c importerCheck) resavedFiles() {
 	} {
 		c.expect(what, file, sheet.Layout{}, 125000, 1240)
 	}
+	if _, _, err := c.run(windows, sheet.Layout{}); !reason.Is(err, "charset/which") {
+		c.Errorf("a file in Windows-1252 gets %v, want the question about its encoding", err)
+	}
+	c.expect("Windows-1252", windows, sheet.Layout{Encoding: "Windows-1252"}, 125000, 1240)
 	for _, negative := range []string{"-12.40", "(12.40)", "12.40-", "−12.40", "€ -12.40", "'-12.40"} {
 		if c.signed {
 			c.expect(negative, c.csv("#", "1250", negative), sheet.Layout{}, 125000, -1240)
