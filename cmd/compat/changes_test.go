@@ -28,7 +28,7 @@ var changes = struct {
 }{
 	spellings: map[string]string{"--preview": "--dry-run"},
 	flags:     []string{"help --all"},
-	codes:     []string{"node/other-version"},
+	codes:     []string{"node/other-version", "outside/rate-needs-rules"},
 	routes:    []string{"/v2/do/vote", "/v2/listings?newest", "/v2/listing-facets?newest"},
 	fields: []string{
 		"Status.to_vote", "Status.to_confirm", "Status.to_admit", "Status.to_settle", "Status.restart",
