@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"cmp"
 	"slices"
 
 	"coop/crdt/member"
@@ -98,7 +97,10 @@ func checkOfficers(people *member.State, chair, secretary record.ID) error {
 
 func (s *State) call(people *member.State, by member.Member, r *record.Record) (m Meeting, err error) {
 	var b CallBody
-	switch err := cmp.Or(people.DecodeBody(r, &b), b.check()); {
+	if err := people.DecodeBody(r, &b); err != nil {
+		return m, err
+	}
+	switch err := b.check(); {
 	case err != nil:
 		return m, err
 	case !people.InGoodStanding(by):
@@ -169,7 +171,10 @@ func (s *State) cancel(people *member.State, by member.Member, r *record.Record)
 
 func (s *State) sign(people *member.State, by member.Member, r *record.Record) (m Meeting, err error) {
 	var b SignBody
-	if err := cmp.Or(people.DecodeBody(r, &b), b.check()); err != nil {
+	if err := people.DecodeBody(r, &b); err != nil {
+		return m, err
+	}
+	if err := b.check(); err != nil {
 		return m, err
 	}
 	if m, err = s.FindOpen(b.Meeting); err != nil {

@@ -60,7 +60,10 @@ func (s *State) ApplyIn(env order.Env, by member.Member, r *record.Record) error
 
 func (a act) stock() error {
 	var b StockBody
-	if err := cmp.Or(a.people.DecodeBody(a.r, &b), checkLineCount(len(b.Lines))); err != nil {
+	if err := a.people.DecodeBody(a.r, &b); err != nil {
+		return err
+	}
+	if err := checkLineCount(len(b.Lines)); err != nil {
 		return err
 	}
 	fund := cmp.Or(b.Fund, a.people.Coop)

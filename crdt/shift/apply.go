@@ -1,7 +1,6 @@
 package shift
 
 import (
-	"cmp"
 	"slices"
 
 	"coop/crdt/member"
@@ -14,13 +13,19 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	switch r.Kind {
 	case KindOpen:
 		var b OpenBody
-		if err := cmp.Or(people.DecodeBody(r, &b), b.check()); err != nil {
+		if err := people.DecodeBody(r, &b); err != nil {
+			return err
+		}
+		if err := b.check(); err != nil {
 			return err
 		}
 		return s.add(by, r.ID, b)
 	case KindConfirm:
 		var b ConfirmBody
-		if err := cmp.Or(people.DecodeBody(r, &b), b.check()); err != nil {
+		if err := people.DecodeBody(r, &b); err != nil {
+			return err
+		}
+		if err := b.check(); err != nil {
 			return err
 		}
 		return s.confirm(people, by, b)
