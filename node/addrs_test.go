@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/lab/nodetest"
 	"coop/node"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -3,8 +3,8 @@ package node
 import (
 	"io"
 
-	"coop/crdt/attachment"
 	"coop/crdt/reason"
+	"coop/crdt/rules/attachment"
 )
 
 // AddAttachment stores a PDF, an XML file or a picture, so that a command can attach it.

@@ -11,14 +11,14 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/attachment"
 	"coop/crdt/blob"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/target"
-	"coop/node/courier"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/target"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/reconcile"
 	"coop/node/wish"
 )
@@ -157,7 +157,7 @@ func TestSyncFileCarriesAttachments(t *testing.T) {
 	street.Part(bo)
 	f := proposeWithFile(ana, data)
 	var drive bytes.Buffer
-	if err := ana.Courier().Write(t.Context(), &drive, courier.Order{Photos: true}, func(int) {}); err != nil {
+	if err := ana.Courier().Write(t.Context(), &drive, filesync.Order{Photos: true}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	for _, preview := range []bool{true, false} {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // verifierSlots limits how many secret ballots the process verifies at once. One core is left for the pages.

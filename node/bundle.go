@@ -4,13 +4,13 @@ import (
 	"context"
 
 	"coop/crdt/record"
-	"coop/node/courier"
+	"coop/node/filesync"
 )
 
 // Courier returns the reader and writer of this node's bundles, the files with
 // which nodes sync offline.
-func (n *Node) Courier() courier.Courier {
-	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
+func (n *Node) Courier() filesync.Courier {
+	return filesync.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
 		Recovering: n.recoveringDevices, LockedOut: n.noteLockedOut, Resume: n.resumeWithoutPeer,
 		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
 		Exporting: func() {
@@ -32,7 +32,7 @@ func (n *Node) Courier() courier.Courier {
 // UnattendedCourier is like [Node.Courier] for a folder that the program reads and writes by itself. Its files prove
 // less than those that the user brings: a restored disk has an equally old copy of the folder. So they do not end the
 // search for a peer after a reboot, nor a teller's wait for votes.
-func (n *Node) UnattendedCourier() courier.Courier {
+func (n *Node) UnattendedCourier() filesync.Courier {
 	c := n.Courier()
 	c.Unattended = true
 	c.Resume = nil

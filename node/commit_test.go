@@ -12,10 +12,10 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/courier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/store"
 	"coop/node/wish"
 	"coop/sync/wire"
@@ -109,7 +109,7 @@ func TestOnlyDurableRecordsLeaveTheNode(t *testing.T) {
 	calls.Go(func() { bo.Does(offers("Pears")) })
 	queued()
 	calls.Go(func() {
-		err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) { returned.Add(1) })
+		err := bo.Courier().Write(t.Context(), io.Discard, filesync.Order{}, func(int) { returned.Add(1) })
 		if err != nil {
 			t.Error(err)
 		}
@@ -138,7 +138,7 @@ func TestFailedBackgroundWriteStopsWrites(t *testing.T) {
 	bo.Await("it says so", func(d *desk.Desk) bool { return d.Broken != nil && d.Broken.Code == "node/stopped-writing" })
 	var begun sync.WaitGroup
 	begun.Go(func() {
-		err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) {
+		err := bo.Courier().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {
 			t.Error("what was never stored is handed on")
 			runtime.Goexit() // a closed store must not be read
 		})

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/sync/replica"

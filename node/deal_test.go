@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/deal"
 	"coop/crdt/document"
-	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/listing"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/outside"
 	"coop/node/wish"
 )
 

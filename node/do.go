@@ -8,7 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/once"
+	"coop/node/idempotency"
 	"coop/node/wish"
 )
 
@@ -22,7 +22,7 @@ import (
 // Each function in looks is called with the outcome and with a view of the state
 // in the same pass of the loop. The rules for the callback of [Node.Read] apply.
 //
-// If ctx carries an idempotency key from [once.With], repeating the call returns
+// If ctx carries an idempotency key from [idempotency.With], repeating the call returns
 // the same IDs and writes nothing.
 //
 // A payment above the offline limit waits for the tellers to answer, which may
@@ -41,7 +41,7 @@ func (n *Node) Do(
 	})
 	if needsTellers(err) {
 		n.awaitTellers(ctx, err, asked)
-		once.Rewind(ctx)
+		idempotency.Rewind(ctx)
 		return n.doOnce(ctx, w, asked, looks...)
 	}
 	return ids, err

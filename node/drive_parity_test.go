@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"coop/crdt/blob"
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/courier"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/sync/bundle"
@@ -57,7 +57,7 @@ func (v *valley) join(as start.JoinAs) *nodetest.House {
 // plugIn does what "coop bundle sync" does on h, with a drive that h shares with other.
 func (v *valley) plugIn(h, other *nodetest.House) {
 	v.t.Helper()
-	o := courier.Order{Photos: v.photos, AskForPhotos: true}
+	o := filesync.Order{Photos: v.photos, AskForPhotos: true}
 	if file := v.drive[other]; file != nil {
 		came, err := h.Courier().Read(v.t.Context(), bytes.NewReader(file), "", false)
 		if err == nil {
@@ -313,7 +313,7 @@ func TestDriveGetsPhotosFromItsVillage(t *testing.T) {
 	v.ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
 	v.wantPhoto(photos[0], v.ana, chi)
 	v.plugIn(v.ana, chi)
-	if came := must[*courier.Came](t)(chi.Courier().Read(t.Context(), bytes.NewReader(v.drive[v.ana]), "", true)); came.Photos != 0 {
+	if came := must[*filesync.Came](t)(chi.Courier().Read(t.Context(), bytes.NewReader(v.drive[v.ana]), "", true)); came.Photos != 0 {
 		t.Errorf("%d photos are sent again", came.Photos)
 	}
 }

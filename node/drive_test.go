@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
-	"coop/node/courier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/wish"
 )
 
@@ -17,10 +17,10 @@ func carryDrive(t *testing.T, route ...*nodetest.House) {
 	t.Helper()
 	for i, to := range route[1:] {
 		var file bytes.Buffer
-		if err := route[i].Courier().Write(t.Context(), &file, courier.Order{}, func(int) {}); err != nil {
+		if err := route[i].Courier().Write(t.Context(), &file, filesync.Order{}, func(int) {}); err != nil {
 			t.Fatal(err)
 		}
-		must[*courier.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
+		must[*filesync.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
 	}
 }
 

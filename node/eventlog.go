@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/health"
 	"coop/node/desk"
+	"coop/node/health"
 )
 
 // maxEvents is the number of events kept for the user. The log receives all of them.

@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/portmap"
-	"coop/internal/reach"
-	"coop/internal/rendezvous"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/sync/fromhome/portmap"
+	"coop/sync/fromhome/reach"
+	"coop/sync/fromhome/rendezvous"
 	"coop/sync/wire"
 )
 

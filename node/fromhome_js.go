@@ -1,9 +1,9 @@
 package node
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/reach"
 )
 
 // fromHome does nothing, because a browser has no socket for the DHT. A phone has a switch of its own.

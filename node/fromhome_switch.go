@@ -3,10 +3,10 @@ package node
 import (
 	"context"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 )
 
 // SetFromHome turns syncing from home on or off for this co-op on this computer, now and after restarts. While it is

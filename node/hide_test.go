@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 )
 
 // TestHiddenItemsPersistAndAreBounded checks that hidden items stay hidden after a restart, and that their

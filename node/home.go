@@ -4,9 +4,9 @@ import (
 	"math/rand/v2"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/internal/trustee"
 	"coop/node/keys"

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/internal/lab/nodetest"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/store"
 )
 

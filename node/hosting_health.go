@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"time"
 
-	"coop/crdt/member"
-	"coop/internal/health"
+	"coop/crdt/rules/member"
+	"coop/node/health"
 	"coop/sync/replica"
 )
 

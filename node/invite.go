@@ -4,12 +4,12 @@ import (
 	"context"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/node/idempotency"
 	"coop/node/keys"
-	"coop/node/once"
 	"coop/node/wish"
 )
 
@@ -154,7 +154,7 @@ func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (
 		lasts = time.Duration(people.Bylaws.Number(member.InviteDays)) * 24 * time.Hour
 	}
 	code := member.Invite{
-		Coop: people.Coop, CoopName: people.Name, Seed: once.Seed(ctx, n.cfg.Home.Secrets().Transport),
+		Coop: people.Coop, CoopName: people.Name, Seed: idempotency.Seed(ctx, n.cfg.Home.Secrets().Transport),
 		Secret:  n.cfg.Home.Secrets().Network,
 		Addrs:   n.addrsForInvite(),
 		Anchors: desk.AnchorsHash(d.Coop.Minutes().Anchors()), Leader: d.State.Last, Agreement: people.Agreement,

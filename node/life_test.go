@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/sync/replica"
 )

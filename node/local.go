@@ -10,7 +10,7 @@ import (
 // TrustHome records the user's confirmation that no other copy of the data
 // directory is in use, and lets the device sign although it appears to have been
 // copied or rolled back. It fails if the device is proven to have equivocated.
-// See [vigil.Vigil.Trust].
+// See [rollback.Vigil.Trust].
 func (n *Node) TrustHome(ctx context.Context) error {
 	return n.do(ctx, func() error {
 		if why := n.vigil.Never(); why != nil {

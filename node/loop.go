@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"coop/node/vigil"
+	"coop/node/rollback"
 	"coop/sync/replica"
 )
 
@@ -127,7 +127,7 @@ func (n *Node) peerSearchLeft() (left time.Duration, waits bool) {
 	if !n.vigil.Asks() || n.network == nil || slices.ContainsFunc(n.replica.Peers(), live) {
 		return 0, false
 	}
-	return n.attached.Add(vigil.AskMax).Sub(n.cfg.Now()), true
+	return n.attached.Add(rollback.AskMax).Sub(n.cfg.Now()), true
 }
 
 // drain handles the inputs that are already queued, so that they share one

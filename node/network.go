@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coop/crdt/record"
-	"coop/node/places"
+	"coop/node/addrbook"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -23,7 +23,7 @@ type Network interface {
 	Dial(ctx context.Context, addr string) error
 	// Probe checks whether silent peers are still there. See [Node.Probe].
 	Probe()
-	places.Network
+	addrbook.Network
 	// Stop closes all connections and waits until the network has stopped.
 	Stop()
 }

@@ -11,26 +11,26 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/live"
-	"coop/internal/seal"
-	"coop/node/attention"
+	"coop/node/addrbook"
+	"coop/node/archive"
 	"coop/node/backup"
-	"coop/node/cacher"
 	"coop/node/clock"
+	"coop/node/crosscheck"
 	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/eraser"
+	"coop/node/idempotency"
 	"coop/node/internal/outbox"
 	"coop/node/internal/phonebook"
 	"coop/node/keys"
-	"coop/node/once"
-	"coop/node/oracle"
-	"coop/node/past"
+	"coop/node/live"
 	"coop/node/photos"
-	"coop/node/places"
+	"coop/node/prefs"
 	"coop/node/reminder"
+	"coop/node/rollback"
+	"coop/node/seal"
+	"coop/node/snapshot"
 	"coop/node/store"
-	"coop/node/vigil"
 	"coop/node/zone"
 	"coop/sync/replica"
 )
@@ -59,7 +59,7 @@ type Config struct {
 
 	// Automerge starts a process that runs Automerge. If it is nil, documents
 	// are neither cross-checked nor exported in that format.
-	Automerge oracle.Program
+	Automerge crosscheck.Program
 
 	// StagedMost limits the bytes that one person's devices may have staged.
 	// Zero means [StagedMost].
@@ -104,16 +104,16 @@ type Node struct {
 	bugs      loggedBugs // safe for concurrent use
 
 	checkpoint checkpointer
-	cacher     cacher.Cacher
+	cacher     snapshot.Cacher
 	eraser     eraser.Eraser
 	others     desk.Others
-	vigil      *vigil.Vigil
+	vigil      *rollback.Vigil
 	clock      *clock.Monitor
-	wishes     *once.Wishes
-	places     places.Places
-	photos     *photos.Photos // safe for concurrent use
-	Oracle     *oracle.Oracle // cross-checks documents; safe for concurrent use
-	*attention.Attention
+	wishes     *idempotency.Wishes
+	places     addrbook.Places
+	photos     *photos.Photos     // safe for concurrent use
+	Oracle     *crosscheck.Oracle // cross-checks documents; safe for concurrent use
+	*prefs.Attention
 
 	keyring        *seal.Keyring
 	recordsAtStart int
@@ -129,7 +129,7 @@ type Node struct {
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
 	Latch   *keys.Latch   // locks signing behind the passphrase; safe for concurrent use
-	Past    past.Shelf    // imported histories of other co-ops; safe for concurrent use
+	Past    archive.Shelf // imported histories of other co-ops; safe for concurrent use
 
 	Reminders *Reminders
 
@@ -155,7 +155,7 @@ func Open(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	if n.wishes, err = once.Read(cfg.Store); err != nil {
+	if n.wishes, err = idempotency.Read(cfg.Store); err != nil {
 		return nil, err
 	}
 	if n.Reminders, err = loadReminders(n); err != nil {
@@ -184,7 +184,7 @@ func Open(cfg Config) (*Node, error) {
 	}
 	n.checkpoint = checkpointer{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
 		anchors: cfg.Home.Secrets().Kept.Anchors}
-	n.places = places.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
+	n.places = addrbook.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if cfg.Store.Fixed() == nil { // a read-only node never signs
 		n.vigil.Begin(desk.Reaches(n.coop, cfg.Home.Secrets().Kept.Anchors))
 	}
@@ -213,7 +213,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n := &Node{
 		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
 		events: eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
-		Past: past.Shelf(cfg.Home.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
+		Past: archive.Shelf(cfg.Home.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
 	}
 	n.commits.ahead.Store = cfg.Store
 	n.writingHost.n = n
@@ -222,7 +222,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n.openPhonebook()
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
-	n.Oracle, err = oracle.Open(oracle.Config{
+	n.Oracle, err = crosscheck.Open(crosscheck.Config{
 		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, News: n.followers.wake, Now: cfg.Now, Log: cfg.Log,
 	})
 	if err == nil {
@@ -238,12 +238,12 @@ func loadNode(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.keyring, n.recordsAtStart = n.newKeyring(), n.coop.History().Len()
-	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log,
+	n.vigil = &rollback.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log,
 		Say:  func(why *reason.Reason) { n.events.say(why); n.followers.wake() },
 		Sign: func(key *record.Private) { n.replica.Unlock(key) }}
 	var errHandshake, errAttention, errSightings, errRefusals, errFiles, errPhotos error
 	n.handshake, errHandshake = loadHandshakeStatus(cfg.Store)
-	n.Attention, errAttention = attention.Read(cfg.Store, n.doWithView, n.followers.wake)
+	n.Attention, errAttention = prefs.Read(cfg.Store, n.doWithView, n.followers.wake)
 	n.others, errSightings = loadSightings(cfg.Store)
 	n.refusals, errRefusals = loadRefusals(cfg.Store)
 	n.files, errFiles = loadFileSync(cfg.Store)
@@ -251,7 +251,7 @@ func loadNode(cfg Config) (*Node, error) {
 	if errPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
 			Stopped: n.stopped, Files: n.photos.Attachments.Album(),
-			Settings: append([]string{bankMemoryName, remindersName}, attention.Names...),
+			Settings: append([]string{bankMemoryName, remindersName}, prefs.Names...),
 			Trim: map[string]func([]byte) []byte{
 				remindersName: reminder.ForBackup, bankMemoryName: n.bankMemoryForBackup,
 			}}
@@ -267,7 +267,7 @@ func (n *Node) restoreState() error {
 	n.coop = coop.New(n.load)
 	n.coop.Survive(n.reportPanic)
 	n.coop.UseZones(zone.Find)
-	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
+	n.cacher = snapshot.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
 		Reading: n.cfg.Reading, Damaged: n.reportCachesReplaced}
 	var refused error
 	if err := cmp.Or(n.catchUnreadable(func() { refused = n.cacher.Restore() }), refused); err != nil {

@@ -8,7 +8,7 @@ import (
 )
 
 // After a reboot, a device signs nothing until it has asked a peer what it signed
-// before, because the disk may have been rolled back; see [vigil.Vigil.Asks]. A
+// before, because the disk may have been rolled back; see [rollback.Vigil.Asks]. A
 // device that syncs by file has no peer to ask. It reads the files first if it
 // has any, and then signs, as a running node does that finds nobody online.
 

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/store"
+	"coop/sync/fromhome/phoneaddr"
 )
 
 // Sync starts a pull. The argument peer is empty for all connected peers, a

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

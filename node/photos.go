@@ -3,10 +3,10 @@ package node
 import (
 	"context"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/node/format/picture"
 	"coop/node/photos"
-	"coop/node/picture"
 )
 
 const (

@@ -9,9 +9,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
+	"coop/node/addrbook"
 	"coop/node/keys"
-	"coop/node/nodetest"
-	"coop/node/places"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -62,7 +62,7 @@ func TestLateChecksWakeTheNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer home.Close()
-	p := places.Places{Home: home, Replica: replica.New(replica.Config{Coop: coop.New(nil)})}
+	p := addrbook.Places{Home: home, Replica: replica.New(replica.Config{Coop: coop.New(nil)})}
 	start := time.Now()
 	p.Attach(&gate{}, start)
 	p.Welcomed(hand)

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
 	"coop/node/internal/phonebook"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/sync/replica"
 )
 

@@ -4,7 +4,7 @@ package node
 
 import (
 	"coop/crdt/record"
-	"coop/internal/reach"
+	"coop/sync/fromhome/reach"
 )
 
 func (f *fromHome) openPorts() (open []reach.OpenPort, off []record.Key) {

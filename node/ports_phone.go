@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
 	"coop/node/internal/phonebook"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/sync/replica"
 )
 

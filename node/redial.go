@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/phoneaddr"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/phoneaddr"
 )
 
 // SyncByCode connects to the addresses in an invitation code of this node's

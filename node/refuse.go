@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"

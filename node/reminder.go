@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/reminder"
 	"coop/sync/replica"

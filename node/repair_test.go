@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/courier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/wish"
 )
 
@@ -83,14 +83,14 @@ func syncByFile(t *testing.T, from, to *node.Node) {
 	held, err := from.Courier().ReadNote(note)
 	var file bytes.Buffer
 	if err == nil {
-		o := courier.Order{}
+		o := filesync.Order{}
 		o.Readers = append(o.Readers, held)
 		err = from.Courier().Write(t.Context(), &file, o, func(int) {})
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	must[*courier.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
+	must[*filesync.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
 }
 
 // TestDamageIsFoundAndRepaired checks that a node finds damage without reading the

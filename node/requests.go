@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"sync"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/sync/replica"

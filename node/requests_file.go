@@ -3,8 +3,8 @@ package node
 import (
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // A connected device repeats its request until it is answered. A sync file is read once, often by a process that then

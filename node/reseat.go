@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/node/keys"
 	"coop/node/wish"
 )

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/internal/seal"
 	"coop/node/keys"
+	"coop/node/seal"
 )
 
 // newKeyring returns the device's keyring. It has the root key for as long as the recovery phrase is stored here.

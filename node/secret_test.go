@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/courier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/wish"
 )
 
@@ -22,7 +22,7 @@ func passDrive(t *testing.T, houses ...*nodetest.House) {
 	t.Helper()
 	for i, from := range houses {
 		var drive bytes.Buffer
-		if err := from.Courier().Write(t.Context(), &drive, courier.Order{}, func(int) {}); err != nil {
+		if err := from.Courier().Write(t.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
 			t.Fatal(err)
 		}
 		came, err := houses[(i+1)%len(houses)].Courier().Read(t.Context(), &drive, "", false)

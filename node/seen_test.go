@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -3,8 +3,8 @@ package node_test
 import (
 	"testing"
 
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

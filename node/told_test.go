@@ -10,11 +10,11 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/sync/replica"
 	"coop/sync/wire"

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 )
 
 // TestInvitationOfAnotherHistoryNeverJoins checks that a node does not join if its invitation pins

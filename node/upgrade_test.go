@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"coop/node/files"
+	"coop/node/format/picture"
 	"coop/node/photos"
-	"coop/node/picture"
 )
 
 // ReadPicture reads an image file for [Node.AddPhoto]. It refuses an oversize one early; see [files.ReadWithin].

@@ -9,14 +9,14 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/live"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/live"
 	"coop/node/store"
 	"coop/sync/replica"
 )

@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/live"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
 	"coop/node/keys"
-	"coop/node/nodetest"
+	"coop/node/live"
 	"coop/node/wish"
 )
 

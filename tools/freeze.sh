@@ -12,12 +12,11 @@ fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir -p "$work/new" "$work/source/sync/internal"
+mkdir -p "$work/new" "$work/source/internal/sim"
 git archive "$commit" | tar -x -C "$work/source"
-cp -r sync/internal/frozen "$work/source/sync/internal"
+cp -r internal/sim/frozen "$work/source/internal/sim"
 
-go test -vet=off ./sync/activity -run '^TestFreeze$' -count 1 -timeout 60m -freeze "$rules" -into "$work/new"
-# Without the tag, release 0.9 compiles very slowly.
-go -C "$work/source" run -tags=lean ./sync/internal/frozen/judge "$commit" "$work"/new/*
+go test -vet=off ./internal/sim/activity -run '^TestFreeze$' -count 1 -timeout 60m -freeze "$rules" -into "$work/new"
+go -C "$work/source" run ./internal/sim/frozen/judge "$commit" "$work"/new/*
 cp "$work"/new/* "$histories"
 (cd "$work/new" && sha256sum -- *) >>"$histories/SHA256SUMS"

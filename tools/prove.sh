@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Checks the proof in crdt/minutes/proof, and writes the verdicts that the package's tests replay.
+# Checks the proof in crdt/consensus/proof, and writes the verdicts that the package's tests replay.
 set -euo pipefail
-cd "$(dirname "$0")/../crdt/minutes"
+cd "$(dirname "$0")/../crdt/consensus"
 coqc=${COQC:-coqc}
 for tool in "$coqc" coqchk ocamlopt; do
 	command -v "$tool" >/dev/null || { echo "The proof needs $tool (Debian: apt-get install coq ocaml-nox)" >&2; exit 1; }

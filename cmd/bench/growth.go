@@ -9,12 +9,12 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/sim/flood"
 	"coop/node/wish"
-	"coop/sync/flood"
 	"coop/ui/api"
 	"coop/ui/words"
 )

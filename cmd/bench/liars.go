@@ -5,8 +5,8 @@ import (
 	"runtime"
 	"slices"
 
-	"coop/internal/usage"
-	"coop/sync/flood"
+	"coop/internal/lab/usage"
+	"coop/internal/sim/flood"
 )
 
 // tinyActs names the floods of operations that do not need a new key for each record.

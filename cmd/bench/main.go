@@ -28,10 +28,10 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/usage"
+	"coop/internal/lab/usage"
+	"coop/internal/sim/flood"
 	"coop/node/desk"
 	"coop/node/wish"
-	"coop/sync/flood"
 	"coop/ui/api"
 	"coop/ui/words"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"

@@ -10,9 +10,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/internal/sim/flood"
 	"coop/node/keys"
 	"coop/node/store"
-	"coop/sync/flood"
 	"coop/sync/p2p"
 	"coop/sync/replica"
 	"coop/sync/wire"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 )
 
 // targets holds the upper limits of some lines. A limit applies to the ratio if the line has a baseline, and

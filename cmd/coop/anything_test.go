@@ -13,9 +13,9 @@ import (
 
 	coop "coop/cmd/coop"
 	coopstate "coop/crdt/coop"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestBankGuideWorks runs the commands of docs/reference/bank.md on two computers.

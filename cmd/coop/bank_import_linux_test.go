@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
-	"coop/node/sheet"
-	"coop/node/statement"
+	"coop/internal/lab/tier"
+	"coop/node/format/sheet"
+	"coop/node/format/statement"
 )
 
 // bankHome is the data folder of a co-op with one bank account.

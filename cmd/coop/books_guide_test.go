@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestPeriodsGuideWorks runs the commands of docs/reference/periods.md. Both members vote for each proposal, and Bo

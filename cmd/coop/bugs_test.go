@@ -17,7 +17,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/ui/api"

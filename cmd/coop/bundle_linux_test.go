@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestPipedJoinRequestIsReadOnce imports a request that needs approval from a pipe, alone and before another file.

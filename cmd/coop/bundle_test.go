@@ -13,9 +13,8 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
-
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 )
 
 // offlineCoop are computers without a common network, which sync through a USB drive.

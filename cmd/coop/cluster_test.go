@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"coop/internal/lab/coopbin"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -125,9 +125,9 @@ func newerProgram(t *testing.T) string {
 		{File: records, Old: "h.Version = Version", New: `h.Version = 1; if h.Kind == "doc/create" { h.Version = 2 }`},
 		{File: records, Old: "Version      = 1", New: "Version      = 2"},
 		{File: records, Old: "case h.Version != Version:", New: "case h.Version != 1 && h.Version != Version:"},
-		{File: "crdt/proposal/body.go", Old: `"proposal/withdraw"`, New: `"proposal/retract"`},
+		{File: "crdt/rules/proposal/body.go", Old: `"proposal/withdraw"`, New: `"proposal/retract"`},
 		// This forces the state to be rebuilt.
-		{File: "crdt/member/rules.go", Old: "const Rules = 8", New: "const Rules = 9"},
+		{File: "crdt/rules/member/rules.go", Old: "const Rules = 8", New: "const Rules = 9"},
 		// This lets today's program join.
 		{File: "node/start/found.go", Old: "(later.rules, member.Rules)", New: "(later.rules, 8)"},
 	}

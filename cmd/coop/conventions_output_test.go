@@ -17,7 +17,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // creatingCommands each create something in a co-op of one member. A # stands for a number that differs in each round.

@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 	"coop/node/files"
 	"coop/node/keys"
-	"coop/node/nodetest/machine"
 )
 
 // damageCase is a data folder to be damaged. In its co-op, Ana is the founder, Bo has a second

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestTimeBankGuideWorks runs the commands of docs/reference/time-bank.md, each block on the computer that the text

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/ui/api"
 )

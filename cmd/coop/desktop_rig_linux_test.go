@@ -21,8 +21,8 @@ import (
 
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/host"
+	"coop/internal/lab/machine"
 	"coop/node/keys"
-	"coop/node/nodetest/machine"
 )
 
 // isolatedEnv is set in the process that [isolated] starts.

@@ -12,11 +12,11 @@ import (
 	"github.com/chromedp/chromedp"
 	"golang.org/x/sys/unix"
 
-	"coop/cmd/internal/release"
 	"coop/internal/lab/browse"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/release"
+	"coop/internal/lab/tier"
 	"coop/internal/product"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
 )
 
 // releasedProgram returns the program of the last release.

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 func readTextFile(t *testing.T, path string) string {

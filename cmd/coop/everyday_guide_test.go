@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 )
 
 // stepWithContinuation matches a numbered step and its indented lines.

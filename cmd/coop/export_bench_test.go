@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 )
 
 // BenchmarkTargetExportAndDoctor reports the time for the first health check and for a full export of a co-op with

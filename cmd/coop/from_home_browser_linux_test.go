@@ -13,8 +13,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/internal/tier"
-	"coop/node/nodetest/internet"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 )
 

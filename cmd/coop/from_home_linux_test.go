@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/dht"
-	"coop/internal/tier"
-	"coop/node/nodetest/internet"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/tier"
+	"coop/sync/fromhome/dht"
 	"coop/ui/api"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest/internet"
 	"coop/ui/api"
 )
 

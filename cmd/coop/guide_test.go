@@ -19,8 +19,8 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 )
 
 // guide tracks a test's progress through the numbered steps of docs/members/guide.md.

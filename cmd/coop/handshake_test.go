@@ -19,10 +19,10 @@ import (
 	"testing"
 
 	coop "coop/cmd/coop"
-	"coop/crdt/member"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest/machine"
 	"coop/node/store"
 )
 

@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest/internet"
 	"coop/ui/api"
 )
 

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/lab/internet"
+	"coop/internal/lab/mailtest"
 	"coop/internal/lab/netlab"
-	"coop/internal/tier"
-	"coop/node/mail/mailtest"
-	"coop/node/nodetest/internet"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 )
 

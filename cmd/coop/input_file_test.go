@@ -8,7 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/node/files"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 func TestOversizeTableIsRefusedUnread(t *testing.T) {

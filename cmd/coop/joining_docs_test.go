@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestMembershipGuideWorks runs docs/reference/membership.md on two connected computers.

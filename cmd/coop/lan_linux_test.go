@@ -20,7 +20,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/resident"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/wire"
 )
 

@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest/machine"
 	"coop/ui/api"
 )
 

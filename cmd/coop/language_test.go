@@ -11,7 +11,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestOnlyTerminalFollowsLocale checks that a terminal follows the locale, with and without a running

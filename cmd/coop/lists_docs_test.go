@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	coop "coop/cmd/coop"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 )
 

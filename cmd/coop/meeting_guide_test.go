@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestMeetingGuideWorks runs the commands of docs/reference/meetings.md on two computers.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestMovingInGuideWorks runs the commands of docs/reference/moving-in.md twice, and checks that they have their

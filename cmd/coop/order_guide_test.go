@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestFoodCoopGuideWorks runs the commands of docs/reference/orders.md on its price list, and checks the amounts

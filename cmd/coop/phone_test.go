@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestPhoneGuideWorks sets the app's address as docs/admin/phone-hosting.md describes. A computer then joins by the

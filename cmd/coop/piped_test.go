@@ -16,10 +16,10 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
 	"coop/node/wish"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 )
 

@@ -18,8 +18,8 @@ import (
 	"golang.org/x/sys/unix"
 
 	coop "coop/cmd/coop"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 // openTerminal returns the user's and the program's end of a new pseudo-terminal.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 )
 

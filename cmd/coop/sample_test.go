@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestSampleCoopCanBeExplored explores the sample co-op in the real program, from the welcome page and back.

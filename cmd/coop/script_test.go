@@ -23,10 +23,10 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/cmd/internal/host"
+	"coop/internal/lab/machine"
 	"coop/internal/lab/netlab"
-	"coop/internal/tier"
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 )
 
 // maxSyncWait limits every wait for nodes to sync.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestInvitationOpensTheCoopThatItJoined opens one invitation twice, and then cancels the request that it made.

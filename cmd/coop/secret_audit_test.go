@@ -9,11 +9,11 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
-	"coop/crdt/proposal"
-	"coop/internal/tier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/belenios"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/nodetest/belenios"
 	"coop/node/wish"
 )
 

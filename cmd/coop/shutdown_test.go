@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestOpenTabsDoNotDelayShutdown stops the program while a browser holds its

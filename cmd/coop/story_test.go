@@ -16,8 +16,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"coop/internal/lab/browse"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 // browserTab is one person's browser tab on the web UI of the real program.

@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 // TestConnectionFloodBlocksNoMember floods Ana's node with connections from the members' own address. Bo can still join

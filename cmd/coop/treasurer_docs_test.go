@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 // TestTreasurersGuideWorks runs the commands of docs/reference/reports.md in a co-op with one closed period.

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/files"
 	"coop/node/keys"
 	"coop/ui/api"

@@ -21,12 +21,12 @@ import (
 	"github.com/spf13/pflag"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/internal/lab/parsetest"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

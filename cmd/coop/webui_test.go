@@ -21,7 +21,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // webSession is a browser session with the web UI of the real program.

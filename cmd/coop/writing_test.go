@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"coop/internal/lab/browse"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 )
 

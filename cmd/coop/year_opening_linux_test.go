@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
-	"coop/internal/tier"
+	"coop/internal/lab/target"
+	"coop/internal/lab/tier"
 )
 
 func TestTerminalAsksAboutTables(t *testing.T) {

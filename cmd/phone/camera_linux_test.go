@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 	go_qr "github.com/piglig/go-qr"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

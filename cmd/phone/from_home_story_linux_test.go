@@ -18,14 +18,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/internal/lab/coopbin"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
-	"coop/internal/tier"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest/internet"
 	"coop/node/wish"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 )
 

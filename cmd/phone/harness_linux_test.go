@@ -23,7 +23,7 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
 	"coop/ui/api"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

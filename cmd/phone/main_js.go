@@ -8,7 +8,7 @@ import (
 	"time"
 	_ "time/tzdata"
 
-	"coop/node/kvfs"
+	"coop/node/store/kvfs"
 	"coop/ui/api"
 	"coop/ui/words"
 )

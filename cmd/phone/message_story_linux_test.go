@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )

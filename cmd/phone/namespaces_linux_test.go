@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"testing"
 
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/nodetest"
 )
 
 // The tests run in a network namespace of their own, which holds the shop's computer and the app's host. Each phone

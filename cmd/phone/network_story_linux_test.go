@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"coop/cmd/internal/delegate"
-	"coop/crdt/ledger"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )

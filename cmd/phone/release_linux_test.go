@@ -8,10 +8,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/cmd/internal/release"
 	"coop/cmd/phone/site"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/release"
+	"coop/internal/lab/tier"
 )
 
 // TestPhoneUpdateFromReleaseKeepsData installs the app of the last release, and lets it update itself while it holds

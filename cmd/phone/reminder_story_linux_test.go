@@ -21,10 +21,10 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/coopbin"
-	"coop/internal/tier"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/mailtest"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/mail/mailtest"
-	"coop/node/nodetest/internet"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -17,8 +17,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/cmd/internal/host"
-	"coop/crdt/proposal"
-	"coop/internal/tier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"

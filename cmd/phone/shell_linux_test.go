@@ -24,8 +24,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/cmd/phone/site"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )

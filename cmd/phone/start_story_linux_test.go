@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/node/vigil"
+	"coop/node/rollback"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -32,7 +32,7 @@ func orderAndVoteAtOnce(t *testing.T, shop *shop, bo *phone) {
 	bo.reopen()
 	opened := time.Now()
 	send := func(label, answer string) {
-		isEarly := time.Since(opened) < vigil.AskMax/2
+		isEarly := time.Since(opened) < rollback.AskMax/2
 		bo.press(label)
 		if text := bo.text(); !strings.Contains(text, answer) && isEarly {
 			t.Errorf("%q leads to:\n%s", label, text)

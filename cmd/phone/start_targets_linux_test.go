@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coop/cmd/phone/site"
-	"coop/internal/target"
+	"coop/internal/lab/target"
 	"coop/node/wish"
 	"coop/ui/api"
 )

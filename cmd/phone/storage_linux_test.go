@@ -18,8 +18,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -12,10 +12,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/mailtest"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/mail/mailtest"
-	"coop/node/nodetest/internet"
 	"coop/node/wish"
 	"coop/sync/bundle"
 	"coop/sync/wire"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

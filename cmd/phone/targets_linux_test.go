@@ -16,7 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 	"coop/node/wish"
 	"coop/ui/api"
 )

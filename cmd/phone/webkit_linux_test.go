@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"coop/cmd/internal/hosting"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
 )
 
 const (

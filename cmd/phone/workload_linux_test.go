@@ -7,15 +7,15 @@ import (
 
 	"coop/cmd/internal/host"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/internal/sim/flood"
 	"coop/node/desk"
 	"coop/node/store"
 	"coop/node/wish"
-	"coop/sync/flood"
 )
 
 // The size of a neighbourhood's food co-op.

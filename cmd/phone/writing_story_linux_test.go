@@ -7,7 +7,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/browse"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )

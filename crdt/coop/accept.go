@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // This file decides whose records a node accepts from its peers (docs/protocol/accepting.md 7).

@@ -3,12 +3,12 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 func TestBuyerCannotUndoAnApprovedInvoice(t *testing.T) {

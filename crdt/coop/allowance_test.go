@@ -4,13 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shelf"
 )
 
 // supplier returns the ID of the supplier that the buyer's orders use.

@@ -2,8 +2,8 @@ package coop
 
 import (
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // ackBody is the optional body of a [KindAck]. Only the choice of a re-seating depends on it.

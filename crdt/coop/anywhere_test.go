@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TestArchiveCanOnlyLeave checks that a guest who is made an archive stays authorized, but can

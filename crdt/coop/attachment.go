@@ -3,12 +3,12 @@ package coop
 import (
 	"iter"
 
-	"coop/crdt/attachment"
 	"coop/crdt/document"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/table"
 )
 

@@ -3,12 +3,12 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/attachment"
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 )
 
 // writeAttachment creates an attachment document with one file.

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/tier"
 )
 
 var noRule = record.Marshal(ledger.RuleBody{})

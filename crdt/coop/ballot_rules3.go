@@ -3,12 +3,12 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/books"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	counting "coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	counting "coop/crdt/rules/tally"
 )
 
 // Unconfirmed is the reason code for a ballot that a node does not sign yet. Members vote under every version of the
@@ -44,7 +44,7 @@ func (c *Coop) isSettled(r *record.Record) bool {
 func (c *Coop) isQuestionSettled(id record.ID, revision uint32) bool {
 	p, _ := c.layer.Proposals.Proposals.Get(id)
 	poll := c.layer.Proposals.PollOf(id)
-	byHours := func(e proposal.Effect) bool { return isDividend(e) && proposal.BodyOf[books.DividendBody](e).Hours }
+	byHours := func(e proposal.Effect) bool { return isDividend(e) && proposal.BodyOf[period.DividendBody](e).Hours }
 	switch {
 	case poll.Type.Motion() && revision == poll.Revision && revision > c.committed.Proposals.PollOf(id).Revision:
 		return false

@@ -1,11 +1,11 @@
 package coop
 
 import (
-	"coop/crdt/bank"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sale"
 )
 
 // bankRules is the [subject] for bank and cash accounts.

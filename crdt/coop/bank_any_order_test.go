@@ -4,12 +4,12 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/fund"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/tier"
 )
 
 var noPurpose bank.Purpose

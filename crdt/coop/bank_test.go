@@ -3,12 +3,12 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // bankWorld is a co-op with a bank account. Ana, Bo and Chi are members, and Ana and Bo are its treasurers.

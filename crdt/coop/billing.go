@@ -2,9 +2,9 @@ package coop
 
 import (
 	"coop/crdt/document"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
 )
 
 // billingRules is the [subject] for the invoices that Coop writes, and for tax.

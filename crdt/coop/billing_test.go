@@ -4,14 +4,14 @@ import (
 	"math"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/category"
-	"coop/crdt/fund"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // billFor returns an invoice of 4 October 2024 for work until 24 September. Its total includes 19%.

@@ -3,8 +3,8 @@ package coop
 import (
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // stakes returns the part of the state that says what a board's effects are worth.

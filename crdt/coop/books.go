@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 )
 
 // booksRules is the [subject] for levies, periods and shares.
@@ -14,23 +14,23 @@ type booksRules struct{ noRules }
 
 func (booksRules) kinds() map[string]kind {
 	return map[string]kind{
-		books.KindEnd:           {act: (*step).applyBooks, body: books.EndBody{}, weight: 16, automatic: true},
-		books.KindSign:          {act: (*step).applyBooks, body: books.SignBody{}},
-		books.KindShareBuy:      {act: (*step).applyBooks, body: books.BuyBody{}},
-		books.KindShareReturn:   {act: (*step).applyBooks, body: books.ReturnBody{}},
-		books.KindShareTransfer: {act: (*step).applyBooks, body: books.TransferBody{}},
+		period.KindEnd:           {act: (*step).applyBooks, body: period.EndBody{}, weight: 16, automatic: true},
+		period.KindSign:          {act: (*step).applyBooks, body: period.SignBody{}},
+		period.KindShareBuy:      {act: (*step).applyBooks, body: period.BuyBody{}},
+		period.KindShareReturn:   {act: (*step).applyBooks, body: period.ReturnBody{}},
+		period.KindShareTransfer: {act: (*step).applyBooks, body: period.TransferBody{}},
 	}
 }
 
-// BooksEnv returns the state for the queries of package books.
-func (a *Acts) BooksEnv() books.Env {
-	return books.Env{
+// BooksEnv returns the state for the queries of package period.
+func (a *Acts) BooksEnv() period.Env {
+	return period.Env{
 		People: a.People, Ledger: a.Ledger, Books: &a.Books, Years: &a.Years, Hours: &a.Hours, Opened: a.People.Acts,
 		Suffrage: &a.Wages,
 	}
 }
 
-func (s *step) booksAct() books.Env {
+func (s *step) booksAct() period.Env {
 	e := s.BooksEnv()
 	e.Act, e.Time = s.at, s.time
 	return e
@@ -38,7 +38,7 @@ func (s *step) booksAct() books.Env {
 
 func (s *step) applyBooks(by member.Member, r *record.Record) error { return s.booksAct().Apply(by, r) }
 
-// watchMembership returns the function that ends an act with the given time. See [books.Env.Overdue].
+// watchMembership returns the function that ends an act with the given time. See [period.Env.Overdue].
 func (s *step) watchMembership(time int64) func() {
 	e := s.BooksEnv()
 	e.Time = time
@@ -50,8 +50,8 @@ func (s *step) watchMembership(time int64) func() {
 }
 
 // PeriodEnd returns the statement that the open period is over.
-func (c *Coop) PeriodEnd(open books.Period) books.EndBody {
-	b := books.EndBody{Period: open.Number, Until: open.Until}
+func (c *Coop) PeriodEnd(open period.Period) period.EndBody {
+	b := period.EndBody{Period: open.Number, Until: open.Until}
 	if c.committed.People.Has(member.SettledBooks) {
 		b.Offset = c.MonthStart(open.Until).Sub(open.Until.Start()).Milliseconds()
 	}
@@ -84,5 +84,5 @@ func (booksRules) due(c *Coop, device record.Key, now time.Time) (due []Automati
 	if end := c.MonthStart(open.Until); end.After(now) {
 		return nil, end
 	}
-	return []Automatic{{books.KindEnd, record.MarshalFields(c.PeriodEnd(open))}}, next
+	return []Automatic{{period.KindEnd, record.MarshalFields(c.PeriodEnd(open))}}, next
 }

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/sale"
-	"coop/crdt/year"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/year"
 )
 
 // booksShadow starts an empty import with the ID that the payment of the line k will have.

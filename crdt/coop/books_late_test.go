@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 func TestLateClosingChargesTheMembersOfItsEnd(t *testing.T) {
@@ -34,10 +34,10 @@ func TestLateClosingChargesTheMembersOfItsEnd(t *testing.T) {
 		m.eli.act(member.KindLeave, nil)
 		commitAll(m.all...)
 		at(time.March, 9)
-		for n := range books.PeriodNumber(2) {
-			end := books.EndBody{Period: n + 1, Offset: (rules - 4) * 5 * time.Hour.Milliseconds()}
-			m.do(m.ana, books.KindEnd, end)
-			m.do(m.bo, books.KindEnd, end)
+		for n := range period.PeriodNumber(2) {
+			end := period.EndBody{Period: n + 1, Offset: (rules - 4) * 5 * time.Hour.Milliseconds()}
+			m.do(m.ana, period.KindEnd, end)
+			m.do(m.bo, period.KindEnd, end)
 		}
 		var got [4]int64
 		for i, who := range []*testDevice{m.cy, m.dee, m.eli, fay} {
@@ -64,15 +64,15 @@ func TestTwoVotersCanEndAProbation(t *testing.T) {
 func TestFalseDateDelaysDuesByOnePeriod(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 209001},
-		proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Dues", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}))
+		proposal.NewEffect(proposal.EffectLevy, period.LevyBody{Name: "Dues", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}))
 	fay := m.ana.join("Fay")
-	m.clock = books.MonthOf(209003).Start().UnixMilli() // it is still January
+	m.clock = period.MonthOf(209003).Start().UnixMilli() // it is still January
 	m.decide(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{fay.id()}})
 	for n := range 3 {
-		m.clock = books.MonthOf(209002 + int64(n)).Start().Add(time.Hour).UnixMilli()
-		end := books.EndBody{Period: books.PeriodNumber(n + 1)}
-		m.do(m.ana, books.KindEnd, end)
-		m.do(m.bo, books.KindEnd, end)
+		m.clock = period.MonthOf(209002 + int64(n)).Start().Add(time.Hour).UnixMilli()
+		end := period.EndBody{Period: period.PeriodNumber(n + 1)}
+		m.do(m.ana, period.KindEnd, end)
+		m.do(m.bo, period.KindEnd, end)
 	}
 	equal(t, "balance", m.ana.c.State().Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: fay.id()}).Balance, -1000)
 }

@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 // TestMissedPeriodsCloseInTurn lets the tellers come back three months after periods began.
@@ -17,7 +17,7 @@ func TestMissedPeriodsCloseInTurn(t *testing.T) {
 	unit := ana.c.People().Units[0].Code
 	ana.decide(desks[1:],
 		proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 202701},
-		proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Dues", Unit: unit, Kind: "dues", Amount: 3000}))
+		proposal.NewEffect(proposal.EffectLevy, period.LevyBody{Name: "Dues", Unit: unit, Kind: "dues", Amount: 3000}))
 	sync(desks...)
 	now := time.Date(2027, 4, 30, 23, 0, 0, 0, time.UTC)
 	for round := range 5 {

@@ -3,8 +3,8 @@ package coop
 import (
 	"math"
 
+	"coop/crdt/consensus"
 	"coop/crdt/history"
-	"coop/crdt/minutes"
 	"coop/crdt/record"
 	"coop/crdt/table"
 )
@@ -14,7 +14,7 @@ import (
 // one branches off the previous one at a re-seating, which is a forced change of
 // tellers (docs/protocol/log.md 9.8). The last is the current one.
 type branch struct {
-	minutes   *minutes.Minutes
+	minutes   *consensus.Minutes
 	committed *Acts // the state after the last batch
 	opening   *Acts // the state at the start of the open epoch, for rollback
 	records   int   // number of committed records; accurate only for the current branch
@@ -38,7 +38,7 @@ type branch struct {
 	stopped    *stop // where a panic has stopped it, or nil
 }
 
-func newBranch(m *minutes.Minutes, begins *Acts) *branch {
+func newBranch(m *consensus.Minutes, begins *Acts) *branch {
 	l := &branch{minutes: m, committed: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
 		judged: history.None, tookTo: history.None, voters: table.New[history.Ref, int](), turnover: newTurnover()}
 	l.countVoters()
@@ -199,7 +199,7 @@ func (c *Coop) restartBranch(l *branch) *branch {
 	return newBranch(l.minutes.Again(), begins)
 }
 
-// indexAnchors sorts the anchors from [minutes.Minutes.Anchors] by branch, and
+// indexAnchors sorts the anchors from [consensus.Minutes.Anchors] by branch, and
 // notes which leaders the re-seatings among them pin.
 func (c *Coop) indexAnchors(anchors []record.ID) {
 	clear(c.anchors)
@@ -216,8 +216,8 @@ func (c *Coop) indexAnchors(anchors []record.ID) {
 }
 
 // restoreHold pins the leader that was pinned when the branch's anchors were
-// stored. See [minutes.Minutes.Hold].
-func (c *Coop) restoreHold(m *minutes.Minutes, by record.ID) {
+// stored. See [consensus.Minutes.Hold].
+func (c *Coop) restoreHold(m *consensus.Minutes, by record.ID) {
 	if after, ok := c.h.Find(c.holds[by]); ok {
 		m.Hold(after, len(c.anchors[by]))
 	}

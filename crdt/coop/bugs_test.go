@@ -9,10 +9,10 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // plantedBugs are two ways in which a rule can fail: at once, or by breaking an invariant.

@@ -3,10 +3,10 @@ package coop
 import (
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/member"
 )
 
 // categoryRules is the [subject] for categories, the entries between them, and corrections.

@@ -6,16 +6,16 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 )
 
 // bookkeepers is a mill with a bank account. Ana is its only treasurer, and Bo gives the second signatures.
@@ -220,7 +220,7 @@ func TestEntryCorrectionLapses(t *testing.T) {
 
 	topUp, lapse := ask(2)
 	b.decide(proposal.NewEffect(proposal.EffectAdjust,
-		books.AdjustBody{From: b.cy.id(), To: b.dee.id(), Unit: "euro", Amount: 500, Corrects: topUp}))
+		period.AdjustBody{From: b.cy.id(), To: b.dee.id(), Unit: "euro", Amount: 500, Corrects: topUp}))
 	b.do(b.ana, bank.KindLapse, lapse)
 	b.do(b.eli, bank.KindLapse, lapse)
 	b.holds(b.cy.id(), 0)
@@ -260,7 +260,7 @@ func TestEntryReversalReopensPayout(t *testing.T) {
 
 func TestEntryBuysShares(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
-	b.decide(proposal.NewEffect(proposal.EffectCapital, books.CapitalBody{Code: "basic", Unit: "euro", Price: 250}))
+	b.decide(proposal.NewEffect(proposal.EffectCapital, period.CapitalBody{Code: "basic", Unit: "euro", Price: 250}))
 	class, _ := b.ana.c.State().Books.Classes.Get("basic")
 	shares, k := bank.Purpose{Shares: "basic"}, b.key(1, 500, 1)
 	held := func(who *testDevice) int64 { return b.ana.c.State().Books.Holding("basic", who.id()).Count }
@@ -272,7 +272,7 @@ func TestEntryBuysShares(t *testing.T) {
 	b.holds(class.Capital, 500)
 	b.holds(b.cy.id(), 0)
 
-	b.do(b.dee, books.KindShareTransfer, books.TransferBody{Code: "basic", Count: 1, To: b.eli.id()})
+	b.do(b.dee, period.KindShareTransfer, period.TransferBody{Code: "basic", Count: 1, To: b.eli.id()})
 	id := b.correct(bank.CorrectBody{Target: b.bank().PaymentOf(k), Reverse: true})
 	b.refused(b.dee, "share/not-held", bank.KindConsent, agreeTo(id))
 }

@@ -1,8 +1,8 @@
 package coop
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // classRules is the [subject] for classes of member.

@@ -1,10 +1,10 @@
 package coop
 
 import (
-	"coop/crdt/client"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/member"
 )
 
 // clientRules is the [subject] for clients and their jobs.

@@ -5,17 +5,17 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/hours"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sale"
 )
 
 // firstMonday is 5 January 1970.
@@ -140,8 +140,8 @@ func TestHoursOfAVisitCountOnceForTheirClient(t *testing.T) {
 func TestDividendByHoursSaysWhoAndWhatCounts(t *testing.T) {
 	m := newMill(t, 4)
 	m.startPeriods()
-	m.do(m.ana, books.KindEnd, books.EndBody{Period: 1})
-	m.do(m.bo, books.KindEnd, books.EndBody{Period: 1})
+	m.do(m.ana, period.KindEnd, period.EndBody{Period: 1})
+	m.do(m.bo, period.KindEnd, period.EndBody{Period: 1})
 	p, _ := m.ana.c.State().Books.Periods.Get(1)
 	day := bank.DayOf(p.First.Start())
 	m.do(m.ana, hours.KindAdd, work(m.bo, day, 100))
@@ -155,7 +155,7 @@ func TestDividendByHoursSaysWhoAndWhatCounts(t *testing.T) {
 		m.do(m.ana, hours.KindAdd, b)
 	}
 	equal(t, "entries of the day", len(slices.Collect(m.ana.c.State().Hours.During(day, day))), 5)
-	for want, b := range map[int64]books.DividendBody{
+	for want, b := range map[int64]period.DividendBody{
 		100: {}, 101: {Travel: true}, 102: {Leave: true}, 104: {Sick: true}, 300: {Leavers: true},
 	} {
 		b.Unit, b.Amount, b.From, b.To, b.Cash, b.Hours = "euro", 900, 1, 1, 100, true
@@ -180,7 +180,7 @@ func TestLeavingGivesNoPartInADividend(t *testing.T) {
 	m.leave(m.dee)
 	m.refused(m.ana, "hours/not-member", hours.KindAdd, work(guest, 100, 60))
 
-	people, all, voters := m.ana.c.People(), books.DividendBody{Leavers: true}, books.DividendBody{Leavers: true}
+	people, all, voters := m.ana.c.People(), period.DividendBody{Leavers: true}, period.DividendBody{Leavers: true}
 	voters.Voters = true
 	for who, want := range map[*testDevice][2]bool{m.dee: {true, true}, m.eli: {true, false}, guest: {}} {
 		p, _ := people.Members.Get(who.id())

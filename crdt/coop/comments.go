@@ -3,8 +3,8 @@ package coop
 import (
 	"iter"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/crdt/table"
 )
 

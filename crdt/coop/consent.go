@@ -3,16 +3,16 @@ package coop
 import (
 	"reflect"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/fund"
-	"coop/crdt/hours"
 	"coop/crdt/internal/consent"
-	"coop/crdt/member"
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
 )
 
 // A binding ties one kind of consent to what its signer was shown. See docs/protocol/consent.md.

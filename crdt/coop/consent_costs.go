@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/allowance"
 	"coop/crdt/internal/consent"
-	"coop/crdt/member"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/member"
 )
 
 // resolveCosts lets an approval stand for a posted cost that has only fallen, as it does when a member pays a debt.

@@ -1,13 +1,13 @@
 package coop
 
 import (
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/fund"
-	"coop/crdt/hours"
 	"coop/crdt/internal/consent"
-	"coop/crdt/network"
 	"coop/crdt/reason"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/network"
 )
 
 // The terms of money leave out notes and receipts, so that a better description voids no approval.

@@ -3,12 +3,12 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/books"
 	"coop/crdt/internal/consent"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	counting "coop/crdt/tally"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	counting "coop/crdt/rules/tally"
 )
 
 // questionTerms returns a term for the text of a poll, and one for each of its effects. An amendment can change only
@@ -56,7 +56,7 @@ func (a *Acts) dividendWeights(p proposal.Proposal, effects ...proposal.Effect) 
 		if e.Kind != proposal.EffectDividend {
 			continue
 		}
-		b := proposal.BodyOf[books.DividendBody](e)
+		b := proposal.BodyOf[period.DividendBody](e)
 		for id := range a.People.Members.All() {
 			for n := b.From; n <= min(b.To, a.Books.Closed()); n++ {
 				if weight := env.WeightIn(b, n, id); weight != 0 {

@@ -3,18 +3,18 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // rules3 is the last version of the rules without bound consents.
@@ -211,11 +211,11 @@ func (m *mill) dividendOnUnseenHours() record.ID {
 	m.appoint(m.eli, member.Auditor)
 	m.do(m.ana, invoice.KindEnter, m.issuedInvoice("1", 100_000))
 	p := m.closeOpenPeriod()
-	m.do(m.eli, books.KindSign, books.SignBody{Period: 1, Digest: p.Digest})
+	m.do(m.eli, period.KindSign, period.SignBody{Period: 1, Digest: p.Digest})
 	day := bank.DayOf(p.First.Start())
 	m.do(m.ana, hours.KindAdd, work(m.bo, day, 60))
 	m.ana.signs(hours.KindAdd, work(m.dee, day, 1440))
-	terms := books.DividendBody{Unit: "euro", Amount: 100_000, From: 1, To: 1, Cash: 100, Hours: true}
+	terms := period.DividendBody{Unit: "euro", Amount: 100_000, From: 1, To: 1, Cash: 100, Hours: true}
 	return m.bo.sortLater().open(proposal.NewEffect(proposal.EffectDividend, terms))
 }
 

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/consensus"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/table"
 )
 
@@ -121,7 +121,7 @@ func (c *Coop) History() *history.History { return c.h }
 
 // Minutes returns the committed log. The caller must not modify it, and may use it
 // only on the co-op's goroutine.
-func (c *Coop) Minutes() *minutes.Minutes { return c.minutes }
+func (c *Coop) Minutes() *consensus.Minutes { return c.minutes }
 
 // Library returns the documents. The caller must not modify them.
 func (c *Coop) Library() *document.Library { return c.library }
@@ -178,7 +178,7 @@ func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 		return err
 	}
 	c.indexAnchors(anchors)
-	m := minutes.New(c.h, acts.People.Tellers, c.anchors[record.ID{}]...)
+	m := consensus.New(c.h, acts.People.Tellers, c.anchors[record.ID{}]...)
 	c.restoreHold(m, record.ID{})
 	m.Add(history.Ref(c.h.Len() - 1))
 	c.branch = newBranch(m, acts)

@@ -1,11 +1,11 @@
 package coop
 
 import (
-	"coop/crdt/deal"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/member"
 )
 
 // dealRules is the [subject] for deals, stock and reviews.

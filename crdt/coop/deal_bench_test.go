@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/deal"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/target"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/target"
 )
 
 // BenchmarkTargetDealCost reports the median time to sign and apply the three records of a deal, after 1,000

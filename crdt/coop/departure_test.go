@@ -4,13 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 func died(kind string, who *testDevice) proposal.Effect {
@@ -103,7 +103,7 @@ func (m *mill) payingOut(who *testDevice, amount int64) bank.BookBody {
 
 func TestAccountOfAMemberWhoDiedIsSettledByTwo(t *testing.T) {
 	m := smallMill(t)
-	estate := proposal.NewEffect(proposal.EffectEstate, books.EstateBody{Member: m.bo.id(), Unit: "euro", PayTo: m.id})
+	estate := proposal.NewEffect(proposal.EffectEstate, period.EstateBody{Member: m.bo.id(), Unit: "euro", PayTo: m.id})
 	m.effectFails(estate, "estate/not-gone")
 	noneFailed(t, m.decideSlowly(died(proposal.EffectDeparted, m.bo), m.ana, m.cy))
 	m.do(m.ana, bank.KindBook, m.payingOut(m.bo, 5000))
@@ -121,7 +121,7 @@ func TestSoleTellerGainsNothingByRecordingTheOthersAsDead(t *testing.T) {
 	equal(t, "the number of voters", len(m.ana.c.People().Voters()), 1)
 
 	m.effectFails(died(proposal.EffectEndMembership, m.bo), "member/few-decided")
-	toAna := books.EstateBody{Member: m.bo.id(), Unit: "euro", PayTo: m.ana.id()}
+	toAna := period.EstateBody{Member: m.bo.id(), Unit: "euro", PayTo: m.ana.id()}
 	m.effectFails(proposal.NewEffect(proposal.EffectEstate, toAna), "estate/one-voter")
 	m.force(m.ana, bank.KindBook, record.MarshalFields(m.payingOut(m.bo, 7000)))
 	m.force(m.ana, bank.KindBook, record.MarshalFields(m.payingOut(m.bo, 7000)))

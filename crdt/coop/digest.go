@@ -5,9 +5,9 @@ import (
 	"io"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/table"
 )
 

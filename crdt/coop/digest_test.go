@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 func TestDigestHasReasonsOnlyBeforeRules5(t *testing.T) {

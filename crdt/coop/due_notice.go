@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // runningNotice is a time to object, with the record that states that it is over.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // awaitsRival reports whether a teller should first close another item that is due, which p's meeting concluded earlier

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // TestTellerOwesOneCloseForEndedProposals checks that a teller owes one close for all proposals that have ended,

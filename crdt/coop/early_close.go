@@ -2,8 +2,8 @@ package coop
 
 import (
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // earlyCloseBody is the body of the [KindAck] by which a sole teller states that its next record closes a vote before

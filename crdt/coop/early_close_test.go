@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 func TestEarlyCloseIsStatedForOnePollAndOneClose(t *testing.T) {

@@ -7,10 +7,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // village returns a co-op with Ana as its only teller, Ben, Cleo and Dora as

@@ -3,9 +3,9 @@ package coop
 import (
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/table"
 )
 

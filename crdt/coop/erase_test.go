@@ -9,11 +9,11 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 )
 
 func erasing(doc record.ID) []byte { return record.Marshal(coop.EraseBody{Doc: doc}) }

@@ -8,9 +8,9 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // evidenceMagic is the first line of an evidence file.

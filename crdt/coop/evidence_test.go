@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/tier"
 )
 
 // TestAuditorReachesSameState checks that an auditor reaches the same state from the records alone,

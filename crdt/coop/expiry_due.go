@@ -3,10 +3,10 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sealed"
 )
 
 // maxDueErasures is about how many records one call of [Coop.DueErasures] returns. Writing them changes the state,

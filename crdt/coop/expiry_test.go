@@ -3,14 +3,14 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/deal"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 func (d *testDevice) writePersonal(schema, field, text string) record.ID {
@@ -126,8 +126,8 @@ func TestSharesAndReservationsAreNotSettled(t *testing.T) {
 	s := m.ana.c.State()
 	equal(t, "with a reservation", s.Settled(m.dee.id()), false)
 	equal(t, "with nothing", s.Settled(m.cy.id()), true)
-	s.Books.Classes.Put("a", books.ShareClass{})
-	s.Books.Holdings.Put(books.HoldingKey{Code: "a", Holder: m.cy.id()}, books.Holding{Count: 1, Returning: 1})
+	s.Books.Classes.Put("a", period.ShareClass{})
+	s.Books.Holdings.Put(period.HoldingKey{Code: "a", Holder: m.cy.id()}, period.Holding{Count: 1, Returning: 1})
 	equal(t, "with a share under notice", s.Settled(m.cy.id()), false)
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"coop/crdt/internal/consent"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // Field is one value in a record's body, as signed. Amounts are in minor units and

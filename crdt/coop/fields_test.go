@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 func fieldsOf(kind string, body []byte) (all []string) {

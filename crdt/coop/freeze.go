@@ -3,8 +3,8 @@ package coop
 import (
 	"slices"
 
+	"coop/crdt/consensus"
 	"coop/crdt/history"
-	"coop/crdt/minutes"
 	"coop/crdt/reason"
 )
 
@@ -34,7 +34,7 @@ func (c *Coop) frozenAt(ref history.Ref) *reason.Reason {
 
 // applyOrRollBack applies a batch that the branch's log has just delivered. It reports false if
 // the branch has stopped before that batch.
-func (c *Coop) applyOrRollBack(l *branch, b minutes.Batch) bool {
+func (c *Coop) applyOrRollBack(l *branch, b consensus.Batch) bool {
 	if b.Opens {
 		l.undo = undoPoint{acts: l.opening}
 	} else if l.undo.acts == nil || l.careful || l.undo.records >= undoInterval {
@@ -54,7 +54,7 @@ func (c *Coop) applyOrRollBack(l *branch, b minutes.Batch) bool {
 }
 
 // applyBatch applies a batch, and keeps the record that it is applying in at.
-func (c *Coop) applyBatch(l *branch, b minutes.Batch, at *history.Ref) {
+func (c *Coop) applyBatch(l *branch, b consensus.Batch, at *history.Ref) {
 	before := l.committed.People.Tellers
 	mark := markElectorate(l.committed.People)
 	for _, *at = range b.Records {
@@ -101,7 +101,7 @@ func (c *Coop) judgeReseat(k *headcount, r *reseat) (why error) {
 
 // reseatedBranch returns the branch with the log m that a re-seating starts. If the re-seating
 // panics, the branch stops at its branch point.
-func (c *Coop) reseatedBranch(m *minutes.Minutes, below *branch, r *reseat) (l *branch) {
+func (c *Coop) reseatedBranch(m *consensus.Minutes, below *branch, r *reseat) (l *branch) {
 	if c.panics(func() { l = newBranch(m, c.reseatedActs(below, r)); l.committed.Ledger.CheckZero() }) {
 		l = newBranch(m, c.stateAt(below, c.find(r.After)).clone())
 		l.stopped = &stop{r.ref, c.frozenAt(r.ref)}

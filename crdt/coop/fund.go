@@ -3,11 +3,11 @@ package coop
 import (
 	"time"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // fundRules is the [subject] for funds, expense claims, budget rounds, bills and journal entries.

@@ -7,14 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 )
 
 // fundCoop is a co-op under rules 2 whose founders are all treasurers. Its methods keep their desks in sync.
@@ -314,7 +314,7 @@ func TestJournalEntryNeedsConsent(t *testing.T) {
 	c.fails(c.chi, "journal/ended", fund.KindJournalAnswer, yesTo(declined))
 
 	c.decide(
-		proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Fee", Unit: "hour", Kind: "trade", Rate: 10_000}),
+		proposal.NewEffect(proposal.EffectLevy, period.LevyBody{Name: "Fee", Unit: "hour", Kind: "trade", Rate: 10_000}),
 		proposal.Effect{Kind: proposal.EffectBylaw, Name: member.MaxBalance + "/hour", Amount: 15})
 	c.fails(c.ana, "ledger/max-balance", fund.KindJournal, journalOf(legOf(ana, bo, 501)))
 	levied := c.mustApply(c.bo, fund.KindJournal, b)

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"coop/crdt/column"
+	"coop/crdt/consensus"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // FuzzRestore passes arbitrary bytes as the tables of a snapshot. Restore must use
@@ -26,7 +26,7 @@ func FuzzRestore(f *testing.F) {
 	fold := cached(ana.c).Fold
 	tables := fold
 	column.Read[byte](&tables)
-	_, tables, err := minutes.Open(ana.c.History(), tables)
+	_, tables, err := consensus.Open(ana.c.History(), tables)
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -3,10 +3,10 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TestHarmlessRacesNeedNoAttention checks which acts that lose a race need attention. In each

@@ -1,10 +1,10 @@
 package coop
 
 import (
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // helperRules is the [subject] for acting for someone else, and for members without a device.

@@ -1,12 +1,12 @@
 package coop
 
 import (
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shift"
 )
 
 // KindOnBehalf is the act by which a helper acts on someone else's account. Its body is an [OnBehalfBody].

@@ -1,14 +1,14 @@
 package coop
 
 import (
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
-	"coop/crdt/shift"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
+	"coop/crdt/rules/shift"
 )
 
 // delegable describes a kind of act that a helper can sign. No such act may depend on its author's roles.

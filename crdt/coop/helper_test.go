@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
-	"coop/crdt/shift"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shelf"
+	"coop/crdt/rules/shift"
 )
 
 // helpedMill is a mill in which Bo may spend 10 euro and 10 hours for Mrs Lind, but not sign her up for shifts.

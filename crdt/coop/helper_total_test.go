@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shelf"
 )
 
 // spentFor returns what a helper has spent for someone, in all units together.

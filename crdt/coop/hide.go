@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 )
 

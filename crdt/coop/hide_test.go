@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TestOnlyModeratorsHideDocuments checks that only a current moderator can hide a document or show it

@@ -3,9 +3,9 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // mayWrite is [member.Member.MayWrite], except that an archive with a teller's seat may state that deadlines have

@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
 )
 
 // TestArchiveCanServeAsTeller has an archive and one of two other tellers confirm a payment and close a vote.

@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/member"
 )
 
 // hoursRules is the [subject] for hours worked.

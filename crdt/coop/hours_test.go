@@ -5,14 +5,14 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shift"
 )
 
 func work(who *testDevice, day bank.Day, minutes int64) hours.AddBody {
@@ -84,10 +84,10 @@ func TestDividendUsesTheHoursThatVotersSaw(t *testing.T) {
 	m.startPeriods()
 	m.appoint(m.eli, member.Auditor)
 	m.do(m.ana, invoice.KindEnter, m.issuedInvoice("1", 5000))
-	m.do(m.ana, books.KindEnd, books.EndBody{Period: 1})
-	m.do(m.bo, books.KindEnd, books.EndBody{Period: 1})
+	m.do(m.ana, period.KindEnd, period.EndBody{Period: 1})
+	m.do(m.bo, period.KindEnd, period.EndBody{Period: 1})
 	p, _ := m.ana.c.State().Books.Periods.Get(1)
-	m.do(m.eli, books.KindSign, books.SignBody{Period: 1, Digest: p.Digest})
+	m.do(m.eli, period.KindSign, period.SignBody{Period: 1, Digest: p.Digest})
 	first, after := bank.DayOf(p.First.Start()), bank.DayOf(p.Until.Start())
 	bos := m.do(m.ana, hours.KindAdd, work(m.bo, first, 180))
 	m.do(m.ana, hours.KindAdd, work(m.cy, after-1, 60))
@@ -95,7 +95,7 @@ func TestDividendUsesTheHoursThatVotersSaw(t *testing.T) {
 	m.do(m.ana, hours.KindAdd, work(m.cy, after, 600))
 	dees := m.do(m.dee, hours.KindAdd, work(m.dee, first, 600))
 
-	terms := books.DividendBody{Unit: "euro", Amount: 1000, From: 1, To: 1, Cash: 100, Hours: true}
+	terms := period.DividendBody{Unit: "euro", Amount: 1000, From: 1, To: 1, Cash: 100, Hours: true}
 	id := m.ana.open(proposal.NewEffect(proposal.EffectDividend, terms))
 	m.do(m.ana, hours.KindReview, hoursReview(dees, 0, false))
 	m.do(m.ana, hours.KindReview, hoursReview(bos, 0, true))
@@ -110,12 +110,12 @@ func TestDividendUsesTheHoursThatVotersSaw(t *testing.T) {
 
 func TestDividendByHoursLeavesRules2Alone(t *testing.T) {
 	var row map[string]any
-	if err := record.Unmarshal(record.Marshal(books.DividendBody{}), &row); err != nil || len(row) != 7 {
+	if err := record.Unmarshal(record.Marshal(period.DividendBody{}), &row); err != nil || len(row) != 7 {
 		t.Errorf("the stored terms are %v (%v), want the seven released fields", row, err)
 	}
 	eachRules(t, func(t *testing.T, m *mill, latest bool) {
 		effects := []proposal.Effect{proposal.NewEffect(proposal.EffectDividend,
-			books.DividendBody{Unit: "euro", Amount: 1, From: 1, To: 1, Cash: 100, Hours: true})}
+			period.DividendBody{Unit: "euro", Amount: 1, From: 1, To: 1, Cash: 100, Hours: true})}
 		kind, body, err := proposal.OpenRecord(m.ana.c.People(), m.ana.id(),
 			proposal.OpenBody{Title: "Dividend", Rule: proposal.Governance, Effects: effects, ClosesAt: 1})
 		equal(t, "encoding", errorText(err), "")

@@ -5,15 +5,15 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // lastRules runs a test under rules 3, where only a node refuses, and under the latest.

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 )
 
 // TestSearchIndexFollowsEdits checks that neither a replaced title nor an erased listing can be found.

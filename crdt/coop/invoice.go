@@ -1,10 +1,10 @@
 package coop
 
 import (
-	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sale"
 )
 
 // invoiceRules is the [subject] for suppliers' invoices.

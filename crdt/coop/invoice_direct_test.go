@@ -4,15 +4,15 @@ import (
 	"maps"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/fund"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 // rentInvoice returns an invoice of 4 October 2024 from the mill's supplier.

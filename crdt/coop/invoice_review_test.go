@@ -3,9 +3,9 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
 )
 
 func TestUndoneApprovalHindersNoLaterCorrection(t *testing.T) {

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 // farmInvoice returns an invoice of the mill's supplier for one order.

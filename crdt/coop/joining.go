@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
 	"coop/crdt/document"
-	"coop/crdt/fund"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shift"
 )
 
 // joiningRules is the [subject] for agreements, admission and suspension.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 func agreeing(id record.ID) []byte   { return record.MarshalFields(member.AgreeBody{Agreement: id}) }

@@ -6,10 +6,10 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // KindAck is the kind of an acknowledgement. It states, through its parents,

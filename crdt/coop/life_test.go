@@ -8,16 +8,16 @@ import (
 	"testing"
 
 	"coop/crdt/column"
+	"coop/crdt/consensus"
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 )
 
 // randomRun is a random run of a co-op, in which devices write concurrently, sync
@@ -460,7 +460,7 @@ func cachedTables(t testing.TB, c *coop.Coop) []byte {
 	b := cached(c).Fold
 	head := slices.Clone(column.Read[byte](&b))
 	for courses := 0; ; courses++ {
-		m, rest, err := minutes.Open(c.History(), b)
+		m, rest, err := consensus.Open(c.History(), b)
 		if err != nil {
 			equal(t, "there are minutes", courses > 0, true)
 			return append(head, b...)

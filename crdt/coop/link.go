@@ -3,8 +3,8 @@ package coop
 import (
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // linkRules is the [subject] for first devices that await confirmation.

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // linked has Ana, the only teller, and Bo give first devices to n members.

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 )
 
 // TestSoleFoundersProposalCannotBindLaterMembers checks that a proposal opened by a sole founder does

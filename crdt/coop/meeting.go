@@ -3,9 +3,9 @@ package coop
 import (
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
 )
 
 // meetingRules is the [subject] for meetings.

@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/hours"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 func (h *hall) stands(id record.ID, d *testDevice) {

@@ -1,10 +1,10 @@
 package coop
 
 import (
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // roomRules is the [subject] for votes at meetings.

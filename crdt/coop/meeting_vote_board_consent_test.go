@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 // signsAlone has an officer sign the minutes, and commits that without telling anyone.

@@ -3,11 +3,11 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 func (h *hall) post(role string, candidate *testDevice) record.ID {

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 // boardroom is the meeting of a board of five. Bo chairs it with Cy. Dee has called it, and stays at home.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 var byBoard = proposal.NewEffect(proposal.EffectByBoard, proposal.Delegation{Board: "Board"})

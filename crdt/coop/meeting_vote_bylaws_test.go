@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 func TestItemKeepsItsNoticePeriod(t *testing.T) {

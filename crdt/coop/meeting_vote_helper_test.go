@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // hall is a mill with n members who have a device, and a meeting that Bo chairs with Cy. It has the food template's

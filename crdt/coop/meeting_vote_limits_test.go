@@ -3,11 +3,11 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 func TestBallotOffersWhomItMarks(t *testing.T) {

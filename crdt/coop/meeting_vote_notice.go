@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // conductRules is the [subject] for what rules version 4 adds to meetings.

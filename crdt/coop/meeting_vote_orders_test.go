@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 // A disturbance is an act by someone who has not seen the hall's records, or pretends so.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestLatestRulesKeepTheProcedure repeats those tests of meetings under rules 4 that the later rules must pass too.

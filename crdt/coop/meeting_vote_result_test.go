@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 // newLargeHall has 40 members under the latest rules. The 12 who have a device are returned first.

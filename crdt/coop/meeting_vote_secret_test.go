@@ -4,11 +4,11 @@ import (
 	"crypto/rand"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 func (m *mill) secretPoll(t proposal.Terms, effects ...proposal.Effect) record.ID {

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/books"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/tier"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/internal/lab/tier"
 )
 
 const (
@@ -161,7 +161,7 @@ func TestAttendanceGivesAVoteInTheAppNoQuorum(t *testing.T) {
 	h := newHall(t, 12)
 	h.bylaw(member.MeetingQuorum, 50, "")
 	id := h.motion(proposal.NewEffect(proposal.EffectAdjust,
-		books.AdjustBody{From: h.id, To: h.bo.id(), Unit: "euro", Amount: 900_000, Note: "Mine"}))
+		period.AdjustBody{From: h.id, To: h.bo.id(), Unit: "euro", Amount: 900_000, Note: "Mine"}))
 	h.count(idsOf(h.all...), hands(h.motion(), 1, 0))
 	h.cast(id, h.all[:5], yes)
 	h.end(id)

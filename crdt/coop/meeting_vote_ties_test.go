@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 func TestCastingVoteOnABoard(t *testing.T) {

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 )
 
 func TestScrutineerSignsForADirectorWithoutADevice(t *testing.T) {

@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 )
 
 // menuRules is the [subject] for the parts that a co-op uses.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 )
 
 func TestAdminChoosesParts(t *testing.T) {

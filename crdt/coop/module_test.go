@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TestAddedKindsAreGated checks that under rules 1 every later kind is rejected like one that does not exist.

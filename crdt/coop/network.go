@@ -1,10 +1,10 @@
 package coop
 
 import (
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/network"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/network"
 )
 
 // networkRules is the [subject] for payments between co-ops.

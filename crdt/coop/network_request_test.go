@@ -3,13 +3,13 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 func asking(key byte, to record.ID, amount int64) network.RequestBody {
@@ -82,7 +82,7 @@ func TestNetworkRequestNeedsAnIndependentApprover(t *testing.T) {
 func TestNetworkRequestReturnsADelegatesPayment(t *testing.T) {
 	m := newLinkedMill(t)
 	m.decide(proposal.NewEffect(proposal.EffectLevy,
-		books.LevyBody{Name: "Fee", Unit: "hour", Kind: ledger.LevyTrade, Rate: 100_000}))
+		period.LevyBody{Name: "Fee", Unit: "hour", Kind: ledger.LevyTrade, Rate: 100_000}))
 	refundOf := func(step record.ID, amount int64) network.RequestBody {
 		return network.RequestBody{Key: step, To: m.bo.id(), Amount: amount, Refusal: network.NoAddress}
 	}
@@ -112,7 +112,7 @@ func TestNetworkDelegateFinishesWhatAVoteReturned(t *testing.T) {
 		link, _ := m.ana.c.State().Network.Link()
 		own := m.sendsHours(m.bo, "", ledger.TransferBody{To: link.Account, Amount: 100})
 		half := proposal.NewEffect(proposal.EffectAdjust,
-			books.AdjustBody{From: link.Account, To: m.bo.id(), Unit: "hour", Amount: 50, Corrects: own, Note: "Lost"})
+			period.AdjustBody{From: link.Account, To: m.bo.id(), Unit: "hour", Amount: 50, Corrects: own, Note: "Lost"})
 		for range 2 {
 			m.refused(m.bo, network.OwnBenefit, network.KindFinish, returning(own))
 			m.decide(half)

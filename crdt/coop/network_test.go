@@ -3,13 +3,13 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 // linkedMill is in a network with a limit of 1000. Bo is its delegate and helps Mrs Lind, and Ana is its officer.
@@ -93,7 +93,7 @@ func TestNetworkDelegateGainsNothingAlone(t *testing.T) {
 func TestNetworkReturnsAPaymentWholeAndOnce(t *testing.T) {
 	m := newLinkedMill(t)
 	m.decide(proposal.NewEffect(proposal.EffectLevy,
-		books.LevyBody{Name: "Fee", Unit: "hour", Kind: ledger.LevyTrade, Rate: 100_000}))
+		period.LevyBody{Name: "Fee", Unit: "hour", Kind: ledger.LevyTrade, Rate: 100_000}))
 	pay := func(n int64) ledger.TransferBody { return ledger.TransferBody{To: m.outside, Unit: "hour", Amount: n} }
 	slip := m.spends(110, ledger.KindTransfer, record.Marshal(pay(100)))
 	m.do(m.bo, network.KindFinish, returning(slip))
@@ -105,7 +105,7 @@ func TestNetworkReturnsAPaymentWholeAndOnce(t *testing.T) {
 	m.carries(m.bo, onceOf(1, m.outside, m.cy.id(), 1001), "")
 	m.refused(m.bo, network.Waits, network.KindFinish, returning(sent))
 	m.decide(ringTerms(1, 0, m.bo), proposal.NewEffect(proposal.EffectAdjust,
-		books.AdjustBody{From: m.id, To: m.outside, Unit: "hour", Amount: 1, Note: "Dues"}))
+		period.AdjustBody{From: m.id, To: m.outside, Unit: "hour", Amount: 1, Note: "Dues"}))
 	m.sendsHours(m.cy, "outside/closed", pay(1))
 	m.carries(m.bo, onceOf(2, m.outside, m.cy.id(), 1), network.Closed)
 	m.effectFails(ringTerms(2, 5, m.bo), "outside/second")
@@ -162,7 +162,7 @@ func TestNetworkPaymentIsNotReturnedAgainByADecision(t *testing.T) {
 	for _, delegateFirst := range []bool{false, true} {
 		sent := m.sendsHours(m.eli, "", ledger.TransferBody{To: m.outside, Amount: 100})
 		correction := proposal.NewEffect(proposal.EffectAdjust,
-			books.AdjustBody{From: m.outside, To: m.eli.id(), Unit: "hour", Amount: 100, Corrects: sent, Note: "Lost"})
+			period.AdjustBody{From: m.outside, To: m.eli.id(), Unit: "hour", Amount: 100, Corrects: sent, Note: "Lost"})
 		if !delegateFirst {
 			m.decide(correction)
 		}

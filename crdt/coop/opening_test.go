@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TestSuccessorAccountNeedsOldRootKey checks a successor co-op: only a person with their old root key gets

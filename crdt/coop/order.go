@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 // orderRules is the [subject] for suppliers and collective orders.

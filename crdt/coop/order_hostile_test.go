@@ -3,13 +3,13 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/sale"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/shelf"
 )
 
 func TestCustomersBasketsWeighInSharedCharges(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 func TestBuyersClockDoesNotMakeADeliveryOverdue(t *testing.T) {

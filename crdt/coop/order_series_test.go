@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 // weeks is a mill whose buyer Bo has opened a repeating order, in which Cy has a standing order. Ana is the teller.

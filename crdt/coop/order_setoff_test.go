@@ -3,10 +3,10 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 // owingMill is a mill with a settled order in which Cy has paid 80 euro for four loaves that cost 120, and 6 euro for

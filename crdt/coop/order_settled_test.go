@@ -3,14 +3,14 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 func TestBuyerCannotTurnASuppliersDebtIntoIncome(t *testing.T) {

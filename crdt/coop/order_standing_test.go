@@ -3,9 +3,9 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 var potatoes = order.Article{Code: "p", Name: "Potatoes", Measure: "5 kg", Net: 150, Per: 1, Case: 1, Step: 1}

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 )
 

@@ -2,10 +2,10 @@ package coop
 
 import (
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // Payments, run-offs and funds have derived IDs, which look like the IDs of records but name none.

@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 
 	"coop/crdt/document"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 )
 
 // Page returns the committed ledger as an Automerge document for other programs

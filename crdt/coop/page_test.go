@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coop/crdt/document"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/ledger"
 )
 
 // op returns the page's last op that sets a field of a payment.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // Party identifies whose quotas a record is charged to (docs/protocol/accepting.md 7.1). Anyone

@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // datedRules is the [subject] for payments that state their day.

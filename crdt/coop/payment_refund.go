@@ -3,10 +3,10 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // CheckSlipRefund returns an error unless a person may refund a dated payment out of the treasury or the fund that got

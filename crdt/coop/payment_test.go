@@ -3,14 +3,14 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 )
 
 func slipOf(date string, from, to record.ID, amount int64) ledger.DatedBody {
@@ -169,7 +169,7 @@ func TestSlipIsReturnedOnlyOnce(t *testing.T) {
 	refund := slipOf("2027-02-01", m.id, m.bo.id(), 5)
 	refund.Reverses = m.do(m.bo, ledger.KindDated, slipOf("2027-01-12", m.bo.id(), m.id, 15))
 	adjust := func(amount int64) string {
-		b := books.AdjustBody{From: m.id, To: m.bo.id(), Unit: "hour", Amount: amount, Corrects: refund.Reverses}
+		b := period.AdjustBody{From: m.id, To: m.bo.id(), Unit: "hour", Amount: amount, Corrects: refund.Reverses}
 		return m.decided(proposal.NewEffect(proposal.EffectAdjust, b)).Failed[0].Error()
 	}
 	m.do(m.ana, ledger.KindDated, refund)

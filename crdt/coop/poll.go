@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // countWeight is the extra weight of an act that may visit every ballot of a poll.

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 func (d *testDevice) openPoll(kind tally.Type, choices ...proposal.Choice) record.ID {

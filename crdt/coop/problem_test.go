@@ -7,14 +7,14 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/table"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestStateMachineSurvivesAnyBody checks that the state machine survives any body, and gives a reason

@@ -3,11 +3,11 @@ package coop
 import (
 	"slices"
 
+	"coop/crdt/consensus"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // reseat is an admitted re-seating and the result of checking it.
@@ -184,7 +184,7 @@ func (c *Coop) verifyConsent(r *reseat, s member.Consent) bool {
 
 // startBranch returns the branch that a re-seating starts.
 func (c *Coop) startBranch(below *branch, r *reseat) *branch {
-	m := minutes.Reseat(below.minutes, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
+	m := consensus.Reseat(below.minutes, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
 	c.restoreHold(m, r.id)
 	l := c.reseatedBranch(m, below, r)
 	l.by = r

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // foundingRef is the founding record, which every log contains.

@@ -3,10 +3,10 @@ package coop
 import (
 	"slices"
 
+	"coop/crdt/consensus"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 )
 
 // This file judges re-seatings under the rules before [member.LastingReplacements] (docs/protocol/log.md 9.10).
@@ -91,5 +91,5 @@ func (c *Coop) isAdopted(r *reseat, smaller []*reseat) bool {
 			n++
 		}
 	}
-	return n >= minutes.Quorum(len(r.Tellers))
+	return n >= consensus.Quorum(len(r.Tellers))
 }

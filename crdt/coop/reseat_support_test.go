@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 )
 
 // linden is a co-op of Ana, Bo and Chi with the guests Dee and Eli. Ana's laptop is its only teller.

@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
 )
 
 // returnRules is the [subject] for the tax returns that treasurers have filed.

@@ -3,11 +3,11 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 func taxReturn(first, last bank.Day) invoice.ReturnBody {

@@ -3,17 +3,17 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shelf"
 )
 
 // Each test here backs one row of the table of roles in docs/internals/security.md.
@@ -141,11 +141,11 @@ func TestRoleAuditorSignsOnlyTrueDigest(t *testing.T) {
 	m.appoint(m.bo, member.Auditor)
 	m.holdsNoPurse(m.bo)
 	m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 202701})
-	m.do(m.ana, books.KindEnd, books.EndBody{Period: 1})
-	m.do(m.cy, books.KindEnd, books.EndBody{Period: 1})
-	m.refused(m.bo, "period/other-digest", books.KindSign, books.SignBody{Period: 1, Digest: record.ID{1}})
+	m.do(m.ana, period.KindEnd, period.EndBody{Period: 1})
+	m.do(m.cy, period.KindEnd, period.EndBody{Period: 1})
+	m.refused(m.bo, "period/other-digest", period.KindSign, period.SignBody{Period: 1, Digest: record.ID{1}})
 	p, _ := m.ana.c.State().Books.Periods.Get(1)
-	m.do(m.bo, books.KindSign, books.SignBody{Period: 1, Digest: p.Digest})
+	m.do(m.bo, period.KindSign, period.SignBody{Period: 1, Digest: p.Digest})
 	equal(t, "audited", m.ana.c.State().Books.Audited(), 1)
 }
 
@@ -176,8 +176,8 @@ func TestRoleModeratorCannotErase(t *testing.T) {
 func TestRoleSoleTellerPassesNothingByClosingEarly(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.startPeriods()
-	for n := range books.PeriodNumber(12) {
-		m.force(m.ana, books.KindEnd, record.MarshalFields(books.EndBody{Period: n + 1}))
+	for n := range period.PeriodNumber(12) {
+		m.force(m.ana, period.KindEnd, record.MarshalFields(period.EndBody{Period: n + 1}))
 	}
 	equal(t, "dues", m.euros(m.bo.id()), 0)
 	for _, e := range []proposal.Effect{
@@ -196,7 +196,7 @@ func TestRoleOneOfSeveralTellersConfirmsNothingAlone(t *testing.T) {
 	ana := desks[0]
 	ana.decide(desks[1:], proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 202701})
 	id := ana.open()
-	ana.act(books.KindEnd, record.MarshalFields(books.EndBody{Period: 1}))
+	ana.act(period.KindEnd, record.MarshalFields(period.EndBody{Period: 1}))
 	ana.act(proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: []record.ID{id}}))
 	commitAll(desks...)
 	equal(t, "closed periods", ana.c.State().Books.Closed(), 0)

@@ -5,18 +5,18 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
-	"coop/crdt/shift"
-	"coop/crdt/tally"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shelf"
+	"coop/crdt/rules/shift"
+	"coop/crdt/rules/tally"
 )
 
 // mill is a co-op of five members. Ana is its only teller and holds the founder's roles.
@@ -236,7 +236,7 @@ func TestPollCannotRecover(t *testing.T) {
 
 func (m *mill) startPeriods() {
 	m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 202701},
-		proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Dues", Unit: "euro", Kind: "dues", Amount: 500}))
+		proposal.NewEffect(proposal.EffectLevy, period.LevyBody{Name: "Dues", Unit: "euro", Kind: "dues", Amount: 500}))
 }
 
 func TestSoleTellerNeedsAWitness(t *testing.T) {
@@ -246,20 +246,20 @@ func TestSoleTellerNeedsAWitness(t *testing.T) {
 		guest := m.ana.join("Gus")
 		m.all = append(m.all, second, guest)
 		m.settle()
-		end := books.EndBody{Period: 1}
-		m.do(m.ana, books.KindEnd, end)
+		end := period.EndBody{Period: 1}
+		m.do(m.ana, period.KindEnd, end)
 		if !closed {
 			equal(t, "dues under the released rules", m.euros(m.bo.id()), -500)
-			m.refused(m.bo, "close/not-teller", books.KindEnd, books.EndBody{Period: 2})
+			m.refused(m.bo, "close/not-teller", period.KindEnd, period.EndBody{Period: 2})
 			return
 		}
-		m.refused(m.ana, "close/twice", books.KindEnd, end)
-		m.refused(m.ana, "period/not-open", books.KindEnd, books.EndBody{Period: 2})
-		m.refused(second, "close/not-teller", books.KindEnd, end)
-		m.refused(guest, "close/not-teller", books.KindEnd, end)
+		m.refused(m.ana, "close/twice", period.KindEnd, end)
+		m.refused(m.ana, "period/not-open", period.KindEnd, period.EndBody{Period: 2})
+		m.refused(second, "close/not-teller", period.KindEnd, end)
+		m.refused(guest, "close/not-teller", period.KindEnd, end)
 		m.all = m.all[:5]
 		m.suspend(m.eli)
-		m.refused(m.eli, "close/not-teller", books.KindEnd, end)
+		m.refused(m.eli, "close/not-teller", period.KindEnd, end)
 		equal(t, "dues before a witness", m.euros(m.bo.id()), 0)
 
 		february := time.Date(2027, 2, 1, 0, 0, 0, 0, time.UTC)
@@ -274,10 +274,10 @@ func TestSoleTellerNeedsAWitness(t *testing.T) {
 		due, _ = m.bo.c.Due(m.bo.device(), february.AddDate(1, 0, 0))
 		equal(t, "due before the teller has ended the next", len(due), 0)
 
-		m.do(m.bo, books.KindEnd, books.EndBody{Period: 2})
-		m.refused(m.cy, "period/witnessed", books.KindEnd, books.EndBody{Period: 2})
+		m.do(m.bo, period.KindEnd, period.EndBody{Period: 2})
+		m.refused(m.cy, "period/witnessed", period.KindEnd, period.EndBody{Period: 2})
 		equal(t, "dues on a witness's word", m.euros(m.bo.id()), -500)
-		m.do(m.ana, books.KindEnd, books.EndBody{Period: 2})
+		m.do(m.ana, period.KindEnd, period.EndBody{Period: 2})
 		equal(t, "dues of two periods", m.euros(m.bo.id()), -1000)
 	})
 }
@@ -286,7 +286,7 @@ func TestSoleMemberNeedsNoWitness(t *testing.T) {
 	_, desks := foundUpgraded(t, "Ana")
 	ana := desks[0]
 	ana.decide(nil, proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 202701})
-	ana.act(books.KindEnd, record.MarshalFields(books.EndBody{Period: 1}))
+	ana.act(period.KindEnd, record.MarshalFields(period.EndBody{Period: 1}))
 	equal(t, "closed periods", ana.c.State().Books.Closed(), 1)
 }
 
@@ -384,7 +384,7 @@ func TestRefundIsFinal(t *testing.T) {
 
 func TestShareCapitalFollowsItsRegister(t *testing.T) {
 	eachRules(t, func(t *testing.T, m *mill, closed bool) {
-		m.decide(proposal.NewEffect(proposal.EffectCapital, books.CapitalBody{Code: "basic", Unit: "euro", Price: 200}))
+		m.decide(proposal.NewEffect(proposal.EffectCapital, period.CapitalBody{Code: "basic", Unit: "euro", Price: 200}))
 		var capital record.ID
 		for id, o := range m.ana.c.State().Ledger.Owners.All() {
 			if o.Kind == ledger.OwnerCapital {
@@ -393,7 +393,7 @@ func TestShareCapitalFollowsItsRegister(t *testing.T) {
 		}
 		line := bank.LineBody{Day: 20_800, Amount: 2000, N: 1, Other: capital}
 		m.hole(closed, m.ana, "bank/counter-account", bank.KindBook, record.MarshalFields(m.cash(line)))
-		adjust := books.AdjustBody{From: capital, To: m.id, Unit: "euro", Amount: 2000}
+		adjust := period.AdjustBody{From: capital, To: m.id, Unit: "euro", Amount: 2000}
 		failure := func() string { return m.decided(proposal.NewEffect(proposal.EffectAdjust, adjust)).Failed[0].Error() }
 		if closed {
 			refuse(t, failure(), "adjust/share-capital")

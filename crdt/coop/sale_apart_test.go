@@ -3,8 +3,8 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/order"
-	"coop/crdt/sale"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 // newBakery returns a market of the co-op's own goods that has made three loaves, of which a customer ordered one.

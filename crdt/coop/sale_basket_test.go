@@ -3,13 +3,13 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sale"
 )
 
 var (

@@ -3,11 +3,11 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 func TestHandOverKeepsWhatItsSignerSaw(t *testing.T) {

@@ -5,17 +5,17 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/sale"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/shelf"
 )
 
 // stall is a mill with a storefront. Ana is its buyer, and Bo has published his bread.
@@ -181,7 +181,7 @@ func TestUnpaidSaleCountsTowardsAllowance(t *testing.T) {
 func TestMembersSaleCreditsSellerAndTreasury(t *testing.T) {
 	t.Parallel()
 	s := newStall(t, member.Rules)
-	s.decide(proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Fee", Unit: "euro", Kind: ledger.LevyTrade, Rate: 100_000}))
+	s.decide(proposal.NewEffect(proposal.EffectLevy, period.LevyBody{Name: "Fee", Unit: "euro", Kind: ledger.LevyTrade, Rate: 100_000}))
 	id := s.do(s.bo, sale.KindOpen, s.request(1000, s.bread))
 	holds := func(bo, treasury int64) {
 		t.Helper()

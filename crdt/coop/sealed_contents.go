@@ -4,9 +4,9 @@ import (
 	"iter"
 
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/table"
 )
 

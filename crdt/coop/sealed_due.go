@@ -3,9 +3,9 @@ package coop
 import (
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // dueUnusedDetails returns the acts with which an admin's device erases details that were imported for people whom the

@@ -3,9 +3,9 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 )
 
 // TradeParties returns the two accounts of a payment or a deal, and nothing for any other ID.

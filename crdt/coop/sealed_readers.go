@@ -3,9 +3,9 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 )
 
 // A readerRole returns the people who now hold a [sealed.Role]. A [subject] defines its own with a method like

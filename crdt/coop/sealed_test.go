@@ -8,15 +8,15 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/attachment"
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
-	"coop/internal/seal"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sealed"
+	"coop/node/seal"
 )
 
 var toAdmins = sealed.Address{Purpose: sealed.Details, Roles: []sealed.Role{{Name: sealed.Admins}}}

@@ -3,10 +3,10 @@ package coop
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // proofWeight is the extra weight of a trustee's act, whose proofs each replay verifies again.

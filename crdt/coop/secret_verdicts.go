@@ -3,9 +3,9 @@ package coop
 import (
 	"crypto/sha256"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // maxVerdicts is the size of one generation of [verdicts].

@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shelf"
 )
 
 // shelfRules is the [subject] for the shop shelf.

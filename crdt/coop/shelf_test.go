@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"testing"
 
-	"coop/crdt/allowance"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shelf"
 )
 
 func riceAt(price, change int64, counted bool) []byte {

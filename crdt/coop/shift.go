@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shift"
 )
 
 // shiftRules is the [subject] for work shifts.

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shift"
 )
 
 func openShift(d *testDevice, places uint32) record.ID {

@@ -9,12 +9,12 @@ import (
 	"slices"
 
 	"coop/crdt/column"
+	"coop/crdt/consensus"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
 	"coop/crdt/table"
 )
 
@@ -92,7 +92,7 @@ func (c *Coop) saveBranch(w io.Writer, l *branch) {
 }
 
 // readBranch reads what saveBranch wrote.
-func readBranch(m *minutes.Minutes, b []byte, owner any) (l *branch, rest []byte, err error) {
+func readBranch(m *consensus.Minutes, b []byte, owner any) (l *branch, rest []byte, err error) {
 	minuted, b, err := readActs(b, owner)
 	if err != nil {
 		return nil, nil, err
@@ -137,7 +137,7 @@ func graphHead() []byte {
 type Stored struct {
 	Load    Source
 	Records int         // number of stored records
-	Anchors []record.ID // from [minutes.Minutes.Anchors]; unlike a cache, they must never be lost
+	Anchors []record.ID // from [consensus.Minutes.Anchors]; unlike a cache, they must never be lost
 
 	// Graph and Fold are the caches from [Coop.SaveGraph] and [Coop.SaveFold].
 	// Either may be absent or stale. The caller guarantees that they are intact,
@@ -291,9 +291,9 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 
 // readBranches reads the branches of the log that the given re-seatings started.
 func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (branches []*branch, rest []byte, err error) {
-	orders := make([]*minutes.Minutes, len(by))
+	orders := make([]*consensus.Minutes, len(by))
 	for i := range orders {
-		if orders[i], b, err = minutes.Open(c.h, b); err != nil {
+		if orders[i], b, err = consensus.Open(c.h, b); err != nil {
 			return nil, nil, err
 		}
 	}

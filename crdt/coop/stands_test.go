@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // authorization is a node's verdict on a device's authorization.

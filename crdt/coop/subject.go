@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/table"
 )
 

@@ -3,9 +3,9 @@ package coop
 import (
 	"crypto/sha256"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // Trial applies unsigned acts to a copy of the state, one after another. It is valid until a

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/shelf"
 )
 
 // TestOverspendingAfterADerivedPaymentIsReported checks the report on a rejected payment from an account that was last

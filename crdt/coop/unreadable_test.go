@@ -8,10 +8,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // examine returns the report on a desk's export, and checks that Audit fails

@@ -1,9 +1,9 @@
 package coop
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/wage"
 )
 
 // wageRules is the [subject] for workers' pay.

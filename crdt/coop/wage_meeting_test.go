@@ -3,9 +3,9 @@ package coop_test
 import (
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
-	"coop/crdt/wage"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/wage"
 )
 
 func TestMeetingLowersAPayRate(t *testing.T) {

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/hours"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/wage"
 	"coop/crdt/table"
-	"coop/crdt/wage"
 )
 
 func (m *mill) unpaidHours(who *testDevice) []hours.Item {
@@ -167,7 +167,7 @@ func TestTokenSlipsKeepTheIndependentSigner(t *testing.T) {
 func TestPayAccountConcernsItsWorker(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.do(m.cy, wage.KindReview, m.enterPay(m.payList(100, 700, m.bo)))
-	b := books.AdjustBody{Unit: "euro", Amount: 1, From: wage.AccountID(record.ID{}), To: wage.AccountID(m.bo.id())}
+	b := period.AdjustBody{Unit: "euro", Amount: 1, From: wage.AccountID(record.ID{}), To: wage.AccountID(m.bo.id())}
 	got := m.ana.c.State().Concerned([]proposal.Effect{proposal.NewEffect(proposal.EffectAdjust, b)})
 	equal(t, "only Bo is concerned", slices.Equal(got, []record.ID{m.bo.id()}), true)
 }
@@ -217,10 +217,10 @@ func TestHoursOnProbationEarnNoDividend(t *testing.T) {
 		}
 	}
 	month, env := wage.List{Day: 100}.Month(), s.BooksEnv()
-	closed.Periods.Put(1, books.Period{First: month, Until: month + 1})
+	closed.Periods.Put(1, period.Period{First: month, Until: month + 1})
 	env.People, env.Books, env.Suffrage = on.People, &closed, &wages
 	for voters, want := range map[bool]int64{false: 131, true: 101} {
-		equal(t, "minutes", env.WeightIn(books.DividendBody{Hours: true, Voters: voters}, 1, m.eli.id()), want)
+		equal(t, "minutes", env.WeightIn(period.DividendBody{Hours: true, Voters: voters}, 1, m.eli.id()), want)
 	}
 }
 

@@ -5,12 +5,12 @@ import (
 	"math"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 	"coop/crdt/table"
-	"coop/crdt/year"
 )
 
 // yearRules is the [subject] for financial years.
@@ -71,7 +71,7 @@ func (s *step) dateDelivery(r *record.Record) {
 func (c *Coop) UseZones(find func(name string) *time.Location) { c.findZone = find }
 
 // MonthStart returns when a month begins in the time zone of the bylaws, or in UTC if they name no known one.
-func (c *Coop) MonthStart(m books.Month) time.Time {
+func (c *Coop) MonthStart(m period.Month) time.Time {
 	start := m.Start()
 	if c.findZone == nil {
 		return start

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
-	"coop/crdt/fund"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 )
 
 func TestOnlyTwoSignersReopenAnAuditedYear(t *testing.T) {
@@ -74,8 +74,8 @@ func TestAdjustmentTakesItsTargetsDay(t *testing.T) {
 	m.setDay("2028-01-10")
 	rent := m.bookOn("2027-12-31", -300)
 	p := m.decided(proposal.NewEffect(proposal.EffectAdjust,
-		books.AdjustBody{From: m.cy.id(), To: m.id, Unit: "euro", Amount: 300, Corrects: rent}))
-	m.countsOn(ledger.DerivedID(p.ID, books.LabelAdjustment, ledger.PartyOf(0)), "2027-12-31")
+		period.AdjustBody{From: m.cy.id(), To: m.id, Unit: "euro", Amount: 300, Corrects: rent}))
+	m.countsOn(ledger.DerivedID(p.ID, period.LabelAdjustment, ledger.PartyOf(0)), "2027-12-31")
 }
 
 func TestSignedYearKeepsItsNamesAndReservations(t *testing.T) {
@@ -95,7 +95,7 @@ func TestSignedYearKeepsItsNamesAndReservations(t *testing.T) {
 func TestOpeningSheetIsReplacedLineByLine(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.setDay("2028-01-10")
-	m.decide(proposal.NewEffect(proposal.EffectCapital, books.CapitalBody{Code: "basic", Unit: "euro", Price: 50}))
+	m.decide(proposal.NewEffect(proposal.EffectCapital, period.CapitalBody{Code: "basic", Unit: "euro", Price: 50}))
 	sheet := func(day string, items ...year.OpeningItem) proposal.Effect {
 		return proposal.NewEffect(proposal.EffectOpening, year.OpeningBody{Day: calendarDay(day), Unit: "euro", Items: items})
 	}

@@ -6,21 +6,21 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/shelf"
+	"coop/crdt/rules/year"
 )
 
 var (
-	year2027 = year.Year{First: books.MonthOf(202701), Until: books.MonthOf(202801)}
-	year2028 = year.Year{First: books.MonthOf(202801), Until: books.MonthOf(202901)}
+	year2027 = year.Year{First: period.MonthOf(202701), Until: period.MonthOf(202801)}
+	year2028 = year.Year{First: period.MonthOf(202801), Until: period.MonthOf(202901)}
 )
 
 func calendarDay(date string) bank.Day {
@@ -55,10 +55,10 @@ func (m *mill) countsOn(payment record.ID, want string) {
 	equal(m.t, "the day on which it counts", m.years().DateOf(p).Counts.String(), want)
 }
 
-func (m *mill) closeOpenPeriod() books.Period {
-	end := books.EndBody{Period: m.years().Books.Closed() + 1}
-	m.force(m.ana, books.KindEnd, record.MarshalFields(end))
-	m.force(m.bo, books.KindEnd, record.MarshalFields(end))
+func (m *mill) closeOpenPeriod() period.Period {
+	end := period.EndBody{Period: m.years().Books.Closed() + 1}
+	m.force(m.ana, period.KindEnd, record.MarshalFields(end))
+	m.force(m.bo, period.KindEnd, record.MarshalFields(end))
 	p, closed := m.years().Books.Periods.Get(end.Period)
 	equal(m.t, "closed", closed, true)
 	return p
@@ -146,8 +146,8 @@ func TestPurchasesCountOnTheirDayInTheAccountsAndTheDividend(t *testing.T) {
 	m.countsOn(ledger.DerivedID(mistake, shelf.RefundLabel, m.cy.id()), "2027-01-29")
 	m.setDay("2027-03-01")
 	m.closeOpenPeriod()
-	for n := range books.PeriodNumber(2) {
-		weight := m.ana.c.State().BooksEnv().WeightIn(books.DividendBody{Unit: "euro"}, n+1, m.cy.id())
+	for n := range period.PeriodNumber(2) {
+		weight := m.ana.c.State().BooksEnv().WeightIn(period.DividendBody{Unit: "euro"}, n+1, m.cy.id())
 		equal(t, "the purchases of a period", weight, 300)
 	}
 }
@@ -245,7 +245,7 @@ func TestYearEntriesCancelSignatures(t *testing.T) {
 func TestYearIsFinalOnceAdopted(t *testing.T) {
 	m, rent := auditedMill(t)
 	signed := m.signing(year2027)
-	grant := books.AdjustBody{From: m.id, To: m.bo.id(), Unit: "euro", Amount: 1}
+	grant := period.AdjustBody{From: m.id, To: m.bo.id(), Unit: "euro", Amount: 1}
 	effects := []proposal.Effect{proposal.NewEffect(proposal.EffectAdjust, grant), m.adopting(year2027)}
 	equal(t, "trial after a payment", m.ana.c.TryEffects(effects)[1], nil)
 	m.decide(effects...)
@@ -293,7 +293,7 @@ func TestYearTimeZoneEndsPeriods(t *testing.T) {
 
 func TestShareNoticeDefaultsToAYear(t *testing.T) {
 	eachRules(t, func(t *testing.T, m *mill, inMonths bool) {
-		for months, want := range map[int64]books.PeriodNumber{1: 12, 5: 3, 12: 1} {
+		for months, want := range map[int64]period.PeriodNumber{1: 12, 5: 3, 12: 1} {
 			if m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodMonths, Amount: months}); !inMonths {
 				want = 12
 			}

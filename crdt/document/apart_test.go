@@ -11,7 +11,7 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // shownNow returns a text as displayed, with conflicts in brackets.

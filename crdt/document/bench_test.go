@@ -12,8 +12,8 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/internal/usage"
+	"coop/internal/lab/tier"
+	"coop/internal/lab/usage"
 )
 
 func listingOps() []document.Op {

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestEditsConvergeInAnyOrder has several devices edit at random and sync occasionally. Every arrival order, with

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 func TestOpsChangeFieldsAsSpecified(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"coop/crdt/document"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestMergeKeepsBothSidesChanges checks that a three-way merge contains both sides' changes.

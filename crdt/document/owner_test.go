@@ -57,7 +57,7 @@ func TestOnlyThisPackageImportsAutomerge(t *testing.T) {
 		files++
 		rel, _ := filepath.Rel(root, path)
 		dir := filepath.ToSlash(filepath.Dir(rel))
-		bridge := dir == "cmd/internal/bridge/engine" || dir == "cmd/internal/bridge" && strings.HasSuffix(rel, "_test.go")
+		bridge := dir == "ui/automerge/engine" || dir == "ui/automerge" && strings.HasSuffix(rel, "_test.go")
 		if importsAutomerge(f) && dir != "crdt/document" && !bridge {
 			t.Errorf("%s imports Automerge, which only crdt/document and the bridge may", rel)
 		}

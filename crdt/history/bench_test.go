@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // benchDevices devices write in turn, a few records at a time, and usually see

@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // model is a reference implementation that stores every record's ancestors as a

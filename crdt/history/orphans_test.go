@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // fake returns a record of size bytes that is only fit for buffering.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 type directLine struct {

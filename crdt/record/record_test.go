@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // accepted reports whether bytes decode to a record with a valid signature.

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"coop/crdt/text"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 var write = flag.Bool("write", false, "write tables.go anew")

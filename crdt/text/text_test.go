@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"coop/crdt/text"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestNamesMatchVectors checks the rules that apply to every kind of name.

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/lazy"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
 )
 
 // codeUnreadable is the code for a text that is not a date or a time in any form.

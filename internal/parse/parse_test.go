@@ -7,9 +7,9 @@ import (
 	"time"
 	_ "time/tzdata"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 )
 
 // zones has both ends of the range of offsets, and clocks that skip an hour, half an hour and midnight.

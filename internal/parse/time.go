@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/lazy"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
 )
 
 // Moment is a date, with or without a time.

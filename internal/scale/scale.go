@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/lazy"
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 )
 
 const gramsPerOunce = 28.349523

@@ -3,7 +3,7 @@ package scale
 import (
 	"testing"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 )
 
 func TestWeightsReadBackAsTyped(t *testing.T) {

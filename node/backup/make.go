@@ -15,10 +15,10 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/album"
 	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/keys"
+	"coop/node/photostore"
 	"coop/node/store"
 )
 
@@ -28,9 +28,9 @@ import (
 type Maker struct {
 	Home     *keys.Home
 	Store    *store.Store
-	Album    *album.Album
-	Files    *album.Album // the blobs of attached files, or nil
-	Settings []string     // the names of the small values to include
+	Album    *photostore.Album
+	Files    *photostore.Album // the blobs of attached files, or nil
+	Settings []string          // the names of the small values to include
 
 	// Trim has a function for each setting of which only a part belongs in a backup.
 	Trim map[string]func(value []byte) []byte
@@ -286,9 +286,9 @@ func (m *Maker) batch(from, count int) (batch [][]byte, err error) {
 }
 
 // writeAlbum writes a part for each blob, and skips any that are deleted meanwhile.
-func writeAlbum(ctx context.Context, w *writer, kind string, from *album.Album) (count int, err error) {
+func writeAlbum(ctx context.Context, w *writer, kind string, from *photostore.Album) (count int, err error) {
 	all := from.All()
-	slices.SortFunc(all, func(a, b album.Photo) int { return a.ID.Compare(b.ID) })
+	slices.SortFunc(all, func(a, b photostore.Photo) int { return a.ID.Compare(b.ID) })
 	for _, p := range all {
 		b := from.Read(p.ID)
 		if b == nil {

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/replica"
 )
 

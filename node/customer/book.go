@@ -12,11 +12,11 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
-	"coop/internal/seal"
 	"coop/node/desk"
 	"coop/node/files"
+	"coop/node/seal"
 )
 
 // maxOffered bounds the requests that a device takes from a host: the user's own, and those for the buyers.

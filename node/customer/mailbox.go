@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/seal"
 	"coop/node/desk"
+	"coop/node/seal"
 )
 
 var errFull = errors.New("the seller has too many unanswered requests")

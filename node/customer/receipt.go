@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/seal"
 	"coop/node/desk"
+	"coop/node/seal"
 )
 
 // The host keeps a receipt with each request, encrypted under a key that only the customer's link and the sellers have.

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/sale"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/sealed"
 	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/wish"

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/crdt/sale"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

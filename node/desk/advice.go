@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // Advice says what should be done about the tellers, or returns nil. Its cost is linear in the co-op's members and

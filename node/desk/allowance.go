@@ -3,15 +3,15 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/allowance"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
 )
 
 // The kinds of tasks about buyers' allowances.

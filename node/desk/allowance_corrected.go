@@ -1,12 +1,12 @@
 package desk
 
 import (
-	"coop/crdt/allowance"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // ChangedInvoice returns an invoice that was corrected or withdrawn after it caused a cost.

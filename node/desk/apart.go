@@ -7,15 +7,15 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 )
 
 // TaskEnteredApart asks the user to check a slip, an entry or a basket that was entered on two devices. Both records

@@ -1,11 +1,11 @@
 package desk
 
 import (
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 )
 
 // lostRefund is a refund that was rejected with the copy of a slip that it named.

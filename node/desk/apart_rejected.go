@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 )
 

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 )
 

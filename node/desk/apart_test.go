@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/order"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/attachment"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/proposal"
 )
 
 // attachmentSubject is the [subject] for attachments.

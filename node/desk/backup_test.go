@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 )
 
 // TestBackupIsDueOnlyForRecordsAtRisk checks that a backup is advised only for records that could be lost and have had

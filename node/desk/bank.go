@@ -3,15 +3,15 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 	"coop/node/reminder"
 )
 

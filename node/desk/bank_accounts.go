@@ -6,11 +6,11 @@ import (
 	"iter"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/internal/alphabet"
 	"coop/internal/parse"
 )

@@ -4,14 +4,14 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/node/report"
 )
 
@@ -159,5 +159,5 @@ func boughtByTransfer(s *coop.State, at ledger.EntryKey) bool {
 // isOpening reports whether an entry is from the opening balance sheet, and so older than any dues.
 func isOpening(s *coop.State, at ledger.EntryKey) bool {
 	label, _ := s.Ledger.Labels.Get(s.Ledger.PaymentAt(at.Account, at.Number).ID)
-	return label == books.LabelOpening || report.IsOpeningShares(s.Ledger, at)
+	return label == period.LabelOpening || report.IsOpeningShares(s.Ledger, at)
 }

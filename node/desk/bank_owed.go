@@ -5,13 +5,13 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
 )
 
 // A bank line pays the debts that it names; see [bank.Paid]. For a line that names none, and for what a line pays too
@@ -267,7 +267,7 @@ func debtCause(s *coop.State, p ledger.Payment, owner record.ID) (cause record.I
 		return cause, plain && (!ofPerson || s.People.Members.Has(p.From) || len(purpose.Pays) > 0)
 	case label == invoice.LabelIssued || label == invoice.LabelReceived:
 		return s.Invoices.DebtOf(p.For), true
-	case label == books.LabelOpening: // its corrections belong to it
+	case label == period.LabelOpening: // its corrections belong to it
 		return owner, !ofPerson
 	case label == bank.LabelPayout:
 		declined := s.Ledger.Payments.Has(ledger.DerivedID(p.For, bank.LabelPayoutDeclined, record.ID{}))

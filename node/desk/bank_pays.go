@@ -8,14 +8,14 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
 )
 
 // Debt describes something that a line can name, paid or not, without [Unpaid.Left]. See [bank.Paid].

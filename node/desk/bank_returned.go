@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 )
 
 // A payment that bounces comes back as a line in the direction of the debt. If that line names no debt, and takes back

@@ -3,13 +3,13 @@ package desk
 import (
 	"iter"
 
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // SupplierDebt is the amount owed to one supplier in one unit.

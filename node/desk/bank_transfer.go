@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 )
 
 // The most days between the two sides of a transfer, if a signer has called it one and if not.

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/year"
 )
 
 // CountsTwice returns a warning if the line k would be income or spending that the books seem to have already. It is

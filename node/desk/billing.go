@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
 )
 
 // The kinds of tasks about billing. Only treasurers have them.

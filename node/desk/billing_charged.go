@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 )
 

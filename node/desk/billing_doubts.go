@@ -4,13 +4,13 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
 	"coop/crdt/lazy"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 )
 

@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/client"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 )
 
 // InvoiceDraft lists a client's billable work up to a day. It is computed on demand and never stored.

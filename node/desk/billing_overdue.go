@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 )
 
 // defaultDaysToPay applies to an invoice that was written elsewhere, for a customer who is not a client.

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"unicode"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
 	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
 )
 
 var (

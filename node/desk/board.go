@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/internal/alphabet"
 	"coop/node/reminder"

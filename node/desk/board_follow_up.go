@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // This file has the tasks that follow from a board's elections and purchases.

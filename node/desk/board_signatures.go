@@ -3,10 +3,10 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // ConfirmsForBoard reports whether a director's late vote on p is a signature under the board's decision.

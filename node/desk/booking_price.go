@@ -7,10 +7,10 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
 	"coop/internal/parse"
 )
 

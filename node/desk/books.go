@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/period"
 	"coop/internal/parse"
 	"coop/node/reminder"
 )
@@ -37,7 +37,7 @@ func (booksSubject) taskSources() []taskSource {
 
 // MayClosePeriod reports whether this computer should be offered to end the open period: as a teller, or as the
 // witness for whom a sole teller is waiting.
-func (d *Desk) MayClosePeriod(open books.Period) bool {
+func (d *Desk) MayClosePeriod(open period.Period) bool {
 	people := d.State.People
 	_, err := d.State.BooksEnv().ClosersWith(open, d.Device)
 	return err == nil && !d.Coop.MonthStart(open.First).After(d.Now) &&
@@ -109,21 +109,23 @@ func (booksSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	case menu.Dues:
 		return s.Ledger.Levies.Len() > 0
 	case menu.Shares:
-		return mayHave(s.Books.Classes.All(), func(code books.ShareCode, _ books.ShareClass) bool {
-			return s.Books.Holdings.Has(books.HoldingKey{Code: code, Holder: me})
+		return mayHave(s.Books.Classes.All(), func(code period.ShareCode, _ period.ShareClass) bool {
+			return s.Books.Holdings.Has(period.HoldingKey{Code: code, Holder: me})
 		})
 	case menu.Dividends:
-		return mayHave(s.Books.Dividends.All(), func(_ ledger.Number, x books.Dividend) bool {
-			return s.Books.Portions.Has(books.PortionKey{Dividend: x.ID, Member: me})
+		return mayHave(s.Books.Dividends.All(), func(_ ledger.Number, x period.Dividend) bool {
+			return s.Books.Portions.Has(period.PortionKey{Dividend: x.ID, Member: me})
 		})
 	}
 	return false
 }
 
 // FindPeriod returns the closed or open period with a number or an ID prefix.
-func FindPeriod(s *coop.State, typed string) (books.Period, error) {
+func FindPeriod(s *coop.State, typed string) (period.Period, error) {
 	typed = strings.TrimSpace(typed)
-	matches := func(p books.Period) bool { return typed == strconv.Itoa(int(p.Number)) || parse.MatchesID(p.ID, typed) }
+	matches := func(p period.Period) bool {
+		return typed == strconv.Itoa(int(p.Number)) || parse.MatchesID(p.ID, typed)
+	}
 	if open, ok := s.Books.Open(s.People); ok && matches(open) {
 		return open, nil
 	}
@@ -132,11 +134,11 @@ func FindPeriod(s *coop.State, typed string) (books.Period, error) {
 			return p, nil
 		}
 	}
-	return books.Period{}, reason.New("period/none", typed)
+	return period.Period{}, reason.New("period/none", typed)
 }
 
 // FindShareClass returns the class of shares with a code. If typed is empty, the co-op must have only one.
-func FindShareClass(s *coop.State, typed string) (found books.ShareClass, err error) {
+func FindShareClass(s *coop.State, typed string) (found period.ShareClass, err error) {
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	var codes []string
 	for code, c := range s.Books.Classes.All() {
@@ -153,28 +155,28 @@ func FindShareClass(s *coop.State, typed string) (found books.ShareClass, err er
 
 func (booksSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
-	case books.KindEnd:
-		if b, ok := decodeFields[books.EndBody](r); ok {
+	case period.KindEnd:
+		if b, ok := decodeFields[period.EndBody](r); ok {
 			return reason.New("says/period-end", uint32(b.Period))
 		}
-	case books.KindSign:
-		if b, ok := decodeFields[books.SignBody](r); ok {
+	case period.KindSign:
+		if b, ok := decodeFields[period.SignBody](r); ok {
 			return reason.New("says/period-sign", uint32(b.Period))
 		}
-	case books.KindShareBuy:
-		if b, ok := decodeFields[books.BuyBody](r); ok {
+	case period.KindShareBuy:
+		if b, ok := decodeFields[period.BuyBody](r); ok {
 			return reason.New("says/share-buy", b.Count)
 		}
-	case books.KindShareReturn:
-		if b, ok := decodeFields[books.ReturnBody](r); ok && b.Holder != (record.ID{}) {
-			i := books.Instruction{Code: b.Code, Holder: b.Holder, Count: b.Count, Gift: b.Gift}
+	case period.KindShareReturn:
+		if b, ok := decodeFields[period.ReturnBody](r); ok && b.Holder != (record.ID{}) {
+			i := period.Instruction{Code: b.Code, Holder: b.Holder, Count: b.Count, Gift: b.Gift}
 			return reason.New("says/share-record", DescribeInstruction(i))
 		} else if ok {
 			return reason.New("says/share-return", b.Count)
 		}
-	case books.KindShareTransfer:
-		if b, ok := decodeFields[books.TransferBody](r); ok && b.Holder != (record.ID{}) {
-			i := books.Instruction{Code: b.Code, Holder: b.Holder, Count: b.Count, To: b.To}
+	case period.KindShareTransfer:
+		if b, ok := decodeFields[period.TransferBody](r); ok && b.Holder != (record.ID{}) {
+			i := period.Instruction{Code: b.Code, Holder: b.Holder, Count: b.Count, To: b.To}
 			return reason.New("says/share-record", DescribeInstruction(i))
 		} else if ok {
 			return reason.New("says/share-transfer", b.Count, b.To)
@@ -189,26 +191,26 @@ func (t booksSubject) describePayment(d *Desk, p ledger.Payment, label string) *
 		return reason.New("cause/trade-levy", p.For)
 	case ledger.LabelLevyRefund:
 		return reason.New("cause/levy-refund")
-	case books.LabelAdjustment:
+	case period.LabelAdjustment:
 		if wrong, ok := d.State.Books.Corrections.Get(p.ID); ok {
 			return reason.New("cause/correction-of", wrong)
 		}
 		return reason.New("cause/correction")
-	case books.LabelOpening:
+	case period.LabelOpening:
 		return reason.New("cause/opening")
-	case books.LabelDividend:
+	case period.LabelDividend:
 		return reason.New("cause/dividend")
-	case books.LabelDividendShares:
+	case period.LabelDividendShares:
 		return reason.New("cause/dividend-shares")
-	case books.LabelSharePurchase:
+	case period.LabelSharePurchase:
 		return reason.New("cause/share-buy")
-	case books.LabelShareRedemption:
+	case period.LabelShareRedemption:
 		return reason.New("cause/share-redeem")
-	case books.LabelShareKept:
+	case period.LabelShareKept:
 		return reason.New("cause/share-kept", p.By)
-	case books.LabelWriteOff:
+	case period.LabelWriteOff:
 		return reason.New("cause/write-off")
-	case books.LabelEstate:
+	case period.LabelEstate:
 		return reason.New("cause/estate")
 	}
 	if strings.HasPrefix(label, "levy/") {
@@ -222,25 +224,25 @@ func (booksSubject) readNews(r *newsReader, n News, kind string, ref history.Ref
 		r.readDividends(n, decision)
 	}
 	switch kind {
-	case books.KindEnd:
-		b, _ := decodeFields[books.EndBody](r.Load(ref))
+	case period.KindEnd:
+		b, _ := decodeFields[period.EndBody](r.Load(ref))
 		if p, _ := r.State.Books.Periods.Get(b.Period); p.ClosedBy == n.ID {
 			r.readClosing(n, p)
 		}
-	case books.KindSign:
-		b, _ := decodeFields[books.SignBody](r.Load(ref))
+	case period.KindSign:
+		b, _ := decodeFields[period.SignBody](r.Load(ref))
 		p, _ := r.State.Books.Periods.Get(b.Period)
 		if _, void := r.State.Problem(n.ID); !void && n.by != r.Me.ID {
 			r.notify(n, WhyAll, p.ID, reason.New("news/period-signed", n.by, uint32(p.Number)))
 		}
-	case books.KindShareTransfer:
-		b, _ := decodeFields[books.TransferBody](r.Load(ref))
+	case period.KindShareTransfer:
+		b, _ := decodeFields[period.TransferBody](r.Load(ref))
 		r.readTransfer(n, b)
 	}
 }
 
 // readClosing reports the levies that closing a period took from the user.
-func (r *newsReader) readClosing(n News, p books.Period) {
+func (r *newsReader) readClosing(n News, p period.Period) {
 	var charged []reason.Amount
 	for _, u := range r.State.People.Units {
 		if sum := r.State.BooksEnv().Levied(p, ledger.AccountKey{Unit: u.Code, Owner: r.Me.ID}); sum > 0 {
@@ -258,7 +260,7 @@ func (r *newsReader) readDividends(n News, decision record.ID) {
 		if d.Decision != decision {
 			continue
 		}
-		if p, _ := r.State.Books.Portions.Get(books.PortionKey{Dividend: d.ID, Member: r.Me.ID}); p.Amount > 0 {
+		if p, _ := r.State.Books.Portions.Get(period.PortionKey{Dividend: d.ID, Member: r.Me.ID}); p.Amount > 0 {
 			r.notify(n, WhyAccount, d.ID, reason.New("news/dividend", reason.Amount{N: p.Amount, Unit: d.Terms.Unit}))
 		}
 	}

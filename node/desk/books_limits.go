@@ -2,9 +2,9 @@ package desk
 
 import (
 	"coop/crdt/arith"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // LimitWarning says whether a person's account would be near or beyond one of its limits after a change in minor

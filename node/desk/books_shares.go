@@ -1,16 +1,16 @@
 package desk
 
 import (
-	"coop/crdt/books"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/period"
 )
 
-// TaskConfirmShares asks a second officer to confirm a [books.Instruction].
+// TaskConfirmShares asks a second officer to confirm a [period.Instruction].
 const TaskConfirmShares TaskKind = "confirm-shares"
 
 // DescribeInstruction says what i would do.
-func DescribeInstruction(i books.Instruction) *reason.Reason {
+func DescribeInstruction(i period.Instruction) *reason.Reason {
 	switch {
 	case i.Count == 0:
 		return reason.New("share/withdraws", i.Holder)
@@ -33,8 +33,8 @@ func (d *Desk) instructionTasks() (list TaskList) {
 }
 
 // readTransfer reports shares that the user received by a record. An officer's first signature moves none.
-func (r *newsReader) readTransfer(n News, b books.TransferBody) {
-	for m := range r.State.Books.MovementsOf(books.HoldingKey{Code: b.Code, Holder: r.Me.ID}) {
+func (r *newsReader) readTransfer(n News, b period.TransferBody) {
+	for m := range r.State.Books.MovementsOf(period.HoldingKey{Code: b.Code, Holder: r.Me.ID}) {
 		if m.Act == n.ID && m.Change > 0 {
 			r.notify(n, WhyAccount, m.Other, reason.New("news/shares", m.Other, m.Change))
 		}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 )
 
 // BudgetPurpose returns what a budget line is for: the text of the effect that created it, or else the title of

@@ -8,8 +8,8 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/zone"

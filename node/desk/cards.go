@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/keys"

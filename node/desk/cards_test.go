@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/sync/replica"
 )

@@ -1,16 +1,16 @@
 package desk
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/period"
 	"coop/node/reminder"
 )
 
@@ -127,7 +127,7 @@ func (categorySubject) kinds() []thingKind { return []thingKind{{"entry", menu.B
 
 func (categorySubject) describePayment(_ *Desk, _ ledger.Payment, label string) *reason.Reason {
 	switch label {
-	case bank.LabelReversal, books.LabelShareReversal:
+	case bank.LabelReversal, period.LabelShareReversal:
 		return reason.New("entry/for-reversal")
 	case bank.LabelSupplierCost:
 		return reason.New("entry/for-supplier")

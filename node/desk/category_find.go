@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 )
 

@@ -1,13 +1,13 @@
 package desk
 
 import (
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // OwedTo returns what the co-op owes a supplier, including costs that await approval. It is negative for a customer

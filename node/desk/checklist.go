@@ -3,8 +3,8 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // The steps of a [Checklist]. The values appear in the JSON API and do not change.

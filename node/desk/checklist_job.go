@@ -4,13 +4,13 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/menu"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 // The steps of a [Checklist] that depend on the co-op's main job.
@@ -113,7 +113,7 @@ func (d *Desk) orderSteps() []Step {
 func (d *Desk) hasExchanged() bool {
 	s := d.State
 	for p := range s.Ledger.LatestOf(d.Me.ID, math.MaxUint64) {
-		if label, _ := s.Ledger.Labels.Get(p.ID); p.Status == ledger.StatusAccepted && label != books.LabelOpening {
+		if label, _ := s.Ledger.Labels.Get(p.ID); p.Status == ledger.StatusAccepted && label != period.LabelOpening {
 			return true
 		}
 	}

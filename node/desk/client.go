@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/client"
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/menu"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/order"
 	"coop/internal/alphabet"
 	"coop/node/reminder"
 )

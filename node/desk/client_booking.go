@@ -1,8 +1,8 @@
 package desk
 
 import (
-	"coop/crdt/client"
-	"coop/crdt/sale"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/sale"
 )
 
 // bookedVisit returns the visit that was planned for a line of a sale, if there is one.

@@ -5,13 +5,13 @@ import (
 	"sync"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/coop"
-	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/sale"
 )
 
 // The kinds of tasks about jobs.

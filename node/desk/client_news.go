@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/client"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/sale"
 )
 
 // readNews tells workers of changes to their jobs, planners of new rates and of refusals, and an author of a change

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
 	"coop/node/desk"
 )
 

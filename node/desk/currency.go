@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/internal/iso4217"
 )
 

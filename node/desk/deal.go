@@ -4,12 +4,12 @@ import (
 	"math"
 
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/menu"
 	"coop/node/reminder"
 )
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/deal"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TaskMediate asks the user to help settle a dispute between two other people.

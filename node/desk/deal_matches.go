@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unicode"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/listing"
+	"coop/node/outside"
 )
 
 const (

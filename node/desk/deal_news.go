@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/deal"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
 )
 
 func (dealSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {

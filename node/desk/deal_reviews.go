@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/deal"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
 )
 
 // MaxReviews is how many of a person's latest reviews are read.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 )
 

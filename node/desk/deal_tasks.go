@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/deal"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/listing"
 )
 
 // The kinds of tasks that concern deals.

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/sync/replica"
 )
 

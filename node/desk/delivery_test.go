@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/courier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
 	"coop/node/wish"
 )
 
@@ -34,7 +34,7 @@ func TestDeliveryClaimsOnlyWhatIsKnown(t *testing.T) {
 	pears := bo.Does(offers("Pears"))
 	bo.Reopen()
 	is("offline", bo, pears, desk.DeliveryUnsent)
-	if err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) {}); err != nil {
+	if err := bo.Courier().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	bo.Reopen()

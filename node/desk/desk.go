@@ -7,11 +7,11 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/seal"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/node/seal"
 	"coop/sync/replica"
 )
 

@@ -6,12 +6,12 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
-	"coop/internal/seal"
+	"coop/node/seal"
 )
 
 // PrivateDetails are a person's contact details, kept for the membership admins. They are sealed as JSON.

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/replica"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 )
 
 const (

@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 )
 
 // GapDues is the kind of [Gap] for [MissedDues] and unpaid bills. It never prevents a signature.
@@ -120,10 +120,10 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 	for e, p := range s.Ledger.Statement(k, 0) {
 		switch label, _ := s.Ledger.Labels.Get(p.ID); {
 		case e.Time < h.At(left).Time:
-		case label == books.LabelAdjustment && e.Change < 0 && mayBeDues(s, p) &&
+		case label == period.LabelAdjustment && e.Change < 0 && mayBeDues(s, p) &&
 			(missed%e.Change == 0 || -e.Change > missed || s.YearEnv().DateOf(p).Day == last):
 			missed += e.Change
-		case label == books.LabelEstate, label == books.LabelWriteOff:
+		case label == period.LabelEstate, label == period.LabelWriteOff:
 			return 0, 0
 		}
 	}
@@ -131,7 +131,7 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 }
 
 // duesIn returns what dues came to in a closed period or, if nobody paid them then, in the one before it or now.
-func duesIn(d *Desk, p books.Period, l ledger.Levy) int64 {
+func duesIn(d *Desk, p period.Period, l ledger.Levy) int64 {
 	before, _ := d.State.Books.Periods.Get(p.Number - 1)
 	for _, period := range []record.ID{p.ID, before.ID} {
 		for who := range d.State.People.Members.All() {

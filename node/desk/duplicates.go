@@ -6,10 +6,10 @@ import (
 	"math"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 )
 

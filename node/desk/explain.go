@@ -4,15 +4,15 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sealed"
 )
 
 // Explain describes a conflict or misbehaviour report: what happened, what it means, and what to do.

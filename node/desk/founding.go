@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 )
 
 // PartOfFounding reports whether p is one of the proposals by which a new co-op adopts the latest rules and sets their

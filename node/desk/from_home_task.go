@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/reach"
+	"coop/sync/fromhome/reach"
 )
 
 // TaskSyncFromHome offers syncing from home to someone whose changes reach nobody.

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/reach"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/sync/fromhome/reach"
 )
 
 func TestSyncFromHomeIsOfferedAfterADayAlone(t *testing.T) {

@@ -3,10 +3,10 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/fund"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
 )
 
 // The kinds of tasks about expense claims, budget rounds and journal entries.

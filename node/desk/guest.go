@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // ForPages returns the view from which the user's pages are built. For a guest or a former member it is limited to the

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
 )
 
 // Expulsion returns an open proposal to expel a person, or nil.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TaskDecideLink asks an officer to settle an objection to a member's first device.

@@ -3,10 +3,10 @@ package desk
 import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // Load is [Desk.Load], except that it returns the act inside a helper's record.

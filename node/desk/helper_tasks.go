@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // The kinds of tasks of helpers, and of those who oversee them.

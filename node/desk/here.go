@@ -3,16 +3,15 @@ package desk
 import (
 	"time"
 
-	"coop/crdt/attachment"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/health"
-	"coop/internal/reach"
-	"coop/sync/replica"
-
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/member"
+	"coop/node/health"
 	"coop/node/keys"
+	"coop/sync/fromhome/reach"
+	"coop/sync/replica"
 )
 
 // Here is the local state of a node, which is not derived from the co-op's records.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TaskCheckApp warns that the co-op's phone app is not the one that came with this program.

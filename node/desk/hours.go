@@ -7,10 +7,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/hours"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/menu"
 	"coop/node/reminder"
 )
 

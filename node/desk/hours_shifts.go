@@ -4,10 +4,10 @@ import (
 	"math"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/member"
 )
 
 // ShiftHours returns the entries that the user can add for shifts that were attended, by member and time. If who is

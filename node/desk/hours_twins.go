@@ -3,9 +3,9 @@ package desk
 import (
 	"strings"
 
-	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/hours"
 	"coop/crdt/text"
 )
 

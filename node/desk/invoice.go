@@ -3,16 +3,16 @@ package desk
 import (
 	"cmp"
 
-	"coop/crdt/allowance"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/menu"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/order"
 	"coop/node/reminder"
 )
 

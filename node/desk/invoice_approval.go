@@ -1,11 +1,11 @@
 package desk
 
 import (
-	"coop/crdt/allowance"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
 )
 
 // One signature corrects or withdraws an invoice, but a change that costs the co-op more than its author's allowance is

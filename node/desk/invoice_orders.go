@@ -3,13 +3,13 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // For how many days after it opened an order still expects an invoice.

@@ -3,8 +3,8 @@ package desk
 import (
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/order"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
 )
 
 // OrderSummary compares what the members pay for an order with what its supplier gets, in minor units.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/order"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/order"
 )
 
 // DeliveryByRate returns what the goods of some orders cost with tax, for each tax rate. It is empty if no article

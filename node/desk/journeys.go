@@ -7,14 +7,14 @@ import (
 	"sort"
 	"time"
 
+	"coop/crdt/consensus"
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/minutes"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // A journey is the time that news takes between a device and most of the tellers, by whatever way. Tellers acknowledge
@@ -56,7 +56,7 @@ type journey struct {
 //
 // Acts show only the way to the tellers, and those that are written while the drive is there do not wait for it. So a
 // journey by drive is taken to be a week, unless answers have been seen to come back sooner.
-func (d *Desk) usualJourney(device record.Key, byDrive bool, epochs []minutes.Epoch) (j journey) {
+func (d *Desk) usualJourney(device record.Key, byDrive bool, epochs []consensus.Epoch) (j journey) {
 	if acts := d.journeysToTellers(device, epochs); len(acts) > 0 {
 		slices.Sort(acts)
 		j = journey{days: acts[len(acts)/2], measured: acts[len(acts)/2], samples: len(acts)}
@@ -75,7 +75,7 @@ func (d *Desk) usualJourney(device record.Key, byDrive bool, epochs []minutes.Ep
 func wholeDays(d time.Duration) int { return int(d.Round(journeyDay) / journeyDay) }
 
 // journeysToTellers returns the journeys of a device's latest acts, in days.
-func (d *Desk) journeysToTellers(device record.Key, epochs []minutes.Epoch) (all []int) {
+func (d *Desk) journeysToTellers(device record.Key, epochs []consensus.Epoch) (all []int) {
 	h := d.Coop.History()
 	tips := h.TipsOf(device)
 	if len(tips) != 1 {
@@ -121,7 +121,7 @@ func (d *Desk) roundTrips(device record.Key) (all []int) {
 }
 
 // journeyOf returns the journey of a record in days, if it is a recent act that has reached the tellers of its time.
-func (d *Desk) journeyOf(ref history.Ref, epochs []minutes.Epoch) (days int, ok bool) {
+func (d *Desk) journeyOf(ref history.Ref, epochs []consensus.Epoch) (days int, ok bool) {
 	h := d.Coop.History()
 	at := h.At(ref)
 	if at.Kind == coop.KindAck || document.Creates(at.Kind) || document.Edits(at.Kind) {
@@ -160,7 +160,7 @@ func (d *Desk) isNeighbour(device record.Key) bool {
 
 // memberJourney is [Desk.usualJourney] for the quickest device of a member. One that has acted goes before one that has
 // not, which may be out of use.
-func (d *Desk) memberJourney(m member.Member, epochs []minutes.Epoch) journey {
+func (d *Desk) memberJourney(m member.Member, epochs []consensus.Epoch) journey {
 	byDrive := d.FilesTravel && !slices.ContainsFunc(m.Devices, d.isNeighbour)
 	var quickest journey
 	for i, device := range m.Devices {

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/listing"
+	"coop/node/outside"
 )
 
 // A listing that a helper posts for a member without a device names that member in a tag, because released nodes

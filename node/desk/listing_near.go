@@ -7,7 +7,7 @@ import (
 
 	"github.com/agnivade/levenshtein"
 
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 )
 
 // Near suggests a spelling for a search that found nothing. For each search word it keeps the closest word in the

@@ -8,11 +8,11 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
 )
 
 // The tasks about acts that were rejected because of something that their author could not see.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
 )
 
 // This file has the tasks of kind [TaskRedo] about baskets and votes. Members make those away from the others, often on

@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
-	"coop/internal/tier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -7,12 +7,12 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/menu"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/proposal"
 	"coop/node/reminder"
 )
 

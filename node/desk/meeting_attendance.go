@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
 )

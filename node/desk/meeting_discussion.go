@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 )
 
 // FindSubject is like [FindAbout], and also finds the drafts, meetings and amendments that can be discussed.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 )
 
 // The states of an outcome. The values appear in documents and in the JSON API.

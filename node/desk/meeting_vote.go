@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 )
 
 // The kinds of tasks about votes at meetings.

@@ -1,8 +1,8 @@
 package desk
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // CorrectedAttendance returns how many took part in the result of an item, and how many would after the correction

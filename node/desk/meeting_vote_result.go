@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // ResultDoubts returns what is wrong with the declared result of an item in the given state, which may be a trial's.

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk/internal/wording"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/menu"
 )
 
 // menuSubject is the [subject] for the parts that a co-op uses.

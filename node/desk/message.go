@@ -7,11 +7,11 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
-	"coop/internal/seal"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
+	"coop/node/seal"
 )
 
 // TaskMessage says that one person has sent messages which the user has not read.

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/sealed"
 )
 
 // followUpTime is how long after a reply for a member without a device the next message still continues it.

@@ -8,11 +8,11 @@ import (
 	"unicode"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/lookalike"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/sync/replica"
 )
 

@@ -4,8 +4,8 @@ import (
 	"sync"
 
 	"coop/crdt/lookalike"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // A roster indexes the names of a co-op's people. It is immutable, so successive views can share it.

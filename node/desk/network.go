@@ -8,13 +8,13 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
+	"coop/node/outside"
 	"coop/node/reminder"
 )
 

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
-	"coop/internal/outside"
+	"coop/crdt/rules/listing"
+	"coop/node/outside"
 )
 
 // IsShared reports whether a listing is an open original that its owner shares with the network.

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/network"
+	"coop/node/outside"
 )
 
 // DescribeNetworkRequest says what a delegate asks for, and that the approver cannot check it.

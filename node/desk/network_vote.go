@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // In a network, a member's devices belong to different people, who share one vote.

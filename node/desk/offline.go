@@ -3,10 +3,10 @@ package desk
 import (
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // Offline returns an error if a payment would exceed the offline limit of the bylaws. The limit applies only while too

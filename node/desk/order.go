@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/menu"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/order"
 	"coop/node/reminder"
 )
 

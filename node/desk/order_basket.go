@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // basketSubject is the [subject] of the user's baskets and standing orders.

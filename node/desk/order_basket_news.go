@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 const codeArticlesCorrected = "order/news-in-basket"

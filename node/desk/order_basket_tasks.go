@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 )
 

@@ -3,13 +3,13 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/allowance"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // The kinds of tasks about corrections to orders.

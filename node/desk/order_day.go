@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/order"
 )
 
 // SameDay returns the orders that are collected together with o, oldest first and including o. They have the same

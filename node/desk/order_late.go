@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 // TaskLateBasket asks a buyer to enter a basket that reached the tellers after they had closed its order.

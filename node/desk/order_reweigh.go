@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/internal/scale"
 )
 

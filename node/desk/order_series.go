@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 )
 

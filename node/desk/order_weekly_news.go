@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 )
 
 // readNews reports the steps of an order. Records are read from the latest back, and judged by the current state.

@@ -2,8 +2,8 @@ package desk
 
 import (
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // Reaches reports whether held contains the last of the anchors stored in the data directory. If not, the store was

@@ -1,9 +1,9 @@
 package desk
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // MarkPending returns a sentence, with a note if what it says still awaits the tellers' confirmation.

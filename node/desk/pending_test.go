@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/reminder"
 	"coop/node/wish"
 )

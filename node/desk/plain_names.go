@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
 )
 
 // paymentArgs gives, by reason code, the argument that is a payment's ID or the short form of that.
@@ -101,7 +101,7 @@ func (d *Desk) namePayment(arg reason.Arg) *reason.Reason {
 
 // nameMonths returns the months of a closed period, or nil if there is none with that number.
 func (d *Desk) nameMonths(number int64) *reason.Reason {
-	p, closed := d.State.Books.Periods.Get(books.PeriodNumber(number))
+	p, closed := d.State.Books.Periods.Get(period.PeriodNumber(number))
 	if !closed {
 		return nil
 	}

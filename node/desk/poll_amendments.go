@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk/internal/wording"
 )
 

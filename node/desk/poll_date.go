@@ -3,9 +3,9 @@ package desk
 import (
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // ChosenDate is the winner of a time poll.

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/reminder"
 )

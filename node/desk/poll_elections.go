@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // electionNotice is how long before the end of a term members are prompted to hold an election.

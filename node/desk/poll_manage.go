@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // readPollChange returns the poll that a record manages and what the record does, or nil for other records.

@@ -1,10 +1,10 @@
 package desk
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // notifyObjection tells the author of a motion about a ballot that objects to it, blocks it or vetoes it. The

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // settledEarly reports whether p is a yes/no poll without effects that ended because its result was certain.

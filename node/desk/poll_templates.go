@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/text"
 	"coop/internal/alphabet"
 	"coop/internal/parse"

@@ -1,9 +1,9 @@
 package desk
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // CheckRetitle returns why the user cannot open p again under another title, even with a second member's help, or nil.

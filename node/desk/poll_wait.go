@@ -3,9 +3,9 @@ package desk
 import (
 	"cmp"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/sync/replica"
 )
 

@@ -5,8 +5,8 @@ import (
 	"sort"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // Standing is a person's membership status at some point in the order of operations.

@@ -3,10 +3,10 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 )
 
 // Remedy returns a message whose hint fits this co-op better than that of r, or nil.

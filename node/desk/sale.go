@@ -6,18 +6,18 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
+	"coop/node/format/statement"
 	"coop/node/reminder"
-	"coop/node/statement"
 )
 
 // The kinds of tasks about sales.

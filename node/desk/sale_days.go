@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/lazy"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 // TaskSaleDay asks a seller to make, hand over or finish the co-op's own goods for a pickup day.

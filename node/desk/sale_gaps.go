@@ -1,8 +1,8 @@
 package desk
 
 import (
-	"coop/crdt/bank"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
 	"coop/node/report"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 // An Outlook says what customers can expect from one state of the orders. It allocates each order at most once.

@@ -9,16 +9,16 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 	"coop/internal/alphabet"
-	"coop/internal/outside"
+	"coop/node/outside"
 )
 
 const (

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/deal"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/internal/parse"
 )
 

@@ -3,12 +3,12 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
-	"coop/internal/seal"
+	"coop/node/seal"
 )
 
 // Unseal opens a sealed text. The error is a sentence to show in its place. The caller must not put the result into a

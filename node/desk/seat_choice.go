@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // ReplacementCandidates returns the devices that a forced change could make tellers, by member. Only a committed

@@ -3,10 +3,10 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/minutes"
+	"coop/crdt/consensus"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // SeatStep says what has to happen next for the user's seat as a teller to reach their new computer.
@@ -105,7 +105,7 @@ func (d *Desk) seatToRegain() SeatMove {
 // lastReplacement returns the tellers before and after the latest forced change, or nil if there is none.
 func (d *Desk) lastReplacement() (before, after []record.Key) {
 	epochs := d.Coop.Minutes().Epochs()
-	i := slices.IndexFunc(epochs, func(e minutes.Epoch) bool { return e.Anchor == d.State.Reseated })
+	i := slices.IndexFunc(epochs, func(e consensus.Epoch) bool { return e.Anchor == d.State.Reseated })
 	if i < 1 {
 		return nil, nil
 	}

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 // The kinds of tasks that concern secret ballots.

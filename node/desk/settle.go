@@ -5,8 +5,8 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/listing"
-	"coop/internal/outside"
+	"coop/crdt/rules/listing"
+	"coop/node/outside"
 )
 
 // Unsettled is an active listing of the user's with conflicting edits from two of their devices. It shows one of the

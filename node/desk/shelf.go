@@ -6,12 +6,12 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/menu"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 	"coop/node/reminder"
 )

@@ -4,9 +4,9 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 )
 
 // The prefixes of the two kinds of code.

@@ -3,9 +3,9 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 )
 

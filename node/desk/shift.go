@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/shift"
 	"coop/node/reminder"
 )
 
@@ -37,7 +37,7 @@ func FindShift(s *coop.State, typed string) (shift.Shift, error) {
 // month if the bylaws set no periods.
 func (d *Desk) ShiftPeriod(at time.Time) (from, until time.Time) {
 	at = at.In(time.Local)
-	month, length := books.MonthOf(int64(at.Year()*100+int(at.Month()))), books.Month(1)
+	month, length := period.MonthOf(int64(at.Year()*100+int(at.Month()))), period.Month(1)
 	if open, ok := d.State.Books.Open(d.State.People); ok {
 		length = open.Until - open.First
 		month -= ((month-open.First)%length + length) % length

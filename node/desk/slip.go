@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // PaysFor reports whether an account is the user's, or one from which they may pay as a helper.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

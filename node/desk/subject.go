@@ -5,15 +5,15 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 	"coop/crdt/table"
-	"coop/internal/outside"
 	"coop/internal/parse"
+	"coop/node/outside"
 	"coop/node/reminder"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // candidate is a device that could become a teller.

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 )
 

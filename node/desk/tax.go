@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 	"coop/internal/parse"
 	"coop/node/report"
 )

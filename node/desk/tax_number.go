@@ -1,9 +1,9 @@
 package desk
 
 import (
-	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
 )
 
 // TaxNumbers returns the tax IDs of suppliers and customers, by account.

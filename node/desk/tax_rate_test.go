@@ -3,7 +3,7 @@ package desk_test
 import (
 	"testing"
 
-	"coop/crdt/category"
+	"coop/crdt/rules/category"
 	"coop/node/desk"
 )
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
 	"coop/internal/parse"
 	"coop/node/report"
 )

@@ -6,13 +6,13 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/table"
-	"coop/crdt/tally"
 )
 
 // maxReverted bounds each list of a [Reversal]. Items whose outcome has changed are kept first.

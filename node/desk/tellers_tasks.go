@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // The tasks about tellers.

@@ -3,10 +3,10 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/minutes"
+	"coop/crdt/consensus"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // WorkingRules is the oldest version of the rules under which this program does new business. A co-op on earlier
@@ -35,7 +35,7 @@ func (d *Desk) IsUpgradeUnderVote() bool {
 func (d *Desk) CheckUpgrade(version int64) error {
 	tellers := len(d.State.People.Tellers)
 	behind := d.tellersBehind(version)
-	if missing := minutes.Quorum(tellers) - (tellers - len(behind)); missing > 0 {
+	if missing := consensus.Quorum(tellers) - (tellers - len(behind)); missing > 0 {
 		return reason.New("rules/tellers-behind", missing, behind)
 	}
 	return nil

@@ -1,8 +1,8 @@
 package desk
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 )
 
 // upgradeSummaries describe what later rules change for every co-op. Each applies to those that gain its feature.

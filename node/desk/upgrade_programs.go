@@ -5,9 +5,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // TaskUpdate tells the user that others have a program with later rules than this one.

@@ -3,10 +3,10 @@ package desk
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // TaskUpgrade asks a member to propose a later version of the rules; see [Desk.NextRules]. In a co-op that must

@@ -5,13 +5,13 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
-	"coop/crdt/year"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
 	"coop/node/reminder"
 )
 

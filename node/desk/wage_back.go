@@ -1,11 +1,11 @@
 package desk
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/record"
-	"coop/crdt/wage"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
 )
 
 // newBackPay returns the back pay for a new slip. Only the month of the latest list and the next one get any, so that
@@ -69,7 +69,7 @@ func (l PayList) backPayThrough(last bank.Day) map[record.ID]int64 {
 func ratedPay(slip wage.Slip) int64 { return slip.Gross - slip.Back - slip.Extra }
 
 // hasBackdatedRate reports whether a rate for a month may have been decided after its list was entered.
-func (l PayList) hasBackdatedRate(m books.Month) bool {
+func (l PayList) hasBackdatedRate(m period.Month) bool {
 	first, last := daysOf(m)
 	for _, r := range l.state.Wages.Rates.All() {
 		if r.From <= last && dayAt(r.Time)+1 >= first { // a day more for time zones
@@ -104,7 +104,7 @@ func (l PayList) Itemize(slip wage.Slip) wage.Slip {
 
 // typedBefore returns an earlier month whose hours w adds to or reduces, if its gross pay was typed with a difference
 // in the same direction. That may have settled them already. extra is that difference, or 0.
-func (l PayList) typedBefore(worker record.ID, w Work) (m books.Month, extra int64) {
+func (l PayList) typedBefore(worker record.ID, w Work) (m period.Month, extra int64) {
 	for _, item := range w.Items {
 		if m = year.MonthOf(item.Day); m < l.Month() {
 			earlier, _ := l.state.Wages.Latest(wage.ListID(m))

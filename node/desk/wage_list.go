@@ -8,17 +8,17 @@ import (
 	"sync"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/hours"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/wage"
-	"coop/crdt/year"
 	"coop/internal/parse"
 )
 
@@ -27,7 +27,7 @@ type PayList struct {
 	wage.List
 
 	state  *coop.State
-	listed []books.Month               // the months that have a list, oldest first
+	listed []period.Month              // the months that have a list, oldest first
 	salary bool                        // whether any rate is monthly
 	back   func() map[record.ID]int64  // caches [PayList.backPay]
 	stays  func() map[record.ID][]stay // caches [Desk.stays]
@@ -46,9 +46,9 @@ type Work struct {
 }
 
 // MonthName formats a month as YYYY-MM.
-func MonthName(m books.Month) string { return m.Start().Format("2006-01") }
+func MonthName(m period.Month) string { return m.Start().Format("2006-01") }
 
-func daysOf(m books.Month) (first, last bank.Day) {
+func daysOf(m period.Month) (first, last bank.Day) {
 	return bank.DayOf(m.Start()), bank.DayOf((m + 1).Start()) - 1
 }
 
@@ -72,7 +72,7 @@ func (d *Desk) FindPayList(typed string) (PayList, error) {
 }
 
 // PayList returns a month's list. A draft is in the unit of the latest rate, and has everyone who has earned anything.
-func (d *Desk) PayList(m books.Month) PayList {
+func (d *Desk) PayList(m period.Month) PayList {
 	s := d.State
 	l, latest := PayList{state: s, listed: listedMonths(s), stays: sync.OnceValue(d.stays)}, wage.Rate{}
 	for _, r := range s.Wages.Rates.All() {
@@ -324,8 +324,8 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 }
 
 // listedMonths returns the months with a booked or waiting list, oldest first.
-func listedMonths(s *coop.State) []books.Month {
-	months := map[books.Month]bool{}
+func listedMonths(s *coop.State) []period.Month {
+	months := map[period.Month]bool{}
 	for debt := range s.Wages.DebtsOf(wage.AccountID(record.ID{})) { // far smaller than the lists
 		if m := year.MonthOf(debt.Day); s.Wages.Booked.Has(wage.ListID(m)) {
 			months[m] = true
@@ -338,7 +338,7 @@ func listedMonths(s *coop.State) []books.Month {
 }
 
 // PayMonths returns the months that have a list or, within the last two years, a rate. The newest comes first.
-func (d *Desk) PayMonths() []books.Month {
+func (d *Desk) PayMonths() []period.Month {
 	const maxDrafts = 24
 	all, now := listedMonths(d.State), year.MonthOf(d.Today())
 	for m := max(d.firstPayMonth(), now-maxDrafts); m <= now; m++ {
@@ -350,7 +350,7 @@ func (d *Desk) PayMonths() []books.Month {
 }
 
 // firstPayMonth returns the month of the earliest rate, or the last possible one if there is none.
-func (d *Desk) firstPayMonth() books.Month {
+func (d *Desk) firstPayMonth() period.Month {
 	first := bank.Day(bank.MaxDay)
 	for _, r := range d.State.Wages.Rates.All() {
 		first = min(first, r.From)
@@ -359,7 +359,7 @@ func (d *Desk) firstPayMonth() books.Month {
 }
 
 // monthsWithoutPay returns the months of a span that have ended, and whose pay is not booked, oldest first.
-func (d *Desk) monthsWithoutPay(first, until books.Month) (all []books.Month) {
+func (d *Desk) monthsWithoutPay(first, until period.Month) (all []period.Month) {
 	wages := &d.State.Wages
 	for m := max(first, d.firstPayMonth()); m < min(until, year.MonthOf(d.Today())); m++ {
 		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(d.PayList(m).Slips) > 0) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/ledger"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 )
 

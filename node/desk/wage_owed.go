@@ -4,13 +4,13 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
 )
 
 // isWorkersPay reports whether an account holds one worker's pay.

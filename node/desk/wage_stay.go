@@ -4,12 +4,12 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/wage"
 )
 
 // A stay is the time from a person's admission to their departure.

@@ -6,16 +6,16 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/menu"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/internal/parse"
 	"coop/node/reminder"
 	"coop/node/zone"
@@ -48,7 +48,7 @@ func YearID(s *coop.State, y year.Year) record.ID {
 }
 
 func yearWithID(s *coop.State, id record.ID) (year.Year, bool) {
-	y := year.Year{First: books.Month(binary.BigEndian.Uint32(id[:]))}
+	y := year.Year{First: period.Month(binary.BigEndian.Uint32(id[:]))}
 	if YearID(s, y) != id || id == s.People.Coop {
 		return y, false
 	}

@@ -5,12 +5,12 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/year"
 )
 
 // gapDuplicate is the kind of what [Desk.YearDuplicates] returns.

@@ -5,16 +5,16 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/allowance"
-	"coop/crdt/bank"
-	"coop/crdt/fund"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
-	"coop/crdt/year"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shelf"
+	"coop/crdt/rules/year"
 )
 
 // Gap is something that a year's accounts still lack.

@@ -3,9 +3,9 @@ package desk
 import (
 	"math"
 
-	"coop/crdt/bank"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 )
 
 // afterAudits returns the day after the audited years that have ended, or 0.

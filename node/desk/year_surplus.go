@@ -1,17 +1,17 @@
 package desk
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/reason"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 	"coop/node/report"
 )
 
 // CheckDividend returns an error if a dividend for the closed periods from to to exceeds the surplus of their financial
 // years, less the dividends that were already paid for those years.
-func CheckDividend(s *coop.State, unit string, amount int64, from, to books.PeriodNumber) error {
+func CheckDividend(s *coop.State, unit string, amount int64, from, to period.PeriodNumber) error {
 	last, closed := s.Books.Periods.Get(to)
 	if !closed { // the rules refuse it
 		return nil

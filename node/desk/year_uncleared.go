@@ -3,11 +3,11 @@ package desk
 import (
 	"math"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/year"
 )
 
 // maxClearingDays is how long before the end of a year a payment is suspected of clearing after it.

@@ -12,12 +12,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/attachment"
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/listing"
 	"coop/node/photos"
 	"coop/node/store"
 )

@@ -8,7 +8,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"coop/node/kvfs"
+	"coop/node/store/kvfs"
 )
 
 // In a browser, files are those of package kvfs. They have one user and no links.

@@ -12,8 +12,8 @@
 //	addresses  address lists that the co-op's nodes have signed
 //	window     the web UI's port, and the key of its browser sessions
 //	store/     the records; see package store
-//	photos/    the photos of listings; see package album
-//	past/      imported histories; see package past
+//	photos/    the photos of listings; see package photostore
+//	past/      imported histories; see package archive
 //	node.sock  the node's local API, while it runs
 //	restoring  present while a backup is being restored; see Home.Refill
 //

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
 )
 

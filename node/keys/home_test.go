@@ -17,9 +17,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest/machine"
 )
 
 func open(t testing.TB, dir string) *keys.Home {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
 )
 

@@ -15,7 +15,7 @@ import (
 	"unicode"
 
 	"coop/crdt/reason"
-	"coop/node/mail/mailtest"
+	"coop/internal/lab/mailtest"
 )
 
 func TestSendDeliversOrSaysWhyNot(t *testing.T) {

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/attachment"
 	"coop/crdt/blob"
 	"coop/crdt/reason"
-	"coop/node/picture"
+	"coop/crdt/rules/attachment"
+	"coop/node/format/picture"
 )
 
 // Add stores a PDF or XML file as it is, or a picture as a JPEG without metadata. The content determines the type.

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"testing"
 
-	"coop/crdt/attachment"
 	"coop/crdt/blob"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
 	"coop/sync/replica"
 )
 

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/attachment"
 	"coop/crdt/blob"
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/album"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/member"
+	"coop/node/photostore"
 	"coop/sync/replica"
 )
 
@@ -26,7 +26,7 @@ const (
 // A node keeps its user's own files for good, and a [Names.keepsBooks] node also all booked ones. It caches the newest
 // of the rest. The blobs have their own album, so that bytes that were never validated are never served as a photo.
 type Attachments struct {
-	album      *album.Album
+	album      *photostore.Album
 	cacheBytes int64
 	wake       func()
 
@@ -49,7 +49,7 @@ type chunk struct {
 }
 
 // Album returns the underlying storage.
-func (a *Attachments) Album() *album.Album { return a.album }
+func (a *Attachments) Album() *photostore.Album { return a.album }
 
 // Has reports whether all of a file is stored here, without reading the disk.
 func (a *Attachments) Has(f attachment.File) bool {
@@ -161,7 +161,7 @@ func (a *Attachments) scan(at *Names, diskHasRoom bool, asked ...record.ID) (sou
 // tidy takes the blobs that are kept for good out of the cache, so that they outlast the user's role. It deletes those
 // that nothing refers to, and the oldest unwanted ones while the cache is too full.
 func (a *Attachments) tidy(all map[record.ID]chunk) {
-	var cached []album.Photo
+	var cached []photostore.Photo
 	for _, stored := range a.album.Others() {
 		if all[stored.ID].priority == priorityOwn {
 			a.makePermanent(stored.ID)

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"coop/crdt/blob"
-	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/node/album"
-	"coop/node/picture"
+	"coop/crdt/rules/listing"
+	"coop/node/format/picture"
+	"coop/node/photostore"
 	"coop/sync/replica"
 )
 
@@ -144,9 +144,11 @@ func (p *Photos) evict(all map[record.ID]rendition) (room bool) {
 }
 
 // evict is [Photos.evict] for the cached blobs of any album, which may take up to most bytes.
-func evict(from *album.Album, cached []album.Photo, most int64, priorityOf func(record.ID) priority) (room bool) {
+func evict(
+	from *photostore.Album, cached []photostore.Photo, most int64, priorityOf func(record.ID) priority,
+) (room bool) {
 	var used int64
-	var little []album.Photo
+	var little []photostore.Photo
 	for _, photo := range cached {
 		switch priorityOf(photo.ID) {
 		case priorityNone:
@@ -158,7 +160,7 @@ func evict(from *album.Album, cached []album.Photo, most int64, priorityOf func(
 		used += photo.Len
 	}
 	if used > most {
-		slices.SortFunc(little, func(a, b album.Photo) int { return a.Came.Compare(b.Came) })
+		slices.SortFunc(little, func(a, b photostore.Photo) int { return a.Came.Compare(b.Came) })
 	}
 	for _, photo := range little {
 		if used <= most {

@@ -3,9 +3,9 @@ package photos
 import (
 	"slices"
 
-	"coop/crdt/attachment"
 	"coop/crdt/blob"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
 )
 
 // Missing returns the sorted IDs of the blobs that are not stored here, and that [Photos.Taker] or [Attachments.Taker]

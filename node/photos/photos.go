@@ -16,11 +16,11 @@ import (
 
 	"coop/crdt/blob"
 	"coop/crdt/coop"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/album"
-	"coop/node/picture"
+	"coop/crdt/rules/listing"
+	"coop/node/format/picture"
+	"coop/node/photostore"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -45,7 +45,7 @@ const (
 type Photos struct {
 	Attachments *Attachments
 
-	album *album.Album
+	album *photostore.Album
 	quota int64         // the quota for other members' photos, in bytes
 	news  chan struct{} // signalled when a photo arrives or is viewed
 
@@ -62,11 +62,11 @@ type Photos struct {
 
 // Open opens the photos in dir. Other members' photos may take up to most bytes.
 func Open(dir string, most int64) (*Photos, error) {
-	a, err := album.Open(dir)
+	a, err := photostore.Open(dir)
 	if err != nil {
 		return nil, err
 	}
-	files, err := album.OpenAttachments(dir)
+	files, err := photostore.OpenAttachments(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func Open(dir string, most int64) (*Photos, error) {
 }
 
 // Album returns the underlying storage.
-func (p *Photos) Album() *album.Album { return p.album }
+func (p *Photos) Album() *photostore.Album { return p.album }
 
 // Has reports whether a rendition is stored here.
 func (p *Photos) Has(id record.ID) bool { return p.album.Has(id) }

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/sync/flood"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/internal/sim/flood"
 	"coop/sync/replica"
 )
 

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
 )
 
 // A priority determines whether a rendition is fetched, and how soon it is

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // AccountID returns the account that the user named, or else the one that the file is for, or else zero.

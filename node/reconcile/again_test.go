@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
 	"coop/crdt/reason"
-	"coop/node/statement"
+	"coop/crdt/rules/bank"
+	"coop/node/format/statement"
 )
 
 // planOpening books the opening balance of an account's earliest statement to the treasury. It is dated the day

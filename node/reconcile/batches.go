@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // rejoinBatches replaces the parts of a batch with one line if the books already have it as a whole.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
+	"coop/crdt/rules/bank"
 	"coop/node/reconcile/internal/cheque"
 	"coop/node/reconcile/internal/names"
 )

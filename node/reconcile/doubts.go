@@ -9,13 +9,13 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/bank"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 	"coop/node/desk"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // doubt is a sign that a statement is for another account than the one that it is imported into.

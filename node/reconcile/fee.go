@@ -3,9 +3,9 @@ package reconcile
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
 	"coop/node/desk"
 )
 

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
-	"coop/node/statement"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/node/format/statement"
 )
 
 // reading is a day and an amount that a line may have in the books, with the last reader that gave it those.

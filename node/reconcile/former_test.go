@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 // payeeMark follows the [textMark] in a key that stands for all texts with one [names.Payee].

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

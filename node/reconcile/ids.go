@@ -1,9 +1,9 @@
 package reconcile
 
 import (
-	"coop/crdt/bank"
+	"coop/crdt/rules/bank"
 	"coop/crdt/text"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // bankID returns as much of the bank's ID of a line as a [Note] keeps.

@@ -3,8 +3,8 @@ package reconcile_test
 import (
 	"testing"
 
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 )
 
 func TestBanksIDsTellEqualDepositsApart(t *testing.T) {

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"unicode"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 // maxNumberWords is how many words of a line an invoice number can span.

@@ -3,7 +3,7 @@ package reconcile_test
 import (
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/reconcile"
 	"coop/node/wish"
 )

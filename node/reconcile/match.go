@@ -7,13 +7,13 @@ import (
 	"strings"
 	"sync"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 // Evidence says how a line's counter-account was found.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 	"coop/crdt/text"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // Limits of a [Memory].

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/bank"
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/crdt/rules/bank"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 func TestImportWarnsIfItFindsNoNames(t *testing.T) {

@@ -5,14 +5,14 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/charset"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
+	"coop/node/format/charset"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 // numberLines numbers the lines that share a day and an amount. See [planner.continuedDay] for continued.

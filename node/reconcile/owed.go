@@ -3,11 +3,11 @@ package reconcile
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/wage"
 	"coop/node/desk"
 	"coop/node/reconcile/internal/names"
 )

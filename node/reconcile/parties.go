@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 // nameMatch is a member, supplier or customer whose name a text has.

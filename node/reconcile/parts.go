@@ -3,9 +3,9 @@ package reconcile
 import (
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 	"coop/node/desk"
 )
 

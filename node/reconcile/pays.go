@@ -3,10 +3,10 @@ package reconcile
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 )
 

@@ -10,12 +10,12 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // Status says what importing a line does.

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

@@ -1,10 +1,10 @@
 package reconcile
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

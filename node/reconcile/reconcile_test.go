@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
 	"coop/node/start"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

@@ -5,15 +5,15 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 // bySale is the evidence of a line that has the reference of a sale.

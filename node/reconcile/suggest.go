@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile/internal/names"
-	"coop/node/statement"
 )
 
 const (

@@ -5,14 +5,14 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/wage"
 	"coop/node/desk"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // maxTypedDays is by how much the day that someone typed for a payment may differ from the bank's.

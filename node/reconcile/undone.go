@@ -1,8 +1,8 @@
 package reconcile
 
 import (
-	"coop/crdt/bank"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
 )
 
 // Undoing an import leaves its top-ups posted until their members have answered. An import that has them again must

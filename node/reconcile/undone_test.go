@@ -5,11 +5,11 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

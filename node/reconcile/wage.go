@@ -4,12 +4,12 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/lazy"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/wage"
 	"coop/node/desk"
 )
 

@@ -10,10 +10,10 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/bank"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 )
 
 // Accounts is an export of the confirmed [Books].

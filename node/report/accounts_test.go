@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/crdt/year"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/year"
+	"coop/internal/lab/tier"
 	"coop/node/report"
 )
 

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/year"
+	"coop/crdt/rules/year"
 )
 
 // Figure is a number in the [Annual] accounts, with the sign that its section shows. It is the sum of its parts, if it

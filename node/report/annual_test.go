@@ -7,17 +7,17 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/crdt/wage"
-	"coop/crdt/year"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
+	"coop/internal/lab/tier"
+	"coop/internal/sim/flood"
 	"coop/node/report"
-	"coop/sync/flood"
 )
 
 // handBooks is a state into which a test posts payments directly.
@@ -29,7 +29,7 @@ type handBooks struct {
 var (
 	anaID, boID, bankID, millID, gardenID = record.ID{1}, record.ID{2}, record.ID{3}, record.ID{4}, record.ID{5}
 
-	year2026 = year.Year{First: books.MonthOf(202601), Until: books.MonthOf(202701)}
+	year2026 = year.Year{First: period.MonthOf(202601), Until: period.MonthOf(202701)}
 )
 
 func newHandBooks(t *testing.T, upgraded bool) handBooks {
@@ -199,11 +199,11 @@ func TestLateStatementChangesOnlyUnauditedPeriods(t *testing.T) {
 	for _, c := range []struct{ upgraded, signed, changes bool }{{true, false, true}, {true, true, false}, {}} {
 		h, first := newHandBooks(t, c.upgraded), report.Span{First: 1, Last: 1}
 		h.post("2027-01-02", "levy/dues", anaID, h.People.Coop, 5)
-		period := books.Period{Number: 1, First: year2026.First, Until: year2026.Until}
+		closed := period.Period{Number: 1, First: year2026.First, Until: year2026.Until}
 		if c.signed {
-			h.Books.Signatures.Put(books.SignatureKey{Period: 1, Auditor: boID}, books.Signature{})
+			h.Books.Signatures.Put(period.SignatureKey{Period: 1, Auditor: boID}, period.Signature{})
 		}
-		h.Books.Periods.Put(1, period)
+		h.Books.Periods.Put(1, closed)
 		h.YearEnv().Upgrade()
 		before := report.Build(&h.Acts, "hour", first)
 		h.post("2026-12-31", bank.LabelLine, h.People.Coop, bankID, 300, part(category.Rent, 300))
@@ -230,7 +230,7 @@ func TestUnusualEntriesAreFlagged(t *testing.T) {
 	h.post("2026-03-02", "", boID, anaID, 8)
 	h.post("2026-04-01", "order/refund", treasury, anaID, 3)
 	h.post("2026-04-02", "order/refund", treasury, boID, 3)
-	h.post("2026-04-03", books.LabelDividend, treasury, anaID, 3)
+	h.post("2026-04-03", period.LabelDividend, treasury, anaID, 3)
 	h.post("2026-05-01", bank.LabelLine, treasury, bankID, 200, part(category.Equipment, 200))
 	h.post("2026-05-02", bank.LabelLine, treasury, bankID, 200, part(category.Loans, 200))
 	h.post("2026-05-03", wage.Label, treasury, bankID, 200, part("wages", 200))

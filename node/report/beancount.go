@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
 )
 
 // beancount is the [dialect] of beancount. All accounts are under Equity, because a member's can have either sign.

@@ -5,12 +5,12 @@ import (
 	"iter"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 )
 
 // Books are the co-op's own double-entry books in one unit, by accounting day.
@@ -35,7 +35,7 @@ func BooksOf(a *coop.Acts, unit string) Books {
 }
 
 // endOfTime is a month after all entries.
-const endOfTime books.Month = 10_000 * 12
+const endOfTime period.Month = 10_000 * 12
 
 // AllYears returns a range of months that holds every entry.
 func AllYears() year.Year { return year.Year{Until: endOfTime} }
@@ -106,7 +106,7 @@ func (b Books) fundTotals(during year.Year) (all []Posting) {
 // balances returns the debit balances of the balance sheet before a month. They add up to zero.
 //
 // A fund's equity is its balance in the ledger, plus the assets that it paid for, less what it borrowed.
-func (b Books) balances(until books.Month) map[Account]int64 {
+func (b Books) balances(until period.Month) map[Account]int64 {
 	balances := b.years.Balances(b.unit, until)
 	for p := range b.inSuspense() {
 		if year.MonthOf(b.years.DateOf(p).Counts) < until {

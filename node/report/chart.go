@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/category"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
 )
 
 // Section is a part of the balance sheet or the income statement.

@@ -5,19 +5,19 @@ import (
 	"slices"
 
 	"coop/crdt/amount"
-	"coop/crdt/books"
 	"coop/crdt/record"
+	"coop/crdt/rules/period"
 )
 
 // Circulation says how much credit people hold and how much they use it. Imported balances are no payments.
 type Circulation struct {
-	Period   books.PeriodNumber // the last period that it covers, or 0 for [Days]
-	Credit   int64              // the sum of people's positive balances at the end
-	Turnover int64              // what people paid to each other or to the co-op, less the refunds of those payments
-	Payments int64              // number of payments between any accounts
-	Active   int                // number of people who paid or were paid
-	Holders  int                // number of people with a positive balance
-	TopTenth int64              // the part of Credit that belongs to the richest tenth of the holders, rounded up
+	Period   period.PeriodNumber // the last period that it covers, or 0 for [Days]
+	Credit   int64               // the sum of people's positive balances at the end
+	Turnover int64               // what people paid to each other or to the co-op, less the refunds of those payments
+	Payments int64               // number of payments between any accounts
+	Active   int                 // number of people who paid or were paid
+	Holders  int                 // number of people with a positive balance
+	TopTenth int64               // the part of Credit that belongs to the richest tenth of the holders, rounded up
 
 	Collected int64 // in a unit of time, the part of Turnover that was a gift or went to the co-op, such as dues
 	Received  int64 // in a unit of time, what people got from other co-ops
@@ -27,7 +27,7 @@ type Circulation struct {
 	Exchanges, Participants int
 }
 
-func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
+func circulationOf(last period.PeriodNumber, accounts []account) Circulation {
 	c := Circulation{Period: last}
 	entries := uint64(0)
 	imported := uint64(0)

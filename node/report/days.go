@@ -6,12 +6,12 @@ import (
 	"sort"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 )
 
 // Days is a range of days in a time zone. It holds the same entries as the statements for those days.
@@ -104,7 +104,7 @@ func BuildDays(a *coop.Acts, unit string, d Days) Report {
 
 // monthSoFar returns the month of a midnight, and what must be added to the funds' totals of all earlier months to get
 // their postings before that midnight. The totals go by UTC, so this can take back a few hours of the month before.
-func (b Books) monthSoFar(midnight int64, zone *time.Location) (month books.Month, all []Posting) {
+func (b Books) monthSoFar(midnight int64, zone *time.Location) (month period.Month, all []Posting) {
 	switch midnight {
 	case math.MinInt64:
 		return 0, nil
@@ -151,7 +151,7 @@ func (b Books) monthSoFar(midnight int64, zone *time.Location) (month books.Mont
 
 // earliestIn returns the earliest time of a payment that counts in a month or later, in Unix milliseconds. It is before
 // that month if a period closed early.
-func (b Books) earliestIn(month books.Month) int64 {
+func (b Books) earliestIn(month period.Month) int64 {
 	earliest := month.Start().UnixMilli()
 	for _, p := range b.acts.Books.Periods.Down(b.acts.Books.Closed()) {
 		if p.Until < month {

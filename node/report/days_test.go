@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/internal/lab/tier"
 	"coop/node/report"
 )
 
@@ -83,12 +83,12 @@ func TestReportsOfDaysAgreeWithEachEntry(t *testing.T) {
 func TestCirculationGoesByAccountingDay(t *testing.T) {
 	tier.Long(t)
 	a := randomCoop(0).Minuted
-	want, isImported := map[books.PeriodNumber]int64{}, imported(a)
+	want, isImported := map[period.PeriodNumber]int64{}, imported(a)
 	for _, p := range a.Ledger.Payments.All() {
 		if p.Status != ledger.StatusAccepted || p.Asked || isImported[p.ID] {
 			continue
 		}
-		in := books.PeriodNumber(1)
+		in := period.PeriodNumber(1)
 		for _, period := range a.Books.Periods.All() {
 			if !a.YearEnv().DateOf(p).Counts.Time().Before(period.Until.Start()) {
 				in++

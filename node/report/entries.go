@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/year"
 	"coop/crdt/table"
-	"coop/crdt/year"
 )
 
 // Entry is a payment or a dated entry, as the [Books] have it.

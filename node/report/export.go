@@ -6,10 +6,10 @@ import (
 	"io"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 )
 
 // Format is a file format for the whole ledger.

@@ -6,15 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/shelf"
 )
 
 // Category says what the money that entered or left a fund was for.
@@ -106,9 +106,9 @@ var categoryOfLabel = map[string]Category{
 	order.LabelInvoice: Goods, shelf.TakeLabel: Shop, shelf.RefundLabel: Shop,
 	"levy/dues": Dues, fund.LabelExpense: Expenses,
 	bank.LabelLine: BankEntries, bank.LabelReassigned: BankEntries,
-	bank.LabelOpening: BroughtIn, books.LabelOpening: BroughtIn,
-	books.LabelAdjustment: Corrections, books.LabelDividend: Dividends, books.LabelWriteOff: WriteOffs,
-	books.LabelShareKept: Contributions, books.LabelEstate: Contributions,
+	bank.LabelOpening: BroughtIn, period.LabelOpening: BroughtIn,
+	period.LabelAdjustment: Corrections, period.LabelDividend: Dividends, period.LabelWriteOff: WriteOffs,
+	period.LabelShareKept: Contributions, period.LabelEstate: Contributions,
 }
 
 // classify returns the account for a fund's side of a payment that has no category. An internal payment is between two

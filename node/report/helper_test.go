@@ -11,14 +11,14 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/nodetest/machine"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/internal/lab/machine"
+	"coop/internal/sim/flood"
 	"coop/node/report"
-	"coop/sync/flood"
 )
 
 var histories = flag.Uint64("histories", 1, "number of random co-ops in each test")
@@ -32,9 +32,9 @@ func randomCoop(seed uint64) *coop.State {
 	v.Upgrade()
 	for range 8 {
 		v.Live(random, 100, func(*record.Record) {})
-		end := record.MarshalFields(books.EndBody{Period: v.State().Books.Closed() + 1})
+		end := record.MarshalFields(period.EndBody{Period: v.State().Books.Closed() + 1})
 		for teller := range 3 {
-			v.Write(teller, books.KindEnd, end)
+			v.Write(teller, period.KindEnd, end)
 		}
 		later := *v.Pens[0].Last // a pen takes its time from the records that it follows
 		later.Time += random.Int64N((40 * 24 * time.Hour).Milliseconds())
@@ -129,7 +129,7 @@ func imported(a *coop.Acts) map[record.ID]bool {
 	all := map[record.ID]bool{}
 	for id := range a.People.Members.All() {
 		for _, p := range a.Ledger.Statement(ledger.AccountKey{Unit: "hour", Owner: id}, 0) {
-			if label, _ := a.Ledger.Labels.Get(p.ID); label == books.LabelOpening {
+			if label, _ := a.Ledger.Labels.Get(p.ID); label == period.LabelOpening {
 				all[p.ID] = true
 			}
 		}

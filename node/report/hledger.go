@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
 )
 
 // hledger is the [dialect] of hledger. Users' text never goes into the comment of a transaction or an account, where

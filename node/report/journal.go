@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/crdt/table"
 	"coop/crdt/text"
 )
@@ -72,7 +72,7 @@ func (p posting) decimal() string { return ledger.FormatAmount(p.amount, p.unit)
 type booking struct {
 	payment   record.ID
 	day       bank.Day
-	period    books.PeriodNumber
+	period    period.PeriodNumber
 	confirmed bool
 }
 
@@ -140,20 +140,20 @@ func (e Export) bookings() []booking {
 	s := e.State
 	found := make(map[record.ID]booking, s.Ledger.Payments.Len())
 	var account ledger.AccountKey
-	var period books.PeriodNumber
+	var number period.PeriodNumber
 	var periodEnd, confirmed uint64 // the account's first entry after the period, and its first provisional one
 	for at, entry := range table.Scan(s.Ledger.Entries) {
 		if at.Account != account {
-			account, period, periodEnd, confirmed = at.Account, 0, 0, s.Minuted.Ledger.Account(at.Account).Entries
+			account, number, periodEnd, confirmed = at.Account, 0, 0, s.Minuted.Ledger.Account(at.Account).Entries
 		}
-		for at.Number >= periodEnd && period <= s.Books.Closed() {
-			period++
-			f, _ := s.Books.Figures.Get(books.FiguresKey{Period: period, Account: account})
+		for at.Number >= periodEnd && number <= s.Books.Closed() {
+			number++
+			f, _ := s.Books.Figures.Get(period.FiguresKey{Period: number, Account: account})
 			periodEnd = f.EndEntry
 		}
 		if entry.Change < 0 {
 			day := e.dayOfEntry(account.Unit, entry)
-			found[entry.Payment] = booking{entry.Payment, day, period, at.Number < confirmed}
+			found[entry.Payment] = booking{entry.Payment, day, number, at.Number < confirmed}
 		}
 	}
 	all := make([]booking, 0, len(found))

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 )
 
 // surplusAccount balances the postings of a [monthResult].
@@ -24,8 +24,8 @@ type monthResult struct {
 // have neither categories nor accounting days.
 func (e Export) monthResults() (all []monthResult) {
 	for _, unit := range e.State.People.Units {
-		b, sums := BooksOf(e.State.Minuted, unit.Code), map[books.Month]map[string]int64{}
-		b.visitResults(AllYears(), func(m books.Month, p Posting) {
+		b, sums := BooksOf(e.State.Minuted, unit.Code), map[period.Month]map[string]int64{}
+		b.visitResults(AllYears(), func(m period.Month, p Posting) {
 			if sums[m] == nil {
 				sums[m] = map[string]int64{}
 			}
@@ -45,8 +45,8 @@ func (e Export) monthResults() (all []monthResult) {
 }
 
 // visitResults calls visit with postings that add up to each month's income and spending. It reads no payment.
-func (b Books) visitResults(during year.Year, visit func(books.Month, Posting)) {
-	visitAll := func(m books.Month, postings []Posting) {
+func (b Books) visitResults(during year.Year, visit func(period.Month, Posting)) {
+	visitAll := func(m period.Month, postings []Posting) {
 		for _, p := range postings {
 			if p.Section.inSurplus() {
 				visit(m, p)

@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/tier"
+	"coop/internal/sim/flood"
 	"coop/node/report"
-	"coop/sync/flood"
 )
 
 // balances holds nonzero balances, keyed by the last word of the account's name and the unit.

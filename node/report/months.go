@@ -4,14 +4,14 @@ import (
 	"math"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/year"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 )
 
 // ByMonth returns the income and the spending of each of some months.
 func (b Books) ByMonth(during year.Year) (income, spending []int64) {
 	income, spending = make([]int64, during.Until-during.First), make([]int64, during.Until-during.First)
-	b.visitResults(during, func(m books.Month, p Posting) {
+	b.visitResults(during, func(m period.Month, p Posting) {
 		if p.Section == Income {
 			income[m-during.First] -= p.Debit
 		} else {

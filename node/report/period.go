@@ -4,11 +4,11 @@ import (
 	"math"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 )
 
 // byDay reports whether the report for a span goes by accounting day. Otherwise entries belong to the period in which
@@ -19,7 +19,7 @@ func (s Span) byDay(a *coop.Acts) bool {
 
 // months returns the months of a span. The first period has no beginning, and the open one no end.
 func (s Span) months(a *coop.Acts) year.Year {
-	end := func(n books.PeriodNumber) books.Month {
+	end := func(n period.PeriodNumber) period.Month {
 		if n > a.Books.Closed() {
 			return endOfTime
 		}
@@ -41,12 +41,12 @@ func (s Span) divider(a *coop.Acts) func(account) []account {
 	}
 	cuts := make([]cut, s.Last-s.First+2)
 	for i := range cuts {
-		cuts[i].time = periodEnd(a, s.First-1+books.PeriodNumber(i))
+		cuts[i].time = periodEnd(a, s.First-1+period.PeriodNumber(i))
 	}
 	return func(x account) []account {
 		for i := range cuts {
-			n := s.First - 1 + books.PeriodNumber(i)
-			f, _ := a.Books.Figures.Get(books.FiguresKey{Period: n, Account: x.AccountKey})
+			n := s.First - 1 + period.PeriodNumber(i)
+			f, _ := a.Books.Figures.Get(period.FiguresKey{Period: n, Account: x.AccountKey})
 			cuts[i].entry = f.EndEntry
 			if n > a.Books.Closed() {
 				cuts[i].entry = math.MaxUint64
@@ -57,7 +57,7 @@ func (s Span) divider(a *coop.Acts) func(account) []account {
 }
 
 // periodEnd returns when a period ends, in Unix milliseconds. Period 0 ends before all entries, and the open one after.
-func periodEnd(a *coop.Acts, n books.PeriodNumber) int64 {
+func periodEnd(a *coop.Acts, n period.PeriodNumber) int64 {
 	switch p, closed := a.Books.Periods.Get(n); {
 	case closed:
 		return p.Until.Start().UnixMilli()

@@ -12,15 +12,15 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/crdt/rules/period"
 	"coop/internal/alphabet"
 )
 
 // Span is a run of accounting periods, including both ends. The period after the last closed one holds all later
 // entries, even if the bylaws set no periods.
-type Span struct{ First, Last books.PeriodNumber }
+type Span struct{ First, Last period.PeriodNumber }
 
 // ToDate returns the span from the founding to the latest entry.
 func ToDate(a *coop.Acts) Span { return Span{1, a.Books.Closed() + 1} }
@@ -63,8 +63,8 @@ func Build(a *coop.Acts, unit string, span Span) (r Report) {
 		}
 		accounts = append(accounts, net(join(parts)))
 	}
-	for i, period := range history {
-		r.History = append(r.History, circulationOf(oldest+books.PeriodNumber(i), period))
+	for i, inPeriod := range history {
+		r.History = append(r.History, circulationOf(oldest+period.PeriodNumber(i), inPeriod))
 	}
 	r.Circulation = circulationOf(span.Last, accounts)
 	if r.ByDay = span.byDay(a); r.ByDay {

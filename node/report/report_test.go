@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/internal/lab/tier"
+	"coop/internal/sim/flood"
 	"coop/node/report"
-	"coop/sync/flood"
 )
 
 // TestReportsAddUp checks the accounting identities in random co-ops, for each period and for all together.
@@ -23,7 +23,7 @@ func TestReportsAddUp(t *testing.T) {
 		a := randomCoop(seed).Minuted
 		whole := report.Build(a, "hour", report.ToDate(a))
 		var before, sum report.Report
-		for n := books.PeriodNumber(1); n <= report.ToDate(a).Last; n++ {
+		for n := period.PeriodNumber(1); n <= report.ToDate(a).Last; n++ {
 			r := report.Build(a, "hour", report.Span{First: n, Last: n})
 			checkIdentities(t, r)
 			if report.Total(r.Assets).Opening != report.Total(before.Assets).Closing {
@@ -39,7 +39,7 @@ func TestReportsAddUp(t *testing.T) {
 				target, corrects := a.Books.Corrections.Get(p.ID)
 				was, _ := a.Ledger.Payments.Get(target)
 				label, _ := a.Ledger.Labels.Get(p.ID)
-				chosen := label != books.LabelEstate && p.Reverses == record.ID{} && (!corrects || was.From == p.From)
+				chosen := label != period.LabelEstate && p.Reverses == record.ID{} && (!corrects || was.From == p.From)
 				if want.Payments++; a.People.Members.Has(p.From) && chosen {
 					want.Turnover, counted[p.ID] = want.Turnover+p.Amount, p.Amount
 				}
@@ -219,7 +219,7 @@ func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
 	want := turnovers()
 	for i, voter := range a.People.Voters() {
 		payer := ledger.AccountKey{Unit: "hour", Owner: voter}
-		closed, _ := a.Books.Figures.Get(books.FiguresKey{Period: whole.Last - 1, Account: payer})
+		closed, _ := a.Books.Figures.Get(period.FiguresKey{Period: whole.Last - 1, Account: payer})
 		for n := range closed.EndEntry {
 			e, _ := a.Ledger.Entries.Get(ledger.EntryKey{Account: payer, Number: n})
 			p, _ := a.Ledger.Payments.Get(e.Payment)
@@ -256,8 +256,8 @@ func TestOnlyWhatPeopleChoseToPayEachOtherIsExchanged(t *testing.T) {
 		label    string
 		corrects byte
 	}{
-		{ana, bo, 200, "", 0}, {ana, treasury, 1500, "", 0}, {treasury, ana, 1350, books.LabelAdjustment, 2},
-		{bo, ana, 30, books.LabelAdjustment, 1}, {ana, bo, 7000, books.LabelEstate, 0}, {bo, ana, 100, books.LabelAdjustment, 2},
+		{ana, bo, 200, "", 0}, {ana, treasury, 1500, "", 0}, {treasury, ana, 1350, period.LabelAdjustment, 2},
+		{bo, ana, 30, period.LabelAdjustment, 1}, {ana, bo, 7000, period.LabelEstate, 0}, {bo, ana, 100, period.LabelAdjustment, 2},
 	} {
 		d := ledger.Derived{Cause: record.ID{byte(i + 1)}, Label: x.label, From: x.from, To: x.to, Amount: x.amount,
 			Unit: "hour", Overdraw: true, Corrects: ids[x.corrects]}

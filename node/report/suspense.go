@@ -5,11 +5,11 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // The ledger has one suspense account. The [Books] keep only money in transit there, and give the rest to these owners

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/year"
 	"coop/node/report"
 )
 

@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
-	"coop/crdt/sale"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/year"
 )
 
 // Sales divides a year's income by tax rate, as far as the rates are known. The gross amounts, Adjustments and

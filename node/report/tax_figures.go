@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
 )
 
 // Figures adds up the items for a tax return.

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/table"
 )
 

@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/year"
 )
 
 // LeftOut is a sale or a purchase that a tax report leaves out, because it has no rate.

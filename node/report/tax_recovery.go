@@ -1,9 +1,9 @@
 package report
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 )
 
 // addInvoicedTax adds the taxes of a version of an invoice on its date. If a write-off was lowered or withdrawn because

@@ -4,9 +4,9 @@ import (
 	"iter"
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 	"coop/crdt/table"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/order"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 )
 
 // noRate stands for an unknown tax rate.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
+	"coop/crdt/rules/bank"
 )
 
 // taxedSale has all that the tax of a sale depends on. Its invoice and every report use [taxedSale.priceOn].

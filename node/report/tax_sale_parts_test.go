@@ -5,8 +5,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/internal/lab/tier"
 )
 
 func TestSaleTaxFollowsWhatWasCorrected(t *testing.T) {

@@ -3,13 +3,13 @@ package report
 import (
 	"slices"
 
-	"coop/crdt/allowance"
 	"coop/crdt/arith"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/sale"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
 )
 
 // maxMatchedParts bounds the search of [partsTaxedAt].

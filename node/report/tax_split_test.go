@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/invoice"
+	"coop/crdt/rules/invoice"
 )
 
 func TestRefundsDoNotExceedThePurchase(t *testing.T) {

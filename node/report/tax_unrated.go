@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/year"
 )
 
 // Unrated is the income of one category and fund that has no tax rate. Orders and the shop count as the treasury's

@@ -6,16 +6,16 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
-	"coop/internal/outside"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/shelf"
+	"coop/node/outside"
 )
 
 // Trader has the totals of one person's statement, and says whether they traded. Imported balances are in Opening.
@@ -90,7 +90,7 @@ func isTrade(a *coop.Acts, p ledger.Payment) bool {
 		claim, _ := a.Funds.Claims.Get(p.For)
 		isGrant := claim.By != claim.Payee && claim.Fund != a.People.Coop
 		return amount.IsHour(p.Unit) && !isGrant && booking.ReversedBy == record.ID{}
-	case books.LabelAdjustment:
+	case period.LabelAdjustment:
 		target, _ := a.Books.Corrections.Get(p.ID)
 		was, corrects := a.Ledger.Payments.Get(target)
 		return a.People.Members.Has(p.From) && a.People.Members.Has(p.To) && !isGift(a, p) &&

@@ -5,13 +5,13 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/arith"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
 	"coop/crdt/table"
-	"coop/internal/outside"
 	"coop/internal/parse"
+	"coop/node/outside"
 )
 
 // netting returns a function that reduces what people spent in a unit to what they chose to pay and did not get back.
@@ -31,7 +31,7 @@ func netting(a *coop.Acts, unit string) func(account) account {
 			irregular[gift.From] = true
 		}
 		for id, label := range table.Scan(a.Ledger.Labels) {
-			if label == books.LabelAdjustment {
+			if label == period.LabelAdjustment {
 				p, _ := a.Ledger.Payments.Get(id)
 				irregular[p.From] = true
 			}
@@ -71,7 +71,7 @@ func (x account) netPaid(
 	for _, p := range x.entries(a.Ledger) {
 		label, _ := a.Ledger.Labels.Get(p.ID)
 		target := p.Reverses
-		if label == books.LabelAdjustment {
+		if label == period.LabelAdjustment {
 			target, _ = a.Books.Corrections.Get(p.ID)
 		}
 		was, corrects := ledger.Payment{}, false
@@ -83,7 +83,7 @@ func (x account) netPaid(
 			left -= correctedPart(a, p)
 		}
 		left = max(0, left)
-		if label == books.LabelOpening || label == books.LabelEstate || (corrects && p.From != was.From) {
+		if label == period.LabelOpening || label == period.LabelEstate || (corrects && p.From != was.From) {
 			left = 0
 		}
 		given := (a.People.Members.Has(p.To) || goesToOtherCoop(a, p)) && isGift(a, p)
@@ -143,7 +143,7 @@ func (x account) undone(a *coop.Acts, returnOf map[record.ID]record.ID) (sum int
 		target := cmp.Or(p.Reverses, decided, feeReturnedBy(a.Ledger, p), returnOf[p.ID])
 		back := within(-e.Change, left[target])
 		sum, left[target] = sum+max(back, -back), left[target]-back
-		if label, _ := a.Ledger.Labels.Get(p.ID); label != books.LabelOpening && target == (record.ID{}) {
+		if label, _ := a.Ledger.Labels.Get(p.ID); label != period.LabelOpening && target == (record.ID{}) {
 			left[p.ID] = e.Change
 		}
 	}
@@ -171,9 +171,9 @@ func corrected(a *coop.Acts, unit string) map[record.ID]bool {
 func importsIn(a *coop.Acts, unit string) map[record.ID]int {
 	counts, seen := map[record.ID]int{}, map[ledger.Number]bool{}
 	for flow, total := range a.Years.Flows(unit, 0, endOfTime) {
-		for n := total.First; flow.Label == books.LabelOpening && n <= total.Last; n++ {
+		for n := total.First; flow.Label == period.LabelOpening && n <= total.Last; n++ {
 			id, _ := a.Ledger.Numbers.Get(n)
-			if label, _ := a.Ledger.Labels.Get(id); label != books.LabelOpening || seen[n] {
+			if label, _ := a.Ledger.Labels.Get(id); label != period.LabelOpening || seen[n] {
 				continue
 			}
 			if p, _ := a.Ledger.Payments.Get(id); p.Unit == unit {
@@ -188,7 +188,7 @@ func importsIn(a *coop.Acts, unit string) map[record.ID]int {
 // a budget, and hours for another co-op.
 func isGift(a *coop.Acts, p ledger.Payment) bool {
 	label, _ := a.Ledger.Labels.Get(p.ID)
-	decided := label == books.LabelAdjustment || p.From == a.People.Coop
+	decided := label == period.LabelAdjustment || p.From == a.People.Coop
 	goesByNote := decided || (amount.IsHour(p.Unit) && goesToOtherCoop(a, p))
 	return a.Ledger.IsGift(p) || (goesByNote && parse.IsGiftNote(p.Note))
 }
@@ -217,7 +217,7 @@ func (x account) withoutImported(l *ledger.State, count int) account {
 		if at.Account != x.AccountKey || count == 0 {
 			break
 		}
-		if label, _ := l.Labels.Get(e.Payment); label != books.LabelOpening {
+		if label, _ := l.Labels.Get(e.Payment); label != period.LabelOpening {
 			continue
 		}
 		count--

@@ -3,13 +3,13 @@ package report
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/crdt/wage"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
 )
 
 // Flag is a reason for an auditor to look at an entry. None of them proves that anything is wrong.
@@ -121,8 +121,8 @@ func (r review) justBefore(e Entry, from, to record.ID) (Entry, bool) {
 
 // automaticLabels lists the payments to people whose author has no say in them.
 var automaticLabels = []string{
-	books.LabelDividend, books.LabelShareRedemption, books.LabelOpening, books.LabelAdjustment,
-	ledger.LabelLevyRefund, bank.LabelPayoutDeclined, books.LabelWriteOff,
+	period.LabelDividend, period.LabelShareRedemption, period.LabelOpening, period.LabelAdjustment,
+	ledger.LabelLevyRefund, bank.LabelPayoutDeclined, period.LabelWriteOff,
 }
 
 // signedByPayee reports whether a payment from one of the co-op's accounts, or its line, was signed by its payee.

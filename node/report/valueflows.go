@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
 	"coop/crdt/table"
 	"coop/crdt/text"
 )

@@ -8,10 +8,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/menu"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/proposal"
 )
 
 // adoption holds a new co-op's decisions right after its founding. The founding record always has rules version 1, so

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )

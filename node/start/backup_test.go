@@ -12,10 +12,10 @@ import (
 	"testing"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/backup"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/reminder"
 	"coop/sync/bundle"
 )

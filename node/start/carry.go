@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/carry"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
+	"coop/node/archive"
 	"coop/node/keys"
-	"coop/node/past"
+	"coop/node/successor"
 )
 
 // evidenceSubject is the subject that a predecessor's stored history shows when it is verified.
@@ -28,25 +28,25 @@ func (o *Old) openProposalTexts(read func(proposal.Proposal) (string, error)) ma
 }
 
 // CarryInto stores the predecessor's history in home, along with the histories
-// that the old data folder had imported, and a [carry.Plan] for everything that
+// that the old data folder had imported, and a [successor.Plan] for everything that
 // the founding record does not hold. The home must have its keys for the
 // successor. The title begins the titles of the proposals that restore earlier
 // decisions. Listings with photos are left to the caller.
 func (o *Old) CarryInto(home *keys.Home, title string, now time.Time) error {
-	shelf := past.Shelf(home.PastDir())
+	shelf := archive.Shelf(home.PastDir())
 	if err := o.keepHistory(shelf); err != nil {
 		return err
 	}
-	from := carry.Source{
+	from := successor.Source{
 		State: o.State, Me: o.Me.ID, Text: func(p proposal.Proposal) string { return o.texts[p.ID] },
 		Listings: slices.DeleteFunc(o.Drafts(now), func(d listing.Draft) bool { return len(d.Photos) > 0 }),
 	}
-	return carry.NewPlan(from, home.Secrets().Coop, title).Save(shelf)
+	return successor.NewPlan(from, home.Secrets().Coop, title).Save(shelf)
 }
 
-func (o *Old) keepHistory(shelf past.Shelf) error {
+func (o *Old) keepHistory(shelf archive.Shelf) error {
 	if o.Home != nil {
-		earlier := past.Shelf(o.Home.PastDir())
+		earlier := archive.Shelf(o.Home.PastDir())
 		for _, label := range earlier.All() {
 			evidence, err := earlier.Evidence(label.ID)
 			if err == nil {
@@ -58,6 +58,6 @@ func (o *Old) keepHistory(shelf past.Shelf) error {
 		}
 	}
 	people := o.State.People
-	return shelf.Keep(past.Label{ID: people.Coop, Name: people.Name, Records: o.State.Records, Latest: o.latest},
+	return shelf.Keep(archive.Label{ID: people.Coop, Name: people.Name, Records: o.State.Records, Latest: o.latest},
 		o.evidence)
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/start"
 )
 

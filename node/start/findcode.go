@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 )
 
 // Limits on the work that one pasted text can cause.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/start"
 )
 

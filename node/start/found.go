@@ -15,9 +15,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/internal/iso4217"
 	"coop/node/desk"
 	"coop/node/keys"

@@ -3,10 +3,10 @@ package start_test
 import (
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/start"
 )
 

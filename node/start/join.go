@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
+	"coop/crdt/rules/member"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"
+	"coop/sync/fromhome/phoneaddr"
 )
 
 // JoinAs is the user's input for joining a co-op.

@@ -7,28 +7,28 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/node"
-	"coop/node/album"
-	"coop/node/carry"
 	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/outside"
+	"coop/node/photostore"
 	"coop/node/store"
+	"coop/node/successor"
 )
 
 // Old is a predecessor co-op, as a data folder on this computer has it. The
 // folder's person continues from it into the successor.
 type Old struct {
 	State *coop.State
-	Me    member.Member // the folder's person
-	Album *album.Album  // the folder's photos; nil in format 0
-	Home  *keys.Home    // the closed folder, for [keys.Home.GuardLike]; nil in format 0
+	Me    member.Member     // the folder's person
+	Album *photostore.Album // the folder's photos; nil in format 0
+	Home  *keys.Home        // the closed folder, for [keys.Home.GuardLike]; nil in format 0
 
 	// Incomplete says why State may lack the effect of some records, because of a
 	// bug in this program. The user must be told. It is usually nil.
@@ -51,7 +51,7 @@ func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
 	if err != nil {
 		return nil, err
 	}
-	photos, err := album.Open(home.PhotosDir())
+	photos, err := photostore.Open(home.PhotosDir())
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (o *Old) termsIn(units []member.Unit) (member.Founding, error) {
 	}
 	f.Opening = slices.Clone(o.awaited) // their accounts cannot have changed
 	for _, m := range people.Members.All() {
-		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() { // package carry admits the last
+		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() { // package successor admits the last
 			continue
 		}
 		opening := member.Opening{Name: m.Name, Root: m.Root, Member: m.Status != member.StatusAssociate}
@@ -230,7 +230,7 @@ type LeftOut struct {
 
 // LeftOut counts what the founding record of the successor omits.
 func (o *Old) LeftOut() (n LeftOut) {
-	scope := carry.ScopeOf(o.State)
+	scope := successor.ScopeOf(o.State)
 	for _, p := range o.State.Ledger.Payments.All() {
 		if scope.Payment(p) {
 			n.Unanswered++

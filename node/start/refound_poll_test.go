@@ -3,11 +3,11 @@ package start_test
 import (
 	"testing"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/carry"
-	"coop/node/nodetest"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
+	"coop/node/successor"
 	"coop/node/wish"
 )
 
@@ -16,8 +16,8 @@ func TestOtherTypesOfPollDoNotReturnAsYesNoVotes(t *testing.T) {
 	ana.Does(wish.OpenProposal{Title: "Soup"})
 	ana.Votes(ana.Does(wish.OpenProposal{Title: "Shed", Type: "consent"}), "consent")
 	d := ana.See()
-	from := carry.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
-	plan := carry.NewPlan(from, record.ID{1}, "Carried")
+	from := successor.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
+	plan := successor.NewPlan(from, record.ID{1}, "Carried")
 	if len(plan.Proposals) != 1 || plan.Proposals[0].Title != "Soup" || len(plan.Lost) != 1 {
 		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
 	}
@@ -29,8 +29,8 @@ func TestSecretPollDoesNotReturnAsPublicVote(t *testing.T) {
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy"}, append(rest, ana)...)
 	ana.Does(wish.OpenProposal{Title: "Soup", Secret: true})
 	d := ana.See()
-	from := carry.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
-	if plan := carry.NewPlan(from, record.ID{1}, "Carried"); len(plan.Proposals) != 0 || len(plan.Lost) != 1 {
+	from := successor.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
+	if plan := successor.NewPlan(from, record.ID{1}, "Carried"); len(plan.Proposals) != 0 || len(plan.Lost) != 1 {
 		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
 	}
 }

@@ -6,11 +6,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/album"
+	"coop/crdt/rules/member"
 	"coop/node/backup"
 	"coop/node/keys"
+	"coop/node/photostore"
 	"coop/node/store"
 )
 
@@ -76,11 +76,11 @@ func unpack(home *keys.Home, from io.Reader, root *record.Private) (held backup.
 		return held, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	photos, err := album.Open(home.PhotosDir())
+	photos, err := photostore.Open(home.PhotosDir())
 	if err != nil {
 		return held, err
 	}
-	attached, err := album.OpenAttachments(home.PhotosDir())
+	attached, err := photostore.OpenAttachments(home.PhotosDir())
 	if err != nil {
 		return held, err
 	}
@@ -97,7 +97,7 @@ func unpack(home *keys.Home, from io.Reader, root *record.Private) (held backup.
 	})
 }
 
-func restoreInto(a *album.Album) func(b []byte, own bool) error {
+func restoreInto(a *photostore.Album) func(b []byte, own bool) error {
 	return func(b []byte, own bool) error {
 		if own {
 			_, err := a.Add(b)

@@ -8,11 +8,11 @@ import (
 	"path/filepath"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/backup"
 	"coop/node/desk"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )

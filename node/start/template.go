@@ -3,10 +3,10 @@ package start
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/tally"
 )
 
 // Template is a starting point for the currency, the bylaws and the menus of a kind of co-op.

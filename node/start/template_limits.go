@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 )
 
 // magnitudes lists currencies by roughly how many of their units buy what a euro does. These are no exchange rates:

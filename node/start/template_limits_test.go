@@ -3,7 +3,7 @@ package start_test
 import (
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/start"
 )
 

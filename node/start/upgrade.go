@@ -8,14 +8,14 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/node/archive"
 	"coop/node/files"
-	"coop/node/format0"
 	"coop/node/keys"
-	"coop/node/past"
 	"coop/node/store"
+	"coop/node/store/format0"
 )
 
 const (
@@ -183,7 +183,7 @@ func (o *Old) fillUpgrade(dir string, in UpgradeAs, now time.Time) (err error) {
 	case err != nil:
 		return err
 	case invite.ForDevice(): // the person's first computer carries everything else
-		return o.keepHistory(past.Shelf(home.PastDir()))
+		return o.keepHistory(archive.Shelf(home.PastDir()))
 	}
 	return o.CarryInto(home, in.Title, now)
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/usage"
+	"coop/internal/lab/usage"
 	"coop/node/store"
 )
 

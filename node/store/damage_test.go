@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestDamageIsReportedOrLosesNothing truncates, modifies and removes each file of a store, both after a

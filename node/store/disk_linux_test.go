@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 	"coop/node/store"
 )
 

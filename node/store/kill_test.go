@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestKillLosesNoAcknowledgedRecord repeatedly kills an appending process at random instants, including

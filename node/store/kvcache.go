@@ -6,7 +6,7 @@ import (
 	"io"
 	"path"
 
-	"coop/node/kv"
+	"coop/node/store/kv"
 )
 
 // cachePartBytes is the size of the pieces in which a cache is gathered. One growing

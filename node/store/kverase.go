@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/kv"
+	"coop/node/store/kv"
 )
 
 func (s *kvStore) Replace(positions []int, rs []*record.Record) error {

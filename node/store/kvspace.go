@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/kv"
+	"coop/node/store/kv"
 )
 
 // A browser does not say reliably how much space is left, and a node cannot go on

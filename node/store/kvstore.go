@@ -14,8 +14,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/kv"
-	"coop/node/kvfs"
+	"coop/node/store/kv"
+	"coop/node/store/kvfs"
 )
 
 // The files of a [kvStore], relative to its directory.

@@ -12,8 +12,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/kv"
-	"coop/node/kvfs"
+	"coop/node/store/kv"
+	"coop/node/store/kvfs"
 )
 
 func mustKV(t *testing.T, err error) {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // TestStoreMovedWhileOpenKeepsRecords checks that a store whose files are no longer where it expects them closes

@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/store"
 )
 

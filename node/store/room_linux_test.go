@@ -11,8 +11,8 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 // TestNearlyFullDiskIsNotCompacted checks that tables are not compacted on a nearly full disk,

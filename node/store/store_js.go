@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/kv"
-	"coop/node/kvfs"
+	"coop/node/store/kv"
+	"coop/node/store/kvfs"
 )
 
 // A Store is an open store. One goroutine may append while any number read.

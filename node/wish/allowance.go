@@ -1,9 +1,9 @@
 package wish
 
 import (
-	"coop/crdt/allowance"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

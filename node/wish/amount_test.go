@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/wish"
 )
 

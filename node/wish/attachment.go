@@ -4,9 +4,9 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"coop/crdt/attachment"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

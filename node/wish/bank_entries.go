@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 )
 
 // bookStatements splits a body into records. The closing balance goes into the last one.

@@ -3,7 +3,7 @@ package wish_test
 import (
 	"testing"
 
-	"coop/crdt/bank"
+	"coop/crdt/rules/bank"
 	"coop/node/desk"
 	"coop/node/wish"
 )

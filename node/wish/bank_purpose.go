@@ -3,14 +3,14 @@ package wish
 import (
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 )
 
 // EntryPurpose says what an entry of a bank account or cash box was for. In a change, what is omitted stays.

@@ -1,9 +1,9 @@
 package wish
 
 import (
-	"coop/crdt/bank"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 )
 
 // findReturned returns the top-up that the line k takes back. The rules know only posted ones, so it fails if one that

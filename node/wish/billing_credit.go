@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/category"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
 	"coop/node/desk"
 )
 

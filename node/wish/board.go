@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

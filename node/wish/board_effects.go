@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

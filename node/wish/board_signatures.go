@@ -3,10 +3,10 @@ package wish
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 // checkNoUnseenYesSigns refuses a conclusion after which a board's item would wait for a director's signature, unless

@@ -5,12 +5,12 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -75,7 +75,7 @@ func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
 			return nil, reason.New("period/not-over", uint32(open.Number), end.Add(-12*time.Hour))
 		}
 	}
-	return fieldStatement(books.KindEnd, a.Coop.PeriodEnd(open)), nil
+	return fieldStatement(period.KindEnd, a.Coop.PeriodEnd(open)), nil
 }
 
 // SignPeriod approves a closed period and all earlier ones, as an auditor.
@@ -93,8 +93,8 @@ func (w SignPeriod) Statements(a *Author) ([]Statement, error) {
 	if w.Digest != "" && w.Digest != p.Digest.String() {
 		return nil, reason.New("period/other-digest", uint32(p.Number))
 	}
-	b := books.SignBody{Period: p.Number, Digest: p.Digest, Note: text.Line(w.Note)}
-	return fieldStatement(books.KindSign, b), nil
+	b := period.SignBody{Period: p.Number, Digest: p.Digest, Note: text.Line(w.Note)}
+	return fieldStatement(period.KindSign, b), nil
 }
 
 // BuyShares buys member shares from the co-op.
@@ -109,11 +109,11 @@ func (w BuyShares) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := books.BuyBody{Code: c.Code, Count: count, Price: c.Price}
+	b := period.BuyBody{Code: c.Code, Count: count, Price: c.Price}
 	if u, _ := a.State.People.Unit(c.Unit); w.Price != "" && w.Price != ledger.FormatAmount(c.Price, u) {
 		return nil, reason.New("share/other-price", reason.Amount{N: c.Price, Unit: c.Unit})
 	}
-	return fieldStatement(books.KindShareBuy, b), a.Offline(c.Unit, count*c.Price)
+	return fieldStatement(period.KindShareBuy, b), a.Offline(c.Unit, count*c.Price)
 }
 
 // ReturnShares gives notice to have shares redeemed.
@@ -131,9 +131,9 @@ func (w ReturnShares) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := books.ReturnBody{Code: k.Code, Count: count, Gift: w.Gift, Holder: k.Holder}
-	b.Confirms = a.State.Books.Awaits(books.Instruction{Code: k.Code, Holder: k.Holder, Count: count})
-	return fieldStatement(books.KindShareReturn, b), nil
+	b := period.ReturnBody{Code: k.Code, Count: count, Gift: w.Gift, Holder: k.Holder}
+	b.Confirms = a.State.Books.Awaits(period.Instruction{Code: k.Code, Holder: k.Holder, Count: count})
+	return fieldStatement(period.KindShareReturn, b), nil
 }
 
 // TransferShares gives shares to another member, without payment.
@@ -152,26 +152,26 @@ func (w TransferShares) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(err, unknown); err != nil {
 		return nil, err
 	}
-	b := books.TransferBody{Code: k.Code, Count: count, To: to.ID, Holder: k.Holder}
-	b.Confirms = a.State.Books.Awaits(books.Instruction{Code: k.Code, Holder: k.Holder, To: to.ID, Count: count})
-	return fieldStatement(books.KindShareTransfer, b), nil
+	b := period.TransferBody{Code: k.Code, Count: count, To: to.ID, Holder: k.Holder}
+	b.Confirms = a.State.Books.Awaits(period.Instruction{Code: k.Code, Holder: k.Holder, To: to.ID, Count: count})
+	return fieldStatement(period.KindShareTransfer, b), nil
 }
 
 // readHolding is like [Author.readShares], and also resolves their holder, who is zero for the user.
-func (a *Author) readHolding(holder, class, typed string) (books.HoldingKey, int64, error) {
+func (a *Author) readHolding(holder, class, typed string) (period.HoldingKey, int64, error) {
 	c, count, err := a.readShares(class, typed)
 	if holder == "" {
-		return books.HoldingKey{Code: c.Code}, count, err
+		return period.HoldingKey{Code: c.Code}, count, err
 	}
 	if typed == "0" && c.Code != "" {
 		err = nil
 	}
 	m, unknown := desk.FindMember(a.State, holder)
-	return books.HoldingKey{Code: c.Code, Holder: m.ID}, count, cmp.Or(unknown, err)
+	return period.HoldingKey{Code: c.Code, Holder: m.ID}, count, cmp.Or(unknown, err)
 }
 
 // readShares resolves a class of shares, and a number of them whose price fits into one payment.
-func (a *Author) readShares(class, typed string) (c books.ShareClass, count int64, err error) {
+func (a *Author) readShares(class, typed string) (c period.ShareClass, count int64, err error) {
 	if c, err = desk.FindShareClass(a.State, class); err != nil {
 		return c, 0, err
 	}

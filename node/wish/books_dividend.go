@@ -5,12 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/hours"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -19,7 +19,7 @@ func dividendFields() []field {
 	return []field{
 		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/dividend-amount")}, ",AMOUNT UNIT",
-			func(a *Author, typed string, v Values, b *books.DividendBody) error {
+			func(a *Author, typed string, v Values, b *period.DividendBody) error {
 				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
 				b.Unit, b.Amount = u.Code, n
 				return err
@@ -27,7 +27,7 @@ func dividendFields() []field {
 		offering(dividendStarts, bodyField(FormField{
 			Name: "from", Input: InputSelect, Label: reason.New("form/first-period"),
 			Empty: reason.New("form/no-audit"),
-		}, ",FIRST", func(a *Author, typed string, _ Values, b *books.DividendBody) error {
+		}, ",FIRST", func(a *Author, typed string, _ Values, b *period.DividendBody) error {
 			p, err := desk.FindPeriod(a.State, typed)
 			b.From = p.Number
 			return err
@@ -37,7 +37,7 @@ func dividendFields() []field {
 			",LAST", readDividendEnd)),
 		basisField(),
 		bodyField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
-			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) error {
+			"[,CASH", func(_ *Author, typed string, _ Values, b *period.DividendBody) error {
 				cash, ok := parse.Int[int32](cmp.Or(strings.TrimRight(typed, " %"), "100"))
 				if !ok {
 					return reason.New("dividend/cash")
@@ -46,7 +46,7 @@ func dividendFields() []field {
 				return nil
 			}),
 		bodyField(FormField{Name: "class", Input: InputLine, Optional: true, Label: reason.New("form/dividend-class")},
-			"[,CLASS", func(a *Author, typed string, _ Values, b *books.DividendBody) error {
+			"[,CLASS", func(a *Author, typed string, _ Values, b *period.DividendBody) error {
 				if b.Cash >= 100 || b.Cash < 0 {
 					return b.Check()
 				}
@@ -61,7 +61,7 @@ func dividendFields() []field {
 }
 
 // yearOfPeriod returns the financial year in which a closed period ends.
-func yearOfPeriod(d *desk.Desk, n books.PeriodNumber) year.Year {
+func yearOfPeriod(d *desk.Desk, n period.PeriodNumber) year.Year {
 	p, _ := d.State.Books.Periods.Get(n)
 	return d.State.YearEnv().Of(bank.DayOf(p.Until.Start()) - 1)
 }
@@ -70,11 +70,11 @@ func yearOfPeriod(d *desk.Desk, n books.PeriodNumber) year.Year {
 // earliest of the latest year that has had no dividend.
 func dividendStarts(d *desk.Desk) []Choice {
 	last := d.State.BooksEnv().LastAudited()
-	var paid books.PeriodNumber
+	var paid period.PeriodNumber
 	for _, dividend := range d.State.Books.Dividends.All() {
 		paid = max(paid, dividend.Terms.To)
 	}
-	opensYear := func(n books.PeriodNumber) bool { return n == 1 || yearOfPeriod(d, n-1) != yearOfPeriod(d, n) }
+	opensYear := func(n period.PeriodNumber) bool { return n == 1 || yearOfPeriod(d, n-1) != yearOfPeriod(d, n) }
 	selected := last
 	for selected > paid+1 && !opensYear(selected) {
 		selected--
@@ -103,7 +103,7 @@ func dividendEnds(d *desk.Desk) (choices []Choice) {
 }
 
 // readDividendEnd reads the last period. By default that is the last audited one in the year of the first.
-func readDividendEnd(a *Author, typed string, _ Values, b *books.DividendBody) error {
+func readDividendEnd(a *Author, typed string, _ Values, b *period.DividendBody) error {
 	if typed != "" {
 		p, err := desk.FindPeriod(a.State, typed)
 		b.To = p.Number
@@ -147,7 +147,7 @@ func basisChoices(d *desk.Desk) []Choice {
 	}
 }
 
-func readBasis(_ *Author, typed string, v Values, b *books.DividendBody) error {
+func readBasis(_ *Author, typed string, v Values, b *period.DividendBody) error {
 	options := map[string]*bool{
 		"travel": &b.Travel, "leave": &b.Leave, "sick": &b.Sick, "leavers": &b.Leavers, "voters": &b.Voters,
 	}
@@ -186,7 +186,7 @@ func surplusChoices(*desk.Desk) []Choice {
 
 // readSurplusChoice refuses a dividend that exceeds the surplus if the user said that it must not. Otherwise it marks
 // such a dividend for the voters.
-func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody) error {
+func readSurplusChoice(a *Author, typed string, _ Values, b *period.DividendBody) error {
 	if err := a.checkCorrectedHours(*b); err != nil {
 		return err
 	}
@@ -206,7 +206,7 @@ func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody)
 
 // checkCorrectedHours refuses a dividend by hours while a confirmed entry of its periods waits as a correction. The
 // dividend goes by what is confirmed when it is proposed, and would lack the whole entry.
-func (a *Author) checkCorrectedHours(b books.DividendBody) error {
+func (a *Author) checkCorrectedHours(b period.DividendBody) error {
 	if !b.Hours {
 		return nil
 	}

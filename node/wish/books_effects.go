@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -51,7 +51,7 @@ func levyFields() []field {
 	return []field{
 		scannedBy(scanLevyName, bodyField(
 			FormField{Name: "name", Input: InputLine, Label: reason.New("form/levy-name")}, ",LEVY",
-			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
+			func(_ *Author, typed string, _ Values, b *period.LevyBody) error {
 				b.Name = text.Line(typed)
 				return nil
 			})),
@@ -61,14 +61,14 @@ func levyFields() []field {
 			"[,RATE", readLevyRate),
 		offering(fundChoices, bodyField(
 			FormField{Name: "fund", Input: InputOne, Optional: true, Label: reason.New("form/levy-fund")}, "[,FUND",
-			func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
+			func(a *Author, typed string, _ Values, b *period.LevyBody) (err error) {
 				if b.Kind != "" {
 					b.Fund, err = a.fundOrTreasury(typed)
 				}
 				return err
 			})),
 		bodyField(FormField{Name: "floor", Input: InputLine, Optional: true, Label: reason.New("form/levy-floor")},
-			"[,FLOOR]]]", func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
+			"[,FLOOR]]]", func(a *Author, typed string, _ Values, b *period.LevyBody) (err error) {
 				if typed != "" && b.Kind != "" {
 					_, b.Floor, err = ReadAmount(a.State, typed, b.Unit)
 				}
@@ -89,7 +89,7 @@ func scanLevyName(a *Author, name, typed string, values Values) (rest string, er
 	return scanItem(a, name, typed, values)
 }
 
-func readLevyKind(a *Author, typed string, _ Values, b *books.LevyBody) error {
+func readLevyKind(a *Author, typed string, _ Values, b *period.LevyBody) error {
 	switch {
 	case typed == classDues:
 		c, unknown := a.State.People.Class(b.Name)
@@ -106,7 +106,7 @@ func readLevyKind(a *Author, typed string, _ Values, b *books.LevyBody) error {
 }
 
 // readLevyStart reads the month from which a levy applies.
-func readLevyStart(a *Author, typed string, _ Values, b *books.LevyBody) error {
+func readLevyStart(a *Author, typed string, _ Values, b *period.LevyBody) error {
 	if typed == "" {
 		return nil
 	}
@@ -159,7 +159,7 @@ func levyKindChoices(d *desk.Desk) []Choice {
 }
 
 // readLevyRate reads the amount of dues, or a percentage such as "1.5" or "1.5% euro".
-func readLevyRate(a *Author, typed string, v Values, b *books.LevyBody) error {
+func readLevyRate(a *Author, typed string, v Values, b *period.LevyBody) error {
 	switch {
 	case b.Kind == "":
 		return nil
@@ -191,13 +191,13 @@ func readLevyRate(a *Author, typed string, v Values, b *books.LevyBody) error {
 func capitalFields() []field {
 	return []field{
 		bodyField(FormField{Name: "code", Input: InputLine, Label: reason.New("form/share-code")}, ",CLASS",
-			func(_ *Author, typed string, _ Values, b *books.CapitalBody) error {
-				b.Code = books.ShareCode(strings.ToLower(typed))
+			func(_ *Author, typed string, _ Values, b *period.CapitalBody) error {
+				b.Code = period.ShareCode(strings.ToLower(typed))
 				return nil
 			}),
 		scannedBy(scanRest, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/share-price")}, ",AMOUNT UNIT",
-			func(a *Author, typed string, v Values, b *books.CapitalBody) error {
+			func(a *Author, typed string, v Values, b *period.CapitalBody) error {
 				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
 				b.Unit, b.Price = u.Code, n
 				return cmp.Or(err, b.Check())
@@ -208,34 +208,34 @@ func capitalFields() []field {
 func adjustFields() []field {
 	accounts := accountChoices(func(member.Member) bool { return true },
 		ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerSuspense, ledger.OwnerCapital, ledger.OwnerNetwork)
-	account := func(name, syntax string, label *reason.Reason, at func(*books.AdjustBody) *record.ID) field {
+	account := func(name, syntax string, label *reason.Reason, at func(*period.AdjustBody) *record.ID) field {
 		return offering(accounts, bodyField(FormField{Name: name, Input: InputSelect, Label: label}, syntax,
-			func(a *Author, typed string, _ Values, b *books.AdjustBody) (err error) {
+			func(a *Author, typed string, _ Values, b *period.AdjustBody) (err error) {
 				*at(b), err = desk.FindAccount(a.State, typed)
 				return err
 			}))
 	}
 	return []field{
 		account("from", ",FROM", reason.New("form/adjust-from"),
-			func(b *books.AdjustBody) *record.ID { return &b.From }),
-		account("to", ",TO", reason.New("form/adjust-to"), func(b *books.AdjustBody) *record.ID { return &b.To }),
+			func(b *period.AdjustBody) *record.ID { return &b.From }),
+		account("to", ",TO", reason.New("form/adjust-to"), func(b *period.AdjustBody) *record.ID { return &b.To }),
 		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/amount")}, ",AMOUNT UNIT",
-			func(a *Author, typed string, v Values, b *books.AdjustBody) error {
+			func(a *Author, typed string, v Values, b *period.AdjustBody) error {
 				u, n, err := readFineAmount(a.State, typed, v.get("unit"))
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
 		scannedBy(scanCorrection, bodyField(
 			FormField{Name: "for", Input: InputLine, Label: reason.New("form/adjust-note")}, ",FOR",
-			func(_ *Author, typed string, _ Values, b *books.AdjustBody) error {
+			func(_ *Author, typed string, _ Values, b *period.AdjustBody) error {
 				if b.Note = text.Line(typed); b.Note == "" {
 					return reason.New("effect/unsaid", "for")
 				}
 				return b.Check()
 			})),
 		bodyField(FormField{Name: "payment", Input: InputLine, Optional: true, Label: reason.New("form/corrects")},
-			"[,PAYMENT]", func(a *Author, typed string, _ Values, b *books.AdjustBody) error {
+			"[,PAYMENT]", func(a *Author, typed string, _ Values, b *period.AdjustBody) error {
 				if typed == "" {
 					return nil
 				}
@@ -245,7 +245,7 @@ func adjustFields() []field {
 			}),
 		scannedBy(nil, bodyField(
 			FormField{Name: "day", Input: InputLine, Optional: true, Label: reason.New("form/adjust-day")},
-			"[,day=DATE]", func(a *Author, typed string, _ Values, b *books.AdjustBody) (err error) {
+			"[,day=DATE]", func(a *Author, typed string, _ Values, b *period.AdjustBody) (err error) {
 				b.Day, err = a.readDecidedDay(typed)
 				return err
 			})),
@@ -263,7 +263,7 @@ func categoryChoices(d *desk.Desk) (all []Choice) {
 }
 
 // readAdjustedCategory reads the category of a correction. It defaults to that of the dues or bill that it names.
-func readAdjustedCategory(a *Author, typed string, _ Values, b *books.AdjustBody) error {
+func readAdjustedCategory(a *Author, typed string, _ Values, b *period.AdjustBody) error {
 	if l, people := a.State.Ledger, a.State.People; l.IsFund(people, b.From) == l.IsFund(people, b.To) {
 		return nil // it is neither income nor spending
 	}
@@ -324,7 +324,7 @@ func estateFields() []field {
 			FormField{
 				Name: "who", Input: InputSelect, Label: reason.New("form/leaver"), Empty: reason.New("form/no-leaver"),
 			}, ",NAME",
-			func(a *Author, typed string, _ Values, b *books.EstateBody) error {
+			func(a *Author, typed string, _ Values, b *period.EstateBody) error {
 				m, err := desk.FindMember(a.State, typed)
 				b.Member = m.ID
 				return err
@@ -335,7 +335,7 @@ func estateFields() []field {
 			}
 			return choices
 		}, bodyField(FormField{Name: "unit", Input: InputSelect, Label: reason.New("form/estate-unit")}, ",UNIT",
-			func(a *Author, typed string, _ Values, b *books.EstateBody) error {
+			func(a *Author, typed string, _ Values, b *period.EstateBody) error {
 				u, err := desk.FindUnit(a.State, typed)
 				b.Unit = u.Code
 				return err
@@ -343,7 +343,7 @@ func estateFields() []field {
 		offering(func(d *desk.Desk) []Choice {
 			return append([]Choice{{Value: writeOff, Label: reason.New("form/write-off")}}, recipients(d)...)
 		}, bodyField(FormField{Name: "to", Input: InputSelect, Label: reason.New("form/estate-to")}, ",write-off|TO",
-			func(a *Author, typed string, _ Values, b *books.EstateBody) (err error) {
+			func(a *Author, typed string, _ Values, b *period.EstateBody) (err error) {
 				switch typed {
 				case "":
 					return errSyntax

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/category"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -3,9 +3,9 @@ package wish
 import (
 	"cmp"
 
-	"coop/crdt/bank"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 	"coop/node/desk"
 )
 

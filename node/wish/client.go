@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

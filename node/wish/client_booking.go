@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/client"
 	"coop/crdt/reason"
+	"coop/crdt/rules/client"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

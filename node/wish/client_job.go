@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
 	"coop/crdt/text"
 	"coop/internal/parse"
 )

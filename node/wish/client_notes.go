@@ -3,8 +3,8 @@ package wish
 import (
 	"strings"
 
-	"coop/crdt/client"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/sealed"
 )
 
 // SetClientNotes replaces the notes that only the planners and a client's workers can read, such as a door code.

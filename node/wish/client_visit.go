@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
-	"coop/crdt/hours"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"

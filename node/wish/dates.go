@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/listing"
 	"coop/internal/parse"
 )
 

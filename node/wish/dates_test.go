@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

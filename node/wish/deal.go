@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

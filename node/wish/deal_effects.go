@@ -1,9 +1,9 @@
 package wish
 
 import (
-	"coop/crdt/deal"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

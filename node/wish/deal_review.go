@@ -9,10 +9,10 @@ import (
 	"encoding/base64"
 	"unicode/utf8"
 
-	"coop/crdt/deal"
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/deal"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 )
 

@@ -7,13 +7,13 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/internal/thread"
 	"coop/node/desk"
+	"coop/node/thread"
 	"coop/node/wish/internal/input"
 )
 

@@ -1,9 +1,9 @@
 package wish
 
 import (
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -7,12 +7,12 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/node/desk"
-	"coop/node/movein"
+	"coop/node/format/movein"
 )
 
 // maxDetailLen is the number of characters in one field of a person's private details.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 )
 

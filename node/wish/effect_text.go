@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 )
 

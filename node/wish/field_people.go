@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/fund"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
-	"coop/node/internal/tabular"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
+	"coop/node/format/tabular"
 )
 
 // BatchFile is a table with the lines of a bill or the legs of a journal entry. The same file with the same note is

@@ -3,9 +3,9 @@ package wish_test
 import (
 	"testing"
 
-	"coop/crdt/fund"
 	"coop/crdt/reason"
-	"coop/node/nodetest"
+	"coop/crdt/rules/fund"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 )
 

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 // SendBill requests payments from several people at once. They are given by Lines, by Everyone or by a table.

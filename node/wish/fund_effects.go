@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -3,9 +3,9 @@ package wish
 import (
 	"cmp"
 
-	"coop/crdt/bank"
-	"coop/crdt/fund"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

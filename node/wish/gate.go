@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // read returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands that

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -2,9 +2,9 @@ package wish
 
 import (
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 )
 
 // OnBehalfOf returns the command that carries out w on the account of someone whom the user helps, given by name or ID.

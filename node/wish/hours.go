@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/hours"
 	"coop/crdt/reason"
+	"coop/crdt/rules/hours"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"

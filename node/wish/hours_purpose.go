@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
-	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
 )
 
 // readHoursPurpose applies a typed client and kind to p. A nil client and an empty kind change nothing.

@@ -3,7 +3,7 @@ package wish_test
 import (
 	"testing"
 
-	"coop/crdt/hours"
+	"coop/crdt/rules/hours"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"coop/crdt/arith"
-	"coop/crdt/invoice"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/category"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

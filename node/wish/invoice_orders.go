@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/category"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/invoice"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/lazy"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
 	"coop/crdt/table"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // Import creates listings from a CSV file or a workbook, either all of them or none. A row

@@ -10,9 +10,9 @@ import (
 
 	"github.com/agnivade/levenshtein"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/crdt/table"
 	"coop/crdt/text"
 )

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/wish"
 )
 

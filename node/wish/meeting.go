@@ -7,9 +7,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"coop/crdt/meeting"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"coop/crdt/document"
-	"coop/crdt/listing"
-	"coop/crdt/meeting"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/meeting"
 	"coop/node/desk"
 )
 

@@ -1,8 +1,8 @@
 package wish
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 )
 
 // meetingEffects describes the effects that concern meetings.

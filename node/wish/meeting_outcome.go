@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

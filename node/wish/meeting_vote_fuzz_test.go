@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/wish/internal/input"
 )
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // declare is [SignCount.Statements] for an item whose scrutineers declare its result.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )

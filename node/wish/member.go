@@ -3,9 +3,9 @@ package wish
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/keys"
 )

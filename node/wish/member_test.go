@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/wish"
 )

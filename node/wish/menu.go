@@ -3,8 +3,8 @@ package wish
 import (
 	"slices"
 
-	"coop/crdt/menu"
 	"coop/crdt/reason"
+	"coop/crdt/rules/menu"
 )
 
 // ChooseParts changes which parts of Coop the menus show. Only a membership admin can give this command.

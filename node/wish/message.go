@@ -8,7 +8,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

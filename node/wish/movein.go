@@ -8,15 +8,15 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/movein"
-	"coop/node/pricelist"
-	"coop/node/sheet"
+	"coop/node/format/movein"
+	"coop/node/format/pricelist"
+	"coop/node/format/sheet"
 )
 
 // MoveIn imports one file that another program exported. It leaves out what was imported before, and signs nothing

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"slices"
 
-	"coop/crdt/books"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/node/movein"
+	"coop/node/format/movein"
 )
 
 // earlierBalance is a balance that a decision has carried over, or that an open proposal would.
@@ -30,7 +30,7 @@ func (a *Author) earlierBalances(source movein.Source, balances []movein.Balance
 			if e.Kind != proposal.EffectBalances {
 				continue
 			}
-			if b := proposal.BodyOf[books.BalancesBody](e); b.Source == string(source) {
+			if b := proposal.BodyOf[period.BalancesBody](e); b.Source == string(source) {
 				for _, o := range b.Balances {
 					all[o.Key] = earlierBalance{p.ID, MoveProposed, o.Account, reason.Amount{N: o.Amount, Unit: b.Unit}}
 				}
@@ -82,7 +82,7 @@ func (w MoveIn) moveBalances(
 	if err := cmp.Or(err, badDay); err != nil {
 		return nil, err
 	}
-	proposals, err := w.decisions(a, books.BalancesBody{Source: string(source), Unit: out.Unit, Day: day}, fresh)
+	proposals, err := w.decisions(a, period.BalancesBody{Source: string(source), Unit: out.Unit, Day: day}, fresh)
 	if err != nil {
 		return nil, err
 	}
@@ -103,9 +103,9 @@ func (a *Author) readDecidedDay(typed string) (int64, error) {
 }
 
 // decisions returns the effects of each proposal that the rows need. empty names their source and unit.
-func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) (all [][]proposal.Effect, err error) {
+func (w MoveIn) decisions(a *Author, empty period.BalancesBody, rows []MovedRow) (all [][]proposal.Effect, err error) {
 	var helpers []member.HelperTerms
-	size := books.MaxBalances
+	size := period.MaxBalances
 	if w.WithoutDevice {
 		size = maxRegisterRows
 		if len(w.Helpers) == 0 {
@@ -120,7 +120,7 @@ func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) 
 				admit.Names = append(admit.Names, r.Who)
 			}
 			if r.Amount != 0 {
-				b.Balances = append(b.Balances, books.OpeningBalance{Key: r.Key, Account: r.Account, Amount: r.Amount})
+				b.Balances = append(b.Balances, period.OpeningBalance{Key: r.Key, Account: r.Account, Amount: r.Amount})
 			}
 		}
 		var effects []proposal.Effect

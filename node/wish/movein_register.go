@@ -3,9 +3,9 @@ package wish
 import (
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/order"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/report"
 	"coop/node/wish"
 )
@@ -34,7 +34,7 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 	t.Parallel()
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	file, assign := "code,name,balance\nDEBT,Ana,-500.25\nLATE,Bo,3\nZERO,Cy,0\n", map[string]string{"DEBT": "Ana"}
-	for i := range books.MaxBalances + 4 {
+	for i := range period.MaxBalances + 4 {
 		file += fmt.Sprintf("W%d,,1.50\n", i)
 		assign[fmt.Sprint("W", i)] = "Ana"
 	}

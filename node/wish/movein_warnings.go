@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
-	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
-	"coop/node/internal/tabular"
+	"coop/node/format/tabular"
 )
 
 // maxNamed is how many accounts get a warning of their own.

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
-	"coop/internal/outside"
 	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/node/outside"
 )
 
 // isAddress reports whether a typed payee is in another co-op. No person's name has a slash.

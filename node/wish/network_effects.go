@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
+	"coop/node/outside"
 )
 
 // ProposeNetwork opens a vote to join a network, to change the limit or the delegates, or to close the account.

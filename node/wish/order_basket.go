@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

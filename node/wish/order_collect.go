@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/internal/scale"
 	"coop/node/desk"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/internal/parse"
 )

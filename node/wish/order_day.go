@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/internal/parse"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/lazy"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

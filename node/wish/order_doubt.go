@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

@@ -9,14 +9,14 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // ReadQuantity parses a quantity of an article: a whole number of pieces, or a weight such as "1.5", "1,5 kg", "500 g"

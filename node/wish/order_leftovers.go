@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 )
 
 // releaseLeftovers returns the hand-out that takes a loss from the pieces that customers reserved after the delivery

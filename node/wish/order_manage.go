@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

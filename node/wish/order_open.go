@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/internal/scale"
 )
 

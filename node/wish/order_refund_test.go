@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/order"
-	"coop/internal/tier"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

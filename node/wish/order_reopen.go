@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

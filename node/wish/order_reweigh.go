@@ -6,10 +6,10 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

@@ -3,9 +3,9 @@ package wish
 import (
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

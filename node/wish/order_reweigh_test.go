@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

@@ -9,15 +9,15 @@ import (
 	"unicode"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // newSeriesName returns a name that no order and no supplier has. It is made from a title or, if a number would make

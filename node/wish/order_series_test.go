@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )

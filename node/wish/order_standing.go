@@ -3,8 +3,8 @@ package wish
 import (
 	"fmt"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 )
 
 // placeStanding adds the articles of the user's standing order to their basket in an open order, at today's prices. It

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // AddSupplier adds a supplier with an empty catalogue. Importing a price list adds its suppliers too.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // CatalogueFields are the fields of an article as a user types them. One that is absent keeps its value.

@@ -7,12 +7,12 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/lazy"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // articleCorrection holds a buyer's changes to a row of a price list. It is the base of a three-way merge with the

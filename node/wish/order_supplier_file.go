@@ -9,12 +9,12 @@ import (
 	"unicode"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 )
 
 // SupplierFile is a price list of one or more suppliers.

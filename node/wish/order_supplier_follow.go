@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -10,7 +10,7 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 )
 

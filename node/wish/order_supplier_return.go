@@ -3,9 +3,9 @@ package wish
 import (
 	"cmp"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

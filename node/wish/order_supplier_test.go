@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/order"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 )
 

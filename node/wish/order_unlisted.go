@@ -3,7 +3,7 @@ package wish
 import (
 	"cmp"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

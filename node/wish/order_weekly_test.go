@@ -9,12 +9,12 @@ import (
 	_ "time/tzdata"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -3,8 +3,8 @@ package wish
 import (
 	"slices"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

@@ -7,16 +7,16 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
-	"coop/internal/outside"
 	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/node/outside"
 )
 
 // splitAmount splits typed into its parts and returns the code of the co-op's unit that

@@ -4,8 +4,8 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/arith"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 )
 
 // maxRoundingDrift is how far rounded minutes can take a balance from a whole minute, in millionths of an hour. It is

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/wish"
 )
 

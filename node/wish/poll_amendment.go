@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

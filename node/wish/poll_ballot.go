@@ -3,9 +3,9 @@ package wish
 import (
 	"cmp"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"

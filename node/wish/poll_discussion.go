@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

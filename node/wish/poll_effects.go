@@ -1,10 +1,10 @@
 package wish
 
 import (
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )

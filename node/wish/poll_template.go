@@ -8,9 +8,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/wish"
 )

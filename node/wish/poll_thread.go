@@ -2,11 +2,11 @@ package wish
 
 import (
 	"coop/crdt/document"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/thread"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
+	"coop/node/thread"
 )
 
 // continueThread appends the comments that link the item which the last statement creates to an earlier one. typed is

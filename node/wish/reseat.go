@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // reseatMagic is the first line of the file that members pass around to collect

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

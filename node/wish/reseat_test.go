@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/wish"
 )
 

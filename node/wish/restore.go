@@ -3,7 +3,7 @@ package wish
 import (
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/internal/conflict"
+	"coop/node/live/conflict"
 )
 
 // restoredText returns the text that a document had at an edit, for a user who has read the version base. See

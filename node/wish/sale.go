@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"coop/crdt/arith"
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 )
 

@@ -3,7 +3,7 @@ package wish
 import (
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/sealed"
 )
 
 // CopyRequest returns the command by which a node passes a customer's request to the other sellers.

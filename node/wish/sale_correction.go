@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
-	"coop/node/picture"
+	"coop/node/format/picture"
 )
 
 // EditStorefront corrects the storefront's details without a vote. What is omitted stays, and what is empty is removed.

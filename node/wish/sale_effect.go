@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

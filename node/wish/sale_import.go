@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 // ImportSale records the order file of a co-op that buys from the storefront's price list as one sale for each pickup

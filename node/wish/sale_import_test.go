@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

@@ -1,10 +1,10 @@
 package wish
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 )
 

@@ -2,8 +2,8 @@ package wish
 
 import (
 	"coop/crdt/document"
-	"coop/crdt/sealed"
-	"coop/internal/seal"
+	"coop/crdt/rules/sealed"
+	"coop/node/seal"
 )
 
 // seal returns the statement that creates a sealed text. A helper signs it in their own name.

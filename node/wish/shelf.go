@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

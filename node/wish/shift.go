@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/crdt/shift"
+	"coop/crdt/rules/shift"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

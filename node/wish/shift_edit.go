@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/bank"
 	"coop/crdt/reason"
-	"coop/crdt/shift"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/shift"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/sealed"
 	"coop/internal/parse"
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 // EnterSlips enters payments that were written on paper, each with its day. A slip is paid if the user can pay from

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

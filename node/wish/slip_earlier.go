@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -265,13 +265,13 @@ func paymentsSince(s *coop.State, k ledger.AccountKey, first bank.Day) []payment
 		}
 	}
 	for _, p := range l.Between(k, time.UTC, (first - 1).Time().UnixMilli(), math.MaxInt64) {
-		if label, _ := l.Labels.Get(p.ID); label == books.LabelAdjustment && p.From == k.Owner {
+		if label, _ := l.Labels.Get(p.ID); label == period.LabelAdjustment && p.From == k.Owner {
 			target, _ := s.Books.Corrections.Get(p.ID)
 			if was, _ := l.Payments.Get(target); was.Status == ledger.StatusAccepted {
 				continue // it corrects that payment, and stands for no slip
 			}
 			all = append(all, paymentOnDay{p, int64(s.YearEnv().DateOf(p).Day), p.Amount})
-		} else if l.Reversible(p) > 0 && label != books.LabelOpening {
+		} else if l.Reversible(p) > 0 && label != period.LabelOpening {
 			add(p)
 		}
 	}
@@ -308,7 +308,7 @@ const maxSlipDelay = 90
 // the import.
 func openedOn(s *coop.State, k ledger.AccountKey) bank.Day {
 	first, _ := s.Ledger.Entries.Get(ledger.EntryKey{Account: k})
-	if label, _ := s.Ledger.Labels.Get(first.Payment); label == books.LabelOpening {
+	if label, _ := s.Ledger.Labels.Get(first.Payment); label == period.LabelOpening {
 		p, _ := s.Ledger.Payments.Get(first.Payment)
 		if day := s.YearEnv().DateOf(p).Day; int64(day) < ledger.DayAt(p.Time)-1 {
 			return day

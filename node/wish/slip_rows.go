@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
-	"coop/node/internal/tabular"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
+	"coop/node/format/tabular"
 )
 
 // maxSlips limits one sheet. Each slip is a record of its own, and the node waits while it tries them.

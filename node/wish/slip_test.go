@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/node/wish"
 )
 

@@ -13,13 +13,13 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/pricelist"
-	"coop/node/sheet"
+	"coop/node/format/pricelist"
+	"coop/node/format/sheet"
+	"coop/node/format/statement"
 	"coop/node/start"
-	"coop/node/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"coop/crdt/arith"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

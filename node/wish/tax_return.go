@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -9,9 +9,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/wish"

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/wage"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/wage"
 	"coop/crdt/text"
-	"coop/crdt/wage"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

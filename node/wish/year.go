@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 	"coop/node/desk"
 )
 

@@ -6,16 +6,16 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/books"
-	"coop/crdt/category"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 	"coop/node/desk"
-	"coop/node/internal/tabular"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
+	"coop/node/format/tabular"
 )
 
 // OpeningLine is a line of an opening balance sheet, as a user types it. An empty field states nothing.
@@ -269,7 +269,7 @@ func (l OpeningLine) items(a *Author, names OpeningNames, unit string) (all []ye
 	return append(all, item), err
 }
 
-func (l OpeningLine) shareClass(a *Author) (books.ShareCode, error) {
+func (l OpeningLine) shareClass(a *Author) (period.ShareCode, error) {
 	classes := a.State.Books.Classes
 	for code := range classes.All() {
 		if text.Same(string(code), strings.TrimSpace(l.Class)) || (l.Class == "" && classes.Len() == 1) {

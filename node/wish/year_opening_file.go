@@ -11,7 +11,7 @@ import (
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
-	"coop/node/internal/tabular"
+	"coop/node/format/tabular"
 )
 
 // maxOpeningLines limits the lines of a table, so that a form can still post them all.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 )
 

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/node/wish"
 )
 

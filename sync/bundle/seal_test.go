@@ -13,7 +13,7 @@ import (
 	"coop/crdt/blob"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/bundle"
 	"coop/sync/wire"
 )

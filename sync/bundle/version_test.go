@@ -14,7 +14,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/bundle"
 	"coop/sync/wire"
 )

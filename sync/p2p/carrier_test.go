@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/replica"
 )
 

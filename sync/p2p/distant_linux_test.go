@@ -12,7 +12,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/p2p"
 )
 

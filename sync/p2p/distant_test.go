@@ -15,7 +15,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/p2p"
 )
 

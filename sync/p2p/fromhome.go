@@ -20,8 +20,8 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"coop/crdt/record"
-	"coop/internal/reach"
-	"coop/internal/rendezvous"
+	"coop/sync/fromhome/reach"
+	"coop/sync/fromhome/rendezvous"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )

@@ -8,7 +8,7 @@ import (
 	"net/netip"
 	"sync"
 
-	"coop/internal/dht"
+	"coop/sync/fromhome/dht"
 )
 
 const maxLookupReply = 2048

@@ -12,7 +12,7 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
 	"golang.org/x/net/ipv4"
 
-	"coop/internal/dht"
+	"coop/sync/fromhome/dht"
 )
 
 // udpSockets manages the sockets that QUIC, pipes and the DHT share.

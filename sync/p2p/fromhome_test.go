@@ -16,8 +16,8 @@ import (
 	"golang.org/x/net/ipv4"
 
 	"coop/crdt/record"
-	"coop/internal/reach"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
+	"coop/sync/fromhome/reach"
 )
 
 func (n *node) transportKey() record.Key { return record.NewPrivate(n.seed).Public() }

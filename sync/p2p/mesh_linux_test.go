@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coop/internal/lab/netlab"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // computer runs the program with one data directory, on a host of its own.

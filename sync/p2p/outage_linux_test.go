@@ -12,7 +12,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 
 	"coop/crdt/record"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
 	"coop/sync/wire"
 )
 

@@ -31,9 +31,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/p2p"
 	"coop/sync/replica"
 	"coop/sync/wire"

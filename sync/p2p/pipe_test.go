@@ -12,7 +12,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/sync/pipe"
 )
 

@@ -20,7 +20,7 @@ import (
 	"coop/internal/lab/coopbin"
 	"coop/internal/lab/netlab"
 	"coop/internal/lab/resident"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/sync/wire"
 )
 

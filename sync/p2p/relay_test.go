@@ -20,7 +20,7 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
 	ma "github.com/multiformats/go-multiaddr"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/sync/p2p"
 	"coop/sync/replica"
 )

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // slowLink forwards connections to a node. It buffers without limit, as the queues of a real link seem to.

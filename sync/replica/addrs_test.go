@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 	"coop/sync/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 )
 
 // announceRules writes an acknowledgement if this device's program has later rules than the co-op, and it has not

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/tier"
 	"coop/sync/wire"
 )
 

@@ -3,8 +3,8 @@ package replica
 import (
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // Baskets and votes that were signed in time may be waiting on other nodes when a teller starts or

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )

@@ -6,9 +6,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // MaxVoterWait is how long a sole teller waits to hear from the voters, from when it first runs after the deadline.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/wire"
 )
 

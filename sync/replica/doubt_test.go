@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 )
 
 func TestPeriodStartsWhenTrustReturns(t *testing.T) {

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 )
 
 // maxCoverDelay bounds the random delay before a node covers records, that is,
@@ -243,7 +243,7 @@ func (r *Replica) closeOver(now time.Time) {
 	again := r.duty.closed.Add(duePause)
 	paused := !due(again, now, duePause)
 	if len(over) > 0 && paused && !r.coop.RoomAwaitsClose(r.cfg.Device, now) {
-		over = slices.DeleteFunc(over, func(a coop.Automatic) bool { return a.Kind != books.KindEnd })
+		over = slices.DeleteFunc(over, func(a coop.Automatic) bool { return a.Kind != period.KindEnd })
 		next = again
 	}
 	if len(over) > 0 {

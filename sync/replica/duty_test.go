@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/listing"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 	"coop/sync/replica"
 )
 
@@ -372,7 +372,7 @@ func TestOverduePeriodsCloseWithoutPause(t *testing.T) {
 		ana.write(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}))
 	}
 	w.pass(time.Minute)
-	if got := ana.count(books.KindEnd); got != 12 {
+	if got := ana.count(period.KindEnd); got != 12 {
 		t.Errorf("%d of 12 overdue periods were closed within a minute", got)
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )

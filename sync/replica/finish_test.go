@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/tier"
 	"coop/sync/wire"
 )
 

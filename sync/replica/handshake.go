@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/wire"
 )
 

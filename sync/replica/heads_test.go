@@ -9,10 +9,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/tier"
 	"coop/sync/wire"
 )
 

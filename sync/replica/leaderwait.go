@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/minutes"
+	"coop/crdt/consensus"
 )
 
 // A teller's timer cannot wait for a leader whose block travels by file, and a teller who never waits can leave every
@@ -48,11 +48,11 @@ func (r *Replica) waitsByExports(now time.Time) bool {
 		}
 	}
 	exports := now.Sub(time.UnixMilli(r.cfg.LeaderWait.Exported)).Abs() < byFileFor
-	return !r.hasLivePeer() || (exports && connected < minutes.Quorum(len(tellers)))
+	return !r.hasLivePeer() || (exports && connected < consensus.Quorum(len(tellers)))
 }
 
 // exportsIn returns the number of exports that have waited in a turn's wave.
-func (w LeaderWait) exportsIn(turn minutes.Turn) int {
+func (w LeaderWait) exportsIn(turn consensus.Turn) int {
 	if w.Epoch != turn.Epoch || w.Wave != turn.Wave {
 		return 0
 	}

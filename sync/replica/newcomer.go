@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"coop/crdt/lookalike"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/wire"
 )
 

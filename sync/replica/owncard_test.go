@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )

@@ -11,10 +11,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/tier"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )

@@ -1,9 +1,9 @@
 package replica
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 // Refuse ends the sessions in which device waits for approval of its join

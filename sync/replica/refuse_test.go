@@ -3,7 +3,7 @@ package replica_test
 import (
 	"testing"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/allowance"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -1,8 +1,6 @@
 package api
 
-import (
-	"coop/crdt/allowance"
-)
+import "coop/crdt/rules/allowance"
 
 func allowanceSubject() subject {
 	return subject{

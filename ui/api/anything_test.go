@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/words"

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/attachment"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/wish"

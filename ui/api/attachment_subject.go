@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/attachment"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
 )
 
 func attachmentSubject() subject {

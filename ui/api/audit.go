@@ -12,7 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/format0"
+	"coop/node/store/format0"
 	"coop/ui/words"
 )
 

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
-	"coop/node/statement"
+	"coop/node/format/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/statement"
+	"coop/node/format/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/category"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
 	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coop/crdt/record"
+	"coop/node/format/statement"
 	"coop/node/reconcile"
-	"coop/node/statement"
 	"coop/node/wish"
 )
 

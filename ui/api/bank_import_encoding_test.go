@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/node/charset"
-	"coop/node/nodetest"
-	"coop/node/statement"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/charset"
+	"coop/node/format/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -3,9 +3,9 @@ package api
 import (
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

@@ -3,7 +3,7 @@ package api_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )

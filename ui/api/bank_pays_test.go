@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/statement"
+	"coop/node/format/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/statement"
+	"coop/internal/lab/tier"
+	"coop/node/format/statement"
 	"coop/ui/api"
 )
 

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

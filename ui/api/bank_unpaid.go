@@ -3,10 +3,10 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

@@ -3,11 +3,11 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -6,10 +6,10 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -3,8 +3,8 @@ package api
 import (
 	"cmp"
 
-	"coop/crdt/category"
-	"coop/crdt/invoice"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
 )
 
 type (

@@ -1,11 +1,11 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )

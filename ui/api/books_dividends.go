@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -78,8 +78,8 @@ type (
 
 // distribution is a dividend that was paid, or one that an open proposal would pay now.
 type distribution struct {
-	books.Dividend
-	planned []books.Portion // nil if it was paid
+	period.Dividend
+	planned []period.Portion // nil if it was paid
 }
 
 func allDistributions(v *View) (all []distribution) {
@@ -90,7 +90,7 @@ func allDistributions(v *View) (all []distribution) {
 			if e.Kind != proposal.EffectDividend {
 				continue
 			}
-			if d, portions, err := env.Plan(proposal.BodyOf[books.DividendBody](e)); err == nil {
+			if d, portions, err := env.Plan(proposal.BodyOf[period.DividendBody](e)); err == nil {
 				if len(all) > 0 && all[len(all)-1].Decision == p.ID { // Plan gives the effects of a proposal one ID
 					d.ID = ledger.PartyOf(d.ID, i)
 				}
@@ -104,7 +104,7 @@ func allDistributions(v *View) (all []distribution) {
 	return all
 }
 
-func portionsOf(v *View, d distribution) []books.Portion {
+func portionsOf(v *View, d distribution) []period.Portion {
 	if d.planned != nil {
 		return d.planned
 	}
@@ -142,14 +142,14 @@ func describeDividend(v *View, d distribution, who record.ID) Dividend {
 	return out
 }
 
-func describeWeight(v *View, terms books.DividendBody, weight int64) (string, *Worked) {
+func describeWeight(v *View, terms period.DividendBody, weight int64) (string, *Worked) {
 	if !terms.Hours {
 		return v.amount(weight, terms.Unit), nil
 	}
 	return strconv.FormatFloat(float64(weight)/60, 'f', 2, 64), new(worked(weight))
 }
 
-func describePortion(v *View, d books.Dividend, p books.Portion) Portion {
+func describePortion(v *View, d period.Dividend, p period.Portion) Portion {
 	amount := func(n int64) string { return v.amount(n, d.Terms.Unit) }
 	rounded, _ := arith.MulDiv(d.Terms.Amount, p.Weight, d.Weight, arith.Down)
 	weight, exact := describeWeight(v, d.Terms, p.Weight)
@@ -203,7 +203,7 @@ func describeExcess(v *View, p proposal.Proposal) *Said {
 		if e.Kind != proposal.EffectDividend || p.Status != proposal.StatusOpen {
 			continue
 		}
-		b := proposal.BodyOf[books.DividendBody](e)
+		b := proposal.BodyOf[period.DividendBody](e)
 		if err := desk.CheckDividend(v.State, b.Unit, b.Amount, b.From, b.To); err != nil {
 			said := v.localize(reason.Of(err))
 			said.Hint = "" // it is for an author who was refused

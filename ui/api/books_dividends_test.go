@@ -3,12 +3,12 @@ package api_test
 import (
 	"testing"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api/internal/facts"
 )
@@ -26,7 +26,7 @@ func TestDividendCountsAnOrderInThePeriodOfItsDelivery(t *testing.T) {
 		k.do(wish.DeliverOrder{Order: id})
 		return id
 	}
-	terms := books.DividendBody{Unit: "euro", From: 1, To: 1}
+	terms := period.DividendBody{Unit: "euro", From: 1, To: 1}
 	weights := func(d *desk.Desk) []int64 {
 		env := d.State.BooksEnv()
 		running := env.Running(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Purchases
@@ -70,7 +70,7 @@ func TestDividendWarnsOfTakingReserves(t *testing.T) {
 	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	cautions := func(cents int64) (codes []string) {
-		e := proposal.NewEffect(proposal.EffectDividend, books.DividendBody{Unit: "euro", Amount: cents, From: 1, To: 1})
+		e := proposal.NewEffect(proposal.EffectDividend, period.DividendBody{Unit: "euro", Amount: cents, From: 1, To: 1})
 		p := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{e}}
 		for _, why := range facts.Cautions(k.ana.See(), p) {
 			codes = append(codes, why.Code)
@@ -100,5 +100,5 @@ func TestDividendCoversTheYearOfItsFirstPeriod(t *testing.T) {
 	k.wantBilled("the years", []any{c[0].Name, c[0].Value, c[0].Selected, c[1].Name, c[1].Value}, "[2025 3 true 2024 1]")
 	id := k.ana.Does(wish.OpenProposal{Title: "Dividend", Effects: []string{"dividend:8 euro,1,,hours"}})
 	p, _ := k.ana.See().State.Proposals.Proposals.Get(id)
-	k.wantBilled("the last period", proposal.BodyOf[books.DividendBody](p.Effects[0]).To, "2")
+	k.wantBilled("the last period", proposal.BodyOf[period.DividendBody](p.Effects[0]).To, "2")
 }

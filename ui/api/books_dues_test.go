@@ -6,15 +6,15 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/category"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/report"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -224,7 +224,7 @@ func TestNewDuesWarnOfAPeriodThatIsOver(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.startDues()
-	levy := books.LevyBody{Name: "Roof", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}
+	levy := period.LevyBody{Name: "Roof", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}
 	dues := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{proposal.NewEffect(proposal.EffectLevy, levy)}}
 	warns := func(d *desk.Desk) bool {
 		return slices.ContainsFunc(facts.Cautions(d, dues), func(r *reason.Reason) bool { return r.Code == "caution/past-dues" })
@@ -320,7 +320,7 @@ func TestOrderCountsOnItsLocalDayAndDividendNamesALateOne(t *testing.T) {
 		k.do(wish.ClosePeriod{Period: "1", Early: true})
 		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
-		dividend := proposal.NewEffect(proposal.EffectDividend, books.DividendBody{Unit: "euro", From: 1, To: 1})
+		dividend := proposal.NewEffect(proposal.EffectDividend, period.DividendBody{Unit: "euro", From: 1, To: 1})
 		p := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{dividend}}
 		k.wantBilled("the caution", facts.Cautions(k.ana.See(), p)[0].Code, "caution/settled-later")
 		k.do(wish.SettleOrder{Order: id})

@@ -1,11 +1,11 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 type (
@@ -43,7 +43,7 @@ func proposedBalances(v *View, e proposal.Effect) (all []CarriedBalance) {
 	if e.Kind != proposal.EffectBalances {
 		return nil
 	}
-	b, sees := proposal.BodyOf[books.BalancesBody](e), v.seesBalancesIn(e)
+	b, sees := proposal.BodyOf[period.BalancesBody](e), v.seesBalancesIn(e)
 	for _, o := range b.Balances {
 		if sees(o.Account) {
 			all = append(all, CarriedBalance{v.who(o.Account), o.Key, v.amount(o.Amount, b.Unit), b.Unit})

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

@@ -3,9 +3,9 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 )
 
 type (
@@ -69,7 +69,7 @@ func listLevies(v *View, q WhoQ) (out LeviesA, err error) {
 	}
 	for _, c := range v.State.People.Classes.All() {
 		if c.Dues > 0 && c.Name != v.State.People.ClassOf(who).Name {
-			out.Classes = append(out.Classes, describeLevy(v, books.DuesOf(v.State.People, c)))
+			out.Classes = append(out.Classes, describeLevy(v, period.DuesOf(v.State.People, c)))
 		}
 	}
 	for b := range v.State.BooksEnv().ScheduledLevies() {
@@ -102,7 +102,7 @@ func describeLevy(v *View, l ledger.Levy) Levy {
 	}
 	if l.Kind == ledger.LevyDues {
 		c, _ := v.State.People.Class(out.Name)
-		out.Amount, out.Class = v.amount(l.Amount, l.Unit), l == books.DuesOf(v.State.People, c)
+		out.Amount, out.Class = v.amount(l.Amount, l.Unit), l == period.DuesOf(v.State.People, c)
 	} else {
 		out.Percent = l.Percent()
 	}

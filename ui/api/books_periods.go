@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/node/desk"
 )
 
@@ -112,7 +112,7 @@ func listPeriods(v *View, _ Nothing) (PeriodsA, error) {
 	return out, nil
 }
 
-func describePeriod(v *View, p books.Period) Period {
+func describePeriod(v *View, p period.Period) Period {
 	out := Period{
 		ID: p.ID, Number: int(p.Number), From: p.First.Start().Format(time.DateOnly),
 		To: lastDayBefore(p.Until), Status: "open", Closed: timeOf(p.Time),
@@ -126,7 +126,7 @@ func describePeriod(v *View, p books.Period) Period {
 	return out
 }
 
-func lastDayBefore(m books.Month) string { return m.Start().AddDate(0, 0, -1).Format(time.DateOnly) }
+func lastDayBefore(m period.Month) string { return m.Start().AddDate(0, 0, -1).Format(time.DateOnly) }
 
 func getPeriod(v *View, q IDQ) (out PeriodA, err error) {
 	p, err := desk.FindPeriod(v.State, q.ID)
@@ -167,7 +167,7 @@ func getPeriod(v *View, q IDQ) (out PeriodA, err error) {
 	return out, nil
 }
 
-func describePeriodAccount(v *View, p books.Period, k ledger.AccountKey, f books.Figures) PeriodAccount {
+func describePeriodAccount(v *View, p period.Period, k ledger.AccountKey, f period.Figures) PeriodAccount {
 	amount := func(n int64) string { return v.amount(n, k.Unit) }
 	levies := int64(0)
 	if v.State.People.Members.Has(k.Owner) {

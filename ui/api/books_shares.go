@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/node/desk"
 )
 
@@ -125,16 +125,16 @@ func shareInstructions(v *View) (all []ShareInstruction) {
 
 // redemptionDay returns the last day of the period due, or of the open period if that is later. It returns "" if the
 // co-op has no periods.
-func redemptionDay(v *View, due books.PeriodNumber) string {
+func redemptionDay(v *View, due period.PeriodNumber) string {
 	open, ok := v.State.Books.Open(v.State.People)
 	if !ok {
 		return ""
 	}
-	further := books.Month(max(due, open.Number) - open.Number)
+	further := period.Month(max(due, open.Number) - open.Number)
 	return lastDayBefore(open.Until + further*(open.Until-open.First))
 }
 
-func describeHolding(v *View, c books.ShareClass, who record.ID) Holding {
+func describeHolding(v *View, c period.ShareClass, who record.ID) Holding {
 	h := v.State.Books.Holding(c.Code, who)
 	var donated int64
 	for _, n := range v.State.Books.Notices.All() {
@@ -148,9 +148,9 @@ func describeHolding(v *View, c books.ShareClass, who record.ID) Holding {
 	}
 }
 
-func shareRegister(v *View, c books.ShareClass) []Holding {
+func shareRegister(v *View, c period.ShareClass) []Holding {
 	all := []Holding{}
-	for k, h := range v.State.Books.Holdings.From(books.HoldingKey{Code: c.Code}) {
+	for k, h := range v.State.Books.Holdings.From(period.HoldingKey{Code: c.Code}) {
 		if k.Code != c.Code {
 			break
 		}
@@ -162,7 +162,7 @@ func shareRegister(v *View, c books.ShareClass) []Holding {
 	return all
 }
 
-func shareNotices(v *View, c books.ShareClass, who record.ID) []ShareNotice {
+func shareNotices(v *View, c period.ShareClass, who record.ID) []ShareNotice {
 	all := []ShareNotice{}
 	for _, n := range v.State.Books.Notices.All() {
 		if n.Code == c.Code && n.Holder == who {
@@ -172,10 +172,10 @@ func shareNotices(v *View, c books.ShareClass, who record.ID) []ShareNotice {
 	return all
 }
 
-func shareMovements(v *View, c books.ShareClass, who record.ID) []ShareMovement {
+func shareMovements(v *View, c period.ShareClass, who record.ID) []ShareMovement {
 	all := []ShareMovement{}
 	payments := slices.Collect(v.State.Ledger.CapitalPayments(c.Capital, who))
-	for m := range v.State.Books.MovementsOf(books.HoldingKey{Code: c.Code, Holder: who}) {
+	for m := range v.State.Books.MovementsOf(period.HoldingKey{Code: c.Code, Holder: who}) {
 		row := shareMovement(v, m)
 		pays := func(p ledger.Payment) bool { return p.Time == m.Time && p.Amount == max(m.Change, -m.Change)*c.Price }
 		if i := slices.IndexFunc(payments, pays); i >= 0 {
@@ -191,9 +191,9 @@ func shareMovements(v *View, c books.ShareClass, who record.ID) []ShareMovement 
 // Date returns the day of a movement's payment, or else its time.
 func (m ShareMovement) Date() time.Time { return Payment{Day: m.Day, Time: m.Time}.Date() }
 
-func shareMovement(v *View, m books.Movement) ShareMovement {
+func shareMovement(v *View, m period.Movement) ShareMovement {
 	out := ShareMovement{Kind: m.Kind, Change: m.Change, Count: m.Count, Act: m.Act, Time: time.UnixMilli(m.Time).UTC()}
-	if m.Kind == books.MovementTransfer {
+	if m.Kind == period.MovementTransfer {
 		out.Other = new(v.who(m.Other))
 	}
 	return out

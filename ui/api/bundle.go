@@ -9,12 +9,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/internal/parse"
-	"coop/node/courier"
 	"coop/node/desk"
+	"coop/node/filesync"
 	"coop/sync/replica"
 )
 
@@ -89,7 +89,7 @@ func BundleName(coop record.ID, device record.Key) string {
 }
 
 func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin func(records int)) error {
-	o := courier.Order{Photos: q.Photos, AskForPhotos: q.AskForPhotos, Passphrase: q.Passphrase}
+	o := filesync.Order{Photos: q.Photos, AskForPhotos: q.AskForPhotos, Passphrase: q.Passphrase}
 	carrier := s.node.Courier()
 	for _, note := range q.Have {
 		held, err := carrier.ReadNote(note)

@@ -1,10 +1,10 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

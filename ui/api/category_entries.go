@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/node/desk"
 )

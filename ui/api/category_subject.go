@@ -3,8 +3,8 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/coop"
+	"coop/crdt/rules/bank"
 )
 
 func categorySubject() subject {

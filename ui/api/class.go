@@ -3,10 +3,10 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 type (

@@ -1,6 +1,6 @@
 package api
 
-import "coop/crdt/proposal"
+import "coop/crdt/rules/proposal"
 
 func classSubject() subject {
 	return subject{

@@ -1,10 +1,10 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
 )
 
 type (

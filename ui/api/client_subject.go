@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/client"
-	"coop/crdt/hours"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )
@@ -62,7 +62,7 @@ func (v *View) dividendWarnings(id record.ID) (all []*Said) {
 		if e.Kind != proposal.EffectDividend {
 			continue
 		}
-		if said := v.leftOutOf(proposal.BodyOf[books.DividendBody](e), p.Since); said != nil {
+		if said := v.leftOutOf(proposal.BodyOf[period.DividendBody](e), p.Since); said != nil {
 			all = append(all, said)
 		}
 	}
@@ -85,7 +85,7 @@ func (v *View) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reas
 }
 
 // leftOutOf names the people who have left, and get no part of a dividend although they worked in its periods.
-func (v *View) leftOutOf(b books.DividendBody, asOf uint64) *Said {
+func (v *View) leftOutOf(b period.DividendBody, asOf uint64) *Said {
 	env := v.State.BooksEnv()
 	env.Opened = asOf
 	var leavers []record.ID

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

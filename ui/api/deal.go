@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/deal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
 	"coop/node/desk"
 )
 

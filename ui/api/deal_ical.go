@@ -3,7 +3,7 @@ package api
 import (
 	"time"
 
-	"coop/crdt/deal"
+	"coop/crdt/rules/deal"
 	"coop/ui/api/internal/ical"
 	"coop/ui/words"
 )

@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/node/wish"
 )
 

@@ -5,10 +5,10 @@ import (
 	"iter"
 	"slices"
 
-	"coop/crdt/deal"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/listing"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/deal"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/proposal"
 )
 
 func dealSubject() subject {

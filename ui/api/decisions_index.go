@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

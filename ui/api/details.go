@@ -7,9 +7,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/sealed"
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 type (

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/words"
 )
 

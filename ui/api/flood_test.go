@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

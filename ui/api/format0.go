@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
-	"coop/node/format0"
+	"coop/node/store/format0"
 	"coop/ui/words"
 )
 

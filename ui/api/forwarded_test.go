@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

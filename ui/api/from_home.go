@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api/internal/facts"
 )
 

@@ -3,11 +3,11 @@ package api
 import (
 	"context"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api/internal/facts"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/reach"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api/internal/facts"
 )
 

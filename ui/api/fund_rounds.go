@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/fund"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
 	"coop/node/desk"
 )
 

@@ -3,10 +3,10 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 )
 
 func fundSubject() subject {

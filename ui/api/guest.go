@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/attachment"
-	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
-	"coop/node/movein"
+	"coop/node/format/movein"
 	"coop/ui/api/internal/facts"
 )
 
@@ -159,7 +159,7 @@ func (v *View) someone() Who { return Who{Name: v.localize(reason.New("privacy/s
 
 // revealsBalance reports whether a payment brought in the whole balance of an account, which the bylaws hide.
 func (v *View) revealsBalance(id record.ID) bool {
-	if label, _ := v.State.Ledger.Labels.Get(id); label != books.LabelOpening || !v.SeesAll() {
+	if label, _ := v.State.Ledger.Labels.Get(id); label != period.LabelOpening || !v.SeesAll() {
 		return false
 	}
 	p, _ := v.State.Ledger.Payments.Get(id)

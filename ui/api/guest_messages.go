@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 )
 

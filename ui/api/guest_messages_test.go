@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/api"
 	"coop/ui/words"
 )

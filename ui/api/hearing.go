@@ -3,8 +3,8 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

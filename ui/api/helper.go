@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shift"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/words"

@@ -3,9 +3,9 @@ package api
 import (
 	"strings"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 )
 
 func helperSubject() subject {

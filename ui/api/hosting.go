@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
-	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
 	"coop/internal/parse"
 )
 

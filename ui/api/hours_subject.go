@@ -3,7 +3,7 @@ package api
 import (
 	"cmp"
 
-	"coop/crdt/hours"
+	"coop/crdt/rules/hours"
 )
 
 func hoursSubject() subject {

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node"
 	"coop/node/desk"
 )

@@ -1,8 +1,6 @@
 package api
 
-import (
-	"coop/crdt/invoice"
-)
+import "coop/crdt/rules/invoice"
 
 func invoiceSubject() subject {
 	return subject{

@@ -2,9 +2,9 @@ package api
 
 import (
 	"coop/crdt/coop"
-	"coop/crdt/invoice"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 )
 

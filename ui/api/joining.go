@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

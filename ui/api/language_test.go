@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 	"coop/ui/words"
 )

@@ -5,7 +5,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 )
 
 // TestMain checks that the tests leave no goroutine running.

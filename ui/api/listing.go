@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
+	"coop/node/outside"
 )
 
 type (

@@ -6,12 +6,12 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
+	"coop/node/outside"
 	"coop/ui/words"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 )
 
 type (

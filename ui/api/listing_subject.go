@@ -2,10 +2,10 @@ package api
 
 import (
 	"coop/crdt/coop"
-	"coop/crdt/listing"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -3,9 +3,9 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"coop/crdt/document"
-	"coop/crdt/meeting"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
 )
 
 // MinutesChanges says how a meeting's minutes differ from those that an officer has signed.

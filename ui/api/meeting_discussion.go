@@ -3,8 +3,8 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 )
 

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/meeting"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
 	"coop/ui/words"
 )

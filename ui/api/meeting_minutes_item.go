@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/internal/alphabet"
 	"coop/node/desk"
 	"coop/ui/api/internal/mdfile"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/ui/api/internal/mdfile"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

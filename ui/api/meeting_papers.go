@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
 	"coop/ui/api/internal/mdfile"
 	"coop/ui/words"

@@ -4,9 +4,9 @@ import (
 	"iter"
 	"slices"
 
-	"coop/crdt/listing"
-	"coop/crdt/meeting"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/meeting"
 )
 
 // searchMeetings yields the meetings that have all the words, latest first.

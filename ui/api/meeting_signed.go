@@ -9,10 +9,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/ui/words"
 )

@@ -8,9 +8,9 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/ui/api"
 	"coop/ui/words"
 )

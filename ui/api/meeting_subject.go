@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 )
 
 func meetingSubject() subject {

@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/words"
 )

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // ResultDate returns the date that people know a decision by: that of its meeting if the room decided it, and

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/words"
 )

@@ -3,9 +3,9 @@ package api
 import (
 	"slices"
 
-	"coop/crdt/menu"
 	"coop/crdt/reason"
-	"coop/internal/outside"
+	"coop/crdt/rules/menu"
+	"coop/node/outside"
 )
 
 type (

@@ -1,6 +1,6 @@
 package api
 
-import "coop/crdt/menu"
+import "coop/crdt/rules/menu"
 
 func menuSubject() subject {
 	return subject{

@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 )
 
 func TestEveryPartHasALabel(t *testing.T) {

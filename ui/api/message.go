@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/node/desk"
 )
 

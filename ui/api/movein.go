@@ -7,7 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/movein"
+	"coop/node/format/movein"
 	"coop/node/wish"
 )
 

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
+	"coop/node/outside"
 	"coop/node/wish"
 )
 

@@ -3,10 +3,10 @@ package api
 import (
 	"context"
 
-	"coop/crdt/network"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/network"
 	"coop/node/desk"
+	"coop/node/outside"
 	"coop/node/wish"
 )
 

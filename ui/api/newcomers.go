@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

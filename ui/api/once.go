@@ -10,9 +10,9 @@ import (
 	"io"
 	"net/http"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/node/once"
+	"coop/crdt/rules/proposal"
+	"coop/node/idempotency"
 )
 
 // OnceHeader is the header that carries the idempotency key of a POST, 1 to [MaxOnceLen] bytes long. A repeated
@@ -66,9 +66,9 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 		r.Body = io.NopCloser(releaseAtEOF(bytes.NewReader(body)))
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
 		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
-		ctx := once.With(r.Context(), call, wish)
-		once.Salt(ctx, token)
-		once.Redact(ctx, proposal.KindSecretBallot, hashWithoutMarks(body))
+		ctx := idempotency.With(r.Context(), call, wish)
+		idempotency.Salt(ctx, token)
+		idempotency.Redact(ctx, proposal.KindSecretBallot, hashWithoutMarks(body))
 		h.ServeHTTP(w, r.WithContext(ctx))
 	})
 }

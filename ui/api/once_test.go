@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/allowance"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 )

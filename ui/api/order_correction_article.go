@@ -3,9 +3,9 @@ package api
 import (
 	"strings"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 )
 

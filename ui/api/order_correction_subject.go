@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 )
 
 // correctionSubject has the tables of corrections to orders. [orderSubject] claims their kinds of record.

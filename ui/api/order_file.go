@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 type (

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/order"
 	"coop/internal/scale"
 	"coop/node/desk"
 	"coop/ui/words"

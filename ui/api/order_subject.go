@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 )
 
 func orderSubject() subject {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/words"

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/listing"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/ui/words"
 )

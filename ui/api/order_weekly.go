@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )

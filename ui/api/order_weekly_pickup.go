@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"coop/crdt/arith"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/internal/parse"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/words"
 )
 

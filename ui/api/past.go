@@ -8,16 +8,16 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/archive"
 	"coop/node/desk"
 	"coop/node/files"
-	"coop/node/format0"
-	"coop/node/past"
+	"coop/node/store/format0"
 )
 
 type (
 	// PastsA lists the other co-ops whose history was imported on this computer.
 	PastsA struct {
-		Coops []past.Label `json:"coops"`
+		Coops []archive.Label `json:"coops"`
 	}
 	// PastA is one imported history, recomputed from its signed records: its listings and its committed state.
 	PastA struct {
@@ -61,7 +61,7 @@ func readPastFile(from io.Reader) ([]byte, error) {
 	return file, nil
 }
 
-func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l past.Label, err error) {
+func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l archive.Label, err error) {
 	file, err := readPastFile(from)
 	if err != nil {
 		return l, err
@@ -76,7 +76,7 @@ func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l p
 	case own == p.Books.Coop:
 		return l, reason.New("past/own")
 	}
-	l = past.Label{ID: p.Books.Coop, Name: p.Books.Name, Records: p.Books.Records, Latest: p.Books.Latest}
+	l = archive.Label{ID: p.Books.Coop, Name: p.Books.Name, Records: p.Books.Records, Latest: p.Books.Latest}
 	if err := s.node.Past.Keep(l, file); err != nil {
 		return l, err
 	}
@@ -150,7 +150,7 @@ func (s *Server) past(_ context.Context, q IDQ) (out PastA, err error) {
 	return s.readImportedHistory(file)
 }
 
-func (s *Server) removePast(_ context.Context, q IDQ) (past.Label, error) {
+func (s *Server) removePast(_ context.Context, q IDQ) (archive.Label, error) {
 	l, err := s.node.Past.Find(q.ID)
 	if err != nil {
 		return l, err

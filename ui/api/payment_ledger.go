@@ -3,9 +3,9 @@ package api
 import (
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/table"
-	"coop/internal/target"
+	"coop/internal/lab/target"
+	floods "coop/internal/sim/flood"
 	"coop/node/desk"
-	floods "coop/sync/flood"
 	"coop/ui/api"
 	"coop/ui/words"
 )

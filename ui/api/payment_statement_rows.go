@@ -3,7 +3,7 @@ package api
 import (
 	"strconv"
 
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 // Rows returns a statement as a table for spreadsheets, with local days. Scripts rely on the header, so it is not

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"

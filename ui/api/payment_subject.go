@@ -3,8 +3,8 @@ package api
 import (
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 )
 
 func ledgerSubject() subject {

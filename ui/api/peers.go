@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/sync/replica"
 )

@@ -3,9 +3,9 @@ package api
 import (
 	"context"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 )
 

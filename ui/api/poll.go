@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/crdt/tally/blt"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
+	"coop/node/format/blt"
 	"coop/node/wish"
 )
 

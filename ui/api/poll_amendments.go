@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/document"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/target"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/target"
+	floods "coop/internal/sim/flood"
 	"coop/node/desk"
 	"coop/node/wish"
-	floods "coop/sync/flood"
 	"coop/ui/api"
 	"coop/ui/words"
 )

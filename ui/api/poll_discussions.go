@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coop/crdt/history"
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 )
 

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 // endReasons explains the ends that a poll's votes do not.

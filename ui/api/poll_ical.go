@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/ui/api/internal/ical"
 )
 

@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 )
 
 type (

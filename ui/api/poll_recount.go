@@ -5,9 +5,9 @@ import (
 	"strconv"
 
 	"coop/crdt/reason"
-	"coop/crdt/tally"
-	"coop/crdt/tally/blt"
-	"coop/node/charset"
+	"coop/crdt/rules/tally"
+	"coop/node/format/blt"
+	"coop/node/format/charset"
 	"coop/ui/words"
 )
 

@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 )
 
 func TestStageSaysThatEarlierVotesBrokeATie(t *testing.T) {

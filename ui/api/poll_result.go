@@ -5,9 +5,9 @@ import (
 	"encoding/hex"
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
 )
 

@@ -4,12 +4,12 @@ import (
 	"encoding/json"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/node/charset"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/tally"
 	"coop/node/desk"
+	"coop/node/format/charset"
 	"coop/node/wish"
 )
 

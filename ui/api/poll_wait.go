@@ -3,7 +3,7 @@ package api
 import (
 	"time"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/sync/replica"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/ui/api"
 )
 

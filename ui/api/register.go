@@ -3,8 +3,8 @@ package api
 import (
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

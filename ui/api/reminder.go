@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/reminder"
 )

@@ -6,11 +6,11 @@ import (
 	"strconv"
 
 	"coop/crdt/amount"
-	"coop/crdt/books"
-	"coop/crdt/category"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/ui/api/internal/facts"
@@ -207,7 +207,7 @@ func debtsAfterDues(v *View, unit string, limit int) DebtList {
 // counts as open.
 func reportSpan(v *View, q ReportQ, out *ReportA) (report.Span, error) {
 	whole := report.ToDate(v.State.Minuted)
-	resolve := func(typed string, otherwise books.PeriodNumber) (books.PeriodNumber, *Period, error) {
+	resolve := func(typed string, otherwise period.PeriodNumber) (period.PeriodNumber, *Period, error) {
 		if typed == "" {
 			return otherwise, nil, nil
 		}

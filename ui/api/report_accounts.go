@@ -13,8 +13,8 @@ import (
 	"coop/crdt/text"
 	"coop/node"
 	"coop/node/desk"
+	"coop/node/format/sheet"
 	"coop/node/report"
-	"coop/node/sheet"
 )
 
 // AccountsFileQ requests the co-op's own books as a file.

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node/desk"
+	"coop/node/format/sheet"
 	"coop/node/report"
-	"coop/node/sheet"
 	"coop/ui/words"
 )
 

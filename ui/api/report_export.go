@@ -6,9 +6,9 @@ import (
 	"io"
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/report"
 )

@@ -1,12 +1,13 @@
 package api
 
 import (
-	"coop/crdt/category"
+	"maps"
+
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
 	"coop/node/report"
 	"coop/ui/words"
-	"maps"
 )
 
 // debtNames names the sums among the assets.

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/books"
-	"coop/crdt/year"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 	"coop/node/report"
 )
 
@@ -41,7 +41,7 @@ func (v *View) Overview(unit string) (Overview, error) {
 	until := year.MonthOf(v.Today()) + 1
 	during := year.Year{First: until - overviewMonths, Until: until}
 	for i := range out.Months {
-		y, m, _ := (during.First + books.Month(i)).Start().Date()
+		y, m, _ := (during.First + period.Month(i)).Start().Date()
 		out.Months[i].Start = time.Date(y, m, 1, 12, 0, 0, 0, time.Local)
 	}
 	if amount.IsHour(w.unit) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"coop/crdt/reason"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/words"
 )
 

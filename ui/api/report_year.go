@@ -3,11 +3,11 @@ package api
 import (
 	"cmp"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/words"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/node/format/sheet"
 	"coop/node/report"
-	"coop/node/sheet"
 	"coop/ui/api/internal/zipfile"
 )
 

@@ -3,8 +3,8 @@ package api
 import (
 	"cmp"
 
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 )
 
 type (

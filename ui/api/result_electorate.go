@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 )
 
 // countLeftOut returns how many members cannot vote on p because it is decided in the app and they have no device.

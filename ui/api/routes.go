@@ -1,7 +1,7 @@
 package api
 
 import (
-	"coop/node/past"
+	"coop/node/archive"
 	"coop/node/wish"
 )
 
@@ -127,12 +127,12 @@ var (
 	ReadBundleR = upload((*Server).readBundle, Taken[ReadBundleQ, ReadBundleA]{Path: "read-bundle",
 		Does: "read a sync file"})
 
-	ImportPastR = upload((*Server).importPast, Taken[Nothing, past.Label]{Path: "import-past",
+	ImportPastR = upload((*Server).importPast, Taken[Nothing, archive.Label]{Path: "import-past",
 		Does: "verify another co-op's evidence and keep it as imported history"})
 	PastsR = call((*Server).pasts, Route[Nothing, PastsA]{Path: "pasts", Does: "list the imported histories"})
 	PastR  = call((*Server).past, Route[IDQ, PastA]{Path: "past",
 		Does: "get and verify one imported history, by name or ID"})
-	RemovePastR = call((*Server).removePast, Route[IDQ, past.Label]{Path: "remove-past",
+	RemovePastR = call((*Server).removePast, Route[IDQ, archive.Label]{Path: "remove-past",
 		Acts: true, Guarded: true, Does: "delete an imported history"})
 
 	ReplaceTellersR = call((*Server).replaceTellers, Route[wish.ReplaceTellers, ReseatA]{Path: "replace-tellers",

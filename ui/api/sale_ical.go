@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/deal"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )

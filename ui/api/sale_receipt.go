@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/crdt/sale"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/internal/scale"
 	"coop/node/customer"
 	"coop/node/desk"

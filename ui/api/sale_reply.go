@@ -9,7 +9,7 @@ import (
 	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/ui/words"

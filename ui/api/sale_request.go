@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
-	"coop/crdt/sale"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
-	"coop/crdt/sale"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sale"
 )
 
 func saleSubject() subject {

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/reason"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 	"coop/node/report"
 )

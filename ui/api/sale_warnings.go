@@ -1,9 +1,9 @@
 package api
 
 import (
-	"coop/crdt/order"
 	"coop/crdt/reason"
-	"coop/crdt/sale"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"

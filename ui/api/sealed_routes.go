@@ -1,8 +1,8 @@
 package api
 
 import (
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/node/wish"
 )
 

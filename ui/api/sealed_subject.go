@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -24,10 +24,10 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/shelf"
 	"coop/internal/alphabet"
 	"coop/node/desk"
 )

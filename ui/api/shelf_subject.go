@@ -1,8 +1,6 @@
 package api
 
-import (
-	"coop/crdt/shelf"
-)
+import "coop/crdt/rules/shelf"
 
 func shelfSubject() subject {
 	return subject{

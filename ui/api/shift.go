@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/shift"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"

@@ -2,7 +2,7 @@ package api
 
 import (
 	"coop/crdt/record"
-	"coop/crdt/shift"
+	"coop/crdt/rules/shift"
 )
 
 func shiftSubject() subject {

@@ -3,12 +3,12 @@ package api
 import (
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"
@@ -111,7 +111,7 @@ func listWaitingSlips(v *View, _ Nothing) (PaymentsA, error) {
 // statedDay returns the day that a payment, an imported balance or a correction states, or "".
 func statedDay(v *View, p ledger.Payment) string {
 	day := v.State.Ledger.StatedDay(p)
-	if label, _ := v.State.Ledger.Labels.Get(p.ID); label == books.LabelOpening || label == books.LabelAdjustment {
+	if label, _ := v.State.Ledger.Labels.Get(p.ID); label == period.LabelOpening || label == period.LabelAdjustment {
 		day = v.State.Ledger.DayOf(p.ID)
 	}
 	if day != 0 {

@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 )
 
 // Predecessor is a co-op from which a successor is created.

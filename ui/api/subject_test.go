@@ -12,10 +12,10 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/internal/tier"
-	"coop/node/carry"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/successor"
 	"coop/ui/words"
 )
 
@@ -30,7 +30,7 @@ func schemaNames() (names []string) {
 
 // effectNames returns all kinds of effect, including those that no form offers.
 func effectNames(t *testing.T) (names []string) {
-	files, _ := filepath.Glob("../../crdt/proposal/*.go")
+	files, _ := filepath.Glob("../../crdt/rules/proposal/*.go")
 	for _, file := range files {
 		source, err := os.ReadFile(file)
 		if err != nil {
@@ -127,7 +127,7 @@ func TestEverySubjectIsCovered(t *testing.T) {
 		t.Fatal(err)
 	}
 	state := ana.See().State
-	left := Predecessor{State: state, Now: ana.Now(), Carries: carry.ScopeOf(state)}.LeftBehind()
+	left := Predecessor{State: state, Now: ana.Now(), Carries: successor.ScopeOf(state)}.LeftBehind()
 
 	for _, table := range allTables() {
 		rows := readTable(t, client, table.name, PageMost)

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	"coop/node/charset"
+	"coop/node/format/charset"
 	"coop/node/wish"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"

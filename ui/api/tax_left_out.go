@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/report"
 )

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/proposal"
-	"coop/internal/tier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/report"
 	"coop/node/wish"
 )

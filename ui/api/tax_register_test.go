@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"coop/crdt/document"
-	"coop/crdt/invoice"
-	"coop/crdt/order"
-	"coop/node/nodetest"
-	"coop/node/sheet"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/sheet"
 	"coop/node/wish"
 	"coop/ui/api"
 )

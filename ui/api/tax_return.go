@@ -3,9 +3,9 @@ package api
 import (
 	"time"
 
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
 	"coop/node/desk"
 )
 

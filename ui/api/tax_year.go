@@ -1,11 +1,11 @@
 package api
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
-	"coop/crdt/year"
-	"coop/node/sheet"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/year"
+	"coop/node/format/sheet"
 )
 
 // taxByQuarter returns the tax reports of a year's calendar quarters as one table. Its last rows lead from their tax on

@@ -3,9 +3,9 @@ package api
 import (
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 )

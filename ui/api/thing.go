@@ -3,8 +3,8 @@ package api
 import (
 	"strings"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/ui/words"

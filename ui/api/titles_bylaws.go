@@ -3,9 +3,9 @@ package api
 import (
 	"strings"
 
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
 )
 
 // effectTitle is like [proposal.Effect.Says], but uses words for the bylaws that it calls by their keys.

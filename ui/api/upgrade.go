@@ -1,6 +1,6 @@
 package api
 
-import "coop/crdt/proposal"
+import "coop/crdt/rules/proposal"
 
 // Upgrade says what adopting a version of the rules would change for this co-op.
 type Upgrade struct {

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/internal/alphabet"
 	"coop/node/desk"
 	"coop/ui/words"

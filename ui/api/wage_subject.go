@@ -3,12 +3,12 @@ package api
 import (
 	"math/big"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/wage"
 	"coop/node/desk"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/words"
 )
 

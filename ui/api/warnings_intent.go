@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/category"
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api/internal/facts"

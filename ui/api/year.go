@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
 	"coop/node/report"
 )

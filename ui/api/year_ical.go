@@ -3,9 +3,9 @@ package api
 import (
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )

@@ -8,10 +8,10 @@ import (
 	"strconv"
 
 	"coop/crdt/lazy"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/crdt/year"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/ui/api"
 )
 

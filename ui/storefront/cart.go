@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

@@ -15,9 +15,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"coop/crdt/deal"
-	"coop/crdt/order"
-	"coop/crdt/sale"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"

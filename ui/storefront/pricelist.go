@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"fmt"
 
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 const priceListFile = "price-list.csv"

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/target"
 	"coop/node/reconcile"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/order"
-	"coop/internal/target"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/target"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

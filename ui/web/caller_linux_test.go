@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
 	"coop/ui/web"
 )
 

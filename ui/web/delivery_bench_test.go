@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

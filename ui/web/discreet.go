@@ -1,6 +1,6 @@
 package web
 
-import "coop/crdt/member"
+import "coop/crdt/rules/member"
 
 // discreetPages classifies the routes for the members whom the bylaw privacy limits. Each list is under the strictest
 // value of the bylaw with which its routes stay open. The [guestPages] always do, and a route that is in no list is

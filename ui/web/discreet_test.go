@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/internal/tier"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

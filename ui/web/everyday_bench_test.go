@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

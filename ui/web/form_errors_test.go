@@ -10,8 +10,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"golang.org/x/net/html"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/lab/nodetest"
 	"coop/internal/lab/parsetest"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -12,10 +12,10 @@ import (
 	"testing"
 
 	"coop/crdt/history"
-	"coop/crdt/proposal"
-	"coop/internal/tier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

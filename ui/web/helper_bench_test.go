@@ -5,12 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/sim/flood"
 	"coop/node/wish"
-	"coop/sync/flood"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/client"
-	"coop/crdt/hours"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/order"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -21,10 +21,10 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coop/crdt/listing"
-	"coop/internal/tier"
+	"coop/crdt/rules/listing"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"

@@ -10,9 +10,9 @@ import (
 	"golang.org/x/net/html"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

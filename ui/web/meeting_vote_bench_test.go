@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/sim/flood"
 	"coop/node/wish"
-	"coop/sync/flood"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -1,7 +1,7 @@
 package web
 
 import (
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

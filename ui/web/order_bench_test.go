@@ -12,15 +12,15 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/internal/lab/resident"
-	"coop/internal/target"
+	"coop/internal/lab/target"
+	"coop/internal/sim/flood"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
-	"coop/sync/flood"
 	"coop/ui/web/internal/webtest"
 )
 

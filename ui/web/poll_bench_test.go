@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/nodetest"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/sim/flood"
 	"coop/node/wish"
-	"coop/sync/flood"
 	"coop/ui/web/internal/webtest"
 )
 

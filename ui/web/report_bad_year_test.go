@@ -8,9 +8,9 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/ui/web/internal/webtest"
 )

@@ -13,11 +13,11 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/courier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
+	"coop/node/filesync"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/sync/bundle"
 	"coop/ui/api"
@@ -115,7 +115,7 @@ func everyFile(t *testing.T, h *nodetest.House) map[string]string {
 		return string(all)
 	}
 	var drive bytes.Buffer
-	if err := h.Courier().Write(t.Context(), &drive, courier.Order{}, func(int) {}); err != nil {
+	if err := h.Courier().Write(t.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	phrase, _ := keys.ParsePhrase(h.Phrase())

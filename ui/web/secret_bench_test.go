@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/node/courier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/sim/activity"
+	"coop/internal/sim/flood"
+	"coop/node/filesync"
 	"coop/node/wish"
-	"coop/sync/activity"
-	"coop/sync/flood"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -87,7 +87,7 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 			c.write(c.teller, coop.KindAck, nil)
 		})
 		var drive bytes.Buffer
-		if err := c.Courier().Write(b.Context(), &drive, courier.Order{}, func(int) {}); err != nil {
+		if err := c.Courier().Write(b.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
 			b.Fatal(err)
 		}
 		c.Close()

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/meeting"
 	"coop/crdt/record"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/meeting"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

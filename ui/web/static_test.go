@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"

@@ -10,9 +10,9 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/browse"
-	"coop/internal/live"
-	"coop/internal/target"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/target"
+	"coop/node/live"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/words"
 )
 
@@ -25,8 +25,8 @@ import (
 var built = map[string][]string{
 	"cmd/coop/internal/cli/errors.go e.Code": {}, // rebuilds a reason that was created elsewhere
 	"crdt/coop/reseat_rules4.go code":        {"reseat/few-signed", "reseat/few-signed-then"},
-	"crdt/member/state.go of":                {"coop/name", "member/name", "device/name"},
-	"crdt/proposal/effect.go code": {
+	"crdt/rules/member/state.go of":          {"coop/name", "member/name", "device/name"},
+	"crdt/rules/proposal/effect.go code": {
 		"amount/out-of-range", "effect/card-size", "effect/days", "effect/parts", "effect/people", "effect/text-length",
 		"proposal/title-length", "vote/reason-length",
 	},
@@ -47,12 +47,12 @@ var built = map[string][]string{
 	"node/desk/news.go code": {
 		"news/offers", "news/needs", "news/passed", "news/rejected", "news/withdrawn", "news/may-pay",
 	},
-	"node/pricelist/bnn.go code": {"supplier/bnn-partial", "supplier/bnn-no-end"},
-	"node/pricelist/catalogue.go code": {
+	"node/format/pricelist/bnn.go code": {"supplier/bnn-partial", "supplier/bnn-no-end"},
+	"node/format/pricelist/catalogue.go code": {
 		"supplier/bnn-deposits", "supplier/bnn-specials", "supplier/case-weight", "supplier/hidden-rows",
 		"supplier/more-doubts", "supplier/one-kilogram", "supplier/rounded", "supplier/sold-out",
 	},
-	"node/vigil/vigil.go code": {
+	"node/rollback/vigil.go code": {
 		"home/moved", "home/records-gone", "home/put-back", "home/unasked", "home/copy-signed",
 	},
 }

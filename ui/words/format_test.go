@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/ui/words"
 )
 

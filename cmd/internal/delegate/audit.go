@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
-	"coop/crdt/network"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/network"
 	"coop/node/desk"
+	"coop/node/outside"
 )
 
 // grace is how long another delegate's computer may be ahead of this one while both are online.

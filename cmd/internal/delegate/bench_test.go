@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/network"
 	"coop/crdt/record"
-	"coop/internal/outside"
-	"coop/internal/target"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/network"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/target"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/outside"
 	"coop/node/start"
 	"coop/node/wish"
 )

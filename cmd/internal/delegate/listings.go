@@ -7,11 +7,11 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
+	"coop/node/outside"
 	"coop/node/wish"
 )
 

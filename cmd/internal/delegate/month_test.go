@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/network"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/network"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
 	"coop/node/wish"
 	"coop/ui/api"
 )

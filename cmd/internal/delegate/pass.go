@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/network"
 	"coop/node"
 	"coop/node/desk"
+	"coop/node/outside"
 	"coop/node/wish"
 )
 

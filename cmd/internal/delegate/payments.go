@@ -3,11 +3,11 @@ package delegate
 import (
 	"iter"
 
-	"coop/crdt/ledger"
-	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/network"
+	"coop/node/outside"
 )
 
 // open iterates over the confirmed steps to the side's account that are not confirmed as finished.

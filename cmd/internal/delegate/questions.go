@@ -7,10 +7,10 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
-	"coop/internal/outside"
-	"coop/internal/seal"
+	"coop/crdt/rules/sealed"
 	"coop/node/desk"
+	"coop/node/outside"
+	"coop/node/seal"
 	"coop/node/wish"
 )
 

@@ -3,11 +3,11 @@ package delegate
 import (
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/network"
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/network"
+	"coop/node/outside"
 )
 
 // request asks for a step at home that the user may not sign, because they could spend its money. cause is the payment

@@ -3,9 +3,9 @@ package delegate_test
 import (
 	"testing"
 
-	"coop/crdt/member"
-	"coop/internal/outside"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/tier"
+	"coop/node/outside"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"coop/cmd/internal/delegate"
-	"coop/crdt/ledger"
-	"coop/crdt/network"
 	"coop/crdt/record"
-	"coop/internal/outside"
-	"coop/node/courier"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/network"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/filesync"
+	"coop/node/outside"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -159,7 +159,7 @@ func (r *ring) drive(from, to *house) {
 		return
 	}
 	var file bytes.Buffer
-	must(r.t, from.Courier().Write(r.t.Context(), &file, courier.Order{Readers: [][]record.ID{{}}}, func(int) {}))
+	must(r.t, from.Courier().Write(r.t.Context(), &file, filesync.Order{Readers: [][]record.ID{{}}}, func(int) {}))
 	_, err := to.Courier().Read(r.t.Context(), &file, "", false)
 	must(r.t, err)
 }

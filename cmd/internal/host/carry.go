@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/carry"
 	"coop/node/start"
+	"coop/node/successor"
 	"coop/ui/api"
 )
 
@@ -20,22 +20,22 @@ const maxCarryWait = 4 * maintenanceInterval
 
 // CarryOffline carries over from a predecessor what needs no other member, and
 // returns what is left. No node may be running on dir.
-func (h *Host) CarryOffline(ctx context.Context, dir string, unlock Unlocker) ([]carry.Item, error) {
+func (h *Host) CarryOffline(ctx context.Context, dir string, unlock Unlocker) ([]successor.Item, error) {
 	f, err := h.open(ctx, dir, unlock)
 	if err != nil {
 		return nil, err
 	}
 	defer f.close()
-	return carry.Step(ctx, f.node)
+	return successor.Step(ctx, f.node)
 }
 
 // CarryOnline carries over what it can, and returns what is left. It returns once
 // no proposal is about to be opened and the peers have this node's records, or
 // after a few seconds.
-func (i *Instance) CarryOnline() ([]carry.Item, error) {
-	isImminent := func(item carry.Item) bool { return reason.Is(item.Why, carry.AwaitsAuthor) }
+func (i *Instance) CarryOnline() ([]successor.Item, error) {
+	isImminent := func(item successor.Item) bool { return reason.Is(item.Why, successor.AwaitsAuthor) }
 	for end := time.Now().Add(maxCarryWait); ; {
-		left, err := carry.Step(i.ctx, i.Node)
+		left, err := successor.Step(i.ctx, i.Node)
 		if err != nil {
 			return nil, err
 		}

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"coop/crdt/reason"
-	"coop/node/format0"
 	"coop/node/start"
+	"coop/node/store/format0"
 	"coop/ui/web"
 )
 

@@ -3,9 +3,9 @@ package host
 import (
 	"context"
 
-	"coop/internal/reach"
 	"coop/node"
 	"coop/node/desk"
+	"coop/sync/fromhome/reach"
 )
 
 // SaveFromHome remembers what n says about syncing from home, in a data folder that is not running.

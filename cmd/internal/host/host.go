@@ -20,16 +20,16 @@ import (
 	"os"
 	"time"
 
-	"coop/cmd/internal/bridge"
 	"coop/cmd/internal/desktop"
 	"coop/crdt/reason"
 	"coop/node"
+	"coop/node/crosscheck"
 	"coop/node/keys"
-	"coop/node/oracle"
 	"coop/node/start"
 	"coop/node/store"
 	"coop/sync/p2p"
 	"coop/ui/api"
+	"coop/ui/automerge"
 	"coop/ui/words"
 )
 
@@ -39,9 +39,9 @@ type Host struct {
 	Observer  Observer
 	Now       func() time.Time
 	Log       *slog.Logger
-	Agent     string         // the program's name and version, as shown to peers and clients
-	Automerge oracle.Program // see [node.Config]; may be nil
-	Engine    oracle.Program // see [bridge.Config]; may be nil
+	Agent     string             // the program's name and version, as shown to peers and clients
+	Automerge crosscheck.Program // see [node.Config]; may be nil
+	Engine    crosscheck.Program // see [automerge.Config]; may be nil
 
 	MaxStagedBytes int64 // see [node.Config.StagedMost]
 	MaxPhotoBytes  int64 // see [node.Config.PhotosMost]
@@ -166,7 +166,7 @@ type folder struct {
 	home   *keys.Home
 	store  *store.Store
 	node   *node.Node
-	bridge *bridge.Bridge
+	bridge *automerge.Bridge
 
 	observer Observer // told if the disk is full when the store closes
 }
@@ -237,7 +237,7 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	}
 	rand.Read(cfg.Seed[:]) // never fails
 	if f.node, err = openNode(cfg); err == nil {
-		f.bridge = bridge.New(bridge.Config{
+		f.bridge = automerge.New(automerge.Config{
 			Node: f.node, Dir: f.home.AutomergeDir(), Engine: h.Engine, Now: h.Now, Log: h.Log,
 		})
 	}

@@ -14,8 +14,8 @@ import (
 
 	"coop/cmd/internal/desktop"
 	"coop/crdt/reason"
+	"coop/internal/lab/machine"
 	"coop/node/keys"
-	"coop/node/nodetest/machine"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -10,10 +10,10 @@ import (
 
 	"coop/cmd/internal/apphost"
 	"coop/cmd/internal/hosting"
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/health"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
+	"coop/node/health"
 	"coop/sync/p2p"
 )
 

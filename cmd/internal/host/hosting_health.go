@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"coop/cmd/internal/remind"
-	"coop/crdt/member"
-	"coop/internal/health"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/files"
+	"coop/node/health"
 	"coop/sync/replica"
 )
 

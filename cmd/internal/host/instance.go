@@ -11,10 +11,10 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/crdt/record"
 	"coop/node"
-	"coop/node/carry"
 	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/successor"
 	"coop/sync/p2p"
 	"coop/ui/api"
 	"coop/ui/web"
@@ -205,7 +205,7 @@ func (i *Instance) Maintain(report func(canSign bool)) {
 				i.host.Log.Warn("the data folder keeps its old label", "error", err)
 			}
 			i.applyReminderRequest()
-			if _, err := carry.Step(i.ctx, i.Node); err != nil && i.ctx.Err() == nil {
+			if _, err := successor.Step(i.ctx, i.Node); err != nil && i.ctx.Err() == nil {
 				i.host.Log.Warn("carrying over from the previous co-op failed", "error", err)
 			}
 		}

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/start"
 )
 

@@ -12,8 +12,8 @@ import (
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/remind"
 	"coop/crdt/reason"
-	"coop/node/format0"
 	"coop/node/keys"
+	"coop/node/store/format0"
 	"coop/ui/api"
 	"coop/ui/web"
 )

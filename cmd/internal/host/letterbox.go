@@ -1,10 +1,10 @@
 package host
 
-import "coop/cmd/internal/letterbox"
+import "coop/cmd/internal/sharedfolder"
 
 // startLetterbox syncs through the shared folder, if there is one. A chosen path replaces the remembered one.
-func (i *Instance) startLetterbox(chosen *string) (*letterbox.Box, error) {
-	box, err := letterbox.Open(i.Node, i.home.Dir())
+func (i *Instance) startLetterbox(chosen *string) (*sharedfolder.Box, error) {
+	box, err := sharedfolder.Open(i.Node, i.home.Dir())
 	if err == nil && chosen != nil {
 		err = box.Choose(*chosen)
 	}

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"coop/cmd/internal/delegate"
-	"coop/crdt/network"
 	"coop/crdt/reason"
+	"coop/crdt/rules/network"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/reason"
 	"coop/node"
 	"coop/node/desk"
-	"coop/node/format0"
 	"coop/node/keys"
 	"coop/node/store"
+	"coop/node/store/format0"
 	"coop/ui/api"
 	"coop/ui/web"
 )

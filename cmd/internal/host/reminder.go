@@ -11,8 +11,8 @@ import (
 
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/remind"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node"
 	"coop/node/customer"
 	"coop/node/desk"

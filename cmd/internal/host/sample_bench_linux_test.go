@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 )
 
 func processorTime(b *testing.B) time.Duration {

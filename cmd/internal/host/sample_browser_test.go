@@ -16,8 +16,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"coop/internal/lab/browse"
-	"coop/internal/tier"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/tier"
 )
 
 var shotsFolder = flag.String("shots", "", "write pictures of the samples into this folder")

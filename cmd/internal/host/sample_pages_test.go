@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // newGroup returns a group that ends with the test.

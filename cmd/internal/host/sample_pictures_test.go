@@ -5,7 +5,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 )
 
 // guidePictures has the paths of the pages that the guides show with a sample's data, by the kind of sample and the

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/keys"
 )

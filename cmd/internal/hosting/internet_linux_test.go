@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
-	"coop/node/nodetest/internet"
+	"coop/internal/lab/internet"
+	"coop/internal/lab/tier"
 )
 
 // TestMain lets the test binary run a server, because only a whole process can be moved to another machine.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/portmap"
-	"coop/internal/reach"
+	"coop/sync/fromhome/portmap"
+	"coop/sync/fromhome/reach"
 )
 
 const renewEvery = time.Minute // a router that restarts forgets its mappings

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/reach"
+	"coop/sync/fromhome/reach"
 )
 
 const selfCallTimeout = 3 * time.Second

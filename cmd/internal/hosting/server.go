@@ -18,8 +18,8 @@ import (
 	"golang.org/x/crypto/acme/autocert"
 
 	"coop/crdt/reason"
-	"coop/internal/portmap"
-	"coop/internal/reach"
+	"coop/sync/fromhome/portmap"
+	"coop/sync/fromhome/reach"
 )
 
 // Server is the HTTPS listener of an always-on node.

@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/portmap"
-	"coop/node/nodetest/internet"
+	"coop/internal/lab/internet"
+	"coop/sync/fromhome/portmap"
 )
 
 func wantCode(t *testing.T, err error, code string) {

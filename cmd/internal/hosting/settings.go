@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	"coop/internal/portmap"
 	"coop/node/files"
+	"coop/sync/fromhome/portmap"
 )
 
 // DefaultPort is the usual value of [Settings.Port].

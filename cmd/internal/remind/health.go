@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/health"
+	"coop/node/health"
 	"coop/node/mail"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/health"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
+	"coop/node/health"
 	"coop/node/push"
 	"coop/node/reminder"
 	"coop/ui/words"

@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/lab/mailtest"
 	"coop/node/mail"
-	"coop/node/mail/mailtest"
 	"coop/node/push"
 	"coop/node/reminder"
 	"coop/ui/words"

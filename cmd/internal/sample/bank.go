@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"coop/crdt/ledger"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -3,7 +3,7 @@ package sample
 import (
 	"slices"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/start"
 	"coop/node/wish"
 )

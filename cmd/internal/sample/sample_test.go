@@ -8,7 +8,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/node/zone"
 )

@@ -9,8 +9,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/internal/seal"
 	"coop/node/desk"
+	"coop/node/seal"
 	"coop/node/wish"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
 )
 
 // A Host has its own network and mounts. It shares the test's files.

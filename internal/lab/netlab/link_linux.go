@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
 )
 
 // maxInFlight limits the packets that are under way in one direction.

@@ -15,8 +15,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"

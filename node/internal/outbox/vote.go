@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/wish"
 )

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/phoneaddr"
 )
 
 const (

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/phoneaddr"
+	"coop/crdt/rules/member"
 	"coop/node/internal/phonebook"
+	"coop/sync/fromhome/phoneaddr"
 )
 
 var now = time.Date(2027, 1, 4, 12, 0, 0, 0, time.UTC)

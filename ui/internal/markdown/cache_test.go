@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 )
 
 func TestTextsAreRenderedOnce(t *testing.T) {

@@ -1,4 +1,4 @@
-// Package books has the commands for payments, bank accounts, funds, invoices, financial years and reports.
+// Package period has the commands for payments, bank accounts, funds, invoices, financial years and reports.
 package books
 
 import (

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/attachment"
 	"coop/crdt/reason"
+	"coop/crdt/rules/attachment"
 	"coop/node"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -11,7 +11,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/internal/parse"
-	"coop/node/statement"
+	"coop/node/format/statement"
 	"coop/ui/api"
 )
 

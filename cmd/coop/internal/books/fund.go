@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/api"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/proposal"
-	"coop/crdt/year"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/node/wish"
 	"coop/ui/api"
 )

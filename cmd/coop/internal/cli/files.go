@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"unicode/utf8"
 
-	"coop/crdt/listing"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/proposal"
 	"coop/node/files"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"coop/cmd/coop/locale"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 )
 

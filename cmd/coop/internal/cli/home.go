@@ -13,10 +13,10 @@ import (
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/host"
 	"coop/crdt/reason"
-	"coop/node/format0"
+	"coop/node/crosscheck"
 	"coop/node/keys"
-	"coop/node/oracle"
 	"coop/node/start"
+	"coop/node/store/format0"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -29,7 +29,8 @@ func (t *Terminal) Host() *host.Host {
 		MaxStagedBytes: t.StagingMiB << 20, MaxPhotoBytes: t.PhotosMiB << 20, Unlisted: t.Unlisted,
 	}
 	if self, err := os.Executable(); err == nil { // otherwise documents are neither cross-checked nor exported
-		h.Automerge, h.Engine = oracle.Run(self, AutomergeCommand), oracle.Run(self, AutomergeCommand, EngineCommand)
+		h.Automerge, h.Engine = crosscheck.Run(self, AutomergeCommand),
+			crosscheck.Run(self, AutomergeCommand, EngineCommand)
 	}
 	return h
 }

@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node/files"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 )
 
 // ReadInput reads a file, or standard input for "-". It stops one byte past maxBytes, so that the code that owns the

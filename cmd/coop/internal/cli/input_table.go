@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/internal/parse"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/api"
 )
 

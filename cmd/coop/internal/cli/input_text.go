@@ -3,7 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"coop/node/charset"
+	"coop/node/format/charset"
 )
 
 // EncodingFlag adds --encoding to a command.

@@ -11,7 +11,7 @@ import (
 	"github.com/mattn/go-isatty"
 	"golang.org/x/term"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/words"
 )
 

@@ -13,13 +13,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/cmd/internal/bridge"
-	"coop/cmd/internal/bridge/engine"
 	"coop/crdt/document"
 	"coop/crdt/reason"
+	"coop/node/crosscheck"
 	"coop/node/files"
-	"coop/node/oracle"
 	"coop/ui/api"
+	"coop/ui/automerge"
+	"coop/ui/automerge/engine"
 )
 
 func automergeCmd(t *cli.Terminal) *cobra.Command {
@@ -46,7 +46,7 @@ restarted, until "coop automerge stop". Run it again to see the address.`,
 	})
 	cli.RejectUnknownSubcommands(c, func(c *cobra.Command) error {
 		if isPipe(t.In) { // a node's consistency check; one that has run since before an update starts it this way too
-			return oracle.Main()
+			return crosscheck.Main()
 		}
 		return c.Help()
 	})
@@ -75,7 +75,7 @@ func serveAutomerge(t *cli.Terminal, ctx context.Context) error {
 		return err
 	}
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		return api.Follow(ctx, c, bridge.ServeR, api.Nothing{}, func(at bridge.Address) error {
+		return api.Follow(ctx, c, automerge.ServeR, api.Nothing{}, func(at automerge.Address) error {
 			return t.PrintResult(at, func() {
 				fmt.Fprintf(t.Out, "%s\n%s\n", at.Socket, at.Index)
 				t.Note("✓ apps with this address can edit in your name. Press Ctrl-C to stop")
@@ -93,7 +93,7 @@ func startAutomerge(t *cli.Terminal, ctx context.Context) error {
 		return err
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		at, err := api.Send(ctx, c, bridge.StartR, api.Nothing{}, http.NoBody)
+		at, err := api.Send(ctx, c, automerge.StartR, api.Nothing{}, http.NoBody)
 		if err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func startAutomerge(t *cli.Terminal, ctx context.Context) error {
 
 func stopAutomerge(t *cli.Terminal, ctx context.Context) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		out, err := api.Send(ctx, c, bridge.StopR, api.Nothing{}, http.NoBody)
+		out, err := api.Send(ctx, c, automerge.StopR, api.Nothing{}, http.NoBody)
 		if err != nil {
 			return err
 		}
@@ -115,7 +115,7 @@ func stopAutomerge(t *cli.Terminal, ctx context.Context) error {
 }
 
 func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
-	route := bridge.ExportR
+	route := automerge.ExportR
 	if id == "ledger" {
 		route = api.DocumentR
 	}
@@ -140,13 +140,13 @@ same edits again changes nothing. Use - for standard input.`,
 }
 
 func importDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
-	file, err := t.ReadInput(path, bridge.MaxInputBytes)
+	file, err := t.ReadInput(path, automerge.MaxInputBytes)
 	if err != nil {
 		return err
 	}
-	var out bridge.Imported
+	var out automerge.Imported
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		out, err = api.Send(ctx, c, bridge.ImportR, api.IDQ{ID: id}, bytes.NewReader(file))
+		out, err = api.Send(ctx, c, automerge.ImportR, api.IDQ{ID: id}, bytes.NewReader(file))
 		return err
 	})
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/cmd/internal/letterbox"
+	"coop/cmd/internal/sharedfolder"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -229,7 +229,7 @@ func importBundles(
 // isRegularFile reports whether path can be read a second time, unlike a pipe.
 func isRegularFile(path string) bool {
 	info, err := os.Stat(path)
-	return err == nil && letterbox.HoldsData(info.Mode())
+	return err == nil && sharedfolder.HoldsData(info.Mode())
 }
 
 func importBundle(

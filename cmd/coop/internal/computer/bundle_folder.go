@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/cmd/internal/letterbox"
+	"coop/cmd/internal/sharedfolder"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/ui/api"
@@ -20,14 +20,14 @@ type syncedFolder struct {
 	Wrote writtenBundle    `json:"wrote"`
 }
 
-// syncFolder syncs once through a folder of the form that package letterbox describes.
+// syncFolder syncs once through a folder of the form that package sharedfolder describes.
 func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string, photos bool) error {
 	before, err := api.Ask(ctx, c, api.HaveR, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	own := filepath.Join(dir, api.BundleName(before.Coop, before.Device))
-	others, err := letterbox.List(own, before.Coop)
+	others, err := sharedfolder.List(own, before.Coop)
 	if err != nil {
 		return cli.WithHint(cli.UsageError("%v", err),
 			"check that the drive is plugged in and the folder name is correct")

@@ -13,7 +13,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 	"coop/ui/api"
 )

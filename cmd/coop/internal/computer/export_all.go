@@ -14,7 +14,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/api"
 )
 

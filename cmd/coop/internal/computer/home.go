@@ -7,8 +7,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
-	"coop/node/format0"
 	"coop/node/keys"
+	"coop/node/store/format0"
 	"coop/ui/api"
 	"coop/ui/words"
 )

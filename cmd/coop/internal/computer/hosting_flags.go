@@ -10,7 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/apphost"
 	"coop/cmd/internal/hosting"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 )
 
 // hostFlags holds the flags of "coop host".

@@ -11,7 +11,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/cmd/internal/host"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"

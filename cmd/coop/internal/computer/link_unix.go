@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"coop/cmd/coop/internal/layout"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 )
 
 // hideLink re-executes the program with an invitation link on standard input instead of

@@ -11,11 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/keys"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/words"
 )

@@ -16,8 +16,8 @@ import (
 	"coop/cmd/coop/internal/layout"
 	"coop/cmd/coop/internal/market"
 	"coop/cmd/coop/internal/shared"
+	"coop/node/archive"
 	"coop/node/files"
-	"coop/node/past"
 	"coop/ui/api"
 )
 
@@ -72,7 +72,7 @@ func printPasts(t *cli.Terminal, out api.PastsA) {
 	t.PrintTable([]string{"ID", "CO-OP", "RECORDS", "UNTIL"}, rows)
 }
 
-func printRemovedPast(t *cli.Terminal, out past.Label) {
+func printRemovedPast(t *cli.Terminal, out archive.Label) {
 	t.Note("✓ removed the imported history of %s", cli.Line(out.Name))
 }
 

@@ -16,7 +16,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
-	"coop/node/charset"
+	"coop/node/format/charset"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -9,13 +9,13 @@ import (
 	"coop/cmd/coop/internal/market"
 	"coop/cmd/coop/internal/shared"
 	"coop/cmd/internal/host"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/carry"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
+	"coop/node/successor"
 )
 
 // predecessorPhrase returns the recovery phrase that the user keeps in the successor. It prompts for the phrase if the
@@ -133,8 +133,8 @@ func finishSuccessorJoin(t *cli.Terminal, s *runningNode, old *start.Old, from s
 		return err
 	}
 	left, err := s.CarryOnline()
-	printPendingCarryOver(t, describePendingCarryOver(slices.DeleteFunc(left, func(item carry.Item) bool {
-		return item.Kind == carry.KindBalance || item.Kind == carry.KindCoop // reported above
+	printPendingCarryOver(t, describePendingCarryOver(slices.DeleteFunc(left, func(item successor.Item) bool {
+		return item.Kind == successor.KindBalance || item.Kind == successor.KindCoop // reported above
 	})))
 	printLeftBehind(t, leftBehind(t, old))
 	return err

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/carry"
+	"coop/node/successor"
 	"coop/ui/api"
 )
 
@@ -17,7 +17,7 @@ type pendingCarryOver struct {
 	cause error // the reason behind Why
 }
 
-func describePendingCarryOver(items []carry.Item) []pendingCarryOver {
+func describePendingCarryOver(items []successor.Item) []pendingCarryOver {
 	all := []pendingCarryOver{}
 	for _, item := range items {
 		all = append(all, pendingCarryOver{item.Kind, item.Name, api.AsError(item.Why).Said, item.Why})
@@ -28,7 +28,7 @@ func describePendingCarryOver(items []carry.Item) []pendingCarryOver {
 func printPendingCarryOver(t *cli.Terminal, all []pendingCarryOver) {
 	for _, u := range all {
 		switch why := cli.FormatMessage(&t.Localize(u.cause).Said); {
-		case u.Kind == carry.KindBalance || u.Kind == carry.KindCoop:
+		case u.Kind == successor.KindBalance || u.Kind == successor.KindCoop:
 			t.Note("! %s", why)
 		case u.Name == "":
 			t.Note("  %s: %s", t.Term(u.Kind), why)
@@ -39,6 +39,6 @@ func printPendingCarryOver(t *cli.Terminal, all []pendingCarryOver) {
 }
 
 // carryOffline carries over what needs no other member. No node may run on dir.
-func carryOffline(t *cli.Terminal, ctx context.Context, dir string) ([]carry.Item, error) {
+func carryOffline(t *cli.Terminal, ctx context.Context, dir string) ([]successor.Item, error) {
 	return t.Host().CarryOffline(ctx, dir, t.Unlocker)
 }

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/carry"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/start"
+	"coop/node/successor"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -192,7 +192,7 @@ func printSuccession(t *cli.Terminal, p successionPreview) {
 
 // leftBehind counts what a successor does not get from old.
 func leftBehind(t *cli.Terminal, old *start.Old) []api.LeftBehind {
-	return api.Predecessor{State: old.State, Now: t.Now(), Carries: carry.ScopeOf(old.State)}.LeftBehind()
+	return api.Predecessor{State: old.State, Now: t.Now(), Carries: successor.ScopeOf(old.State)}.LeftBehind()
 }
 
 func printLeftBehind(t *cli.Terminal, all []api.LeftBehind) {

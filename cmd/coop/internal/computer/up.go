@@ -9,8 +9,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/node"
 	"coop/node/keys"
 	"coop/node/start"

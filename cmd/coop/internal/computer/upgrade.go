@@ -10,14 +10,14 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
-	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/node/carry"
-	"coop/node/format0"
+	"coop/crdt/rules/member"
+	"coop/node/archive"
 	"coop/node/keys"
-	"coop/node/past"
 	"coop/node/start"
 	"coop/node/store"
+	"coop/node/store/format0"
+	"coop/node/successor"
 	"coop/ui/api"
 )
 
@@ -128,7 +128,7 @@ func createUpgradedDir(t *cli.Terminal, dir string, u upgradeFlags, code string)
 // what it can. A code replaces the one with which the folder has tried to join.
 func continueUpgrade(
 	t *cli.Terminal, ctx context.Context, dir string, u upgradeFlags, code string,
-) ([]carry.Item, error) {
+) ([]successor.Item, error) {
 	if !keys.Taken(dir) {
 		return nil, reason.New(host.NoCoop, dir)
 	}
@@ -143,11 +143,11 @@ func continueUpgrade(
 	}
 	switch {
 	case host.IsRunning(dir):
-		return carry.Remaining(past.ShelfIn(dir))
+		return successor.Remaining(archive.ShelfIn(dir))
 	case status.Joined:
 		return carryOffline(t, ctx, dir)
 	}
-	var left []carry.Item
+	var left []successor.Item
 	err = serve(t, ctx, dir, u.networkFlags, func(s *runningNode) (err error) {
 		if err = awaitAdmission(t, s, u.wait); err == nil {
 			left, err = s.CarryOnline()

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/charset"
+	"coop/node/format/charset"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 )

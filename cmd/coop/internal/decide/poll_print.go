@@ -8,7 +8,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/ui/api"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coop/cmd/coop/locale"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 )
 
 // TestHelpNamesEveryRole compares the help for OFFICE with the built-in roles, in each language.

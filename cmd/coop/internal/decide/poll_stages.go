@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/layout"
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/ui/api"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/ui/api"
 	"coop/ui/words"
 )

@@ -9,9 +9,9 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"

@@ -10,8 +10,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"

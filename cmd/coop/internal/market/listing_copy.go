@@ -5,9 +5,9 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/listing"
-	"coop/node/carry"
+	"coop/crdt/rules/listing"
 	"coop/node/start"
+	"coop/node/successor"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -20,7 +20,7 @@ func CopyListings(t *cli.Terminal, ctx context.Context, old *start.Old) (api.Mad
 		if err != nil {
 			return api.Made{}, err
 		}
-		fields := carry.ListingFields(d)
+		fields := successor.ListingFields(d)
 		fields.Photos = &photos
 		w.Listings = append(w.Listings, fields)
 	}

@@ -12,8 +12,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node/wish"
 	"coop/ui/api"
 )

@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 	"coop/node/wish"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

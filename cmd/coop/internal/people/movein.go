@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/movein"
+	"coop/node/format/movein"
 	"coop/ui/api"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
 	"coop/ui/api"
 )

@@ -8,9 +8,9 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
-	"coop/node/format0"
 	"coop/node/keys"
 	"coop/node/start"
+	"coop/node/store/format0"
 	"coop/ui/words"
 )
 

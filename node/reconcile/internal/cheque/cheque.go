@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 // After only a comma or a dash, the number must not look like the start of a date.

@@ -3,7 +3,7 @@ package cheque
 import (
 	"testing"
 
-	"coop/node/statement"
+	"coop/node/format/statement"
 )
 
 func TestChequeNumberAsBanksWriteIt(t *testing.T) {

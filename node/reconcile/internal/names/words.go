@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/lazy"
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 )
 

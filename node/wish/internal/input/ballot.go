@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/text"
 	"coop/internal/parse"
 )

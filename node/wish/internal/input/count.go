@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/tally"
-	"coop/crdt/tally/blt"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/internal/parse"
+	"coop/node/format/blt"
 )
 
 // Figures are the first round of a vote in a room. The fields are those of wish.SignCount.

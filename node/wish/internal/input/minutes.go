@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/text"
 	"coop/internal/parse"
 )

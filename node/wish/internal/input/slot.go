@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/lazy"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 )
 

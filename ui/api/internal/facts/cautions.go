@@ -4,14 +4,14 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
 )
 
@@ -23,15 +23,15 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 	for _, e := range p.Effects {
 		switch e.Kind {
 		case proposal.EffectEstate:
-			all = append(all, estateCautions(d, proposal.BodyOf[books.EstateBody](e))...)
+			all = append(all, estateCautions(d, proposal.BodyOf[period.EstateBody](e))...)
 		case proposal.EffectClassMove:
 			all = append(all, moveCautions(d, e)...)
 		case proposal.EffectAdjust:
-			all = append(all, correctionCautions(d, proposal.BodyOf[books.AdjustBody](e))...)
+			all = append(all, correctionCautions(d, proposal.BodyOf[period.AdjustBody](e))...)
 		case proposal.EffectAccounts:
 			all = append(all, adoptionCautions(d, proposal.BodyOf[year.AdoptBody](e).Year())...)
 		case proposal.EffectDividend:
-			all = append(all, dividendCautions(d, proposal.BodyOf[books.DividendBody](e))...)
+			all = append(all, dividendCautions(d, proposal.BodyOf[period.DividendBody](e))...)
 		}
 	}
 	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
@@ -116,7 +116,7 @@ func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason
 			}
 			classes[c.Name], changed = c.OwnDues, changed || c.OwnDues
 		case proposal.EffectLevy:
-			l := proposal.BodyOf[books.LevyBody](e)
+			l := proposal.BodyOf[period.LevyBody](e)
 			if !l.Class {
 				levies[l.Name], changed = l.Kind == ledger.LevyDues, changed || l.Kind == ledger.LevyDues
 			}
@@ -142,7 +142,7 @@ func runningPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Re
 			was, unknown := d.State.People.Class(c.Name)
 			return unknown == nil && was.Dues != c.Dues
 		case proposal.EffectLevy:
-			l := proposal.BodyOf[books.LevyBody](e)
+			l := proposal.BodyOf[period.LevyBody](e)
 			exists := l.Class || d.State.Ledger.Levies.Has(ledger.LevyName(l.Name))
 			return l.Kind == ledger.LevyDues && l.From == 0 && exists
 		}
@@ -174,7 +174,7 @@ func chargesDues(d *desk.Desk) bool {
 	return slices.ContainsFunc(d.State.People.Voters(), func(who record.ID) bool { return desk.PaysDues(d.State, who) })
 }
 
-func estateCautions(d *desk.Desk, b books.EstateBody) (all []*reason.Reason) {
+func estateCautions(d *desk.Desk, b period.EstateBody) (all []*reason.Reason) {
 	k := ledger.AccountKey{Unit: b.Unit, Owner: b.Member}
 	if why := desk.WriteOffWarning(d.State, k); why != nil && b.PayTo != (record.ID{}) &&
 		!d.State.Ledger.IsFund(d.State.People, b.PayTo) {
@@ -201,7 +201,7 @@ func estateCautions(d *desk.Desk, b books.EstateBody) (all []*reason.Reason) {
 
 // dividendCautions names the workers whose unconfirmed hours a dividend would leave out, and the leavers whose
 // later leave it would count.
-func dividendCautions(d *desk.Desk, b books.DividendBody) (all []*reason.Reason) {
+func dividendCautions(d *desk.Desk, b period.DividendBody) (all []*reason.Reason) {
 	first, _ := d.State.Books.Periods.Get(b.From)
 	last, _ := d.State.Books.Periods.Get(b.To)
 	var workers []record.ID
@@ -228,7 +228,7 @@ func dividendCautions(d *desk.Desk, b books.DividendBody) (all []*reason.Reason)
 
 // correctionCautions warns of a day in an audited year, and of a payment that would be returned twice or at the
 // co-op's cost.
-func correctionCautions(d *desk.Desk, b books.AdjustBody) (all []*reason.Reason) {
+func correctionCautions(d *desk.Desk, b period.AdjustBody) (all []*reason.Reason) {
 	if doubt := d.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
 		all = append(all, doubt)
 	}
@@ -261,7 +261,7 @@ func noPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason 
 		case proposal.EffectClass:
 			needsThem = needsThem || proposal.BodyOf[member.Class](e).Dues > 0
 		case proposal.EffectLevy:
-			l := proposal.BodyOf[books.LevyBody](e)
+			l := proposal.BodyOf[period.LevyBody](e)
 			needsThem = needsThem || (!l.Ends() && (l.Kind != ledger.LevyTrade || l.From != 0))
 		}
 	}

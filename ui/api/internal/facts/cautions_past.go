@@ -3,11 +3,11 @@ package facts
 import (
 	"slices"
 
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 
@@ -37,14 +37,14 @@ func pastPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reaso
 	return nil
 }
 
-func pastDuesCaution(since books.Month) []*reason.Reason {
+func pastDuesCaution(since period.Month) []*reason.Reason {
 	return []*reason.Reason{reason.New("caution/past-dues", since.Start().Format("2006-01"))}
 }
 
 // backdatedStart returns the month in which effects start the periods, if that month is over.
-func backdatedStart(d *desk.Desk, effects []proposal.Effect) (first books.Month, ok bool) {
+func backdatedStart(d *desk.Desk, effects []proposal.Effect) (first period.Month, ok bool) {
 	for _, e := range effects {
-		first = books.MonthOf(e.Amount)
+		first = period.MonthOf(e.Amount)
 		startsPeriods := e.Kind == proposal.EffectBylaw && e.Name == member.PeriodFirst && e.Amount > 0
 		if startsPeriods && d.State.Books.Closed() == 0 && (first + 1).Start().Before(d.Now) {
 			return first, true
@@ -58,6 +58,6 @@ func setsDuesAtOnce(e proposal.Effect) bool {
 	if e.Kind != proposal.EffectLevy {
 		return false
 	}
-	l := proposal.BodyOf[books.LevyBody](e)
+	l := proposal.BodyOf[period.LevyBody](e)
 	return l.Kind == ledger.LevyDues && l.From == 0
 }

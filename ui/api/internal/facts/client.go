@@ -3,9 +3,9 @@ package facts
 import (
 	"slices"
 
-	"coop/crdt/client"
-	"coop/crdt/invoice"
 	"coop/crdt/reason"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/invoice"
 	"coop/node/desk"
 )
 

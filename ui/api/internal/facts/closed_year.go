@@ -1,10 +1,10 @@
 package facts
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"coop/crdt/history"
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -1,8 +1,8 @@
 package facts
 
 import (
-	"coop/crdt/deal"
 	"coop/crdt/record"
+	"coop/crdt/rules/deal"
 	"coop/node/desk"
 )
 

@@ -1,17 +1,17 @@
 package facts
 
 import (
-	"coop/crdt/books"
-	"coop/crdt/fund"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/report"
 )
 
 // reserveCautions warns of a dividend that is within the surplus and still takes reserves: the members have put a part
 // of that surplus into funds, or losses have used it up. One that exceeds the surplus has its own warning.
-func reserveCautions(d *desk.Desk, b books.DividendBody) []*reason.Reason {
+func reserveCautions(d *desk.Desk, b period.DividendBody) []*reason.Reason {
 	exceeds := func(n int64) bool { return desk.CheckDividend(d.State, b.Unit, n, b.From, b.To) != nil }
 	last, closed := d.State.Books.Periods.Get(b.To)
 	if !closed || exceeds(b.Amount) {
@@ -33,7 +33,7 @@ func reserveCautions(d *desk.Desk, b books.DividendBody) []*reason.Reason {
 }
 
 // setAsideSince returns what the treasury has given to funds from a month on, and what open proposals would give them.
-func setAsideSince(d *desk.Desk, unit string, first books.Month) (sum int64) {
+func setAsideSince(d *desk.Desk, unit string, first period.Month) (sum int64) {
 	for f, total := range d.State.Years.Flows(unit, first, report.AllYears().Until) {
 		if f.Label == fund.LabelGrant && f.From == d.State.People.Coop {
 			sum += total.Amount

@@ -4,12 +4,12 @@ import (
 	"math"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/books"
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/year"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
 )
 
@@ -56,7 +56,7 @@ func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
 	day, k := bank.Day(s.Ledger.StatedDay(p)), ledger.AccountKey{Unit: p.Unit, Owner: p.From}
 	for _, o := range s.Ledger.Between(k, time.UTC, day.Time().UnixMilli(), (day + 1).Time().UnixMilli()) {
 		label, _ := s.Ledger.Labels.Get(o.ID)
-		if label == books.LabelAdjustment && o.To == p.To && o.Amount == p.Amount && !s.Books.Corrections.Has(o.ID) {
+		if label == period.LabelAdjustment && o.To == p.To && o.Amount == p.Amount && !s.Books.Corrections.Has(o.ID) {
 			return o.ID
 		}
 	}
@@ -64,7 +64,7 @@ func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
 }
 
 // settledAfter returns the titles of the orders that were delivered in a closed period, but not charged in it.
-func settledAfter(d *desk.Desk, p books.Period, unit string) (titles []string) {
+func settledAfter(d *desk.Desk, p period.Period, unit string) (titles []string) {
 	s := d.State
 	for id, o := range s.Orders.Orders.All() {
 		if m := year.MonthOf(s.YearEnv().DeliveryDay(id)); o.Unit != unit || m < p.First || m >= p.Until {

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/report"
 )

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/reach"
+	"coop/sync/fromhome/reach"
 )
 
 const bytesPerMB = 1_000_000

@@ -3,11 +3,11 @@ package facts
 import (
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sealed"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sealed"
 	"coop/node/desk"
 )
 

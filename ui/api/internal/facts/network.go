@@ -3,9 +3,9 @@ package facts
 import (
 	"slices"
 
-	"coop/crdt/network"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/network"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/books"
 	"coop/crdt/coop"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
 	"coop/node/desk"
 )
 
@@ -52,12 +52,12 @@ func PaymentOfRecord(d *desk.Desk, act record.ID) (ledger.Payment, bool) {
 }
 
 // PeriodAwaitingWitness returns the period that a record ends, and whether it stays open for lack of a witness.
-func PeriodAwaitingWitness(d *desk.Desk, act record.ID) (books.PeriodNumber, bool) {
+func PeriodAwaitingWitness(d *desk.Desk, act record.ID) (period.PeriodNumber, bool) {
 	ref, held := d.Coop.History().Find(act)
-	if !held || d.Coop.History().At(ref).Kind != books.KindEnd {
+	if !held || d.Coop.History().At(ref).Kind != period.KindEnd {
 		return 0, false
 	}
-	var end books.EndBody
+	var end period.EndBody
 	if record.UnmarshalFields(d.Load(ref).Body, &end, member.Rules) != nil {
 		return 0, false
 	}

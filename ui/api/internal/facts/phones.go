@@ -2,7 +2,7 @@ package facts
 
 import (
 	"coop/crdt/reason"
-	"coop/internal/reach"
+	"coop/sync/fromhome/reach"
 )
 
 // phoneFromHome is [FromHome] on a phone.

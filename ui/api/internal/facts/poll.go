@@ -3,10 +3,10 @@ package facts
 import (
 	"slices"
 
-	"coop/crdt/meeting"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 )
 

@@ -3,11 +3,11 @@ package facts
 import (
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 )
 

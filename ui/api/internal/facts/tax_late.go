@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/bank"
-	"coop/crdt/category"
-	"coop/crdt/invoice"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/report"
 )

@@ -1,9 +1,9 @@
 package facts
 
 import (
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 )
 

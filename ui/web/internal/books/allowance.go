@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/menu"
 	"coop/crdt/record"
+	"coop/crdt/rules/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -1,4 +1,4 @@
-// Package books has the pages for payments, the bank, funds, invoices, financial years and reports.
+// Package period has the pages for payments, the bank, funds, invoices, financial years and reports.
 package books
 
 import (

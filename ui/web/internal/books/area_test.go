@@ -3,7 +3,7 @@ package books_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/webtest"
 )

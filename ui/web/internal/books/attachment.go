@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"strconv"
 
-	attached "coop/crdt/attachment"
 	"coop/crdt/reason"
+	attached "coop/crdt/rules/attachment"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

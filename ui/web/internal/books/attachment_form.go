@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"slices"
 
-	attached "coop/crdt/attachment"
+	attached "coop/crdt/rules/attachment"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

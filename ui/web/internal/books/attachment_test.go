@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/proposal"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	bankfile "coop/node/statement"
+	bankfile "coop/node/format/statement"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"

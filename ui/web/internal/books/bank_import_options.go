@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"coop/crdt/text"
-	"coop/node/charset"
-	bankfile "coop/node/statement"
+	"coop/node/format/charset"
+	bankfile "coop/node/format/statement"
 )
 
 // maxHeadingLen limits the characters of a file's heading or word in a menu.

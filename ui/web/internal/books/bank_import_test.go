@@ -11,10 +11,10 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/crdt/bank"
-	"coop/internal/tier"
+	"coop/crdt/rules/bank"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/reconcile"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"

@@ -3,8 +3,8 @@ package books
 import (
 	"html/template"
 
-	"coop/crdt/ledger"
-	bankfile "coop/node/statement"
+	"coop/crdt/rules/ledger"
+	bankfile "coop/node/format/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

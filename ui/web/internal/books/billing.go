@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/invoice"
+	"coop/crdt/rules/invoice"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

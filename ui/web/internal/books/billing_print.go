@@ -5,8 +5,8 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 	"coop/internal/parse"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -3,7 +3,7 @@ package books
 import (
 	"time"
 
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

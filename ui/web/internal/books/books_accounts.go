@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

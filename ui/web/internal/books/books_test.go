@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/books"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/period"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
@@ -43,8 +43,8 @@ func buy(c webtest.BooksCoop, h *nodetest.House, amount string) {
 type endPeriod struct{}
 
 func (endPeriod) Statements(a *wish.Author) ([]wish.Statement, error) {
-	body := books.EndBody{Period: a.State.Books.Closed() + 1}
-	return []wish.Statement{{Kind: books.KindEnd, Body: record.MarshalFields(body)}}, nil
+	body := period.EndBody{Period: a.State.Books.Closed() + 1}
+	return []wish.Statement{{Kind: period.KindEnd, Body: record.MarshalFields(body)}}, nil
 }
 
 // closePeriod closes the open period, with Bo as the teller's witness.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/category"
-	"coop/crdt/invoice"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/invoice"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

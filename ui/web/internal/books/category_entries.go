@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"strings"
 
-	"coop/crdt/ledger"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

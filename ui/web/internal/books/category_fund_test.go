@@ -3,7 +3,7 @@ package books_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/report"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

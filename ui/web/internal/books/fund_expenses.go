@@ -3,8 +3,8 @@ package books
 import (
 	"slices"
 
-	"coop/crdt/fund"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

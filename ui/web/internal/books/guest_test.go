@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

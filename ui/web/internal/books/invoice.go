@@ -3,7 +3,7 @@ package books
 import (
 	"slices"
 
-	"coop/crdt/ledger"
+	"coop/crdt/rules/ledger"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

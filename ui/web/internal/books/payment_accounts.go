@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/words"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -4,8 +4,8 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

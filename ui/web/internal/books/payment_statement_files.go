@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/node/sheet"
+	"coop/node/format/sheet"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

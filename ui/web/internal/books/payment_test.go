@@ -16,10 +16,10 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/internal/tier"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

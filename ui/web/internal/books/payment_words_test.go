@@ -3,7 +3,7 @@ package books_test
 import (
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

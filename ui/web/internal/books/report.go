@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

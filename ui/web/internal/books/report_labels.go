@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/category"
-	"coop/crdt/member"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/member"
-	"coop/crdt/menu"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

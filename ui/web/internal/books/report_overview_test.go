@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
-	"coop/node/sheet"
+	"coop/internal/lab/nodetest"
+	"coop/node/format/sheet"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

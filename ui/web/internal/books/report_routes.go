@@ -1,7 +1,7 @@
 package books
 
 import (
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 	"coop/ui/web/internal/kit"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/sheet"
+	"coop/internal/lab/tier"
+	"coop/node/format/sheet"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

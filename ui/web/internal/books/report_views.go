@@ -3,7 +3,7 @@ package books
 import (
 	"net/url"
 
-	"coop/crdt/year"
+	"coop/crdt/rules/year"
 	"coop/ui/api"
 )
 

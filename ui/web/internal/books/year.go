@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"net/url"
 
-	"coop/crdt/year"
+	"coop/crdt/rules/year"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -14,8 +14,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/ui/api"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"

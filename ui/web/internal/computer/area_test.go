@@ -3,7 +3,7 @@ package computer_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/computer"
 	"coop/ui/web/internal/webtest"
 )

@@ -14,9 +14,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/carry"
-	"coop/node/past"
+	"coop/node/archive"
+	"coop/node/successor"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -46,8 +46,8 @@ func (pastPage) Cells(table api.PastTable, row []string) (all []pastCell) {
 
 // pastsPage lists the imported histories, and what a succession has not carried over yet.
 type pastsPage struct {
-	Coops   []past.Label
-	Waiting []carry.Item
+	Coops   []archive.Label
+	Waiting []successor.Item
 }
 
 func showImportedHistory(_ *api.View, r *kit.Visit) (kit.Page, error) {
@@ -55,7 +55,7 @@ func showImportedHistory(_ *api.View, r *kit.Visit) (kit.Page, error) {
 		return kit.Page{Template: "past", Title: "History of {0}", TitleArg: d.Books.Name, Data: d}, nil
 	}
 	shelf := r.Backend.Node.Past
-	waiting, err := carry.Remaining(shelf)
+	waiting, err := successor.Remaining(shelf)
 	return kit.Page{Template: "pasts", Title: "Imported history", Data: pastsPage{shelf.All(), waiting}}, err
 }
 

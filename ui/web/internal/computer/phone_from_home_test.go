@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/start"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )

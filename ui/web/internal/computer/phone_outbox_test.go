@@ -9,13 +9,13 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/order"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/tier"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
-	"coop/node/vigil"
+	"coop/node/rollback"
 	"coop/node/wish"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
@@ -183,7 +183,7 @@ func TestOutboxIsSignedWhenNoComputerAnswers(t *testing.T) {
 	if now := c.bo.See().State.Records; now != records {
 		t.Fatalf("%d records were signed during the check", now-records)
 	}
-	c.bo.Sleep(vigil.AskMax)
+	c.bo.Sleep(rollback.AskMax)
 	c.awaitCheck()
 	webtest.WantText(t, c.phone.Get(c.pollPage()), "You voted.")
 	c.wantEmptyOutbox()

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/nodetest"
 	"coop/sync/wire"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

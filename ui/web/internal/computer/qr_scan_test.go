@@ -16,9 +16,9 @@ import (
 
 	go_qr "github.com/piglig/go-qr"
 
-	"coop/crdt/member"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/reminder"
 	"coop/ui/web/internal/webtest"
 )

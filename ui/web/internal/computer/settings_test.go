@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/sync/replica"

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/currency"
 	"golang.org/x/text/language"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/internal/iso4217"
 	"coop/node/start"
 	"coop/ui/api"

@@ -6,8 +6,8 @@ import (
 	"net/http/httptest"
 	"testing"
 
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"
 )

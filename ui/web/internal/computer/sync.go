@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"time"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"net/http"
 
-	"coop/crdt/member"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

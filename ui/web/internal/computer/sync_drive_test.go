@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
-	"coop/node/courier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
+	"coop/node/filesync"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
@@ -60,7 +60,7 @@ func TestSyncFilesSufficeToJoinAndTrade(t *testing.T) {
 		return // scrypt is slow on purpose, and far slower under the race detector
 	}
 	var locked bytes.Buffer
-	if err := b.Courier().Write(t.Context(), &locked, courier.Order{Passphrase: "goat"}, func(int) {}); err != nil {
+	if err := b.Courier().Write(t.Context(), &locked, filesync.Order{Passphrase: "goat"}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "", locked.String()), "Passphrase for the file")

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
-	"coop/internal/phoneaddr"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/phoneaddr"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -4,8 +4,8 @@ import (
 	"net/url"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

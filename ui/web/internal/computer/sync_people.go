@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/reach"
+	"coop/crdt/rules/member"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 )
 

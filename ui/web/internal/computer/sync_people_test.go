@@ -3,9 +3,9 @@ package computer_test
 import (
 	"testing"
 
-	"coop/internal/reach"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )

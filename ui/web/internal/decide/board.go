@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

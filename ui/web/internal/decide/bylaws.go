@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"

@@ -7,8 +7,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

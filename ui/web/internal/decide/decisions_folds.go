@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

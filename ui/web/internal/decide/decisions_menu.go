@@ -5,8 +5,8 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/menu"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -3,8 +3,8 @@ package decide_test
 import (
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

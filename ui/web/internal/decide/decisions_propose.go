@@ -5,9 +5,9 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
-	"coop/crdt/tally"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

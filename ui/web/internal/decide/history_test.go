@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

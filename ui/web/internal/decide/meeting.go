@@ -5,9 +5,9 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

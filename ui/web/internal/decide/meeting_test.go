@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

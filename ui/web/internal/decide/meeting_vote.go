@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/ledger"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

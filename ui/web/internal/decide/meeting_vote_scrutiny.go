@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/charset"
+	"coop/node/format/charset"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

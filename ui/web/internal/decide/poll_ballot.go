@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

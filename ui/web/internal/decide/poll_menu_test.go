@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -3,7 +3,7 @@ package decide
 import (
 	"html/template"
 
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/ui/web/internal/kit"
 )
 

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/tally/blt"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/format/blt"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

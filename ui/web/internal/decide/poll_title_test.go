@@ -5,11 +5,11 @@ import (
 	"reflect"
 	"testing"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/internal/tier"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

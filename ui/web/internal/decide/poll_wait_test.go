@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

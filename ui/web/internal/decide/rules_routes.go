@@ -3,7 +3,7 @@ package decide
 import (
 	"fmt"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

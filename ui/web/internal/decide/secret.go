@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/tally"
+	"coop/crdt/rules/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

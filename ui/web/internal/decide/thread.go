@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/thread"
 	"coop/node/desk"
+	"coop/node/thread"
 	"coop/ui/api"
 	"coop/ui/web/internal/shared"
 )

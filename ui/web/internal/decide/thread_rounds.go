@@ -4,10 +4,10 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/crdt/tally"
-	"coop/internal/thread"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/node/thread"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/thread"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/thread"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"

@@ -14,11 +14,11 @@ import (
 
 	"coop/crdt/reason"
 	"coop/internal/lab/browse"
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/store"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -10,8 +10,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/live"
 	"coop/node"
+	"coop/node/live"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -3,7 +3,7 @@ package home_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/home"
 	"coop/ui/web/internal/webtest"
 )

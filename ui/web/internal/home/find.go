@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/listing"
-	"coop/crdt/shelf"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/shelf"
 	"coop/ui/api"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"

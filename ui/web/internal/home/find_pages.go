@@ -9,7 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/ui/web/internal/kit"
 )
 

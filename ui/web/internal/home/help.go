@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"

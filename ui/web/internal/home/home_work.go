@@ -3,12 +3,12 @@ package home
 import (
 	"slices"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/ledger"
-	"coop/crdt/menu"
 	"coop/crdt/record"
-	"coop/crdt/wage"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/menu"
+	"coop/crdt/rules/wage"
 	"coop/node/desk"
 	"coop/ui/api"
 )

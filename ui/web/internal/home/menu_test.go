@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/menu"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -3,8 +3,8 @@ package kit
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/ui/api"
 )

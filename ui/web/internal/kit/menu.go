@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 	"coop/ui/api"
 	"coop/ui/internal/help"
 )

@@ -3,7 +3,7 @@ package kit
 import (
 	"slices"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 )
 

@@ -3,8 +3,8 @@ package kit
 import (
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 )

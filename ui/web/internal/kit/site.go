@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 	"coop/ui/api"
 )
 

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strings"
 
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 )

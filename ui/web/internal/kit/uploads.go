@@ -8,9 +8,9 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/node"
 	"coop/ui/api"
 )

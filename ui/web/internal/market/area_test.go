@@ -3,7 +3,7 @@ package market_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/market"
 	"coop/ui/web/internal/webtest"
 )

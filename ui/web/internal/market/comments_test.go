@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

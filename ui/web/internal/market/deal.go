@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/deal"
+	"coop/crdt/rules/deal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

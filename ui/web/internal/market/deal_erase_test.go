@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"coop/crdt/history"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/deal"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/rules/deal"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

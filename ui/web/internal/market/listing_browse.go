@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 	"coop/ui/api"
 	"coop/ui/internal/markdown"

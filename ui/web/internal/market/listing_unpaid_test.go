@@ -3,7 +3,7 @@ package market_test
 import (
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

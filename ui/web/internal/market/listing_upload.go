@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -4,7 +4,7 @@ import (
 	"net/url"
 
 	"coop/crdt/amount"
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

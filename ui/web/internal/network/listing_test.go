@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"coop/crdt/record"
-	"coop/internal/outside"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
+	"coop/node/outside"
 	"coop/node/wish"
 )
 

@@ -2,8 +2,8 @@ package network
 
 import (
 	"coop/crdt/reason"
-	"coop/crdt/sale"
-	"coop/node/sheet"
+	"coop/crdt/rules/sale"
+	"coop/node/format/sheet"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -7,7 +7,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/storefront"

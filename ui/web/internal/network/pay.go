@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/internal/outside"
 	"coop/internal/parse"
+	"coop/node/outside"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -3,7 +3,7 @@ package network_test
 import (
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )

@@ -3,7 +3,7 @@ package orders_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/orders"
 	"coop/ui/web/internal/webtest"
 )

@@ -6,9 +6,9 @@ import (
 	"net/url"
 	"strings"
 
-	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/client"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

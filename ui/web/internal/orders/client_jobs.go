@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/client"
+	"coop/crdt/rules/client"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

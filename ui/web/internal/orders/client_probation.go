@@ -3,7 +3,7 @@ package orders
 import (
 	"slices"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

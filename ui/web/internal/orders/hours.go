@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/hours"
-	"coop/crdt/invoice"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/invoice"
 	"coop/internal/alphabet"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -1,7 +1,7 @@
 package orders
 
 import (
-	"coop/crdt/menu"
+	"coop/crdt/rules/menu"
 	"coop/node/desk"
 	"coop/ui/web/internal/kit"
 )

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -3,7 +3,7 @@ package orders
 import (
 	"maps"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

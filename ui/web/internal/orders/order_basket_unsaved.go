@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"maps"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -6,9 +6,9 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/ledger"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/ledger"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

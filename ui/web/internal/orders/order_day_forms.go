@@ -1,8 +1,8 @@
 package orders
 
 import (
-	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/rules/order"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

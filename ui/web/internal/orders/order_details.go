@@ -3,7 +3,7 @@ package orders
 import (
 	"net/url"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

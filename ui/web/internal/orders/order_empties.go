@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/wish"
 	"coop/ui/api"

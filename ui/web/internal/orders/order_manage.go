@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

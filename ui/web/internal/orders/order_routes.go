@@ -1,8 +1,8 @@
 package orders
 
 import (
-	"coop/crdt/member"
-	"coop/crdt/menu"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/menu"
 	"coop/node/desk"
 	"coop/ui/web/internal/kit"
 )

@@ -4,8 +4,8 @@ import (
 	"net/url"
 	"strconv"
 
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"strings"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

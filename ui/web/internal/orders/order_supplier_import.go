@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/order"
+	"coop/crdt/rules/order"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/order"
-	"coop/internal/target"
-	"coop/node/nodetest"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/target"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

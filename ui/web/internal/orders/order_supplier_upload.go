@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/rules/listing"
 	"coop/node/desk"
-	"coop/node/pricelist"
+	"coop/node/format/pricelist"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

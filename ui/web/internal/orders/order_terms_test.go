@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/order"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/wish"
 	"coop/ui/api"

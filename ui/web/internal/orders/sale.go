@@ -1,10 +1,10 @@
 package orders
 
 import (
-	"coop/crdt/category"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/rules/category"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

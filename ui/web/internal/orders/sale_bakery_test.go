@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/order"
-	"coop/internal/tier"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

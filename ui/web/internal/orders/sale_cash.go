@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

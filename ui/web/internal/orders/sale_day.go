@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/crdt/sale"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/sale"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -3,11 +3,11 @@ package orders
 import (
 	"slices"
 
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/order"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

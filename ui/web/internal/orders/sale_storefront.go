@@ -3,7 +3,7 @@ package orders
 import (
 	"cmp"
 
-	"coop/crdt/sale"
+	"coop/crdt/rules/sale"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

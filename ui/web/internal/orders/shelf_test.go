@@ -10,10 +10,10 @@ import (
 
 	go_qr "github.com/piglig/go-qr"
 
-	"coop/crdt/order"
-	"coop/internal/tier"
+	"coop/crdt/rules/order"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

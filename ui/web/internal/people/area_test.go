@@ -3,7 +3,7 @@ package people_test
 import (
 	"testing"
 
-	"coop/internal/tier"
+	"coop/internal/lab/tier"
 	"coop/ui/web/internal/people"
 	"coop/ui/web/internal/webtest"
 )

@@ -4,8 +4,8 @@ import (
 	"net/url"
 	"slices"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api"

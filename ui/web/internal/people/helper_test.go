@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/crdt/proposal"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

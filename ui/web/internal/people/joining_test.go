@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"coop/crdt/member"
-	"coop/internal/tier"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )

@@ -4,9 +4,9 @@ import (
 	"context"
 	"testing"
 
-	"coop/crdt/member"
-	"coop/internal/tier"
-	"coop/node/nodetest"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"

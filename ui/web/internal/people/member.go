@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"

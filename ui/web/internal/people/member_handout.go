@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/rules/member"
 	"coop/ui/web/internal/handout"
 	"coop/ui/web/internal/kit"
 )

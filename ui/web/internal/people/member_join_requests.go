@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -3,9 +3,9 @@ package people_test
 import (
 	"testing"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/ui/web/internal/webtest"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 

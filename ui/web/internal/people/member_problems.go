@@ -4,8 +4,8 @@ import (
 	"html/template"
 
 	"coop/crdt/coop"
-	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -5,9 +5,9 @@ import (
 	"context"
 	"strings"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
-	"coop/node/movein"
+	"coop/node/format/movein"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

@@ -1,7 +1,7 @@
 package people
 
 import (
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/web/internal/kit"

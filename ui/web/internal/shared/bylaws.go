@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"strings"
 
-	"coop/crdt/member"
+	"coop/crdt/rules/member"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
 )

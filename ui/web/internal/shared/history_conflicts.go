@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/internal/conflict"
+	"coop/node/live/conflict"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

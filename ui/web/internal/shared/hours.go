@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/ledger"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

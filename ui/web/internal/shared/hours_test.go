@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	bankfile "coop/node/statement"
+	bankfile "coop/node/format/statement"
 	"coop/ui/web/internal/kit"
 )
 

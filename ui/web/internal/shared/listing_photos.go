@@ -3,7 +3,7 @@ package shared
 import (
 	"slices"
 
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

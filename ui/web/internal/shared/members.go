@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"coop/crdt/amount"
-	"coop/crdt/ledger"
-	"coop/crdt/member"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/ui/api"
 )
 

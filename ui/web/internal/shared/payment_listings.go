@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/bank"
-	"coop/crdt/ledger"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

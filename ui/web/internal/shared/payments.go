@@ -5,8 +5,8 @@ import (
 	"html/template"
 	"strings"
 
-	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

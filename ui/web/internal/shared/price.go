@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/listing"
+	"coop/crdt/rules/listing"
 	"coop/ui/web/internal/kit"
 )
 

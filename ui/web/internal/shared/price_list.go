@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
-	"coop/node/charset"
-	"coop/node/pricelist"
-	"coop/node/sheet"
+	"coop/crdt/rules/listing"
+	"coop/node/format/charset"
+	"coop/node/format/pricelist"
+	"coop/node/format/sheet"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

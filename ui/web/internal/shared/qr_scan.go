@@ -9,7 +9,7 @@ import (
 	"github.com/makiuchi-d/gozxing/qrcode"
 
 	"coop/crdt/reason"
-	"coop/node/picture"
+	"coop/node/format/picture"
 	"coop/ui/web/internal/kit"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/node/charset"
-	"coop/node/sheet"
+	"coop/node/format/charset"
+	"coop/node/format/sheet"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )

@@ -14,8 +14,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/browse"
-	"coop/node/nodetest"
-	"coop/node/nodetest/machine"
+	"coop/internal/lab/machine"
+	"coop/internal/lab/nodetest"
 )
 
 // Chromium starts a browser that can only reach this computer, or skips the test if none is

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )

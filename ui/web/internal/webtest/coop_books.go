@@ -1,9 +1,9 @@
 package webtest
 
 import (
-	"coop/crdt/bank"
+	"coop/crdt/rules/bank"
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/wish"
 )
 

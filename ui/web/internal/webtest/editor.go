@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/browse"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 )
 
 // Editor is a member's tab with the live editor.

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/net/html"
 
 	"coop/crdt/coop"
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
 )

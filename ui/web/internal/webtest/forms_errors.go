@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coop/crdt/proposal"
+	"coop/crdt/rules/proposal"
 )
 
 // wrongValue returns a value that a field does not accept. It is no number, date or name, and too long for a text.

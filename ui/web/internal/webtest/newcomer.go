@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
 	"coop/node/keys"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/ui/api"
 )

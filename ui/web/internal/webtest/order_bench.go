@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/target"
+	"coop/internal/lab/target"
 )
 
 // ReportMilliseconds reports the median time of several runs.

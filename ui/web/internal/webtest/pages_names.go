@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/lab/nodetest"
 	"coop/node/desk"
-	"coop/node/nodetest"
 )
 
 var wordValue = regexp.MustCompile(`=\pL+(&| |$)`)

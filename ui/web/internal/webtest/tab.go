@@ -8,7 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 )
 
 // Tab drives the Money pages of one member in a browser.

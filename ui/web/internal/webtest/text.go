@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 )
 
 // WantNoText checks that a page contains none of the given texts.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/node/nodetest"
+	"coop/internal/lab/nodetest"
 	"coop/ui/api"
 	"coop/ui/web"
 	"coop/ui/words"

@@ -1,5 +1,0 @@
-//go:build !linux && !darwin && !windows
-
-package letterbox
-
-func isRemovable(string) bool { return false }

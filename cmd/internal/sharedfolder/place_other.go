@@ -1,0 +1,5 @@
+//go:build !linux && !darwin && !windows
+
+package sharedfolder
+
+func isRemovable(string) bool { return false }

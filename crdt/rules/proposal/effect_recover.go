@@ -1,0 +1,38 @@
+package proposal
+
+import (
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+)
+
+// EffectRecover replaces the lost keys of Member with those in the recovery request
+// Card.
+const EffectRecover = "recover"
+
+var recoverEffect = effectSpec{
+	rule:       Governance,
+	usedFields: func(e Effect) Effect { return Effect{Member: e.Member, Card: e.Card} },
+	checkForm:  func(e Effect) error { return checkNumber("effect/card-size", int64(len(e.Card)), 1, MaxCardLen) },
+	checkRefs: func(people *member.State, e Effect) error {
+		card, err := member.ParseCard(e.Card)
+		if err != nil {
+			return err
+		}
+		if card.Coop != people.Coop || card.Recovers != e.Member {
+			return reason.New("card/of-another", e.Member)
+		}
+		return checkPresent(people, e.Member)
+	},
+	apply: func(on Subjects, _ Proposal, e Effect) error { return on.People.Recover(e.Member, e.Card) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
+		card, err := member.ParseCard(e.Card)
+		if err != nil {
+			return reason.New("does/recover-badly", e.Member)
+		}
+		return reason.New("does/recover", e.Member, card.Device)
+	},
+	introduces: func(coop record.ID, e Effect) []history.Introduction { return member.CardIntroduces(coop, e.Card) },
+}

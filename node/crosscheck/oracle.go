@@ -1,0 +1,203 @@
+// Package crosscheck cross-checks the node's documents against Automerge, and
+// exports them in its format. docs/protocol/documents.md 10.4 requires both to produce the same
+// content.
+//
+// Automerge aborts the process on unexpected input, so it runs in a child
+// process with low priority and limited time and memory. The node uses an
+// [Oracle], and the child runs [Main].
+package crosscheck
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"time"
+
+	"coop/crdt/document"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/store"
+)
+
+const (
+	// maxBuildTime limits the time for building one document. The largest take
+	// seconds.
+	maxBuildTime = 2 * time.Minute
+
+	// checkInterval is how often changed documents are compared. The timer fires
+	// every pollInterval, because a computer may sleep. That also delays the
+	// first check until peers have had time to sync.
+	checkInterval = 24 * time.Hour
+	pollInterval  = 10 * time.Minute
+
+	// recordsPerRead is the number of records scanned in one pass of the event
+	// loop.
+	recordsPerRead = 256
+
+	// maxFindings limits the mismatches that are kept. A check stops at that
+	// number, which is enough to show the fault and alert the user. The same
+	// number of unbuildable documents is kept for a retry, but more do not stop
+	// a check: otherwise anyone who can write one could disable checking.
+	maxFindings = 16
+)
+
+// Config holds the dependencies of an [Oracle].
+type Config struct {
+	Program Program // starts the child process; nil if Automerge is unavailable
+	Store   *store.Store
+	Read    func(context.Context, func(*desk.Desk)) error // runs a query in the event loop
+	News    func()                                        // called in the loop when findings change
+	Now     func() time.Time
+	Log     *slog.Logger
+}
+
+// An Oracle cross-checks the documents of one node. It is safe for concurrent
+// use.
+type Oracle struct {
+	cfg      Config
+	life     context.Context // cancelled by Close
+	end      func()
+	checking sync.Mutex // held during a check
+
+	mu               sync.Mutex
+	saved            progress // guarded by mu; its slices are replaced, never modified
+	scanned, records int      // guarded by mu; see [Oracle.Progress]
+
+	spare spare // the child process of the last export
+}
+
+// progress is the stored outcome of all checks so far.
+type progress struct {
+	_     struct{} `cbor:",toarray"`
+	Upto  int      // the number of records scanned, in the order of admission
+	Time  int64    // when the last check ended, in Unix milliseconds
+	Found []desk.Differing
+}
+
+const progressName = "oracle"
+
+// Open loads the results of earlier checks. The node's loop need not be running
+// yet.
+func Open(cfg Config) (*Oracle, error) {
+	if !document.HasAutomerge {
+		cfg.Program = nil
+	}
+	o := &Oracle{cfg: cfg}
+	o.life, o.end = context.WithCancel(context.Background())
+	b, err := cfg.Store.Small(progressName)
+	if b != nil && err == nil {
+		err = record.Unmarshal(b, &o.saved)
+	}
+	return o, err
+}
+
+// Close cancels a running check and waits for it to end.
+func (o *Oracle) Close() {
+	o.end()
+	o.spare.close()
+	o.checking.Lock() // a running check may still write to the store
+	defer o.checking.Unlock()
+}
+
+// Found returns the documents that differ or could not be built. The caller must
+// not modify the result.
+func (o *Oracle) Found() []desk.Differing {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.saved.Found
+}
+
+// Progress returns how many of the co-op's records the running check has
+// scanned. Both numbers are zero if no check is running.
+func (o *Oracle) Progress() (scanned, records int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.scanned, o.records
+}
+
+func (o *Oracle) setProgress(scanned, records int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.scanned, o.records = scanned, records
+}
+
+// Start runs a check once a day until [Oracle.Close].
+func (o *Oracle) Start() {
+	if o.cfg.Program == nil {
+		return
+	}
+	go func() {
+		for {
+			select {
+			case <-o.life.Done():
+				return
+			case <-time.After(pollInterval):
+				o.checkDaily()
+			}
+		}
+	}()
+}
+
+func (o *Oracle) checkDaily() {
+	o.mu.Lock()
+	since := o.cfg.Now().Sub(time.UnixMilli(o.saved.Time))
+	o.mu.Unlock()
+	if 0 <= since && since < checkInterval {
+		return
+	}
+	if _, err := o.Look(o.life); err != nil && o.life.Err() == nil {
+		o.cfg.Log.Warn("cannot compare documents with Automerge", "error", err)
+	}
+}
+
+// Look checks the documents that changed since the last check, and those that it
+// found at fault. It returns the number of documents compared.
+func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
+	if o.cfg.Program == nil {
+		return 0, reason.New("oracle/none")
+	}
+	o.checking.Lock()
+	defer o.checking.Unlock()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(o.life, cancel)()
+	l := check{Oracle: o, builder: builder{start: o.cfg.Program}, state: o.saved, seen: map[record.ID]bool{}}
+	defer l.stop()
+	defer o.setProgress(0, 0)
+	err = l.run(ctx)
+	return len(l.seen), err
+}
+
+// Export returns a document as an Automerge file. It fails if that file's
+// content would differ from the node's.
+func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
+	built, err := o.buildOnce(ctx, task{Steps: &s})
+	if err == nil && s.Mismatches(built) != nil {
+		return nil, reason.New("document/other-in-automerge", s.Doc)
+	}
+	return built.File, err
+}
+
+// ExportPage returns a page as an Automerge file.
+func (o *Oracle) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
+	built, err := o.buildOnce(ctx, task{Page: p})
+	return built.File, err
+}
+
+// buildOnce runs t in a child process that does nothing else meanwhile.
+func (o *Oracle) buildOnce(ctx context.Context, t task) (document.Built, error) {
+	if o.cfg.Program == nil {
+		return document.Built{}, reason.New("document/no-automerge", t.about())
+	}
+	b := o.spare.take()
+	if b == nil {
+		b = &builder{start: o.cfg.Program}
+	}
+	built, err := b.build(ctx, t)
+	if ctx.Err() != nil { // which may have ended the process after it answered
+		b.stop()
+	}
+	o.spare.keep(b)
+	return built, err
+}

@@ -1,0 +1,293 @@
+// Package filesync syncs a node without a network. It writes and reads sync files (bundles), and
+// decides who can decrypt them.
+//
+// [Courier.Write] and [Courier.Read] run outside the node's event loop and enter it for one message
+// at a time, because a large file takes a long time. A note ([Courier.Have]) is a short text that
+// tells the writer what the reader already holds. A parcel ([Courier.Exchange]) is a small sync
+// file that the web UI shows as QR codes.
+//
+// No record is exported before it is durable, and a file is trusted no more than a peer.
+package filesync
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"iter"
+	"slices"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/node/keys"
+	"coop/node/photos"
+	"coop/sync/bundle"
+	"coop/sync/replica"
+	"coop/sync/wire"
+)
+
+// Courier holds the parts of a node that sync files need. Replica and Names may be used only inside
+// Do or Ask.
+type Courier struct {
+	Do      func(context.Context, func() error) error // runs a function in the loop; returns once it is durable
+	Ask     func(context.Context, func()) error       // runs a read-only function in the loop, even if the disk is full
+	Stored  func() int                                // returns the number of durable records
+	Replica *replica.Replica
+	Photos  *photos.Photos
+	Names   func() *photos.Names // returns which photos the current state refers to
+	Home    *keys.Home
+	Now     func() time.Time
+
+	// Unattended is set if the program reads and writes files automatically. See [replica.Import.Unattended].
+	Unattended bool
+	// KeepWaiting keeps an import from ending a sole teller's wait for voters. See [replica.Import.KeepWaiting].
+	KeepWaiting bool
+
+	// After a reboot the device does not sign until it has heard from the others. FileRead tells the
+	// node that a file has been imported, and Resume that a signature is needed. Both run inside Do,
+	// and may be nil.
+	FileRead, Resume func()
+
+	// Arrived tells the node that a file has brought new records. It runs inside Do, and may be nil.
+	Arrived func()
+
+	// Finish writes the automatic records that a file must not leave without. It runs inside Do, and may be nil.
+	Finish func()
+
+	// Exporting tells the node that its records are about to leave. It runs inside Ask, and may be nil.
+	Exporting func()
+
+	// Recovering returns the devices that have shown a member's recovery phrase in a file, with their owners. They
+	// need the records in order to add themselves. It runs inside Ask, and may be nil.
+	Recovering func() map[record.Key]record.ID
+
+	// LockedOut tells the node that a file was not encrypted for it. It runs inside Do, and may be nil.
+	LockedOut func()
+
+	// Verify checks the proofs in records before the loop gets them. It may be nil.
+	Verify func(context.Context, []*record.Record)
+}
+
+func call(optional func()) {
+	if optional != nil {
+		optional()
+	}
+}
+
+// Order says what a sync file contains and who can decrypt it.
+type Order struct {
+	brief bool // whether the file is for a parcel, where space is short
+
+	For        record.ID     // the recipient, or zero for everyone in the co-op
+	Readers    [][]record.ID // what each reader holds, or nil; see [replica.Replica.Export]
+	Since      time.Time     // if set, the readers hold everything written before this time
+	Photos     bool          // include the photos and attachments of the records, and those that Readers list
+	Passphrase string        // if set, encrypt with this and not to the recipients' devices
+
+	AskForPhotos bool // list the photos and attachments that are missing here; Photos implies it
+
+	// Distant is like Readers, for devices that may read the file but have stated no needs. It adds their records to
+	// those of Readers, but not those records' photos and attachments.
+	Distant [][]record.ID
+
+	// Fits is asked before each photo or part of an attachment, with an upper bound of its size in bytes. If it returns
+	// false, that one is left out. It may be nil.
+	Fits func(size int) bool
+}
+
+// read runs a read-only function in the event loop.
+func (c Courier) read(ctx context.Context, f func() error) (err error) {
+	asked := c.Ask(ctx, func() { err = f() })
+	return cmp.Or(asked, err)
+}
+
+// Write writes an encrypted sync file. It calls begin with the number of records before it writes
+// anything.
+func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
+	var e *replica.Export
+	var devices []record.Key
+	var held int
+	var load photoLoad
+	// A node that cannot write can still export.
+	_ = c.Do(ctx, func() error { call(c.Resume); call(c.Finish); return nil })
+	err := c.read(ctx, func() (err error) {
+		held = c.Replica.Coop().History().Len()
+		if devices, err = c.recipients(o.For); err != nil {
+			return err
+		}
+		if o.Passphrase == "" {
+			devices = c.limitRecipients(devices)
+		}
+		switch {
+		case !o.Since.IsZero():
+			o.Readers = [][]record.ID{tipsBefore(c.Replica.Coop().History(), o.Since)}
+		case o.For != record.ID{} && o.Readers == nil:
+			o.Readers = c.lastRecords(devices)
+		}
+		call(c.Exporting)
+		load = newPhotoLoad(c.Replica.Coop().History(), o)
+		e = c.Replica.Export(slices.Concat(o.Readers, o.Distant)...)
+		if o.brief {
+			e.Brief()
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if stored := c.Stored(); stored < held { // exporting an own record that is then lost here would fork the device
+		return reason.New("node/stopped-writing", reason.New("store/lacks", stored, held))
+	}
+	begin(e.Left())
+	sealed, err := c.seal(to, o.Passphrase, devices)
+	if err != nil {
+		return err
+	}
+	next, stop := iter.Pull2(c.messages(ctx, e, o, load))
+	defer stop()
+	_, err = bundle.Write(sealed, func() (wire.Message, error) {
+		m, err, _ := next()
+		return m, err
+	})
+	if err != nil {
+		return err
+	}
+	return sealed.Close()
+}
+
+// messages yields the messages of a sync file. Requests for photos follow the frontier, and photos precede the end.
+func (c Courier) messages(
+	ctx context.Context, e *replica.Export, o Order, load photoLoad,
+) iter.Seq2[wire.Message, error] {
+	return func(yield func(wire.Message, error) bool) {
+		for {
+			var m wire.Message
+			err := c.read(ctx, func() (err error) {
+				m, err = e.Next()
+				return err
+			})
+			_, over := m.(wire.End)
+			if (over && o.Photos && !c.photosOf(ctx, load, yield)) || !yield(m, err) || over || err != nil {
+				return
+			}
+			switch m := m.(type) {
+			case wire.Pull:
+				if (o.Photos || o.AskForPhotos) && !c.askForPhotos(ctx, yield) {
+					return
+				}
+			case wire.Records:
+				if o.Photos {
+					load.addRecords(m.Records)
+				}
+			}
+		}
+	}
+}
+
+func (c Courier) seal(to io.Writer, passphrase string, devices []record.Key) (io.WriteCloser, error) {
+	if passphrase != "" {
+		return bundle.SealWith(to, passphrase)
+	}
+	return bundle.Seal(to, append(devices, c.Home.Device().Public()))
+}
+
+// joinKey returns the key to which a newcomer encrypts its join request. It is derived from the
+// network secret, so everyone who was ever in the co-op has it. It protects only what a newcomer
+// would send in any handshake.
+func (c Courier) joinKey() *record.Private {
+	network := c.Home.Secrets().Network
+	return record.NewPrivate(record.DomainBundle.Hash(network[:]))
+}
+
+// recipients returns the other devices of the member of, or of everyone if of is zero. It leaves
+// out a device whose removal is still pending. A newcomer knows no devices, so its only recipient
+// is the join key.
+func (c Courier) recipients(of record.ID) (all []record.Key, err error) {
+	if !c.Replica.Joined() {
+		return []record.Key{c.joinKey().Public()}, nil
+	}
+	co, own := c.Replica.Coop(), c.Home.Device().Public()
+	for key, d := range co.People().Devices.All() {
+		if key != own && (of == record.ID{} || d.Member == of) && co.People().Stands(key) && co.Stands(key) {
+			all = append(all, key)
+		}
+	}
+	if c.Recovering != nil {
+		for key, owner := range c.Recovering() {
+			if of == (record.ID{}) || owner == of {
+				all = append(all, key)
+			}
+		}
+	}
+	if of != (record.ID{}) && len(all) == 0 {
+		return nil, reason.New("bundle/no-device", of)
+	}
+	return all, nil
+}
+
+// limitRecipients cuts devices to the number that a file allows besides this device. Members come
+// before guests, everyone's first device before anyone's second, and earlier admissions before
+// later ones. So nobody can crowd others out by adding devices or guests.
+func (c Courier) limitRecipients(devices []record.Key) []record.Key {
+	const most = bundle.ReadersMost - 1
+	if len(devices) <= most {
+		return devices
+	}
+	type place struct {
+		guest, turn int
+		since       int64
+	}
+	places, turns := map[record.Key]place{}, map[record.ID]int{}
+	for _, key := range devices {
+		m, _ := c.Replica.Coop().People().Author(key)
+		turns[m.ID]++
+		p := place{turn: turns[m.ID], since: m.Since}
+		if m.Status == member.StatusAssociate {
+			p.guest = 1
+		}
+		places[key] = p
+	}
+	slices.SortStableFunc(devices, func(x, y record.Key) int {
+		a, b := places[x], places[y]
+		return cmp.Or(cmp.Compare(a.guest, b.guest), cmp.Compare(a.turn, b.turn), cmp.Compare(a.since, b.since))
+	})
+	return devices[:most]
+}
+
+// lastRecords returns each device's latest record. The device is known to hold that record and its
+// ancestors.
+func (c Courier) lastRecords(devices []record.Key) (held [][]record.ID) {
+	h := c.Replica.Coop().History()
+	for _, device := range devices {
+		ids := []record.ID{}
+		for _, tip := range h.TipsOf(device) {
+			ids = append(ids, h.ID(tip))
+		}
+		held = append(held, ids)
+	}
+	return held
+}
+
+// tipsBefore returns the tips of the records that were written before at and have no later
+// ancestor. The second condition is needed because a computer whose clock is years behind puts
+// early times on recent records.
+func tipsBefore(h *history.History, at time.Time) []record.ID {
+	early, tips := make([]bool, h.Len()), map[int32]history.Ref{}
+	for ref := range history.Ref(h.Len()) {
+		v := h.At(ref)
+		early[ref] = v.Time < at.UnixMilli() && (v.Prev == history.None || early[v.Prev])
+		for _, p := range v.Parents {
+			early[ref] = early[ref] && early[p]
+		}
+		if early[ref] {
+			tips[h.Branch(ref)] = ref
+		}
+	}
+	ids := []record.ID{}
+	for _, ref := range tips {
+		ids = append(ids, h.ID(ref))
+	}
+	return ids
+}

@@ -1,0 +1,176 @@
+// Package prefs stores the user's private preferences: what they have
+// hidden, what they have seen, and which discussions they follow. These are
+// small values in the store. They are never sent to peers.
+package prefs
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/store"
+)
+
+const (
+	hiddenName    = "hidden"
+	seenName      = "seen"
+	threadsName   = "threads"
+	dismissedName = "dismissed"
+
+	// Limits on hidden items and on followed or muted discussions. Each change
+	// rewrites the whole list.
+	maxHidden    = 4096
+	maxThreads   = 4096
+	maxReadMarks = 1024
+)
+
+// Names lists the small values of this package that a backup includes.
+var Names = []string{hiddenName, seenName, threadsName, searchesName, readMarksName}
+
+// A Loop runs a function with a view in the node's event loop, and returns when
+// its effects are durable. It fails if the node has no co-op to show.
+type Loop func(context.Context, func(*desk.Desk) error) error
+
+// Attention holds the preferences of one user. Its methods are safe for
+// concurrent use unless they say otherwise. Its slices are replaced, never
+// modified, so views can share them.
+type Attention struct {
+	store *store.Store
+	do    Loop
+	news  func()
+
+	hidden    []record.ID
+	seen      desk.Seen
+	threads   []desk.Thread
+	dismissed []record.ID
+	searches  []desk.Search
+	readMarks []desk.ReadMark
+}
+
+// Read loads the preferences from s. The function news is called when pages
+// should refresh.
+func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
+	a := &Attention{store: s, do: do, news: news}
+	_, noHidden := s.ReadSmall(hiddenName, &a.hidden)
+	_, noSeen := s.ReadSmall(seenName, &a.seen)
+	_, noThreads := s.ReadSmall(threadsName, &a.threads)
+	_, noDismissed := s.ReadSmall(dismissedName, &a.dismissed)
+	_, noSearches := s.ReadSmall(searchesName, &a.searches)
+	_, noMarks := s.ReadSmall(readMarksName, &a.readMarks)
+	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed, noSearches, noMarks)
+}
+
+// Hidden returns the sorted IDs of the hidden items. It may only be called from
+// the event loop.
+func (a *Attention) Hidden() []record.ID { return a.hidden }
+
+// Lay copies the preferences into a view. It may only be called from the event
+// loop.
+func (a *Attention) Lay(h *desk.Here) {
+	h.Hidden = a.hidden
+	h.Seen = a.seen
+	h.Threads = a.threads
+	h.Dismissed = a.dismissed
+	h.ReadMarks = a.readMarks
+}
+
+// Hide hides the listing or comment named by typed on this device, or shows it
+// again if hide is false.
+func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
+	return a.do(ctx, func(d *desk.Desk) error {
+		id, err := desk.FindContent(d.State, typed)
+		if err != nil {
+			return err
+		}
+		at, hidden := slices.BinarySearchFunc(a.hidden, id, record.ID.Compare)
+		ids := slices.Clone(a.hidden)
+		switch {
+		case hide && hidden:
+			return reason.New("hide/hidden-here")
+		case !hide && !hidden:
+			return reason.New("hide/not-hidden-here")
+		case hide && len(ids) >= maxHidden:
+			return reason.New("hide/many", maxHidden)
+		case hide:
+			ids = slices.Insert(ids, at, id)
+		default:
+			ids = slices.Delete(ids, at, at+1)
+		}
+		if err := a.store.SetSmall(hiddenName, record.Marshal(ids)); err != nil {
+			return err
+		}
+		a.hidden = ids
+		a.news()
+		return nil
+	})
+}
+
+// Saw marks the first place records, in this node's order of admission, as seen.
+// Zero marks all of them.
+func (a *Attention) Saw(ctx context.Context, place int) error {
+	return a.do(ctx, func(d *desk.Desk) error {
+		held := a.store.Count() // later positions may hold other records after a crash
+		if place <= 0 || place > held {
+			place = held
+		}
+		seen := desk.Seen{Place: max(place, a.seen.Place), Time: d.Now.UnixMilli()}
+		if err := a.store.SetSmall(seenName, record.Marshal(seen)); err != nil {
+			return err
+		}
+		a.seen = seen
+		a.news() // pages show the number of unseen items
+		return nil
+	})
+}
+
+// Hear sets the notifications for the listing or proposal named by typed: "loud"
+// for every comment, "quiet" for none, or "normal" for those that concern the
+// user.
+func (a *Attention) Hear(ctx context.Context, typed, how string) error {
+	return a.hear(ctx, how, func(d *desk.Desk) (record.ID, error) { return desk.FindAbout(d.State, typed) })
+}
+
+func (a *Attention) hear(ctx context.Context, how string, find func(*desk.Desk) (record.ID, error)) error {
+	return a.do(ctx, func(d *desk.Desk) error {
+		id, err := find(d)
+		if err != nil {
+			return err
+		}
+		threads := slices.DeleteFunc(slices.Clone(a.threads), func(t desk.Thread) bool { return t.ID == id })
+		switch {
+		case !slices.Contains(desk.Loudness, how):
+			return reason.New("hear/how", how, desk.Loudness)
+		case how == desk.Normal:
+		case len(threads) >= maxThreads:
+			return reason.New("hear/many", maxThreads)
+		default:
+			threads = append(threads, desk.Thread{ID: id, Loud: how == desk.Loud})
+			slices.SortFunc(threads, func(a, b desk.Thread) int { return a.ID.Compare(b.ID) })
+		}
+		if err := a.store.SetSmall(threadsName, record.Marshal(threads)); err != nil {
+			return err
+		}
+		a.threads = threads
+		a.news()
+		return nil
+	})
+}
+
+// Dismiss removes the task named by typed from the user's list on this device.
+func (a *Attention) Dismiss(ctx context.Context, typed string) error {
+	return a.do(ctx, func(d *desk.Desk) error {
+		ids, err := d.WithDismissed(typed)
+		if err != nil {
+			return err
+		}
+		if err := a.store.SetSmall(dismissedName, record.Marshal(ids)); err != nil {
+			return err
+		}
+		a.dismissed = ids
+		a.news()
+		return nil
+	})
+}

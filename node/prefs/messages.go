@@ -1,0 +1,45 @@
+package prefs
+
+import (
+	"context"
+	"slices"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+const readMarksName = "messages-read"
+
+// ReadMessages marks the user's conversation with a person as read on this device.
+func (a *Attention) ReadMessages(ctx context.Context, who string) error {
+	return a.do(ctx, func(d *desk.Desk) error {
+		with, err := d.FindPerson(who)
+		if err != nil {
+			return err
+		}
+		n, mark := d.Unread(with.ID)
+		if n == 0 {
+			return nil
+		}
+		marks := slices.DeleteFunc(slices.Clone(a.readMarks), func(r desk.ReadMark) bool { return r.With == with.ID })
+		marks = append(marks[max(0, len(marks)-maxReadMarks+1):], mark)
+		if err := a.store.SetSmall(readMarksName, record.Marshal(marks)); err != nil {
+			return err
+		}
+		a.readMarks = marks
+		a.news()
+		return nil
+	})
+}
+
+// MuteMessages keeps a person's messages off Home and out of the reminders, or ends that. They are not told.
+func (a *Attention) MuteMessages(ctx context.Context, who string, mute bool) error {
+	how := desk.Normal
+	if mute {
+		how = desk.Quiet
+	}
+	return a.hear(ctx, how, func(d *desk.Desk) (record.ID, error) {
+		with, err := desk.FindMember(d.State, who)
+		return desk.ConversationThread(with.ID), err
+	})
+}

@@ -1,0 +1,296 @@
+// Package snapshot saves snapshots that speed up a node's next start: the causal
+// graph, the state, and the peers' quotas. It also bounds memory, by switching a
+// large co-op from records in the heap to memory-mapped snapshots.
+//
+// A node calls [Cacher.Restore] and [Cacher.Resume] when it starts,
+// [Cacher.Came] for new records, [Cacher.SeeTo] when [Cacher.Due] says so, and
+// [Cacher.SaveAll] when it stops. All calls come from the event loop, which is
+// blocked while a snapshot is written.
+package snapshot
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"log/slog"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/history"
+	"coop/crdt/record"
+	"coop/node/keys"
+	"coop/node/snapshot/internal/heaplimit"
+	"coop/node/store"
+	"coop/sync/replica"
+)
+
+const (
+	idleDelay    = time.Second // a save waits until no record has arrived for this long
+	maxSaveDelay = time.Minute // but it waits no longer than this
+
+	// At shutdown, the caches are not rewritten if at most one record in
+	// unsavedRatio is missing from them. Otherwise every command would write
+	// hundreds of megabytes in a large co-op.
+	unsavedRatio = 1000
+)
+
+// maxInHeap returns how many records, of 3 to 6 kB each, a co-op may hold in the
+// heap in addition to kept records that it reads from caches. At that limit it
+// switches to new caches; an idle node switches at half of it. The limit grows
+// slowly, because each switch rewrites everything: a million records take 25
+// switches.
+func maxInHeap(kept int) int { return max(heaplimit.Records, kept/32) }
+
+// maxActsInHeap is a second limit, for operations, whose state takes most of an initial sync's memory. It grows with
+// the co-op until [maxInHeap] takes over, so that all switches together write a few times the final caches.
+func maxActsInHeap(kept int) int { return max(heaplimit.Acts, kept/3) }
+
+// A Cacher manages the caches of one node. Set the exported fields, except
+// Covers, before the first call. All records of the co-op must be in the store
+// whenever it saves.
+type Cacher struct {
+	Store   *store.Store
+	Coop    *coop.Coop
+	Log     *slog.Logger
+	Home    *keys.Home
+	Load    coop.Source
+	Reading func(done, all int) // if not nil, called before each step of a long start
+	Damaged func()              // if not nil, called when a save has found the caches damaged and replaced them
+
+	replica     *replica.Replica
+	current     *snapshot // the caches that the co-op currently reads
+	covers      int       // the number of records that the caches cover, or 0 if they are unusable
+	mapped      int       // the number of records that the co-op reads from them
+	counted     int       // the number of records that countActs has read or skipped
+	acts        int       // its latest result
+	saveFailed  bool      // whether the most recent save failed
+	dueSince    time.Time // when a save became due, or zero if none is due
+	lastArrival time.Time // when records last arrived, by the monotonic clock and not the node's
+}
+
+// A snapshot is one generation of the graph and state caches.
+type snapshot struct{ graph, fold store.Sealed }
+
+// retire releases the snapshot's memory and disk space once no state refers to
+// it.
+func (f *snapshot) retire() {
+	runtime.AddCleanup(f, func(was snapshot) { was.graph.Release(); was.fold.Release() }, *f)
+	debug.FreeOSMemory() // an idle process collects garbage only every two minutes
+}
+
+// Restore loads the co-op from the caches and replays the records that they do
+// not cover. If there are too many of those for the heap, it first rebuilds the
+// caches step by step.
+func (c *Cacher) Restore() error {
+	s := coop.Stored{Records: c.Store.Count(), Anchors: c.Home.Secrets().Kept.Anchors}
+	if c.Store.Fixed() == nil {
+		s.Most = 2 * maxInHeap(s.Records) // more than a crash can leave uncached
+	}
+	_, err := c.restore(s)
+	if errors.Is(err, coop.ErrMany) {
+		c.cacheInSteps(s.Anchors)
+		s.Most = 0
+		_, err = c.restore(s)
+	}
+	return err
+}
+
+// restore calls [coop.Coop.Restore] with the current caches.
+func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
+	f := &snapshot{c.Store.OpenCache(store.Graph), c.Store.OpenCache(store.Fold)}
+	s.Load = c.Load
+	s.Graph = f.graph.Bytes
+	s.Fold = f.fold.Bytes
+	s.Owner = f
+	if covers, err = c.Coop.Restore(s); err == nil {
+		c.covers, c.mapped, c.current, f = covers, covers, f, c.current
+		c.counted, c.acts = c.Coop.History().Len(), 0
+	}
+	if f != nil {
+		f.retire()
+	}
+	return covers, err
+}
+
+// cacheInSteps replays the store in the order of admission and saves the caches
+// after each step. It ignores the stored anchors, because with them nothing is
+// committed until their records are held. It therefore stops when it reaches
+// anchors or bodies that differ from the stored ones, or when a cache is
+// unusable. The caller replays the rest at once.
+func (c *Cacher) cacheInSteps(stored []record.ID) {
+	all := c.Store.Count()
+	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // progress of an interrupted start
+	for ; done < all; done = c.covers {
+		if c.Reading != nil {
+			c.Reading(done, all)
+		}
+		if had, err := c.restore(coop.Stored{Records: min(done+maxInHeap(done), all)}); err != nil || had < done {
+			return
+		}
+		c.Coop.Changed() // brings the minutes up to date
+		reached := c.Coop.Minutes().Anchors()
+		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
+			return
+		}
+		c.save()
+		if c.saveFailed {
+			return
+		}
+	}
+}
+
+// Intact reports whether the caches that the co-op reads still match their
+// checksums. If they do not, its state may be wrong until [Cacher.Restore].
+func (c *Cacher) Intact() bool {
+	return c.current == nil || (c.current.graph.Intact() && c.current.fold.Intact())
+}
+
+// Truncated reports whether the co-op would fault on reading its caches.
+func (c *Cacher) Truncated() bool {
+	return c.current != nil && (c.current.graph.Truncated() || c.current.fold.Truncated())
+}
+
+const quotasCache = "allowances"
+
+// Resume restores the quotas that r's peers had when the node last stopped.
+func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
+	c.replica = r
+	r.ResumeAllowances(now, c.Store.Cache(quotasCache))
+}
+
+// Covers returns the number of records that the caches cover.
+func (c *Cacher) Covers() int { return c.covers }
+
+// Invalidate marks the caches as unusable, so that the next save rewrites them.
+// The caller must invoke it when the state changes in a way that replaying newer
+// records on top of the caches would not reproduce.
+func (c *Cacher) Invalidate() { c.covers = 0 }
+
+// Came notes that records have arrived, which postpones a save.
+func (c *Cacher) Came() { c.lastArrival = time.Now() }
+
+func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.covers }
+
+// shouldSwitch reports whether the co-op should switch to new caches when the
+// node is idle, and mustSwitch whether it must do so now.
+func (c *Cacher) shouldSwitch() bool {
+	return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped)/2 || c.mustSwitch()
+}
+
+func (c *Cacher) mustSwitch() bool {
+	return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped) || c.countActs() >= maxActsInHeap(c.mapped)
+}
+
+// countActs returns how many operations have arrived since the start or the last switch.
+func (c *Cacher) countActs() int {
+	for h := c.Coop.History(); c.counted < h.Len(); c.counted++ {
+		kind := h.At(history.Ref(c.counted)).Kind
+		if kind != coop.KindAck && !document.Creates(kind) && !document.Edits(kind) {
+			c.acts++
+		}
+	}
+	return c.acts
+}
+
+// Due returns the time until [Cacher.SeeTo] should be called, and whether there
+// is any work for it.
+func (c *Cacher) Due() (in time.Duration, owed bool) {
+	switch {
+	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.covers/uncachedRatio):
+		c.dueSince = time.Time{}
+		return 0, false
+	case c.dueSince.IsZero():
+		c.dueSince = time.Now()
+	}
+	if c.mustSwitch() {
+		return 0, true
+	}
+	return c.remainingDelay(), true
+}
+
+// remainingDelay returns how much longer a due save may wait for the node to
+// become idle.
+func (c *Cacher) remainingDelay() time.Duration {
+	return min(idleDelay-time.Since(c.lastArrival), maxSaveDelay-time.Since(c.dueSince))
+}
+
+// SeeTo saves the caches, and switches the co-op to them if the heap has grown
+// large. An error comes from [coop.Coop.Restore].
+func (c *Cacher) SeeTo() (err error) {
+	if c.uncached() > 0 {
+		if err := c.saveOrRebuild(); err != nil {
+			return err
+		}
+	}
+	if c.shouldSwitch() {
+		if !c.saveFailed {
+			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
+		}
+		c.mapped = c.Coop.History().Len() // even after a failure, to avoid an immediate retry
+		c.counted, c.acts = c.mapped, 0
+	}
+	return err
+}
+
+// SaveAll saves the quotas, and the caches if enough has changed. Quotas that
+// cannot be saved are full at the next start.
+func (c *Cacher) SaveAll() {
+	_ = c.Store.PutCache(quotasCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
+	if c.uncached() > c.covers/unsavedRatio {
+		if err := c.saveOrRebuild(); err != nil {
+			c.Log.Error("cannot rebuild the state", "error", err)
+		}
+	}
+}
+
+// saveOrRebuild saves the caches, after rebuilding the state from the records if
+// the old caches are damaged.
+func (c *Cacher) saveOrRebuild() error {
+	if c.save() {
+		return nil
+	}
+	if err := c.Restore(); err != nil {
+		return err
+	}
+	c.save()
+	if c.Damaged != nil {
+		c.Damaged()
+	}
+	return nil
+}
+
+// save writes the graph and state caches. After a failure, the next attempt
+// waits for the usual number of new records.
+//
+// Most of a new cache is copied from the old one, and would give any damage a
+// valid checksum. So save keeps nothing, and reports false, unless the old caches
+// are intact both before and after.
+//
+// A state that a bug has affected is not saved. The old caches stay, so that a
+// fixed program replays from there.
+func (c *Cacher) save() (intact bool) {
+	if !c.Intact() {
+		c.saveFailed = true
+		return false
+	}
+	if !c.Coop.Cacheable() {
+		c.saveFailed, c.covers = true, c.Coop.History().Len()
+		return true
+	}
+	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
+	if c.saveFailed = err != nil; c.saveFailed {
+		c.Log.Warn("cannot cache the state", "error", err)
+	}
+	c.covers = c.Coop.History().Len()
+	if intact = c.Intact(); !intact {
+		c.saveFailed = true
+		if err := errors.Join(c.Store.DeleteCache(store.Graph), c.Store.DeleteCache(store.Fold)); err != nil {
+			c.Log.Error("cannot delete the damaged caches", "error", err)
+		}
+	}
+	return intact
+}

@@ -1,0 +1,269 @@
+package snapshot_test
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/record"
+	"coop/internal/lab/nodetest"
+	"coop/internal/lab/tier"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/snapshot"
+	"coop/node/snapshot/internal/heaplimit"
+	"coop/node/store"
+	"coop/node/wish"
+)
+
+// step is the number of records that the heap may hold in these tests.
+const step = 100
+
+func init() { heaplimit.Records = step }
+
+// past is a co-op that spans several cache steps, with a change of tellers near
+// its end.
+type past struct {
+	*nodetest.House // closed
+	records         []*record.Record
+	want            *coop.State
+	erased          *record.Record // the record before it was erased
+}
+
+func newHistory(t *testing.T, text string) (p past) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	id, _ := ana.Offers("Quinces")
+	p.erased = nodetest.Ask(ana, func(d *desk.Desk) *record.Record {
+		ref, _ := d.Coop.History().Find(id)
+		return d.Load(ref)
+	})
+	for i := range 5 * step / 2 {
+		ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
+		ana.Does(wish.OpenProposal{Title: "Flour"})
+	}
+	ana.Does(wish.Erase{ID: id.String()})
+	nodetest.AwaitSame(ana, others[0])
+	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
+	ana.Does(wish.OpenProposal{Title: "Salt"})
+	ana.Await("an anchor", func(d *desk.Desk) bool { return len(d.State.Epochs) == 2 && len(ana.Home.Secrets().Kept.Anchors) == 1 })
+	others[0].Close()
+	ana.Close()
+	p.House = ana
+	return p.read(t)
+}
+
+func (p past) read(t *testing.T) past {
+	s, err := store.Open(p.Home.StoreDir())
+	check(t, err)
+	defer s.Close()
+	for at := range s.Count() {
+		r, err := s.Record(at)
+		check(t, err)
+		p.records = append(p.records, r)
+	}
+	c, _, err := coop.Restore(coop.Stored{Load: p.load, Records: len(p.records), Anchors: p.Home.Secrets().Kept.Anchors})
+	check(t, err)
+	p.want = c.State()
+	return p
+}
+
+func (p past) load(ref history.Ref) *record.Record { return p.records[ref] }
+
+// cacher returns a Cacher for a new store that holds the first records.
+func (p past) cacher(t *testing.T, records int) (c *snapshot.Cacher, dir string) {
+	home, err := keys.Open(p.Home.Dir())
+	check(t, err)
+	dir = t.TempDir()
+	s, err := store.Open(dir)
+	check(t, err)
+	t.Cleanup(func() { check(t, errors.Join(s.Close(), home.Close())) })
+	if records > 0 {
+		check(t, s.Append(p.records[:records]))
+	}
+	return &snapshot.Cacher{Store: s, Coop: coop.New(p.load), Log: slog.New(slog.DiscardHandler), Home: home, Load: p.load}, dir
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// TestStartKeepsOneStepInHeap checks that a start without caches keeps at most one step in
+// the heap, and reaches the same state.
+func TestStartKeepsOneStepInHeap(t *testing.T) {
+	tier.Long(t)
+	p := newHistory(t, "")
+	c, _ := p.cacher(t, len(p.records))
+	ahead, told := 0, 0
+	c.Reading = func(done, _ int) { told = done }
+	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers()); return p.load(ref) }
+	check(t, c.Restore())
+	if ahead >= step || c.Covers() != len(p.records) {
+		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, c.Covers(), len(p.records))
+	}
+	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers()-step {
+		t.Errorf("another state, or nobody heard how far it is behind %d", told)
+	}
+
+	check(t, c.Store.DeleteCache(store.Fold))
+	if check(t, c.Restore()); c.Covers() != len(p.records) {
+		t.Error("beside a whole graph all was folded at once")
+	}
+}
+
+// TestInterruptedStartResumes checks that a start resumes from the steps of an interrupted
+// one.
+func TestInterruptedStartResumes(t *testing.T) {
+	tier.Long(t)
+	p := newHistory(t, "")
+	c, _ := p.cacher(t, len(p.records))
+	c.Load = func(ref history.Ref) *record.Record {
+		if ref > 2*step {
+			runtime.Goexit()
+		}
+		return p.load(ref)
+	}
+	var cut sync.WaitGroup
+	cut.Go(func() { _ = c.Restore() })
+	cut.Wait()
+	again := 0
+	c.Load = func(ref history.Ref) *record.Record {
+		if ref < step {
+			again++
+		}
+		return p.load(ref)
+	}
+	if check(t, c.Restore()); again >= step || c.Coop.State().Digest() != p.want.Digest() {
+		t.Errorf("it read %d records of the first step again, or has another state", again)
+	}
+}
+
+// TestStepsCacheNothingContradictory checks that steps cache nothing that contradicts the data
+// directory, and that the start then completes without them.
+func TestStepsCacheNothingContradictory(t *testing.T) {
+	tier.Long(t)
+	for name, change := range map[string]func(*testing.T, past, *snapshot.Cacher, string){
+		"an anchor that was not stored": func(t *testing.T, _ past, c *snapshot.Cacher, _ string) {
+			check(t, c.Home.Keep(func(k *keys.Kept) { k.Anchors = nil }))
+		},
+		"an erased body that is still stored": func(t *testing.T, p past, c *snapshot.Cacher, _ string) {
+			for at, r := range p.records {
+				if r.ID == p.erased.ID {
+					p.records[at] = p.erased
+				}
+			}
+			t.Cleanup(func() {
+				if !c.Coop.BodiesChanged() {
+					t.Error("nobody will take the body out of the store")
+				}
+			})
+		},
+		"no cache can be written": func(t *testing.T, _ past, _ *snapshot.Cacher, dir string) {
+			check(t, os.RemoveAll(filepath.Join(dir, "cache")))
+			check(t, os.WriteFile(filepath.Join(dir, "cache"), nil, 0o600))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newHistory(t, "")
+			c, dir := p.cacher(t, len(p.records))
+			change(t, p, c, dir)
+			check(t, c.Restore())
+			if same := c.Coop.State().Digest() == p.want.Digest(); !same || c.Covers() == len(p.records) {
+				t.Errorf("the same state: %v; %d of %d records were cached", same, c.Covers(), len(p.records))
+			}
+		})
+	}
+}
+
+// stream adds all records without a pause, and returns the state after each
+// switch to new caches.
+func (p past) stream(t *testing.T, c *snapshot.Cacher) (states []*coop.State) {
+	for _, r := range p.records {
+		_, _, err := c.Coop.Add(r)
+		check(t, errors.Join(err, c.Store.Append([]*record.Record{r})))
+		c.Came()
+		if left, owed := c.Due(); owed && left <= 0 {
+			graph, folded := c.Coop.History(), c.Coop.State()
+			if check(t, c.SeeTo()); c.Coop.History() == graph || c.Covers() != graph.Len() {
+				t.Fatalf("it does not go on from caches of %d records, but of %d", graph.Len(), c.Covers())
+			}
+			if c.Coop.State().Digest() != folded.Digest() {
+				t.Fatal("it is not as it was")
+			}
+			states = append(states, c.Coop.State())
+		}
+	}
+	return states
+}
+
+// TestBusyNodeStillFreesEachStep checks that a node that is never idle still frees each step. Its
+// data directory knows an anchor that arrives late, as after the loss of the
+// store.
+func TestBusyNodeStillFreesEachStep(t *testing.T) {
+	tier.Long(t)
+	p := newHistory(t, "")
+	c, _ := p.cacher(t, 0)
+	if got, want := len(p.stream(t, c)), len(p.records)/step; got != want {
+		t.Errorf("it went on %d times, want %d", got, want)
+	}
+	if c.Coop.State().Digest() != p.want.Digest() {
+		t.Error("another state")
+	}
+}
+
+// TestReplacedCacheStaysMappedWhileUsed checks that a replaced cache stays mapped exactly as long as a
+// state refers to it.
+func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
+	tier.Long(t)
+	if runtime.GOOS != "linux" {
+		t.Skip("it reads /proc")
+	}
+	p := newHistory(t, strings.Repeat("ß", 9000)) // large enough for the caches to be memory-mapped
+	c, dir := p.cacher(t, 0)
+	awaitMapped := func(want int) {
+		t.Helper()
+		for end := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
+			runtime.GC()
+			maps, _ := os.ReadFile("/proc/self/maps")
+			got := strings.Count(string(maps), filepath.Join(dir, "cache", store.Fold))
+			if got == want {
+				return
+			} else if got < want || time.Now().After(end) {
+				t.Fatalf("%d folds are mapped, want %d", got, want)
+			}
+		}
+	}
+	first := p.stream(t, c)[1].Listings // the first with a MiB
+	awaitMapped(2)
+	for _, l := range first.All() {
+		if l.Title == "" {
+			t.Fatal("a listing has lost its title")
+		}
+	}
+	awaitMapped(1)
+}
+
+func TestLimitOnOperationsGrowsWithTheCoop(t *testing.T) {
+	tier.Long(t)
+	p := newHistory(t, "")
+	defer func(usual int) { heaplimit.Acts = usual }(heaplimit.Acts)
+	heaplimit.Acts = 5
+	c, _ := p.cacher(t, 0)
+	check(t, c.Restore())
+	states := p.stream(t, c)
+	first, last := states[0].Records, states[len(states)-1].Records-states[len(states)-2].Records
+	if first > step/4 || last != step {
+		t.Errorf("the first switch came after %d records, and the last after %d more", first, last)
+	}
+}

@@ -1,0 +1,80 @@
+package automerge
+
+import (
+	"cmp"
+	"encoding/json"
+	"io"
+	"net/http"
+
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// The routes by which commands reach the bridge on the node's socket. They are no part of the public API.
+var (
+	ServeR  = api.Stream[api.Nothing, Address]{Path: "internal/automerge/serve"}
+	StartR  = api.Taken[api.Nothing, Address]{Path: "internal/automerge/start"}
+	StopR   = api.Taken[api.Nothing, Stopped]{Path: "internal/automerge/stop"}
+	ExportR = api.Route[api.IDQ, api.DocumentA]{Path: "internal/automerge/export"}
+	ImportR = api.Taken[api.IDQ, Imported]{Path: "internal/automerge/import"}
+)
+
+// Stopped is the answer of [StopR].
+type Stopped struct {
+	WasOn bool `json:"was_on"`
+}
+
+// Handler serves the bridge's routes, and passes other requests to next.
+func (b *Bridge) Handler(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case api.Base + ServeR.Path:
+			if b.hasKeeper() { // even if it has not begun to serve yet
+				b.respond(w, r, nil, reason.New("automerge/running"))
+				return
+			}
+			begun := false
+			err := b.Serve(r.Context(), func(a Address) { begun = true; b.respond(w, r, a, nil) })
+			if begun {
+				b.report(err)
+			} else if err != nil {
+				b.respond(w, r, nil, err)
+			}
+		case api.Base + StartR.Path:
+			at, err := b.Start()
+			b.respond(w, r, at, err)
+		case api.Base + StopR.Path:
+			wasOn, err := b.Stop()
+			b.respond(w, r, Stopped{WasOn: wasOn}, err)
+		case api.Base + ExportR.Path:
+			file, err := b.Export(r.Context(), r.URL.Query().Get("id"))
+			b.respond(w, r, api.DocumentA{Automerge: file}, err)
+		case api.Base + ImportR.Path:
+			var out Imported
+			file, err := io.ReadAll(io.LimitReader(r.Body, MaxInputBytes+1))
+			if err == nil {
+				out, err = b.Import(r.Context(), r.URL.Query().Get("id"), file)
+			}
+			b.respond(w, r, out, err)
+		default:
+			next.ServeHTTP(w, r)
+		}
+	})
+}
+
+// respond sends a result or an error in the form that [api.Client] reads.
+func (b *Bridge) respond(w http.ResponseWriter, r *http.Request, out any, err error) {
+	if err != nil {
+		language := cmp.Or(api.TerminalLanguage(r.Header.Get(api.LanguageHeader)), words.English)
+		speaker := words.Speaker{Language: language}
+		said := api.ErrorIn(err, speaker)
+		_ = b.cfg.Node.Read(r.Context(), func(d *desk.Desk) { said = api.ViewOf(d, speaker).Error(err) }) // adds names
+		out = map[string]*api.Error{"error": said}
+		w.WriteHeader(http.StatusConflict)
+	}
+	if json.NewEncoder(w).Encode(out) == nil {
+		_ = http.NewResponseController(w).Flush() // fails only if the command has ended
+	}
+}
