@@ -29,8 +29,8 @@ func TestAddressesAreLearnedThroughOnePeer(t *testing.T) {
 	bo, chi, dora := others[0], others[1], others[2]
 	knows := func(h, who *nodetest.House, want string) {
 		t.Helper()
-		device := who.Home.Device().Public()
-		h.Await("where "+who.Name+" is: "+want, func(*desk.Desk) bool {
+		device := who.DataDir.Device().Public()
+		h.Await("where "+who.Name+" is: "+want, func(*desk.View) bool {
 			told := h.Told()[device]
 			return want == "" && len(told) == 0 || len(told) == 1 && told[0] == want
 		})
@@ -42,7 +42,7 @@ func TestAddressesAreLearnedThroughOnePeer(t *testing.T) {
 			}
 		}
 	}
-	if got, own := bo.Told(), bo.Home.Device().Public(); len(got) != 3 || got[own] != nil {
+	if got, own := bo.Told(), bo.DataDir.Device().Public(); len(got) != 3 || got[own] != nil {
 		t.Errorf("Bo's network is told of %v, want all others", got)
 	}
 	street.Part(bo)
@@ -61,7 +61,7 @@ func TestAddressesAreLearnedThroughOnePeer(t *testing.T) {
 	knows(dora, chi, "")
 
 	bo.Close()
-	file := filepath.Join(filepath.Dir(bo.Home.StoreDir()), "addresses")
+	file := filepath.Join(filepath.Dir(bo.DataDir.StoreDir()), "addresses")
 	b, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -95,7 +95,7 @@ func TestExpelledIsForgotten(t *testing.T) {
 	nodetest.Expel("Ana", others...)
 	forgotten := func(h *nodetest.House) {
 		t.Helper()
-		h.Await("Ana is forgotten", func(*desk.Desk) bool { return !calls(h) })
+		h.Await("Ana is forgotten", func(*desk.View) bool { return !calls(h) })
 		if len(h.KnownAddrs()) == 0 {
 			t.Errorf("%s has forgotten the others too", h.Name)
 		}
@@ -105,11 +105,11 @@ func TestExpelledIsForgotten(t *testing.T) {
 	}
 	ana.Reopen()
 	street.Meet(ana, others[0])
-	ana.Await("she is told", func(d *desk.Desk) bool { return d.ShutOut != nil })
+	ana.Await("she is told", func(v *desk.View) bool { return v.ShutOut != nil })
 	others[0].Reopen()
 	forgotten(others[0])
 	street.Meet(ana, others[0])
-	others[0].Await("its network forgets who knocks", func(*desk.Desk) bool { return len(others[0].Forgot()) > 0 })
+	others[0].Await("its network forgets who knocks", func(*desk.View) bool { return len(others[0].Forgot()) > 0 })
 }
 
 // TestJoiningNodesAddressIsNotRemembered checks that a joining node's address is not
@@ -120,7 +120,7 @@ func TestJoiningNodesAddressIsNotRemembered(t *testing.T) {
 	code := must[node.Invited](t)(ana.Invite(t.Context(), 1, 0, true)).Code
 	bo := nodetest.Join(t, street, code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("he waits", func(d *desk.Desk) bool { return d.Waits != nil })
+	bo.Await("he waits", func(v *desk.View) bool { return v.Waits != nil })
 	if got := ana.KnownAddrs(); len(got) != 0 {
 		t.Errorf("Ana's node remembers %q", got)
 	}

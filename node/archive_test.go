@@ -22,7 +22,7 @@ func TestArchivesAcknowledgeSparingly(t *testing.T) {
 			h.See()
 		}
 		nodetest.AwaitSame(ana, shop, attic)
-		return nodetest.Ask(ana, func(d *desk.Desk) int { return d.State.Records })
+		return nodetest.Ask(ana, func(v *desk.View) int { return v.State.Records })
 	}
 	before := records(0)
 	for range 3 {

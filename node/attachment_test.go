@@ -47,7 +47,7 @@ func checkFile(t testing.TB, h *nodetest.House, f attachment.File, want []byte) 
 // blobsOnDisk counts the blobs of f in a folder of the album.
 func blobsOnDisk(h *nodetest.House, f attachment.File, folder string) (n int) {
 	for _, id := range f.Blobs {
-		if _, err := os.Stat(filepath.Join(h.Home.PhotosDir(), "attachments", folder, id.String())); err == nil {
+		if _, err := os.Stat(filepath.Join(h.DataDir.PhotosDir(), "attachments", folder, id.String())); err == nil {
 			n++
 		}
 	}
@@ -55,7 +55,7 @@ func blobsOnDisk(h *nodetest.House, f attachment.File, folder string) (n int) {
 }
 
 func awaitFileErased(h *nodetest.House, f attachment.File) {
-	h.Await("the erasure", func(*desk.Desk) bool { return blobsOnDisk(h, f, "")+blobsOnDisk(h, f, "own") == 0 })
+	h.Await("the erasure", func(*desk.View) bool { return blobsOnDisk(h, f, "")+blobsOnDisk(h, f, "own") == 0 })
 }
 
 // TestAttachmentsSurviveTheTreasurersComputer passes a receipt from a treasurer through an archive to the next
@@ -76,11 +76,11 @@ func TestAttachmentsSurviveTheTreasurersComputer(t *testing.T) {
 	receipt, attached := ana.Uploads("rent.pdf", data)
 	ana.Does(wish.EnterBankLine{Amount: "5", Other: "treasury", EntryPurpose: wish.EntryPurpose{Attached: attached}})
 	nodetest.AwaitSame(ana, bo, attic)
-	bo.Does(nodetest.Ask(bo, func(d *desk.Desk) (w wish.ConfirmBankEntries) {
-		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
-			w.Entries = append(w.Entries, s.ID.String())
+	bo.Does(nodetest.Ask(bo, func(v *desk.View) (cmd wish.ConfirmBankEntries) {
+		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
+			cmd.Entries = append(cmd.Entries, s.ID.String())
 		}
-		return w
+		return cmd
 	}))
 	attic.AwaitFile(receipt)
 	nodetest.AwaitSame(ana, bo, attic)
@@ -157,11 +157,11 @@ func TestSyncFileCarriesAttachments(t *testing.T) {
 	street.Part(bo)
 	f := proposeWithFile(ana, data)
 	var drive bytes.Buffer
-	if err := ana.Courier().Write(t.Context(), &drive, filesync.Order{Photos: true}, func(int) {}); err != nil {
+	if err := ana.FileSyncer().Write(t.Context(), &drive, filesync.Order{Photos: true}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	for _, preview := range []bool{true, false} {
-		came, err := bo.Courier().Read(t.Context(), bytes.NewReader(drive.Bytes()), "", preview)
+		came, err := bo.FileSyncer().Read(t.Context(), bytes.NewReader(drive.Bytes()), "", preview)
 		if err != nil || came.Why != nil || came.Attachments != 1 || came.Photos != 0 {
 			t.Fatalf("preview %v: %+v, %v", preview, came, err)
 		}
@@ -183,7 +183,7 @@ func TestBackupHasAttachmentsAndBankMemory(t *testing.T) {
 	}
 	restored := nodetest.Restore(t, nodetest.NewStreet(), ana.Backup(), ana.Phrase(), "new laptop")
 	checkFile(t, restored, f, data)
-	if !nodetest.Ask(restored, func(*desk.Desk) bool {
+	if !nodetest.Ask(restored, func(*desk.View) bool {
 		got, err := restored.BankMemory()
 		return err == nil && reflect.DeepEqual(got, want)
 	}) {

@@ -73,7 +73,7 @@ func (n *Node) reportPanic(value any) {
 	case unreadableError, interface{ Addr() uintptr }:
 		panic(value)
 	}
-	if !n.bugs.has(panicPlace()) && !n.cacher.Intact() { // checking the caches reads all of them
+	if !n.bugs.has(panicPlace()) && !n.snapshots.Intact() { // checking the caches reads all of them
 		panic(value)
 	}
 	n.LogPanic(value)
@@ -84,7 +84,7 @@ func (n *Node) panics(do func()) (panicked bool) {
 	defer func() {
 		if value := recover(); value != nil {
 			n.reportPanic(value)
-			n.lately, panicked = desk.Lately{}, true // it may be half updated
+			n.viewCache, panicked = desk.NotificationCache{}, true // it may be half updated
 		}
 	}()
 	do()

@@ -12,10 +12,10 @@ import (
 	"coop/node/wish"
 )
 
-// panickingWish is a command with a bug.
-type panickingWish struct{ wish.Pay }
+// panickingCommand is a command with a bug.
+type panickingCommand struct{ wish.Pay }
 
-func (panickingWish) Statements(*wish.Author) ([]wish.Statement, error) { panic("planted") }
+func (panickingCommand) Records(*wish.Author) ([]wish.Unsigned, error) { panic("planted") }
 
 // TestPanicFailsOneCall checks that a panic in a read or a command fails only that call, and is
 // logged once.
@@ -30,18 +30,18 @@ func TestPanicFailsOneCall(t *testing.T) {
 		}
 	}
 	for range 2 {
-		want(ana.Node.Read(ctx, func(*desk.Desk) { panic("planted") }), "bug/view")
+		want(ana.Node.Read(ctx, func(*desk.View) { panic("planted") }), "bug/view")
 	}
 	if len(logged) != 1 || !strings.Contains(logged[0], "panic=planted at=coop/node_test.TestPanicFailsOneCall") {
 		t.Errorf("logged %q", logged)
 	}
 	before := ana.Store.Count()
-	_, err := ana.Node.Do(ctx, panickingWish{})
+	_, err := ana.Node.Do(ctx, panickingCommand{})
 	if want(err, "bug/command"); ana.Store.Count() != before {
 		t.Error("a command that panics was signed")
 	}
 	pay := wish.Pay{Who: "treasury", Amount: "1"}
-	_, err = ana.Node.Do(ctx, pay, func(*desk.Desk, []record.ID, error) { panic("planted") })
+	_, err = ana.Node.Do(ctx, pay, func(*desk.View, []record.ID, error) { panic("planted") })
 	if want(err, "bug/result"); ana.Store.Count() == before {
 		t.Error("the payment was not saved")
 	}
@@ -56,7 +56,7 @@ func TestPanicWhileWritingStopsWrites(t *testing.T) {
 	ana, ctx := nodetest.Found(t, nodetest.NewStreet(), "Ana"), t.Context()
 	ana.OnBug = func(string) {}
 	pay := wish.Pay{Who: "treasury", Amount: "1"}
-	_ = ana.Courier().Do(ctx, func() error { panic("planted") })
+	_ = ana.FileSyncer().Do(ctx, func() error { panic("planted") })
 	if _, err := ana.Node.Do(ctx, pay); err == nil || err.Error() != "node/stopped-writing(bug/stopped)" {
 		t.Errorf("got %v, want the node to have stopped writing", err)
 	}
@@ -68,5 +68,5 @@ func TestPanicWhileWritingStopsWrites(t *testing.T) {
 	}
 	ana.Node = nil // the house would report that error too
 	ana.Store.Close()
-	ana.Home.Close()
+	ana.DataDir.Close()
 }

@@ -7,12 +7,12 @@ import (
 	"coop/node/filesync"
 )
 
-// Courier returns the reader and writer of this node's bundles, the files with
+// FileSyncer returns the reader and writer of this node's bundles, the files with
 // which nodes sync offline.
-func (n *Node) Courier() filesync.Courier {
-	return filesync.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
+func (n *Node) FileSyncer() filesync.Syncer {
+	return filesync.Syncer{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
 		Recovering: n.recoveringDevices, LockedOut: n.noteLockedOut, Resume: n.resumeWithoutPeer,
-		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
+		Replica: n.replica, Photos: n.photos, Names: n.photoNames, DataDir: n.cfg.DataDir,
 		Exporting: func() {
 			n.noteExport()
 			n.noteFileByHand()
@@ -29,11 +29,11 @@ func (n *Node) Courier() filesync.Courier {
 		}}
 }
 
-// UnattendedCourier is like [Node.Courier] for a folder that the program reads and writes by itself. Its files prove
-// less than those that the user brings: a restored disk has an equally old copy of the folder. So they do not end the
-// search for a peer after a reboot, nor a teller's wait for votes.
-func (n *Node) UnattendedCourier() filesync.Courier {
-	c := n.Courier()
+// UnattendedFileSyncer is like [Node.FileSyncer] for a folder that the program reads and writes by itself. Its files
+// prove less than those that the user brings: a restored disk has an equally old copy of the folder. So they do not end
+// the search for a peer after a reboot, nor a teller's wait for votes.
+func (n *Node) UnattendedFileSyncer() filesync.Syncer {
+	c := n.FileSyncer()
 	c.Unattended = true
 	c.Resume = nil
 	c.LockedOut = nil

@@ -14,7 +14,7 @@ import (
 // superseded. The second is the anchors of the epochs that the minutes have
 // reached, which keep a later replay from deciding those epochs differently.
 type checkpointer struct {
-	home    *keys.Home
+	dataDir *keys.DataDir
 	replica *replica.Replica
 	joined  bool        // whether the node has joined and still holds the records it had then
 	anchors []record.ID // the anchors that were last saved
@@ -28,13 +28,13 @@ func (k *checkpointer) isDue() bool {
 	if !k.replica.Joined() || c.History().Len() == 0 || (k.joined && c.ReadOnly() != nil) {
 		return false
 	}
-	return !k.joined || !slices.Equal(c.Minutes().Anchors(), k.anchors)
+	return !k.joined || !slices.Equal(c.Log().Anchors(), k.anchors)
 }
 
 // save writes the checkpoint.
 func (k *checkpointer) save() error {
-	k.joined, k.anchors = true, k.replica.Coop().Minutes().Anchors()
-	return k.home.Keep(func(kept *keys.Kept) {
+	k.joined, k.anchors = true, k.replica.Coop().Log().Anchors()
+	return k.dataDir.Keep(func(kept *keys.Kept) {
 		kept.Joined = true
 		kept.Back = false
 		kept.Anchors = k.anchors

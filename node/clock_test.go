@@ -27,8 +27,8 @@ const day = 24 * time.Hour
 // trusts it if the code is empty.
 func awaitClockDoubt(t *testing.T, h *nodetest.House, code string) {
 	t.Helper()
-	h.Await("what it says of its clock: "+code, func(d *desk.Desk) bool {
-		return d.ClockBlocked == (code != "") && (code == "" || d.Clock.Code == code)
+	h.Await("what it says of its clock: "+code, func(v *desk.View) bool {
+		return v.ClockBlocked == (code != "") && (code == "" || v.Clock.Code == code)
 	})
 }
 
@@ -63,7 +63,7 @@ func TestSuspectClockClosesNoVote(t *testing.T) {
 	street.Part(others[0])
 	others[0].Sleep(30 * day)
 	street.Meet(ana, others[0])
-	ana.Await("Bo", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	ana.Await("Bo", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	awaitClockDoubt(t, ana, "clock/others-differ") // a single agreeing peer may be lying
 	street.Part(ana)
 	others[0].Sleep(-30 * day)
@@ -85,8 +85,8 @@ func TestSuspectClockClosesNoVote(t *testing.T) {
 	awaitClockDoubt(t, ana, "")
 	street.Part(ana)
 	meet() // a sole teller waits to hear every voter
-	ana.Await("all", func(d *desk.Desk) bool { return len(d.Peers) == 3 })
-	ana.Await("the poll is closed", func(*desk.Desk) bool { return status() != proposal.StatusOpen })
+	ana.Await("all", func(v *desk.View) bool { return len(v.Peers) == 3 })
+	ana.Await("the poll is closed", func(*desk.View) bool { return status() != proposal.StatusOpen })
 	awaitClockDoubt(t, ana, "") // the user's confirmation still applies
 
 	street.Part(ana)
@@ -109,12 +109,12 @@ func TestOneWrongClockBlocksNobody(t *testing.T) {
 	}
 	bo.Sleep(400 * day)
 	street.Meet(ana, bo)
-	ana.Await("Bo's time", func(d *desk.Desk) bool {
-		return d.Clock != nil && d.Clock.Code == "clock/one-differs" && ana.Whose(d.Clock.Args[1]) == "Bo" && !d.ClockBlocked
+	ana.Await("Bo's time", func(v *desk.View) bool {
+		return v.Clock != nil && v.Clock.Code == "clock/one-differs" && ana.Whose(v.Clock.Args[1]) == "Bo" && !v.ClockBlocked
 	})
 	street.Meet(ana, others[1], others[2])
 	street.Meet(bo, others[1], others[2])
-	ana.Await("nothing to say", func(d *desk.Desk) bool { return d.Clock == nil && !d.ClockBlocked })
+	ana.Await("nothing to say", func(v *desk.View) bool { return v.Clock == nil && !v.ClockBlocked })
 	awaitClockDoubt(t, bo, "clock/others-differ")
 }
 
@@ -127,11 +127,11 @@ func TestGuestsClocksBlockNoMember(t *testing.T) {
 		h.Sleep(30 * day)
 	}
 	street.Meet(append(others, ana)...)
-	ana.Await("all", func(d *desk.Desk) bool {
-		return len(d.Peers) == 3 && !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return !p.Live })
+	ana.Await("all", func(v *desk.View) bool {
+		return len(v.Peers) == 3 && !slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return !p.Live })
 	})
-	if d := ana.See(); d.ClockBlocked || !nodetest.Says(d.Clock, "clock/one-differs") {
-		t.Errorf("Ana is told %v", d.Clock)
+	if v := ana.See(); v.ClockBlocked || !nodetest.Says(v.Clock, "clock/one-differs") {
+		t.Errorf("Ana is told %v", v.Clock)
 	}
 	ana.Code(0)
 }
@@ -156,8 +156,8 @@ func TestSmallClockDriftIsNotSaved(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	nodetest.AwaitSame(append(others, ana)...)
 	kept := func() string {
-		ana.Await("all", func(d *desk.Desk) bool {
-			live := slices.DeleteFunc(d.Peers, func(p replica.Peer) bool { return !p.Live })
+		ana.Await("all", func(v *desk.View) bool {
+			live := slices.DeleteFunc(v.Peers, func(p replica.Peer) bool { return !p.Live })
 			return len(live) == len(others)
 		})
 		return string(must[[]byte](t)(ana.Store.Small("clock")))
@@ -182,9 +182,9 @@ func TestJoiningNodeWarnsOfClockOffset(t *testing.T) {
 	bo := nodetest.Join(t, street, code, "Bo")
 	ana.Sleep(3 * time.Hour) // the code has expired on Ana's node, so Bo needs approval
 	street.Meet(ana, bo)
-	d := bo.Await("a word about the clock", func(d *desk.Desk) bool { return d.Clock != nil })
-	if d.ClockBlocked || d.Clock.Code != "clock/other-differs" {
-		t.Errorf("Bo is told %v (blocked: %t)", d.Clock, d.ClockBlocked)
+	v := bo.Await("a word about the clock", func(v *desk.View) bool { return v.Clock != nil })
+	if v.ClockBlocked || v.Clock.Code != "clock/other-differs" {
+		t.Errorf("Bo is told %v (blocked: %t)", v.Clock, v.ClockBlocked)
 	}
 }
 
@@ -204,21 +204,21 @@ func (w warnings) Handle(_ context.Context, r slog.Record) error {
 func TestClockIsCheckedOnFullDisk(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
-	home := must[*keys.Home](t)(keys.Open(filepath.Dir(ana.Home.StoreDir())))
-	defer home.Close()
-	fixed := must[*store.Store](t)(store.OpenFixed(home.StoreDir(), reason.New(store.Full)))
+	dataDir := must[*keys.DataDir](t)(keys.Open(filepath.Dir(ana.DataDir.StoreDir())))
+	defer dataDir.Close()
+	fixed := must[*store.Store](t)(store.OpenFixed(dataDir.StoreDir(), reason.New(store.Full)))
 	defer fixed.Close()
 	var said []string
 	began, hours := ana.Now(), atomic.Int64{}
 	hours.Store(1) // so much later is noted where it can be
 	n := must[*node.Node](t)(node.Open(node.Config{
-		Home: home, Store: fixed, Now: func() time.Time { return began.Add(time.Duration(hours.Load()) * time.Hour) },
+		DataDir: dataDir, Store: fixed, Now: func() time.Time { return began.Add(time.Duration(hours.Load()) * time.Hour) },
 		Log: slog.New(warnings{slog.NewTextHandler(io.Discard, &slog.HandlerOptions{Level: slog.LevelWarn}), &said}),
 	}))
 	for range 3 {
-		err := n.Read(t.Context(), func(d *desk.Desk) {
-			if d.Me.Name != "Ana" || !broken(store.Full)(d) {
-				t.Errorf("got %q, %v", d.Me.Name, d.Broken)
+		err := n.Read(t.Context(), func(v *desk.View) {
+			if v.Me.Name != "Ana" || !broken(store.Full)(v) {
+				t.Errorf("got %q, %v", v.Me.Name, v.Broken)
 			}
 		})
 		if err != nil {

@@ -87,7 +87,7 @@ func (n *Node) commit() {
 		n.finish(c, err)
 		return
 	}
-	n.cacher.Came()
+	n.snapshots.Came()
 	smalls := n.takeSmalls()
 	store := func() error { return n.cfg.Store.Append(c.Store, smalls...) }
 	onlyFromPeers := len(c.Gossip)+len(c.Events) == 0
@@ -111,11 +111,11 @@ func (n *Node) flush() {
 func (n *Node) finish(c *batch, err error) {
 	n.commits.syncing = nil
 	if err == nil {
-		n.vigil.Mark(c.Store)
+		n.rollback.Mark(c.Store)
 		n.rememberHeard(c.Output)
 	}
 	if err == nil && !c.overlaps && n.checkpoint.isDue() {
-		n.cacher.Invalidate() // a cached state without the new anchor is unusable
+		n.snapshots.Invalidate() // a cached state without the new anchor is unusable
 		err = n.fail(n.checkpoint.save())
 	}
 	if err == nil && !c.overlaps {
@@ -155,7 +155,7 @@ func (n *Node) dispatch(out replica.Output) {
 		n.network.Close(id)
 	}
 	if out.Addrs {
-		n.places.Use()
+		n.addrBook.Use()
 	}
 }
 

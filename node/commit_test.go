@@ -72,11 +72,11 @@ func TestRecordsAreAppliedDuringDiskWrites(t *testing.T) {
 		saw := make(chan bool, 1)
 		calls.Go(func() {
 			held := 0
-			err := bo.Read(t.Context(), func(d *desk.Desk) {
-				if held = d.State.Records; d.Load(history.Ref(stored)) != all[0].Records[0] {
+			err := bo.Read(t.Context(), func(v *desk.View) {
+				if held = v.State.Records; v.Load(history.Ref(stored)) != all[0].Records[0] {
 					t.Error("the record that is being synced is asked of the store, which need not have it yet")
 				}
-				saw <- d.State.Listings.Len() == 2
+				saw <- v.State.Listings.Len() == 2
 			})
 			if returned.Add(1); err != nil || bo.Store.Count() < held {
 				t.Errorf("%d records were shown, %d are stored: %v", held, bo.Store.Count(), err)
@@ -109,7 +109,7 @@ func TestOnlyDurableRecordsLeaveTheNode(t *testing.T) {
 	calls.Go(func() { bo.Does(offers("Pears")) })
 	queued()
 	calls.Go(func() {
-		err := bo.Courier().Write(t.Context(), io.Discard, filesync.Order{}, func(int) { returned.Add(1) })
+		err := bo.FileSyncer().Write(t.Context(), io.Discard, filesync.Order{}, func(int) { returned.Add(1) })
 		if err != nil {
 			t.Error(err)
 		}
@@ -135,10 +135,10 @@ func TestFailedBackgroundWriteStopsWrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	bo.Message(hand, all[0])
-	bo.Await("it says so", func(d *desk.Desk) bool { return d.Broken != nil && d.Broken.Code == "node/stopped-writing" })
+	bo.Await("it says so", func(v *desk.View) bool { return v.Broken != nil && v.Broken.Code == "node/stopped-writing" })
 	var begun sync.WaitGroup
 	begun.Go(func() {
-		err := bo.Courier().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {
+		err := bo.FileSyncer().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {
 			t.Error("what was never stored is handed on")
 			runtime.Goexit() // a closed store must not be read
 		})
@@ -151,7 +151,7 @@ func TestFailedBackgroundWriteStopsWrites(t *testing.T) {
 		t.Error("the node closes as if nothing had been wrong")
 	}
 	bo.Node = nil
-	bo.Home.Close()
+	bo.DataDir.Close()
 }
 
 // TestIdleNodeMovesRecordsToCaches checks that a node that has received many records caches
@@ -162,7 +162,7 @@ func TestIdleNodeMovesRecordsToCaches(t *testing.T) {
 		t.Skip("it signs 20,000 records")
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	graph := nodetest.Ask(ana, func(d *desk.Desk) *history.History { return d.Coop.History() })
+	graph := nodetest.Ask(ana, func(v *desk.View) *history.History { return v.Coop.History() })
 	for part := range 20 {
 		many := make([]wish.Listing, 1000)
 		for i := range many {
@@ -172,7 +172,7 @@ func TestIdleNodeMovesRecordsToCaches(t *testing.T) {
 	}
 	before := ana.See().State
 	for end, same := time.Now().Add(time.Minute), true; same; time.Sleep(10 * time.Millisecond) {
-		if err := ana.Read(t.Context(), func(d *desk.Desk) { same = d.Coop.History() == graph }); err != nil || time.Now().After(end) {
+		if err := ana.Read(t.Context(), func(v *desk.View) { same = v.Coop.History() == graph }); err != nil || time.Now().After(end) {
 			t.Fatalf("it does not go on from its caches: %v", err)
 		}
 	}

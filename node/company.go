@@ -37,7 +37,7 @@ func (c company) recent(today bank.Day) company {
 	})
 }
 
-// oftenMet returns the value of [coop/node/desk.Here.OftenMet].
+// oftenMet returns the value of [coop/node/desk.Local.OftenMet].
 func (c company) oftenMet(now time.Time) (devices []record.Key) {
 	days := map[record.Key]int{}
 	for _, day := range c.recent(bank.DayOf(now)) {
@@ -63,7 +63,7 @@ func (n *Node) noteCompany() {
 			today.Devices, owners[m.ID] = append(today.Devices, device), true
 		}
 	}
-	add(n.cfg.Home.Device().Public())
+	add(n.cfg.DataDir.Device().Public())
 	for _, p := range n.replica.Peers() {
 		if p.Live && len(today.Devices) < maxCompany {
 			add(p.Device)

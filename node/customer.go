@@ -35,9 +35,9 @@ func (n *Node) ShareCustomers() {
 	if n.read(ctx, func() { received = n.coop.HasSealed() }) != nil || (!received && len(n.Customers.All()) == 0) {
 		return
 	}
-	read := func(f func(*desk.Desk)) error { return n.Read(ctx, f) }
-	changed, err := n.Customers.Share(read, func(w wish.Wish) error {
-		_, err := n.Do(ctx, w)
+	read := func(f func(*desk.View)) error { return n.Read(ctx, f) }
+	changed, err := n.Customers.Share(read, func(cmd wish.Command) error {
+		_, err := n.Do(ctx, cmd)
 		return err
 	})
 	if err != nil {
@@ -72,13 +72,13 @@ func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 		if !time.Now().After(next) && n.Customers.NextLetter(s) == nil {
 			continue
 		}
-		idle := len(n.Customers.All()) == 0 && !sellsToPublic(s, n.cfg.Home.Device().Public())
+		idle := len(n.Customers.All()) == 0 && !sellsToPublic(s, n.cfg.DataDir.Device().Public())
 		if idle && time.Now().Before(idleUntil) {
 			continue
 		}
 		next, idleUntil = time.Now().Add(requestInterval), time.Time{}
 		ask := func(b []byte) ([]byte, error) { return network.AskStorefront(ctx, host, b) }
-		changed, err := n.Customers.Exchange(s, n.cfg.Home.Device(), n.cfg.Now(), ask)
+		changed, err := n.Customers.Exchange(s, n.cfg.DataDir.Device(), n.cfg.Now(), ask)
 		if err != nil {
 			n.cfg.Log.Debug("customers' requests were not updated", "error", err)
 		} else if idle {
@@ -125,7 +125,7 @@ func (n *Node) storefrontHost() (s *coop.State, host replica.SessionID, connecte
 		return nil, host, false
 	}
 	s = n.coop.State()
-	me, _ := s.People.Author(n.cfg.Home.Device().Public())
+	me, _ := s.People.Author(n.cfg.DataDir.Device().Public())
 	front, open := s.Sales.Storefront()
 	device, _ := s.People.Devices.Get(p.Device)
 	return s, p.Session, connected && open && device.Member == front.Host && sale.MaySell(s.People, me)

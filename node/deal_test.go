@@ -26,31 +26,31 @@ func dealAt(h *nodetest.House, id string) deal.Deal {
 	return d
 }
 
-// taskAndNewsCodes returns the codes of a user's tasks and notifications.
-func taskAndNewsCodes(h *nodetest.House) (tasks, news []string) {
-	nodetest.Ask(h, func(d *desk.Desk) bool {
-		for _, list := range d.Tasks() {
+// taskAndNotificationCodes returns the codes of a user's tasks and notifications.
+func taskAndNotificationCodes(h *nodetest.House) (tasks, notifications []string) {
+	nodetest.Ask(h, func(v *desk.View) bool {
+		for _, list := range v.Tasks() {
 			for _, t := range list.Tasks {
 				tasks = append(tasks, t.What.Code)
 			}
 		}
-		all, _ := d.News()
+		all, _ := v.Notifications()
 		for _, n := range all {
-			news = append(news, n.What.Error())
+			notifications = append(notifications, n.What.Error())
 		}
 		return true
 	})
-	return tasks, news
+	return tasks, notifications
 }
 
-func wantTaskAndNews(t *testing.T, h *nodetest.House, task, notification string) {
+func wantTaskAndNotifications(t *testing.T, h *nodetest.House, task, notification string) {
 	t.Helper()
-	tasks, news := taskAndNewsCodes(h)
+	tasks, notifications := taskAndNotificationCodes(h)
 	if task != "" && !slices.Contains(tasks, task) {
 		t.Errorf("%s has the tasks %v, want %s", h.Name, tasks, task)
 	}
-	if !strings.Contains(strings.Join(news, "\n"), notification) {
-		t.Errorf("%s has the notifications %v, want %s", h.Name, news, notification)
+	if !strings.Contains(strings.Join(notifications, "\n"), notification) {
+		t.Errorf("%s has the notifications %v, want %s", h.Name, notifications, notification)
 	}
 }
 
@@ -64,21 +64,21 @@ func TestConcurrentRequestsForLastItemClash(t *testing.T) {
 	street.Part(chi)
 	won, lost := bo.Does(wish.RequestDeal{Listing: bag}).String(), chi.Does(wish.RequestDeal{Listing: bag}).String()
 	chi.Does(wish.ReceiveDeal{Deal: lost})
-	bo.Await("confirmation", func(d *desk.Desk) bool { return d.State.Minuted.Deals.Next() == 1 })
+	bo.Await("confirmation", func(v *desk.View) bool { return v.State.Committed.Deals.Next() == 1 })
 	street.Meet(ana, bo, chi)
 	nodetest.AwaitSame(ana, bo, chi)
 	if d := dealAt(chi, lost); !d.InQueue || dealAt(chi, won).Status != deal.Accepted || d.Payment != (record.ID{}) {
 		t.Fatalf("the second request is %+v", d)
 	}
-	wantTaskAndNews(t, bo, "deal/clash", "deal/clash")
-	wantTaskAndNews(t, chi, "deal/clash", "news/deal-failed")
-	wantTaskAndNews(t, ana, "task/deal-deliver", "deal/clash")
+	wantTaskAndNotifications(t, bo, "deal/clash", "deal/clash")
+	wantTaskAndNotifications(t, chi, "deal/clash", "news/deal-failed")
+	wantTaskAndNotifications(t, ana, "task/deal-deliver", "deal/clash")
 
 	ana.Does(wish.CancelDeal{Deal: won})
 	nodetest.AwaitSame(ana, bo, chi)
-	wantTaskAndNews(t, chi, "", "step/in-stock")
+	wantTaskAndNotifications(t, chi, "", "step/in-stock")
 	queued := bo.Does(wish.RequestDeal{Listing: bag}).String()
-	if tasks, _ := taskAndNewsCodes(bo); !dealAt(bo, queued).InQueue || slices.Contains(tasks, "deal/clash") {
+	if tasks, _ := taskAndNotificationCodes(bo); !dealAt(bo, queued).InQueue || slices.Contains(tasks, "deal/clash") {
 		t.Errorf("joining a queue knowingly is no clash, but the tasks are %v", tasks)
 	}
 }
@@ -105,7 +105,7 @@ func TestInvalidDealsAreRefused(t *testing.T) {
 	closed := postListing(ana, "offer", "Jam", "gift")
 	ana.Does(wish.CloseListing{ID: closed})
 	nodetest.AwaitSame(ana, bo)
-	for code, w := range map[string]wish.Wish{
+	for code, cmd := range map[string]wish.Command{
 		"deal/no-price":      wish.RequestDeal{Listing: vague},
 		"deal/listing-over":  wish.RequestDeal{Listing: closed},
 		"deal/count":         wish.RequestDeal{Listing: bread, Count: new(int64(0))},
@@ -116,7 +116,7 @@ func TestInvalidDealsAreRefused(t *testing.T) {
 		"deal/not-owner":     wish.SetStock{Listing: bread},
 		"deal/none":          wish.AcceptDeal{Deal: "zzzzzzzz"},
 	} {
-		bo.Refuses(w, code)
+		bo.Refuses(cmd, code)
 	}
 	ana.Refuses(wish.RequestDeal{Listing: bread}, "deal/own-listing")
 	ana.Refuses(wish.SetStock{Listing: vague, Mode: "first-come"}, "stock/no-price")
@@ -130,7 +130,7 @@ func TestInvalidDealsAreRefused(t *testing.T) {
 	cheap := bo.Does(wish.RequestDeal{Listing: bread, Amount: "0"}).String()
 	nodetest.AwaitSame(ana, bo)
 	x := dealAt(ana, cheap)
-	if got := nodetest.Ask(ana, func(d *desk.Desk) string { return d.DealWarnings(x)[0].Code }); got != "differs/price" {
+	if got := nodetest.Ask(ana, func(v *desk.View) string { return v.DealWarnings(x)[0].Code }); got != "differs/price" {
 		t.Errorf("the owner is warned of %s", got)
 	}
 }
@@ -147,9 +147,9 @@ func completedDeal(giver, taker *nodetest.House) string {
 }
 
 func awaitReview(h *nodetest.House, id string, index int, state desk.ReviewState) (r desk.Review) {
-	h.Await("a review that is "+string(state), func(*desk.Desk) bool {
+	h.Await("a review that is "+string(state), func(*desk.View) bool {
 		if x := dealAt(h, id); len(x.Reviews) > index {
-			r = nodetest.Ask(h, func(d *desk.Desk) desk.Review { return d.ReviewOf(x, x.Reviews[index]) })
+			r = nodetest.Ask(h, func(v *desk.View) desk.Review { return v.ReviewOf(x, x.Reviews[index]) })
 		}
 		return r.State == state
 	})
@@ -159,8 +159,8 @@ func awaitReview(h *nodetest.House, id string, index int, state desk.ReviewState
 // rawEdit is an edit that the commands would not write.
 type rawEdit document.Edit
 
-func (e rawEdit) Statements(*wish.Author) ([]wish.Statement, error) {
-	return []wish.Statement{{Kind: document.KindEdit, Body: document.Edit(e).Encode()}}, nil
+func (e rawEdit) Records(*wish.Author) ([]wish.Unsigned, error) {
+	return []wish.Unsigned{{Kind: document.KindEdit, Body: document.Edit(e).Encode()}}, nil
 }
 
 func TestReviewsAreSealedUntilBothAreWritten(t *testing.T) {
@@ -168,7 +168,7 @@ func TestReviewsAreSealedUntilBothAreWritten(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo")
 	bo, secret := rest[0], "Bruised and late"
 	id := completedDeal(ana, bo)
-	wantTaskAndNews(t, bo, "task/review", "")
+	wantTaskAndNotifications(t, bo, "task/review", "")
 	bo.Refuses(wish.ReviewDeal{Deal: id, Text: strings.Repeat("🍑", deal.MaxReviewLen+1)}, "review/long")
 	bo.Does(wish.ReviewDeal{Deal: id, Text: secret})
 	bo.Refuses(wish.ReviewDeal{Deal: id}, "review/twice")
@@ -220,14 +220,14 @@ func TestOverdueLoanGivesBothSidesATask(t *testing.T) {
 	loan := wish.RequestDeal{Listing: drill, From: bo.Now().AddDate(0, 0, 1).Format(time.DateOnly)}
 	id := bo.Does(loan).String()
 	nodetest.AwaitSame(ana, bo)
-	wantTaskAndNews(t, ana, "task/deal-request", "step/requested")
+	wantTaskAndNotifications(t, ana, "task/deal-request", "step/requested")
 	ana.Does(wish.AcceptDeal{Deal: id})
 	nodetest.AwaitSame(ana, bo)
 	bo.Refuses(loan, "booking/taken")
 	ana.Sleep(72 * time.Hour)
 	bo.Sleep(72 * time.Hour)
-	wantTaskAndNews(t, bo, "task/loan-return", "step/accepted")
-	wantTaskAndNews(t, ana, "task/loan-out", "")
+	wantTaskAndNotifications(t, bo, "task/loan-return", "step/accepted")
+	wantTaskAndNotifications(t, ana, "task/loan-out", "")
 }
 
 func TestMatchesAndSavedSearchesFindListings(t *testing.T) {
@@ -253,12 +253,12 @@ func TestMatchesAndSavedSearchesFindListings(t *testing.T) {
 	postListing(ana, "need", "Help with the bicycle repair", "")
 	nodetest.AwaitSame(ana, bo)
 
-	_, news := taskAndNewsCodes(ana)
-	if all := strings.Join(news, "\n"); strings.Count(all, "news/search") != 1 || len(ana.See().Searches) != 1 {
+	_, notifications := taskAndNotificationCodes(ana)
+	if all := strings.Join(notifications, "\n"); strings.Count(all, "news/search") != 1 || len(ana.See().Searches) != 1 {
 		t.Errorf("want one search and one notification for it:\n%s", all)
 	}
 	var titles []string
-	for _, l := range nodetest.Ask(ana, func(d *desk.Desk) []desk.Match { return d.Matches(record.ID{}) })[0].Others {
+	for _, l := range nodetest.Ask(ana, func(v *desk.View) []desk.Match { return v.Matches(record.ID{}) })[0].Others {
 		titles = append(titles, l.Title)
 	}
 	if len(titles) != 3 || titles[0] != "Bicycles lent" || !strings.Contains(titles[2], "repair") {
@@ -277,7 +277,7 @@ func TestListingsDoNotMatchByTheTagsThatCoopAdds(t *testing.T) {
 	post(bo, "offer", "Spanish lessons")
 	post(bo, "offer", "Ironing", "household")
 	nodetest.AwaitSame(ana, bo)
-	found := nodetest.Ask(ana, func(d *desk.Desk) []desk.Match { return d.Matches(record.ID{}) })
+	found := nodetest.Ask(ana, func(v *desk.View) []desk.Match { return v.Matches(record.ID{}) })
 	if len(found) != 1 || len(found[0].Others) != 1 || found[0].Others[0].Title != "Ironing" {
 		t.Errorf("the matches are %+v, want only the ironing", found)
 	}
@@ -291,7 +291,7 @@ func TestStockThatIsSavedOfflineKeepsSales(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	ana.Does(wish.RequestDeal{Listing: jam, Count: new(int64(3))})
-	ana.Await("the sale is confirmed", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	ana.Await("the sale is confirmed", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
 	bo.Does(wish.SetStock{Listing: jam, Count: new(int64(15))})
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)

@@ -28,34 +28,36 @@ import (
 // A payment above the offline limit waits for the tellers to answer, which may
 // sign an acknowledgement and take several seconds. The node also
 // waits before it refuses a ballot with [coop/crdt/coop.Unconfirmed],
-// and for a sync before a teller that is [desk.Desk.Unsynced] signs.
+// and for a sync before a teller that is [desk.View.Unsynced] signs.
 func (n *Node) Do(
-	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
+	ctx context.Context, cmd wish.Command, looks ...func(v *desk.View, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	n.awaitContact(ctx)
 	asked := n.cfg.Now().Add(-justHeard)
-	ids, err = n.doOnce(ctx, w, asked, func(d *desk.Desk, ids []record.ID, refused error) {
+	ids, err = n.doOnce(ctx, cmd, asked, func(v *desk.View, ids []record.ID, refused error) {
 		for i := 0; i < len(looks) && !needsTellers(refused); i++ {
-			looks[i](d, ids, refused)
+			looks[i](v, ids, refused)
 		}
 	})
 	if needsTellers(err) {
 		n.awaitTellers(ctx, err, asked)
 		idempotency.Rewind(ctx)
-		return n.doOnce(ctx, w, asked, looks...)
+		return n.doOnce(ctx, cmd, asked, looks...)
 	}
 	return ids, err
 }
 
 // doOnce is [Node.Do] without the second attempt after waiting for the tellers.
 func (n *Node) doOnce(
-	ctx context.Context, w wish.Wish, asked time.Time, looks ...func(d *desk.Desk, ids []record.ID, refused error),
+	ctx context.Context, cmd wish.Command, asked time.Time, looks ...func(v *desk.View, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
-	w = wish.OnBehalfOf(Behalf(ctx), w)
+	cmd = wish.OnBehalfOf(Behalf(ctx), cmd)
 	done := make(chan error, 1)
 	var unseen error
 	err = n.enqueue(ctx, input{do: func() error {
-		ids, err = n.wishes.Do(ctx, n.coop.History(), func() ([]record.ID, error) { return n.executeAt(w, asked) })
+		ids, err = n.idempotency.Do(ctx, n.coop.History(), func() ([]record.ID, error) {
+			return n.executeAt(cmd, asked)
+		})
 		return err
 	}, sealed: func(refused error) {
 		for _, look := range looks {
@@ -72,10 +74,10 @@ func (n *Node) doOnce(
 
 // Try returns the error with which [Node.Do] would reject w, or nil. It signs
 // none of the records of w, but waits for the tellers as Do does.
-func (n *Node) Try(ctx context.Context, w wish.Wish) error {
+func (n *Node) Try(ctx context.Context, cmd wish.Command) error {
 	asked := n.cfg.Now().Add(-justHeard)
 	check := func() error {
-		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), w), asked)
+		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), cmd), asked)
 		return err
 	}
 	err := n.do(ctx, check)
@@ -87,16 +89,16 @@ func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 }
 
 // execute signs the records of w and adds them to the replica.
-func (n *Node) execute(w wish.Wish) ([]record.ID, error) { return n.executeAt(w, time.Time{}) }
+func (n *Node) execute(cmd wish.Command) ([]record.ID, error) { return n.executeAt(cmd, time.Time{}) }
 
-// executeAt is [Node.execute] with a value for [desk.Here.AskedAt].
-func (n *Node) executeAt(w wish.Wish, asked time.Time) (ids []record.ID, err error) {
+// executeAt is [Node.execute] with a value for [desk.Local.AskedAt].
+func (n *Node) executeAt(cmd wish.Command, asked time.Time) (ids []record.ID, err error) {
 	n.Writing.SignAll() // the command must see what was typed
-	statements, err := n.authorize(w, asked)
+	records, err := n.authorize(cmd, asked)
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range statements {
+	for _, s := range records {
 		if s.Naming != nil {
 			s.Body = s.Naming(ids[len(ids)-1])
 		}
@@ -110,34 +112,34 @@ func (n *Node) executeAt(w wish.Wish, asked time.Time) (ids []record.ID, err err
 }
 
 // authorize returns the statements of w if the rules allow all of them.
-func (n *Node) authorize(w wish.Wish, asked time.Time) (statements []wish.Statement, err error) {
+func (n *Node) authorize(cmd wish.Command, asked time.Time) (records []wish.Unsigned, err error) {
 	a, err := n.author()
 	if err != nil {
 		return nil, err
 	}
 	a.AskedAt = asked
-	if n.panics(func() { statements, err = a.Permitted(w) }) {
+	if n.panics(func() { records, err = a.Permitted(cmd) }) {
 		return nil, reason.New("bug/command")
 	}
-	return statements, err
+	return records, err
 }
 
 // author returns the context in which the user's commands run, or the reason why
 // this node cannot write for the user.
 func (n *Node) author() (*wish.Author, error) {
 	n.resumeWithoutPeer()
-	d := n.view()
+	v := n.view()
 	switch {
-	case !d.Joined || d.State == nil:
-		return nil, d.NotIn
-	case d.Broken != nil:
-		return nil, d.Broken
-	case d.Me.ID == (record.ID{}): // the request was accepted, but no record shows that yet
-		return nil, d.NotIn
+	case !v.Joined || v.State == nil:
+		return nil, v.NotIn
+	case v.Broken != nil:
+		return nil, v.Broken
+	case v.Me.ID == (record.ID{}): // the request was accepted, but no record shows that yet
+		return nil, v.NotIn
 	}
-	if err := n.Latch.Pass(); err != nil {
+	if err := n.KeyLock.Pass(); err != nil {
 		return nil, err
 	}
-	held := func(id record.ID) int64 { return n.replica.HeldSince(id, d.Now).UnixMilli() }
-	return &wish.Author{Desk: d, Key: n.cfg.Home.Device(), Words: n.cfg.Home.Secrets().Words, Held: held}, nil
+	held := func(id record.ID) int64 { return n.replica.HeldSince(id, v.Now).UnixMilli() }
+	return &wish.Author{View: v, Key: n.cfg.DataDir.Device(), Words: n.cfg.DataDir.Secrets().Words, Held: held}, nil
 }

@@ -33,12 +33,12 @@
 //
 // # Parts
 //
-// The loop drives [rollback.Vigil] (rollback and clone detection), [clock.Monitor]
-// (detection of a wrong clock), [snapshot.Cacher] (snapshots for a fast start),
-// [eraser.Eraser] (removal of erased content from the disk), [idempotency.Wishes]
-// (idempotency keys), [prefs.Attention] (the user's private preferences),
-// [live.Hub] (texts that are being typed) and [addrbook.Places] (peer addresses).
-// Slow work runs on other goroutines, in [photos.Photos], [crosscheck.Oracle] and
+// The loop drives [rollback.Detector] (rollback and clone detection), [clock.Monitor]
+// (detection of a wrong clock), [snapshot.Saver] (snapshots for a fast start),
+// [eraser.Eraser] (removal of erased content from the disk), [idempotency.Store]
+// (idempotency keys), [prefs.Prefs] (the user's private preferences),
+// [live.Hub] (texts that are being typed) and [addrbook.Book] (peer addresses).
+// Slow work runs on other goroutines, in [photos.Photos], [crosscheck.Checker] and
 // [backup.Maker].
 //
 // Comments use two terms of the protocol. The minutes are the co-op's committed

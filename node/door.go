@@ -14,9 +14,9 @@ import (
 func (n *Node) handleClosed(e replica.Event, who, why *reason.Reason) {
 	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
-		n.places.Closed(e.Session, e.Device)
+		n.addrBook.Closed(e.Session, e.Device)
 		switch {
-		case why.Code == replica.DoorRefused: // the user has dealt with this request
+		case why.Code == replica.HandshakeRefused: // the user has dealt with this request
 		case replica.VersionMismatch(why) != nil:
 			n.events.say(why)
 		default:
@@ -63,9 +63,9 @@ func loadHandshakeStatus(s *store.Store) (d handshakeStatus, err error) {
 	return d, err
 }
 
-// ForgetDoor clears the stored outcome of earlier handshakes. Call it when a
+// ForgetHandshakes clears the stored outcome of earlier handshakes. Call it when a
 // data directory is about to make a new join request.
-func ForgetDoor(s *store.Store) error {
+func ForgetHandshakes(s *store.Store) error {
 	return s.SetSmall(handshakeStatusName, record.Marshal(handshakeStatus{}))
 }
 
@@ -89,4 +89,4 @@ func welcomeElsewhere(r *replica.Replica, id replica.SessionID) bool {
 
 // Knocks returns the name of the co-op that this node is asking to join. It is
 // empty if the program that made the request did not record the name.
-func (n *Node) Knocks() string { return n.cfg.Home.Window().Coop }
+func (n *Node) Knocks() string { return n.cfg.DataDir.Window().Coop }

@@ -7,7 +7,7 @@ import (
 
 // doubtsName returns the name of the small value that holds the [replica.Doubts]. They refer to one device's sequence
 // numbers, and a data directory can get a new device.
-func (n *Node) doubtsName() string { return "clock-doubts-" + n.cfg.Home.Device().Public().Short() }
+func (n *Node) doubtsName() string { return "clock-doubts-" + n.cfg.DataDir.Device().Public().Short() }
 
 func (n *Node) loadDoubts() (*replica.Doubts, error) {
 	var doubts replica.Doubts

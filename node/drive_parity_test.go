@@ -59,44 +59,44 @@ func (v *valley) plugIn(h, other *nodetest.House) {
 	v.t.Helper()
 	o := filesync.Order{Photos: v.photos, AskForPhotos: true}
 	if file := v.drive[other]; file != nil {
-		came, err := h.Courier().Read(v.t.Context(), bytes.NewReader(file), "", false)
+		came, err := h.FileSyncer().Read(v.t.Context(), bytes.NewReader(file), "", false)
 		if err == nil {
 			o.Readers = [][]record.ID{slices.Concat(came.Holds, came.Wants)}
 		} else if !reason.Is(err, bundle.NotForUs) {
 			v.t.Fatal(err)
 		}
-		if err == nil && came.Card != nil {
+		if err == nil && came.JoinRequest != nil {
 			h.Reopen() // a request must outlast the command that read it
 		}
 	}
 	var file bytes.Buffer
-	if err := h.Courier().Write(v.t.Context(), &file, o, func(int) {}); err != nil {
+	if err := h.FileSyncer().Write(v.t.Context(), &file, o, func(int) {}); err != nil {
 		v.t.Fatal(err)
 	}
 	v.drive[h] = file.Bytes()
 }
 
 // until syncs h with other until its view satisfies is. A drive gets one trip there and back.
-func (v *valley) until(h, other *nodetest.House, what string, is func(*desk.Desk) bool) {
-	v.t.Helper()
-	if v.shared != nil {
+func (value *valley) until(h, other *nodetest.House, what string, is func(*desk.View) bool) {
+	value.t.Helper()
+	if value.shared != nil {
 		// Like a real network, this dials again: two connections that open at once can close each other.
 		var dialled time.Time
-		isOther := func(p replica.Peer) bool { return p.Device == other.Home.Device().Public() }
-		h.Await(what, func(d *desk.Desk) bool {
-			if !slices.ContainsFunc(d.Peers, isOther) && time.Since(dialled) > time.Second {
-				v.shared.Meet(h, other)
+		isOther := func(p replica.Peer) bool { return p.Device == other.DataDir.Device().Public() }
+		h.Await(what, func(v *desk.View) bool {
+			if !slices.ContainsFunc(v.Peers, isOther) && time.Since(dialled) > time.Second {
+				value.shared.Meet(h, other)
 				dialled = time.Now()
 			}
-			return is(d)
+			return is(v)
 		})
 		return
 	}
-	v.plugIn(h, other)
-	v.plugIn(other, h)
-	v.plugIn(h, other)
-	if d := h.See(); !is(d) {
-		v.t.Fatalf("%s does not show after a round trip: %s\nevents: %v", h.Name, what, d.Events)
+	value.plugIn(h, other)
+	value.plugIn(other, h)
+	value.plugIn(h, other)
+	if v := h.See(); !is(v) {
+		value.t.Fatalf("%s does not show after a round trip: %s\nevents: %v", h.Name, what, v.Events)
 	}
 }
 
@@ -112,7 +112,7 @@ func (v *valley) wantIn(h *nodetest.House, name string) {
 
 func (v *valley) deliver(listing record.ID, from, to *nodetest.House) {
 	v.t.Helper()
-	v.until(to, from, "the listing", func(d *desk.Desk) bool { return d.State.Listings.Has(listing) })
+	v.until(to, from, "the listing", func(v *desk.View) bool { return v.State.Listings.Has(listing) })
 }
 
 func (v *valley) pass(effect string) {
@@ -130,17 +130,17 @@ func (v *valley) approve(h *nodetest.House) {
 func (v *valley) wantPhoto(p listing.Photo, from, to *nodetest.House) {
 	v.t.Helper()
 	v.photos = true
-	v.until(to, from, "the photo", func(d *desk.Desk) bool {
+	v.until(to, from, "the photo", func(v *desk.View) bool {
 		to.LookAt(p.Large)
-		return d.HasPhoto(p.Small) && d.HasPhoto(p.Large)
+		return v.HasPhoto(p.Small) && v.HasPhoto(p.Large)
 	})
 }
 
 // comeBack has Bo, who is no longer in the co-op, return from the same data folder.
 func (v *valley) comeBack() {
 	v.t.Helper()
-	v.until(v.bo, v.ana, "the removal", func(d *desk.Desk) bool {
-		return d.ShutOut != nil || d.LockedOut || !d.State.Minuted.People.Stands(d.Device)
+	v.until(v.bo, v.ana, "the removal", func(v *desk.View) bool {
+		return v.ShutOut != nil || v.LockedOut || !v.State.Committed.People.Stands(v.Device)
 	})
 	if err := v.bo.JoinAgainAs(start.JoinAs{Code: v.ana.Code(0), Kept: v.bo.Phrase()}); err != nil {
 		v.t.Fatal(err)
@@ -165,7 +165,7 @@ var valleyStories = map[string]func(v *valley){
 		chi := v.join(start.JoinAs{Code: code, As: "Chi"})
 		v.until(v.bo, chi, "the request", requests(1))
 		v.bo.Does(wish.Admit{Who: "Chi"})
-		v.until(v.ana, v.bo, "the request", func(d *desk.Desk) bool { return d.State.People.Carried.Len() == 1 })
+		v.until(v.ana, v.bo, "the request", func(v *desk.View) bool { return v.State.People.Carried.Len() == 1 })
 		v.ana.Does(wish.Admit{Who: "Chi"})
 		v.wantIn(chi, "Chi")
 	},
@@ -236,7 +236,7 @@ var valleyStories = map[string]func(v *valley){
 		f := proposeWithFile(v.ana, data)
 		v.deliver(v.ana.Does(offers("Bread")), v.ana, v.bo)
 		v.photos = true
-		v.until(v.bo, v.ana, "the file", func(d *desk.Desk) bool { return d.HasAttachment(f) })
+		v.until(v.bo, v.ana, "the file", func(v *desk.View) bool { return v.HasAttachment(f) })
 		checkFile(v.t, v.bo, f, data)
 	},
 }
@@ -244,7 +244,7 @@ var valleyStories = map[string]func(v *valley){
 // awaitResults lets the notice periods of the open proposals pass, for Ana and for other.
 func (v *valley) awaitResults(other *nodetest.House) {
 	v.t.Helper()
-	v.ana.Await("the votes", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	v.ana.Await("the votes", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
 	for _, h := range []*nodetest.House{v.ana, other} {
 		h.Close()
 		h.Sleep(20 * day)
@@ -254,8 +254,8 @@ func (v *valley) awaitResults(other *nodetest.House) {
 		v.t.Fatal(err)
 	}
 	other.Reopen()
-	v.until(v.ana, other, "the result", func(d *desk.Desk) bool {
-		return d.State.Minuted.Proposals.Undecided.Len() == 0
+	v.until(v.ana, other, "the result", func(v *desk.View) bool {
+		return v.State.Committed.Proposals.Undecided.Len() == 0
 	})
 }
 
@@ -270,7 +270,7 @@ func TestWhatWorksOverAConnectionWorksByDrive(t *testing.T) {
 func TestRecoveryByDriveNeedsACurrentMembersPhrase(t *testing.T) {
 	v := newValley(t, true)
 	opens := func(h *nodetest.House) bool {
-		_, err := bundle.Open(bytes.NewReader(v.drive[v.ana]), "", h.Home.Device())
+		_, err := bundle.Open(bytes.NewReader(v.drive[v.ana]), "", h.DataDir.Device())
 		return err == nil
 	}
 	stranger := v.join(start.JoinAs{Code: v.ana.RecoveryCode("Bo"), As: "new", Words: start.NewWords()})
@@ -313,7 +313,7 @@ func TestDriveGetsPhotosFromItsVillage(t *testing.T) {
 	v.ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
 	v.wantPhoto(photos[0], v.ana, chi)
 	v.plugIn(v.ana, chi)
-	if came := must[*filesync.Came](t)(chi.Courier().Read(t.Context(), bytes.NewReader(v.drive[v.ana]), "", true)); came.Photos != 0 {
+	if came := must[*filesync.Came](t)(chi.FileSyncer().Read(t.Context(), bytes.NewReader(v.drive[v.ana]), "", true)); came.Photos != 0 {
 		t.Errorf("%d photos are sent again", came.Photos)
 	}
 }
@@ -322,7 +322,7 @@ func TestWaitingForTheDriveIsNoReasonToReplaceTellers(t *testing.T) {
 	_, bo, _ := offlineCoop(t)
 	bo.Does(wish.OpenProposal{Title: "Sell the van"})
 	for days, want := range map[time.Duration]bool{8: false, 22: true} {
-		got := nodetest.Ask(bo, func(d *desk.Desk) *reason.Reason { d.Now = d.Now.Add(days * day); return d.Stuck() })
+		got := nodetest.Ask(bo, func(v *desk.View) *reason.Reason { v.Now = v.Now.Add(days * day); return v.Stuck() })
 		if (got != nil) != want {
 			t.Errorf("after %d days: %v", days, got)
 		}

@@ -17,10 +17,10 @@ func carryDrive(t *testing.T, route ...*nodetest.House) {
 	t.Helper()
 	for i, to := range route[1:] {
 		var file bytes.Buffer
-		if err := route[i].Courier().Write(t.Context(), &file, filesync.Order{}, func(int) {}); err != nil {
+		if err := route[i].FileSyncer().Write(t.Context(), &file, filesync.Order{}, func(int) {}); err != nil {
 			t.Fatal(err)
 		}
-		must[*filesync.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
+		must[*filesync.Came](t)(to.FileSyncer().Read(t.Context(), &file, "", false))
 	}
 }
 
@@ -55,7 +55,7 @@ func TestVoteByDriveLastsItsDaysAfterAWrongClock(t *testing.T) {
 		if p, _ := bo.See().State.Proposals.Proposals.Get(poll); p.Status != want {
 			t.Fatalf("after %v the vote is %v, want %v", ana.Now().Sub(trusted), p.Status, want)
 		}
-		held := nodetest.Ask(ana, func(d *desk.Desk) time.Time { since, _ := d.Coop.HeldSince(d.Device, poll); return since })
+		held := nodetest.Ask(ana, func(v *desk.View) time.Time { since, _ := v.Coop.HeldSince(v.Device, poll); return since })
 		if held.Sub(trusted).Abs() > time.Hour {
 			t.Errorf("the teller counts from %v, want %v", held, trusted)
 		}

@@ -53,7 +53,7 @@ func TestErasedContentRemainsInNoFile(t *testing.T) {
 		awaitErased(t, h)
 		h.Reopen()
 		h.AwaitPhotos(false, photos[0].Small, photos[0].Large, photos[1].Small, photos[1].Large)
-		h.Await("the other listing", func(d *desk.Desk) bool { return d.State.Listings.Len() == 1 })
+		h.Await("the other listing", func(v *desk.View) bool { return v.State.Listings.Len() == 1 })
 	}
 	ana.AwaitPhotos(true, photos[2].Small, photos[2].Large)
 }
@@ -65,11 +65,11 @@ func TestEditNamesBaseWhileBodyIsMissing(t *testing.T) {
 	gone, _ := ana.Offers("Bread")
 	id, _ := ana.Offers("Eggs")
 	ana.Does(wish.Erase{ID: gone.String()})
-	ana.Await("the minutes", func(d *desk.Desk) bool { return d.State.Erased.Has(gone) })
+	ana.Await("the minutes", func(v *desk.View) bool { return v.State.Erased.Has(gone) })
 	edit := ana.Does(wish.CloseListing{ID: id.String()})
-	e, _ := document.DecodeEdit(nodetest.Ask(ana, func(d *desk.Desk) []byte {
-		ref, _ := d.Coop.History().Find(edit)
-		return d.Load(ref).Body
+	e, _ := document.DecodeEdit(nodetest.Ask(ana, func(v *desk.View) []byte {
+		ref, _ := v.Coop.History().Find(edit)
+		return v.Load(ref).Body
 	}))
 	if len(e.Base) != 1 || e.Base[0] != id {
 		t.Errorf("it was made on %v", e.Base)
@@ -81,8 +81,8 @@ func TestEditNamesBaseWhileBodyIsMissing(t *testing.T) {
 func TestListingCannotBeProposalText(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	id, _ := ana.Offers("Bread")
-	nodetest.Refuse(t, nodetest.Ask(ana, func(d *desk.Desk) error {
-		_, err := desk.TextOf(d.Coop, proposal.Proposal{Doc: id, Version: []record.ID{id}})
+	nodetest.Refuse(t, nodetest.Ask(ana, func(v *desk.View) error {
+		_, err := desk.TextOf(v.Coop, proposal.Proposal{Doc: id, Version: []record.ID{id}})
 		return err
 	}), "document/unknown")
 }
@@ -98,7 +98,7 @@ func TestErasingSparesOthersPhotos(t *testing.T) {
 	copied, _ := bo.Offers(marker, red)
 	nodetest.AwaitSame(ana, bo)
 	bo.Does(wish.Erase{ID: copied.String()})
-	ana.Await("the minutes", func(d *desk.Desk) bool { return d.State.Erased.Has(copied) })
+	ana.Await("the minutes", func(v *desk.View) bool { return v.State.Erased.Has(copied) })
 	ana.Reopen()
 	ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
 }

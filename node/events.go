@@ -11,17 +11,17 @@ import (
 func (n *Node) handleEvent(e replica.Event) {
 	why, who := &e.Reason, describeDevice(n.coop, e.Device)
 	switch e.Kind {
-	case replica.EventCard:
+	case replica.EventJoinRequest:
 		n.handleRequest(e)
-	case replica.EventDoorClosed:
+	case replica.EventHandshakeRefused:
 		n.handleClosed(e, who, why)
 	case replica.EventWaiting:
 		n.setHandshakeStatus(handshakeStatus{Waits: *why})
 	case replica.EventForked:
-		n.vigil.Forked(e.Proof)
-		n.events.say(n.vigil.Never())
+		n.rollback.Forked(e.Proof)
+		n.events.say(n.rollback.Never())
 	case replica.EventCopied:
-		n.vigil.Copied()
+		n.rollback.Copied()
 	case replica.EventTooNew:
 		n.events.say(reason.New("peer/newer", who))
 	case replica.EventDropped:
@@ -38,16 +38,16 @@ func (n *Node) handleEvent(e replica.Event) {
 		n.events.accuse(reason.New("peer/gap", who, why))
 	case replica.EventWelcome:
 		n.setHandshakeStatus(handshakeStatus{})
-		n.places.Welcomed(e.Session)
+		n.addrBook.Welcomed(e.Session)
 	case replica.EventPulled:
 		n.noteSync(false)
 		n.noteContact()
 		n.noteArrival(e.Count)
 		n.noteCompany()
 		if n.replica.Joined() {
-			n.vigil.Pulled()
+			n.rollback.Pulled()
 		}
-		n.places.Remember(e.Session)
+		n.addrBook.Remember(e.Session)
 	default:
 		n.cfg.Log.Debug("replica", "event", e.Kind, "why", why)
 	}

@@ -61,7 +61,7 @@ func (n *Node) catchUnreadable(do func()) (err error) {
 		case unreadableError:
 			err = p.error
 		default:
-			if n.cacher.Intact() {
+			if n.snapshots.Intact() {
 				panic(p)
 			}
 			err = reason.New("damage/cache")
@@ -101,7 +101,7 @@ func (n *Node) reloadState() bool {
 		return false
 	}
 	var refused error
-	return n.catchUnreadable(func() { refused = n.cacher.Restore() }) == nil && refused == nil
+	return n.catchUnreadable(func() { refused = n.snapshots.Restore() }) == nil && refused == nil
 }
 
 // replaceDamagedCaches reloads the state, or else stops the node from writing.

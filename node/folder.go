@@ -30,7 +30,7 @@ type carriage struct {
 	FirstCopy, LastCopy int64
 }
 
-// filesTravel returns the value of [desk.Here.FilesTravel] for a node that last synced at the given time.
+// filesTravel returns the value of [desk.Local.FilesTravel] for a node that last synced at the given time.
 func (c carriage) filesTravel(synced time.Time) bool {
 	recent := func(at int64) bool { return at != 0 && synced.Sub(time.UnixMilli(at)) < carriageLasts }
 	isCopied := c.LastCopy > c.FirstCopy && recent(c.LastCopy)

@@ -33,10 +33,10 @@ type rendezvousNetwork interface{ Rendezvous() rendezvous.Network }
 
 func newFromHome(n *Node) *fromHome {
 	f := &fromHome{n: n}
-	home := n.cfg.Home
+	dataDir := n.cfg.DataDir
 	f.service = rendezvous.New(rendezvous.Config{
-		Device: home.Device(), Transport: record.NewPrivate(home.Secrets().Transport),
-		Unlisted: n.cfg.Unlisted, Phone: n.cfg.Phone, Saved: home.FromHome(), Save: home.SetFromHome,
+		Device: dataDir.Device(), Transport: record.NewPrivate(dataDir.Secrets().Transport),
+		Unlisted: n.cfg.Unlisted, Phone: n.cfg.Phone, Saved: dataDir.FromHome(), Save: dataDir.SetFromHome,
 		Coop: f.readCoop, Changed: f.announce, Router: portmap.Gateway{}, Now: n.cfg.Now, Log: n.cfg.Log,
 	})
 	return f
@@ -68,10 +68,10 @@ func (f *fromHome) prospect(code member.Invite) reach.Invitation {
 	return f.service.Prospect(f.describeCoop([]rendezvous.Invitation{i}), i)
 }
 
-func (f *fromHome) announce(news *reason.Reason) {
+func (f *fromHome) announce(notifications *reason.Reason) {
 	_ = f.n.read(context.Background(), func() { // fails only if the node is stopping
-		if news != nil {
-			f.n.events.say(news)
+		if notifications != nil {
+			f.n.events.say(notifications)
 		}
 		f.n.followers.wake()
 	})
@@ -85,23 +85,23 @@ func (f *fromHome) readCoop(ctx context.Context, invitations []rendezvous.Invita
 // describeCoop returns the state of the co-op and of some invitations. It runs in the loop.
 func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvous.Coop) {
 	n := f.n
-	if code, err := member.ParseInvite(n.cfg.Home.Secrets().Invite); err == nil {
+	if code, err := member.ParseInvite(n.cfg.DataDir.Secrets().Invite); err == nil {
 		c.JoiningWith = new(rendezvous.InvitationOf(code))
 	}
 	if n.replica == nil || n.coop.History().Len() == 0 {
 		return c
 	}
 	n.others.See(n.coop, n.replica.Peers())
-	own := n.cfg.Home.Device().Public()
-	committed := n.coop.State().Minuted.People
+	own := n.cfg.DataDir.Device().Public()
+	committed := n.coop.State().Committed.People
 	c.Joined = n.replica.Joined() && n.coop.Stands(own)
-	c.Admitted = c.Joined && n.coop.StandsByMinutes(own)
+	c.Admitted = c.Joined && n.coop.StandsByLog(own)
 	c.Out = n.replica.Joined() && (n.replica.IsOut(own) || f.hasDeparted(own))
 	c.Removals = removalsIn(committed)
 	c.Devices = map[record.Key]rendezvous.Device{}
 	for key := range committed.Devices.All() {
 		if key != own && n.coop.Stands(key) {
-			wrote := (&desk.Desk{Coop: n.coop}).Wrote(key)
+			wrote := (&desk.View{Coop: n.coop}).Wrote(key)
 			hasRecords := !wrote.IsZero() || n.others.Shared[key] > 0
 			c.Devices[key] = rendezvous.Device{
 				Active: n.cfg.Now().Sub(wrote) < activeFor, Unmet: !hasRecords,
@@ -120,8 +120,8 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 // It may never see the commitment, because they then refuse its sessions.
 func (f *fromHome) hasDeparted(own record.Key) bool {
 	state := f.n.coop.State()
-	user, isGone := (&desk.Desk{State: state, Device: own}).FormerMember()
-	if !isGone || slices.Contains(state.Minuted.People.Tellers, own) {
+	user, isGone := (&desk.View{State: state, Device: own}).FormerMember()
+	if !isGone || slices.Contains(state.Committed.People.Tellers, own) {
 		return false
 	}
 	held := 0
@@ -151,7 +151,7 @@ func (f *fromHome) describeInvitations(c *rendezvous.Coop, committed *member.Sta
 
 // awaitsDevice reports whether an invitation for another device of the user is still unused.
 func (f *fromHome) awaitsDevice(invitation record.Key) bool {
-	for _, open := range f.n.cfg.Home.DeviceInvites() {
+	for _, open := range f.n.cfg.DataDir.DeviceInvites() {
 		if open.Key == invitation {
 			return true
 		}

@@ -18,26 +18,26 @@ import (
 // that is joining, or refilling a lost store, it sets the condition under which
 // the node has caught up.
 func (n *Node) replicaConfig() (replica.Config, error) {
-	home := n.cfg.Home
-	key, secrets := home.Device(), home.Secrets()
+	dataDir := n.cfg.DataDir
+	key, secrets := dataDir.Device(), dataDir.Secrets()
 	transportKey := record.NewPrivate(secrets.Transport)
 	transport := wire.TransportIdentity(transportKey.Public())
 	c := replica.Config{
-		Coop: n.coop, CoopID: secrets.Coop, Key: key, Forked: n.vigil.Proof() != nil, Device: key.Public(),
+		Coop: n.coop, CoopID: secrets.Coop, Key: key, Forked: n.rollback.Proof() != nil, Device: key.Public(),
 		Transport: transport, TransportKey: transportKey, Secret: secrets.Network,
-		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
+		JoinRequest: secrets.JoinRequest, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
 		Refused: n.refusals.has, Announce: true, CatchUp: true, Phone: n.cfg.Phone, SealedKeys: n.dueDeliveries,
 		Heard:   n.tellers.heard,
-		Trustee: (&trustee.Trustee{Home: home, Coop: n.coop, Warn: n.events.say}).Next,
+		Trustee: (&trustee.Trustee{DataDir: dataDir, Coop: n.coop, Warn: n.events.say}).Next,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))
-	invite, err := InviteOf(home)
+	invite, err := InviteOf(dataDir)
 	switch {
 	case err != nil:
 		return c, err
 	case invite != nil:
-		own, notOwn := member.ParseDeviceCard(c.Card)
+		own, notOwn := member.ParseDeviceGrant(c.JoinRequest)
 		c.Joined = func(held *coop.Coop) bool {
 			return desk.Holds(held, *invite) &&
 				(held.Stands(key.Public()) || (notOwn == nil && held.MayAdd(own.Root, own.Device)))
@@ -51,11 +51,11 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 // InviteOf returns the invitation with which a data directory is joining its
 // co-op. It returns nil if the directory has already joined, or founded the
 // co-op.
-func InviteOf(home *keys.Home) (*member.Invite, error) {
-	if home.Secrets().Kept.Joined {
+func InviteOf(dataDir *keys.DataDir) (*member.Invite, error) {
+	if dataDir.Secrets().Kept.Joined {
 		return nil, nil
 	}
-	invite, err := member.ParseInvite(home.Secrets().Invite)
+	invite, err := member.ParseInvite(dataDir.Secrets().Invite)
 	if err != nil {
 		return nil, reason.New("home/invite-unreadable", err)
 	}

@@ -19,13 +19,13 @@ import (
 )
 
 // homeDir returns a house's data directory.
-func homeDir(h *nodetest.House) string { return filepath.Dir(h.Home.StoreDir()) }
+func homeDir(h *nodetest.House) string { return filepath.Dir(h.DataDir.StoreDir()) }
 
 // rollBack restores the contents of a closed house's files from a backup in
 // place, as a rollback of the disk does.
 func rollBack(t *testing.T, h *nodetest.House, backup string) {
 	t.Helper()
-	restoreDirectory(t, h.Home.StoreDir(), filepath.Join(backup, "store"))
+	restoreDirectory(t, h.DataDir.StoreDir(), filepath.Join(backup, "store"))
 	for _, name := range []string{"marker", "secrets", "peers"} {
 		b := must[[]byte](t)(os.ReadFile(filepath.Join(backup, name)))
 		if err := os.WriteFile(filepath.Join(homeDir(h), name), b, 0o600); err != nil {
@@ -53,23 +53,23 @@ func TestLostStoreIsRefilledFromPeers(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 
 	for _, h := range []*nodetest.House{bo, ana} {
-		kept := h.Home.Secrets().Kept
+		kept := h.DataDir.Secrets().Kept
 		if !kept.Joined || len(kept.Anchors) != 1 {
 			t.Fatalf("%s's home keeps %v", h.Name, kept)
 		}
 		h.Close()
-		if err := os.RemoveAll(h.Home.StoreDir()); err != nil {
+		if err := os.RemoveAll(h.DataDir.StoreDir()); err != nil {
 			t.Fatal(err)
 		}
 		h.Reopen()
-		if d := h.See(); !broken("home/records-gone")(d) || d.Joined {
-			t.Errorf("%s without a store: %v, joined %v", h.Name, d.Broken, d.Joined)
+		if v := h.See(); !broken("home/records-gone")(v) || v.Joined {
+			t.Errorf("%s without a store: %v, joined %v", h.Name, v.Broken, v.Joined)
 		}
 		h.Refuses(offers("Pears"), "home/records-gone")
 		nodetest.Refuse(t, h.TrustHome(t.Context()), "home/nothing-to-trust")
 		h.Reopen() // also after a restart
 		street.Meet(ana, bo, chi)
-		h.Await("it signs again", func(d *desk.Desk) bool { return d.Joined && d.Broken == nil && d.State.Records > 5 })
+		h.Await("it signs again", func(v *desk.View) bool { return v.Joined && v.Broken == nil && v.State.Records > 5 })
 		if err := pears(t, h); err != nil {
 			t.Errorf("%s, whose store was lost: %v", h.Name, err)
 		}
@@ -102,7 +102,7 @@ func TestDiskRollbackIsDetected(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		bo.Await("it signs again", func(d *desk.Desk) bool { return d.Broken == nil })
+		bo.Await("it signs again", func(v *desk.View) bool { return v.Broken == nil })
 		if err := pears(t, bo); err != nil {
 			t.Error(err)
 		}
@@ -121,13 +121,13 @@ func TestRebootedDeviceSeeksPeerBeforeSigning(t *testing.T) {
 	bo.Close()
 	simulateReboot(t)
 	ana.Reopen()
-	if d := ana.See(); d.Broken == nil {
+	if v := ana.See(); v.Broken == nil {
 		t.Fatal("it signs at once")
 	}
 	bo.Reopen()
 	street.Meet(ana, bo)
 	for _, h := range []*nodetest.House{ana, bo} {
-		h.Await("it has asked", func(d *desk.Desk) bool { return d.Broken == nil })
+		h.Await("it has asked", func(v *desk.View) bool { return v.Broken == nil })
 	}
 	bo.Close()
 	simulateReboot(t)
@@ -135,7 +135,7 @@ func TestRebootedDeviceSeeksPeerBeforeSigning(t *testing.T) {
 	bo.Refuses(offers("Pears"), "home/unasked") // before it has searched for peers
 	bo.Sleep(16e9)
 	bo.See() // the next input makes the node notice the time
-	bo.Await("it has looked for somebody", func(d *desk.Desk) bool { return d.Broken == nil })
+	bo.Await("it has looked for somebody", func(v *desk.View) bool { return v.Broken == nil })
 	bo.Reopen()
 	if err := pears(t, bo); err != nil {
 		t.Errorf("at the next start: %v", err)
@@ -148,33 +148,33 @@ func TestUnwritableMarkerIsRetriedAtIntervals(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
 	simulateReboot(t)
-	home := must[*keys.Home](t)(keys.Open(homeDir(ana)))
-	defer home.Close()
-	s := must[*store.Store](t)(store.Open(home.StoreDir()))
+	dataDir := must[*keys.DataDir](t)(keys.Open(homeDir(ana)))
+	defer dataDir.Close()
+	s := must[*store.Store](t)(store.Open(dataDir.StoreDir()))
 	defer s.Close()
 	var asked, ahead atomic.Int64
 	now := func() time.Time {
 		asked.Add(1)
 		return time.Now().Add(time.Duration(ahead.Load()))
 	}
-	n := must[*node.Node](t)(node.Open(node.Config{Home: home, Store: s, Now: now, Log: slog.New(slog.DiscardHandler)}))
+	n := must[*node.Node](t)(node.Open(node.Config{DataDir: dataDir, Store: s, Now: now, Log: slog.New(slog.DiscardHandler)}))
 	defer n.Close()
 	marker := filepath.Join(homeDir(ana), "marker")
 	if err := errors.Join(os.Remove(marker), os.Mkdir(marker, 0o700), n.Attach(&gate{})); err != nil {
 		t.Fatal(err)
 	}
 	ahead.Store(int64(time.Minute)) // no peer is reachable
-	var d *desk.Desk
+	var v *desk.View
 	look := func() {
 		t.Helper()
-		if err := n.Read(t.Context(), func(seen *desk.Desk) { d = seen }); err != nil {
+		if err := n.Read(t.Context(), func(seen *desk.View) { v = seen }); err != nil {
 			t.Fatal(err)
 		}
 	}
 	look()
 	before := asked.Load()
 	time.Sleep(500 * time.Millisecond)
-	if look(); d.Broken == nil {
+	if look(); v.Broken == nil {
 		t.Fatal("it signs, and has noted nothing")
 	}
 	if times := asked.Load() - before; times > 100 {
@@ -243,6 +243,6 @@ func TestStoreOfAnotherCoopIsRefused(t *testing.T) {
 	ana, bo := nodetest.Found(t, street, "Ana"), nodetest.Found(t, street, "Bo")
 	ana.Close()
 	bo.Close()
-	restoreDirectory(t, ana.Home.StoreDir(), bo.Home.StoreDir())
+	restoreDirectory(t, ana.DataDir.StoreDir(), bo.DataDir.StoreDir())
 	nodetest.Refuse(t, ana.Start(), "home/two-coops")
 }

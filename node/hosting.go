@@ -27,8 +27,8 @@ func (n *Node) MeetHost(ctx context.Context, name, addr string) (device record.K
 	_, id, _ := strings.Cut(addr, "/p2p/")
 	for end := time.Now().Add(maxHostWait); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
 		var owner member.Member
-		err := n.doWithView(ctx, func(d *desk.Desk) error {
-			device, owner = deviceOfPeer(d, id)
+		err := n.doWithView(ctx, func(v *desk.View) error {
+			device, owner = deviceOfPeer(v, id)
 			return ctx.Err()
 		})
 		switch {
@@ -37,7 +37,7 @@ func (n *Node) MeetHost(ctx context.Context, name, addr string) (device record.K
 		case owner.Full():
 			return record.Key{}, "", reason.New("host/is-member")
 		case device != record.Key{}:
-			return device, keys.CardWords(owner.Root, device), nil
+			return device, keys.VerificationCode(owner.Root, device), nil
 		}
 	}
 	return device, "", reason.New("host/not-invited", name)
@@ -45,17 +45,17 @@ func (n *Node) MeetHost(ctx context.Context, name, addr string) (device record.K
 
 // deviceOfPeer returns the device with a peer id if it is authorized or has asked to join, and otherwise zero. The
 // owner of one that has asked has only a root key.
-func deviceOfPeer(d *desk.Desk, id string) (device record.Key, owner member.Member) {
-	for _, p := range d.Peers {
-		if !strings.HasSuffix(d.Where[p.Session], id) {
+func deviceOfPeer(v *desk.View, id string) (device record.Key, owner member.Member) {
+	for _, p := range v.Peers {
+		if !strings.HasSuffix(v.Where[p.Session], id) {
 			continue
 		}
-		if m, err := d.State.People.Author(p.Device); err == nil {
+		if m, err := v.State.People.Author(p.Device); err == nil {
 			return p.Device, m
 		}
-		for _, c := range d.Cards {
+		for _, c := range v.Joins {
 			if c.Session == p.Session {
-				return c.Card.Device, member.Member{Root: c.Card.Root}
+				return c.Request.Device, member.Member{Root: c.Request.Root}
 			}
 		}
 	}

@@ -44,7 +44,7 @@ func (n *Node) keepAskingHealth(network healthNetwork) {
 		var found bool
 		_ = n.read(ctx, func() { // fails only if the node is stopping
 			if host, found = n.alwaysOnPeer(); found {
-				me, _ := n.coop.State().People.Author(n.cfg.Home.Device().Public())
+				me, _ := n.coop.State().People.Author(n.cfg.DataDir.Device().Public())
 				found = me.Holds(member.Sponsor)
 			}
 		})

@@ -28,21 +28,21 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 	if uses < 1 || uses > member.MaxUses {
 		return out, reason.New("invite/uses", uses, member.MaxUses)
 	}
-	return n.invite(ctx, uses, lasts, func(a *wish.Author, code member.Invite) ([]wish.Statement, error) {
+	return n.invite(ctx, uses, lasts, func(a *wish.Author, code member.Invite) ([]wish.Unsigned, error) {
 		always := a.State.People.Bylaws.Text(member.JoinApproval) == member.ApproveAlways
 		body := member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks || always)
-		return []wish.Statement{{Kind: member.KindInvite, Body: body}}, nil
+		return []wish.Unsigned{{Kind: member.KindInvite, Body: body}}, nil
 	})
 }
 
 // invite creates a code, and signs the statement that issue returns for it.
 func (n *Node) invite(
 	ctx context.Context, uses int, lasts time.Duration,
-	issue func(*wish.Author, member.Invite) ([]wish.Statement, error),
+	issue func(*wish.Author, member.Invite) ([]wish.Unsigned, error),
 ) (out Invited, err error) {
 	var code member.Invite
-	ids, err := n.Do(ctx, commandFunc(func(a *wish.Author) ([]wish.Statement, error) {
-		if code, err = n.newCode(ctx, a.Desk, lasts); err != nil {
+	ids, err := n.Do(ctx, commandFunc(func(a *wish.Author) ([]wish.Unsigned, error) {
+		if code, err = n.newCode(ctx, a.View, lasts); err != nil {
 			return nil, err
 		}
 		return issue(a, code)
@@ -63,10 +63,10 @@ func (n *Node) invite(
 	return Invited{ID: ids[0], Code: code.String(), Uses: uses, Expires: time.UnixMilli(code.Expires)}, nil
 }
 
-// commandFunc adapts a function to [wish.Wish].
-type commandFunc func(*wish.Author) ([]wish.Statement, error)
+// commandFunc adapts a function to [wish.Command].
+type commandFunc func(*wish.Author) ([]wish.Unsigned, error)
 
-func (m commandFunc) Statements(a *wish.Author) ([]wish.Statement, error) { return m(a) }
+func (m commandFunc) Records(a *wish.Author) ([]wish.Unsigned, error) { return m(a) }
 
 // InviteOne creates an invitation for one device and writes no record.
 //
@@ -77,7 +77,7 @@ func (m commandFunc) Statements(a *wish.Author) ([]wish.Statement, error) { retu
 func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) (out Invited, err error) {
 	return n.inviteDevice(ctx, lasts, func(a *wish.Author, code *member.Invite) error {
 		if lost == "" {
-			return bindToOwnMember(n.cfg.Home, a, code)
+			return bindToOwnMember(n.cfg.DataDir, a, code)
 		}
 		return bindToLostMember(a, lost, code)
 	})
@@ -103,7 +103,7 @@ func (n *Node) inviteDevice(
 		if err != nil {
 			return err
 		}
-		code, err = n.newCode(ctx, a.Desk, lasts)
+		code, err = n.newCode(ctx, a.View, lasts)
 		if err == nil {
 			err = bind(a, &code)
 		}
@@ -121,12 +121,12 @@ func (n *Node) inviteDevice(
 
 // bindToOwnMember turns code into an invitation for another device of the user,
 // and remembers it until it is used.
-func bindToOwnMember(home *keys.Home, a *wish.Author, code *member.Invite) error {
+func bindToOwnMember(dataDir *keys.DataDir, a *wish.Author, code *member.Invite) error {
 	if a.Words == "" {
 		return reason.New("words/not-here")
 	}
 	code.Member, code.Root = a.Me.ID, a.Me.Root
-	return home.AddDeviceInvite(keys.DeviceInvite{Key: code.Key().Public(), Expires: code.Expires})
+	return dataDir.AddDeviceInvite(keys.DeviceInvite{Key: code.Key().Public(), Expires: code.Expires})
 }
 
 // bindToLostMember turns code into a recovery invitation for the member named by
@@ -145,20 +145,20 @@ func bindToLostMember(a *wish.Author, typed string, code *member.Invite) error {
 
 // newCode returns an invitation that pins the co-op's current state. If lasts is
 // zero, the bylaws set its lifetime.
-func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (member.Invite, error) {
+func (n *Node) newCode(ctx context.Context, v *desk.View, lasts time.Duration) (member.Invite, error) {
 	if err := n.clock.Trusted(); err != nil {
 		return member.Invite{}, err
 	}
-	people := d.State.People
+	people := v.State.People
 	if lasts == 0 {
 		lasts = time.Duration(people.Bylaws.Number(member.InviteDays)) * 24 * time.Hour
 	}
 	code := member.Invite{
-		Coop: people.Coop, CoopName: people.Name, Seed: idempotency.Seed(ctx, n.cfg.Home.Secrets().Transport),
-		Secret:  n.cfg.Home.Secrets().Network,
+		Coop: people.Coop, CoopName: people.Name, Seed: idempotency.Seed(ctx, n.cfg.DataDir.Secrets().Transport),
+		Secret:  n.cfg.DataDir.Secrets().Network,
 		Addrs:   n.addrsForInvite(),
-		Anchors: desk.AnchorsHash(d.Coop.Minutes().Anchors()), Leader: d.State.Last, Agreement: people.Agreement,
-		Expires: d.Now.Add(lasts).UnixMilli(),
+		Anchors: desk.AnchorsHash(v.Coop.Log().Anchors()), Leader: v.State.Last, Agreement: people.Agreement,
+		Expires: v.Now.Add(lasts).UnixMilli(),
 	}
 	return code, code.Check()
 }

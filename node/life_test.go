@@ -24,9 +24,9 @@ func TestSeatMovesToAnotherDevice(t *testing.T) {
 	phone.Await("joined", nodetest.Joined)
 	teller := func(h *nodetest.House, name string) {
 		t.Helper()
-		h.Await(name+" keeps the minutes", func(d *desk.Desk) bool {
-			tellers := nodetest.Ask(h, (*desk.Desk).Tellers)
-			return len(d.State.Pending) == 0 && len(tellers) == 1 && tellers[0].Device.Name == name
+		h.Await(name+" keeps the minutes", func(v *desk.View) bool {
+			tellers := nodetest.Ask(h, (*desk.View).Tellers)
+			return len(v.State.Pending) == 0 && len(tellers) == 1 && tellers[0].Device.Name == name
 		})
 	}
 	ana.Does(wish.PassSeat{To: "phone"})
@@ -39,9 +39,9 @@ func TestSeatMovesToAnotherDevice(t *testing.T) {
 	street.Part(ana)
 	id := phone.Does(wish.RevokeDevice{Device: "laptop", SeatTo: "phone", Words: ana.Phrase()})
 	waitsFor := func() *reason.Reason {
-		return nodetest.Ask(phone, func(d *desk.Desk) *reason.Reason { return d.WaitsFor(id) })
+		return nodetest.Ask(phone, func(v *desk.View) *reason.Reason { return v.WaitsFor(id) })
 	}
-	wrote := nodetest.Ask(phone, func(d *desk.Desk) desk.Teller { return d.Tellers()[0] }).Wrote
+	wrote := nodetest.Ask(phone, func(v *desk.View) desk.Teller { return v.Tellers()[0] }).Wrote
 	want := reason.New("waits/only", []*reason.Reason{reason.New("teller/wrote", ana.See().Device, wrote)})
 	if got := waitsFor(); got == nil || !got.Equal(*want) {
 		t.Errorf("a seat passed by another computer: got %v, want %v", got, want)
@@ -70,26 +70,26 @@ func TestReturnedMemberNeedsPhraseToReplaceTellers(t *testing.T) {
 		table.Await("in", nodetest.Joined)
 		return table
 	}
-	signs := func(h *nodetest.House, file []byte) wish.Reseat {
+	signs := func(h *nodetest.House, file []byte) wish.ForcedChangeProgress {
 		t.Helper()
-		return must[wish.Reseat](t)(h.Reseat(t.Context(), wish.SignReseat{File: file}))
+		return must[wish.ForcedChangeProgress](t)(h.ForceChange(t.Context(), wish.SignForcedChange{File: file}))
 	}
-	file := must[wish.Reseat](t)(bo.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}})).File
+	file := must[wish.ForcedChangeProgress](t)(bo.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}})).File
 	other := wish.ReplaceTellers{Tellers: []string{"Dora"}}
-	_, err := bo.Reseat(t.Context(), other)
+	_, err := bo.ForceChange(t.Context(), other)
 	nodetest.Refuse(t, err, "reseat/signed-other")
 	other.Again = true
-	must[wish.Reseat](t)(bo.Reseat(t.Context(), other))
-	_, err = bo.Reseat(t.Context(), wish.SignReseat{File: file[1:]})
+	must[wish.ForcedChangeProgress](t)(bo.ForceChange(t.Context(), other))
+	_, err = bo.ForceChange(t.Context(), wish.SignForcedChange{File: file[1:]})
 	nodetest.Refuse(t, err, "reseat/file")
 
 	forgot := back(dora)
 	if err := forgot.ForgetWords(t.Context(), ""); err != nil {
 		t.Fatal(err)
 	}
-	_, err = forgot.Reseat(t.Context(), wish.SignReseat{File: file})
+	_, err = forgot.ForceChange(t.Context(), wish.SignForcedChange{File: file})
 	nodetest.Refuse(t, err, "reseat/sign-elsewhere")
-	looked := must[wish.Reseat](t)(forgot.Reseat(t.Context(), wish.SignReseat{File: file, Look: true}))
+	looked := must[wish.ForcedChangeProgress](t)(forgot.ForceChange(t.Context(), wish.SignForcedChange{File: file, Look: true}))
 	if len(looked.Signed) != 1 || looked.Signed[0] != bo.See().Me.ID || len(looked.Missing) != 3 || looked.Needs != 3 {
 		t.Errorf("who only looks sees %+v", looked)
 	}
@@ -102,7 +102,7 @@ func TestReturnedMemberNeedsPhraseToReplaceTellers(t *testing.T) {
 		t.Errorf("%d of %d have signed, and it is not done", len(r.Signed), r.Needs)
 	}
 	street.Meet(bo, dora)
-	bo.Await("the minutes go on", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 && d.State.Reseated == r.ID })
+	bo.Await("the minutes go on", func(v *desk.View) bool { return len(v.State.Pending) == 0 && v.State.ForcedBy == r.ID })
 }
 
 // TestRecoveryRequestsAreBounded checks that only a few recovery requests per member are
@@ -118,35 +118,35 @@ func TestRecoveryRequestsAreBounded(t *testing.T) {
 		table := nodetest.Join(t, street, code, "Bo")
 		street.Meet(ana, table)
 		table.Await("a reason to wait", isWaitingToJoin)
-		tables, spoken[table.See().Card()] = append(tables, table), true
+		tables, spoken[table.See().VerificationCode()] = append(tables, table), true
 	}
 	if len(spoken) != len(tables) {
 		t.Errorf("%d cards have %d different words: %v", len(tables), len(spoken), spoken)
 	}
-	shown, hidden := ana.Await("all cards", func(d *desk.Desk) bool { return len(d.AtDoor()) == len(tables) }).AwaitingAdmission()
+	shown, hidden := ana.Await("all cards", func(v *desk.View) bool { return len(v.PendingJoins()) == len(tables) }).AwaitingAdmission()
 	if len(shown) != 4 || hidden != 2 {
 		t.Errorf("%d cards are shown, and %d hidden", len(shown), hidden)
 	}
 	for i, c := range shown {
-		if d := tables[i].See(); c.Card.Device != d.Device || c.Words() != d.Card() {
-			t.Errorf("card %d is of device %s, with the words %q", i, c.Card.Device.Short(), c.Words())
+		if v := tables[i].See(); c.Request.Device != v.Device || c.Words() != v.VerificationCode() {
+			t.Errorf("card %d is of device %s, with the words %q", i, c.Request.Device.Short(), c.Words())
 		}
 	}
 	last := tables[len(tables)-1].See()
 	open := wish.OpenProposal{
-		Title: "New keys", Effects: []string{"recover:Bo," + strings.ReplaceAll(strings.ToUpper(last.Card()), " ", "-")},
+		Title: "New keys", Effects: []string{"recover:Bo," + strings.ReplaceAll(strings.ToUpper(last.VerificationCode()), " ", "-")},
 	}
 	id := ana.Does(open)
 	p, _ := ana.See().State.Proposals.Proposals.Get(id)
-	card, err := member.ParseCard(p.Effects[0].Card)
-	if err != nil || card.Device != last.Device || desk.WordsOf(p.Effects[0].Card) != last.Card() {
-		t.Errorf("the words found the card of %s, %v", card.Device.Short(), err)
+	request, err := member.ParseJoinRequest(p.Effects[0].Body)
+	if err != nil || request.Device != last.Device || desk.WordsOf(p.Effects[0].Body) != last.VerificationCode() {
+		t.Errorf("the words found the card of %s, %v", request.Device.Short(), err)
 	}
 	for _, table := range tables {
 		street.Part(table)
 	}
-	ana.Await("no card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 0 })
-	ana.Refuses(open, "card/no-such-words", last.Card())
+	ana.Await("no card", func(v *desk.View) bool { return len(v.PendingJoins()) == 0 })
+	ana.Refuses(open, "card/no-such-words", last.VerificationCode())
 }
 
 // TestVoteRecoversLostAccount checks that a member who has lost everything creates new keys, and
@@ -162,22 +162,22 @@ func TestVoteRecoversLostAccount(t *testing.T) {
 		t.Error("the desk has no words of its own")
 	}
 	street.Meet(ana, table)
-	card := ana.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 }).AtDoor()[0]
-	if card.Card.Device != table.See().Device || card.Words() != table.See().Card() {
-		t.Errorf("the card is of %s, with the words %q", card.Card.Device.Short(), card.Words())
+	request := ana.Await("a card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 }).PendingJoins()[0]
+	if request.Request.Device != table.See().Device || request.Words() != table.See().VerificationCode() {
+		t.Errorf("the card is of %s, with the words %q", request.Request.Device.Short(), request.Words())
 	}
 	wants := func(h *nodetest.House) *reason.Reason {
-		return nodetest.Ask(h, func(d *desk.Desk) *reason.Reason { return d.Wants(d.AtDoor()[0]) })
+		return nodetest.Ask(h, func(v *desk.View) *reason.Reason { return v.Wants(v.PendingJoins()[0]) })
 	}
-	table.Await("a reason to wait", func(d *desk.Desk) bool { return nodetest.Says(d.Waits, replica.WaitDecision) })
-	ana.Refuses(wish.Admit{Who: card.Card.Device.Short()}, "card/recovers")
+	table.Await("a reason to wait", func(v *desk.View) bool { return nodetest.Says(v.Waits, replica.WaitDecision) })
+	ana.Refuses(wish.Admit{Who: request.Request.Device.Short()}, "card/recovers")
 
-	nodetest.Decide([]string{"recover:Bo," + card.Card.Device.Short()}, ana, chi)
-	d := table.Await("joined", nodetest.Joined)
-	if d.Me.Name != "Bo" || d.Me.Status != member.StatusMember || len(d.Me.Devices) != 1 {
-		t.Errorf("the desk is %s's, %s, with %d devices", d.Me.Name, d.Me.Status, len(d.Me.Devices))
+	nodetest.Decide([]string{"recover:Bo," + request.Request.Device.Short()}, ana, chi)
+	v := table.Await("joined", nodetest.Joined)
+	if v.Me.Name != "Bo" || v.Me.Status != member.StatusMember || len(v.Me.Devices) != 1 {
+		t.Errorf("the desk is %s's, %s, with %d devices", v.Me.Name, v.Me.Status, len(v.Me.Devices))
 	}
-	if n := len(ana.See().AtDoor()); n > 0 {
+	if n := len(ana.See().PendingJoins()); n > 0 {
 		t.Errorf("%d cards wait at the door", n)
 	}
 	nodetest.AwaitSame(ana, chi, table)
@@ -186,12 +186,12 @@ func TestVoteRecoversLostAccount(t *testing.T) {
 	// A teller gives up the seat in the same proposal.
 	tablet := nodetest.Join(t, street, chi.RecoveryCode("Ana"), "Ana's tablet")
 	street.Meet(chi, tablet)
-	card = chi.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 }).AtDoor()[0]
+	request = chi.Await("a card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 }).PendingJoins()[0]
 	advised := nodetest.Within(wants(chi), "recover/propose-seat")
-	if advised == nil || advised.Args[0].ID() != ana.See().Me.ID || advised.Args[1].Key() != card.Card.Device {
+	if advised == nil || advised.Args[0].ID() != ana.See().Me.ID || advised.Args[1].Key() != request.Request.Device {
 		t.Fatalf("of somebody who keeps the minutes, the card asks %v", wants(chi))
 	}
-	effect := "recover:Ana," + card.Card.Device.Short()
+	effect := "recover:Ana," + request.Request.Device.Short()
 	refused := chi.Try(t.Context(), wish.OpenProposal{Title: "x", Effects: []string{effect}})
 	if again := nodetest.Within(reason.Of(refused), "recover/propose-seat"); again == nil || !again.Equal(*advised) {
 		t.Errorf("refused, it advises %v, not %v", refused, advised)

@@ -33,7 +33,7 @@ func (n *Node) links(network measuringNetwork, where map[replica.SessionID]strin
 	if len(answering) == 0 {
 		return l // without reading the file of peers
 	}
-	for _, met := range n.cfg.Home.Peers() {
+	for _, met := range n.cfg.DataDir.Peers() {
 		if answering[peerIDOf(met.Addr)] && !slices.Contains(l.Connecting, met.Device) {
 			l.Connecting = append(l.Connecting, met.Device)
 		}

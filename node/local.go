@@ -10,13 +10,13 @@ import (
 // TrustHome records the user's confirmation that no other copy of the data
 // directory is in use, and lets the device sign although it appears to have been
 // copied or rolled back. It fails if the device is proven to have equivocated.
-// See [rollback.Vigil.Trust].
+// See [rollback.Detector.Trust].
 func (n *Node) TrustHome(ctx context.Context) error {
 	return n.do(ctx, func() error {
-		if why := n.vigil.Never(); why != nil {
+		if why := n.rollback.Never(); why != nil {
 			return why
 		}
-		if n.vigil.Why() != nil && (!n.replica.Joined() || n.coop.History().Len() == 0) {
+		if n.rollback.Why() != nil && (!n.replica.Joined() || n.coop.History().Len() == 0) {
 			return reason.New("home/nothing-to-trust")
 		}
 		n.commit() // the marker must not get ahead of the store
@@ -24,7 +24,7 @@ func (n *Node) TrustHome(ctx context.Context) error {
 		if n.broken != nil {
 			return n.broken
 		}
-		return n.vigil.Trust()
+		return n.rollback.Trust()
 	})
 }
 
@@ -40,11 +40,11 @@ func (n *Node) ClockOK(ctx context.Context) error {
 // that member's quota.
 func (n *Node) Allow(ctx context.Context, who string) error {
 	return n.do(ctx, func() error {
-		d := n.view()
-		if d.State == nil { // Known is not required: a joining node may need this to catch up
-			return d.NotIn
+		v := n.view()
+		if v.State == nil { // Known is not required: a joining node may need this to catch up
+			return v.NotIn
 		}
-		m, err := desk.FindMember(d.State, who)
+		m, err := desk.FindMember(v.State, who)
 		if err == nil {
 			n.replica.Allow(m.ID)
 		}
@@ -53,10 +53,10 @@ func (n *Node) Allow(ctx context.Context, who string) error {
 }
 
 // ForgetWords removes the recovery phrase from this computer; see
-// [keys.Home.ForgetWords].
+// [keys.DataDir.ForgetWords].
 func (n *Node) ForgetWords(ctx context.Context, paper string) error {
 	if err := n.PassKeys(ctx); err != nil { // some texts may open only with the root key so far
 		return err
 	}
-	return n.do(ctx, func() error { return n.cfg.Home.ForgetWords(paper) })
+	return n.do(ctx, func() error { return n.cfg.DataDir.ForgetWords(paper) })
 }

@@ -51,7 +51,7 @@ func (n *Node) run() {
 
 // avoidTruncatedCaches replaces the caches before reading them would fault.
 func (n *Node) avoidTruncatedCaches() {
-	if n.cacher.Truncated() {
+	if n.snapshots.Truncated() {
 		n.replaceDamagedCaches()
 	}
 }
@@ -61,7 +61,7 @@ func (n *Node) avoidTruncatedCaches() {
 func (n *Node) runDueWork() time.Duration {
 	if left, waits := n.peerSearchLeft(); waits && left <= 0 {
 		n.flush()
-		n.vigil.Alone()
+		n.rollback.Alone()
 		n.commit() // write the automatic records that were held back
 	}
 	n.signOutbox()
@@ -72,10 +72,10 @@ func (n *Node) runDueWork() time.Duration {
 		n.flush()
 		n.eraser.Scrub()
 	}
-	if left, owed := n.cacher.Due(); owed && left <= 0 {
-		n.writeCaches(func() { _ = n.fail(n.cacher.SeeTo()) })
+	if left, owed := n.snapshots.Due(); owed && left <= 0 {
+		n.writeCaches(func() { _ = n.fail(n.snapshots.SeeTo()) })
 	}
-	left, waits := n.places.SeeTo(n.cfg.Now())
+	left, waits := n.addrBook.SeeTo(n.cfg.Now())
 	wait := n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now())
 	if waits {
 		wait = min(wait, left)
@@ -83,7 +83,7 @@ func (n *Node) runDueWork() time.Duration {
 	if left, pending := n.eraser.Next(); pending {
 		wait = min(wait, left)
 	}
-	if left, owed := n.cacher.Due(); owed {
+	if left, owed := n.snapshots.Due(); owed {
 		wait = min(wait, left)
 	}
 	if left, waits := n.peerSearchLeft(); waits {
@@ -112,8 +112,8 @@ func (n *Node) shutDown() {
 	n.flush()
 	n.repairStore()
 	n.eraser.Scrub()
-	n.writeCaches(n.cacher.SaveAll)
-	n.places.Keep()
+	n.writeCaches(n.snapshots.SaveAll)
+	n.addrBook.Keep()
 	if n.network != nil {
 		saveSightings(n.others, n.cfg.Store, n.cfg.Log)
 	}
@@ -124,7 +124,7 @@ func (n *Node) shutDown() {
 // such peer, has found one, or has no network.
 func (n *Node) peerSearchLeft() (left time.Duration, waits bool) {
 	live := func(p replica.Peer) bool { return p.Live }
-	if !n.vigil.Asks() || n.network == nil || slices.ContainsFunc(n.replica.Peers(), live) {
+	if !n.rollback.Asks() || n.network == nil || slices.ContainsFunc(n.replica.Peers(), live) {
 		return 0, false
 	}
 	return n.attached.Add(rollback.AskMax).Sub(n.cfg.Now()), true
@@ -179,6 +179,6 @@ func (n *Node) writeCaches(write func()) {
 
 // rebuildCaches discards the caches and writes new ones from the current state.
 func (n *Node) rebuildCaches() {
-	n.cacher.Invalidate()
-	n.writeCaches(n.cacher.SaveAll)
+	n.snapshots.Invalidate()
+	n.writeCaches(n.snapshots.SaveAll)
 }

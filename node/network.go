@@ -43,7 +43,7 @@ func (n *Node) Attach(network Network) error {
 	err := n.read(context.Background(), func() {
 		first = n.network == nil
 		n.network, n.attached = network, n.cfg.Now()
-		n.places.Attach(network, n.attached)
+		n.addrBook.Attach(network, n.attached)
 		n.usePhonebook()
 	})
 	if err == nil {
@@ -52,7 +52,7 @@ func (n *Node) Attach(network Network) error {
 	if err != nil || !first {
 		return err
 	}
-	n.Oracle.Start()
+	n.Checker.Start()
 	if _, ok := network.(reminderNetwork); ok {
 		go n.Reminders.keepHandingOver()
 	}

@@ -38,12 +38,12 @@ import (
 // Config holds the dependencies and limits of a [Node]. Home, Store, Now and Log
 // are required.
 type Config struct {
-	Home  *keys.Home       // the open data directory
-	Store *store.Store     // the open store of Home
-	Now   func() time.Time // reads the clock
-	Seed  [32]byte         // seeds the generator of nonces and random delays
-	Log   *slog.Logger
-	Agent string // the program's name and version, as shown to peers
+	DataDir *keys.DataDir    // the open data directory
+	Store   *store.Store     // the open store of Home
+	Now     func() time.Time // reads the clock
+	Seed    [32]byte         // seeds the generator of nonces and random delays
+	Log     *slog.Logger
+	Agent   string // the program's name and version, as shown to peers
 
 	// Reading, if not nil, reports the progress of a start that has to replay
 	// many records.
@@ -85,35 +85,35 @@ type Node struct {
 	probing  atomic.Bool // whether a call of Probe is waiting for the loop
 
 	// The loop owns the following fields, except where noted.
-	commits   commitPipeline
-	broken    error                    // why the node has stopped writing for good, or nil
-	cards     map[record.Key]desk.Card // pending join and recovery requests, by device
-	refusals  *refusals
-	cardWords func() string // returns the verification code of this device's own request
-	handshake handshakeStatus
-	events    eventLog
-	followers followers
-	seat      desk.Seat // see [Node.SetSeat]
-	repair    repairState
-	files     fileSync
-	lately    desk.Lately // results that successive views share
-	reviews   reviewWatch
-	tellers   tellerMemory
-	contacts  contacts
-	company   company
-	bugs      loggedBugs // safe for concurrent use
+	commits          commitPipeline
+	broken           error                           // why the node has stopped writing for good, or nil
+	joins            map[record.Key]desk.PendingJoin // pending join and recovery requests, by device
+	refusals         *refusals
+	verificationCode func() string // returns the verification code of this device's own request
+	handshake        handshakeStatus
+	events           eventLog
+	followers        followers
+	seat             desk.Seat // see [Node.SetSeat]
+	repair           repairState
+	files            fileSync
+	viewCache        desk.NotificationCache // results that successive views share
+	reviews          reviewWatch
+	tellers          tellerMemory
+	contacts         contacts
+	company          company
+	bugs             loggedBugs // safe for concurrent use
 
-	checkpoint checkpointer
-	cacher     snapshot.Cacher
-	eraser     eraser.Eraser
-	others     desk.Others
-	vigil      *rollback.Vigil
-	clock      *clock.Monitor
-	wishes     *idempotency.Wishes
-	places     addrbook.Places
-	photos     *photos.Photos     // safe for concurrent use
-	Oracle     *crosscheck.Oracle // cross-checks documents; safe for concurrent use
-	*prefs.Attention
+	checkpoint  checkpointer
+	snapshots   snapshot.Saver
+	eraser      eraser.Eraser
+	others      desk.Others
+	rollback    *rollback.Detector
+	clock       *clock.Monitor
+	idempotency *idempotency.Store
+	addrBook    addrbook.Book
+	photos      *photos.Photos      // safe for concurrent use
+	Checker     *crosscheck.Checker // cross-checks documents; safe for concurrent use
+	*prefs.Prefs
 
 	keyring        *seal.Keyring
 	recordsAtStart int
@@ -128,7 +128,7 @@ type Node struct {
 	verifier sync.WaitGroup // counts the goroutine that verifies the store
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
-	Latch   *keys.Latch   // locks signing behind the passphrase; safe for concurrent use
+	KeyLock *keys.Lock    // locks signing behind the passphrase; safe for concurrent use
 	Past    archive.Shelf // imported histories of other co-ops; safe for concurrent use
 
 	Reminders *Reminders
@@ -155,7 +155,7 @@ func Open(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	if n.wishes, err = idempotency.Read(cfg.Store); err != nil {
+	if n.idempotency, err = idempotency.Read(cfg.Store); err != nil {
 		return nil, err
 	}
 	if n.Reminders, err = loadReminders(n); err != nil {
@@ -163,10 +163,10 @@ func Open(cfg Config) (*Node, error) {
 	}
 	n.openOutbox()
 	n.requestsDue = make(chan struct{}, 1)
-	if n.Customers, err = customer.OpenBook(keys.CustomersDir(cfg.Home.Dir())); err != nil {
+	if n.Customers, err = customer.OpenBook(keys.CustomersDir(cfg.DataDir.Dir())); err != nil {
 		n.cfg.Log.Warn("some customers' requests were skipped", "error", err)
 	}
-	if h := n.coop.History(); h.Len() > 0 && h.Coop() != cfg.Home.Secrets().Coop {
+	if h := n.coop.History(); h.Len() > 0 && h.Coop() != cfg.DataDir.Secrets().Coop {
 		return nil, reason.New("home/two-coops")
 	}
 	rc, err := n.replicaConfig()
@@ -178,26 +178,26 @@ func Open(cfg Config) (*Node, error) {
 	}
 	rc.LeaderWait = n.tellers.leaderWait
 	n.replica = replica.New(rc)
-	n.cacher.Resume(n.replica, cfg.Now())
+	n.snapshots.Resume(n.replica, cfg.Now())
 	if err := n.catchUnreadable(n.loadFileRequests); err != nil {
 		return nil, reason.New("home/unreadable", err)
 	}
-	n.checkpoint = checkpointer{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
-		anchors: cfg.Home.Secrets().Kept.Anchors}
-	n.places = addrbook.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
+	n.checkpoint = checkpointer{dataDir: cfg.DataDir, replica: n.replica, joined: rc.Joined == nil,
+		anchors: cfg.DataDir.Secrets().Kept.Anchors}
+	n.addrBook = addrbook.Book{DataDir: cfg.DataDir, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if cfg.Store.Fixed() == nil { // a read-only node never signs
-		n.vigil.Begin(desk.Reaches(n.coop, cfg.Home.Secrets().Kept.Anchors))
+		n.rollback.Begin(desk.Reaches(n.coop, cfg.DataDir.Secrets().Kept.Anchors))
 	}
-	device := cfg.Home.Device().Public()
+	device := cfg.DataDir.Device().Public()
 	n.clock, err = clock.NewMonitor(clock.Config{
 		Store: cfg.Store, Coop: n.coop, Replica: n.replica, Now: cfg.Now, Log: cfg.Log, Warn: n.events.say,
-		LastWrite: func() time.Time { return (&desk.Desk{Coop: n.coop}).Wrote(device) },
+		LastWrite: func() time.Time { return (&desk.View{Coop: n.coop}).Wrote(device) },
 		Device:    device, ByFile: n.files.last,
 	})
 	if err != nil {
 		return nil, err
 	}
-	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.followers.wake,
+	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, Changed: n.followers.wake,
 		Device: device, Recache: n.rebuildCaches}
 	n.eraser.Resume()
 	if err := n.catchUnreadable(n.repairStore); err != nil { // so that the first view names all damage
@@ -211,19 +211,20 @@ func Open(cfg Config) (*Node, error) {
 // running loop.
 func loadNode(cfg Config) (*Node, error) {
 	n := &Node{
-		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
-		events: eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
-		Past: archive.Shelf(cfg.Home.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
+		cfg: cfg, queue: newQueue(), joins: map[record.Key]desk.PendingJoin{},
+		KeyLock: keys.NewLock(cfg.DataDir, cfg.Now),
+		events:  eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
+		Past: archive.Shelf(cfg.DataDir.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
 	}
 	n.commits.ahead.Store = cfg.Store
 	n.writingHost.n = n
 	n.Writing = live.NewHub(&n.writingHost)
 	n.fromHome = newFromHome(n)
 	n.openPhonebook()
-	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
+	n.verificationCode = sync.OnceValue(func() string { return desk.WordsOf(cfg.DataDir.Secrets().JoinRequest) })
 	var err error
-	n.Oracle, err = crosscheck.Open(crosscheck.Config{
-		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, News: n.followers.wake, Now: cfg.Now, Log: cfg.Log,
+	n.Checker, err = crosscheck.Open(crosscheck.Config{
+		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, Changed: n.followers.wake, Now: cfg.Now, Log: cfg.Log,
 	})
 	if err == nil {
 		err = n.restoreState()
@@ -238,26 +239,27 @@ func loadNode(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.keyring, n.recordsAtStart = n.newKeyring(), n.coop.History().Len()
-	n.vigil = &rollback.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log,
+	n.rollback = &rollback.Detector{DataDir: cfg.DataDir, Coop: n.coop, Log: cfg.Log,
 		Say:  func(why *reason.Reason) { n.events.say(why); n.followers.wake() },
 		Sign: func(key *record.Private) { n.replica.Unlock(key) }}
 	var errHandshake, errAttention, errSightings, errRefusals, errFiles, errPhotos error
 	n.handshake, errHandshake = loadHandshakeStatus(cfg.Store)
-	n.Attention, errAttention = prefs.Read(cfg.Store, n.doWithView, n.followers.wake)
+	n.Prefs, errAttention = prefs.Read(cfg.Store, n.doWithView, n.followers.wake)
 	n.others, errSightings = loadSightings(cfg.Store)
 	n.refusals, errRefusals = loadRefusals(cfg.Store)
 	n.files, errFiles = loadFileSync(cfg.Store)
-	n.photos, errPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
+	n.photos, errPhotos = photos.Open(cfg.DataDir.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if errPhotos == nil {
-		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
-			Stopped: n.stopped, Files: n.photos.Attachments.Album(),
+		n.Backups = &backup.Maker{DataDir: cfg.DataDir, Store: cfg.Store, PhotoStore: n.photos.Store(),
+			Look: n.Read, Do: n.do,
+			Stopped: n.stopped, Files: n.photos.Attachments.Store(),
 			Settings: append([]string{bankMemoryName, remindersName}, prefs.Names...),
 			Trim: map[string]func([]byte) []byte{
 				remindersName: reminder.ForBackup, bankMemoryName: n.bankMemoryForBackup,
 			}}
 		errPhotos = n.Backups.Read()
 	}
-	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,
+	return n, errors.Join(n.rollback.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,
 		errPhotos)
 }
 
@@ -267,10 +269,10 @@ func (n *Node) restoreState() error {
 	n.coop = coop.New(n.load)
 	n.coop.Survive(n.reportPanic)
 	n.coop.UseZones(zone.Find)
-	n.cacher = snapshot.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
+	n.snapshots = snapshot.Saver{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, DataDir: n.cfg.DataDir, Load: n.load,
 		Reading: n.cfg.Reading, Damaged: n.reportCachesReplaced}
 	var refused error
-	if err := cmp.Or(n.catchUnreadable(func() { refused = n.cacher.Restore() }), refused); err != nil {
+	if err := cmp.Or(n.catchUnreadable(func() { refused = n.snapshots.Restore() }), refused); err != nil {
 		return reason.New("home/unreadable", err)
 	}
 	return nil
@@ -281,7 +283,7 @@ func (n *Node) restoreState() error {
 // the network.
 func (n *Node) Close() error {
 	n.fromHome.close()
-	n.Oracle.Close()
+	n.Checker.Close()
 	n.stop()
 	n.verifier.Wait()
 	n.photos.Wait()

@@ -51,9 +51,9 @@ func TestInvitationForOneAdmitsOne(t *testing.T) {
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	bo.Refuses(offers("Apples"), "node/not-admitted")
 	street.Meet(ana, bo)
-	d := bo.Await("joined", nodetest.Joined)
-	if d.Me.Status != member.StatusAssociate || d.Me.Name != "Bo" {
-		t.Errorf("got %s, %s", d.Me.Name, d.Me.Status)
+	v := bo.Await("joined", nodetest.Joined)
+	if v.Me.Status != member.StatusAssociate || v.Me.Name != "Bo" {
+		t.Errorf("got %s, %s", v.Me.Name, v.Me.Status)
 	}
 	nodetest.AwaitSame(ana, bo)
 	_, err := bo.Invite(t.Context(), 1, 0, false)
@@ -62,16 +62,16 @@ func TestInvitationForOneAdmitsOne(t *testing.T) {
 	// The invitation was for one person.
 	cleo := nodetest.Join(t, street, code.Code, "Cleo")
 	street.Meet(ana, cleo)
-	cleo.Await("the door is closed on who comes second", func(d *desk.Desk) bool {
-		return len(d.Events) > 0 && nodetest.Says(d.Events[len(d.Events)-1].What, "invite/used-up")
+	cleo.Await("the door is closed on who comes second", func(v *desk.View) bool {
+		return len(v.Events) > 0 && nodetest.Says(v.Events[len(v.Events)-1].What, "invite/used-up")
 	})
 	if cleo.See().Joined {
 		t.Error("Cleo joined with a code that was used up")
 	}
 
 	bo.Reopen()
-	if d := bo.See(); !nodetest.Joined(d) || d.Me.Status != member.StatusAssociate {
-		t.Errorf("after a restart Bo is %q", d.Me.Name)
+	if v := bo.See(); !nodetest.Joined(v) || v.Me.Status != member.StatusAssociate {
+		t.Errorf("after a restart Bo is %q", v.Me.Name)
 	}
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
@@ -81,7 +81,7 @@ func TestInvitationForOneAdmitsOne(t *testing.T) {
 // and that the phrase is never stored again.
 func TestAddingDeviceNeedsRecoveryPhrase(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	if words := must[keys.Phrase](t)(ana.Latch.Words()); words.String() != ana.Phrase() || !ana.See().Words {
+	if words := must[keys.Phrase](t)(ana.KeyLock.Words()); words.String() != ana.Phrase() || !ana.See().Words {
 		t.Error("the words are not there")
 	}
 	if err := ana.ForgetWords(t.Context(), ""); err != nil || ana.See().Words {
@@ -89,7 +89,7 @@ func TestAddingDeviceNeedsRecoveryPhrase(t *testing.T) {
 	}
 	_, err := ana.InviteOne(t.Context(), 0, "")
 	nodetest.Refuse(t, err, "words/not-here")
-	_, err = ana.Latch.Words()
+	_, err = ana.KeyLock.Words()
 	nodetest.Refuse(t, err, "words/forgotten")
 	if n := ana.See().State.Records; n != 3 {
 		t.Errorf("%d records although nothing was signed", n)
@@ -117,8 +117,8 @@ func TestCommandWritesAllRecordsOrNone(t *testing.T) {
 	records(3) // those of the founding
 	ids := must[[]record.ID](t)(ana.Do(t.Context(), open))
 	p, _ := ana.See().State.Proposals.Proposals.Get(ids[1])
-	text := nodetest.Ask(ana, func(d *desk.Desk) string {
-		text, _ := desk.TextOf(d.Coop, p)
+	text := nodetest.Ask(ana, func(v *desk.View) string {
+		text, _ := desk.TextOf(v.Coop, p)
 		return text
 	})
 	if len(ids) != 2 || p.Doc != ids[0] || text != "It rains." {
@@ -160,12 +160,12 @@ func TestJoinNeedsThePinnedHistory(t *testing.T) {
 			change(&invite)
 			bo := nodetest.Join(t, street, invite.String(), "Bo")
 			street.Meet(ana, bo)
-			bo.Await("all that Ana has", func(d *desk.Desk) bool {
-				return d.State != nil && d.Me.ID != record.ID{} && len(d.Peers) == 1 && d.Peers[0].Equal
+			bo.Await("all that Ana has", func(v *desk.View) bool {
+				return v.State != nil && v.Me.ID != record.ID{} && len(v.Peers) == 1 && v.Peers[0].Equal
 			})
 			// A second pull delivers only after the first has ended.
 			ana.Does(offers("Apples"))
-			if d := bo.Await("the listing", func(d *desk.Desk) bool { return d.State.Listings.Len() == 1 }); d.Joined {
+			if v := bo.Await("the listing", func(v *desk.View) bool { return v.State.Listings.Len() == 1 }); v.Joined {
 				t.Error("Bo joined")
 			}
 		})
@@ -173,7 +173,7 @@ func TestJoinNeedsThePinnedHistory(t *testing.T) {
 }
 
 // isWaitingToJoin reports whether a joining node has been told what it is waiting for.
-func isWaitingToJoin(d *desk.Desk) bool { return d.Waits != nil }
+func isWaitingToJoin(v *desk.View) bool { return v.Waits != nil }
 
 // TestOnePeersRejectionKeepsRequestPending checks that a request pending at one peer is not reported as
 // rejected because another peer does not know the invitation yet.
@@ -185,9 +185,9 @@ func TestOnePeersRejectionKeepsRequestPending(t *testing.T) {
 	street.Meet(ana, bo)
 	bo.Await("a reason to wait", isWaitingToJoin)
 	street.Meet(others[0], bo)
-	d := bo.Await("a closed door", func(d *desk.Desk) bool { return len(d.Events) > 0 })
-	if d.ShutOut != nil || !nodetest.Says(d.Waits, "sponsor") {
-		t.Errorf("Bo waits for %v, shut out: %v", d.Waits, d.ShutOut)
+	v := bo.Await("a closed door", func(v *desk.View) bool { return len(v.Events) > 0 })
+	if v.ShutOut != nil || !nodetest.Says(v.Waits, "sponsor") {
+		t.Errorf("Bo waits for %v, shut out: %v", v.Waits, v.ShutOut)
 	}
 }
 
@@ -197,9 +197,9 @@ func TestDeviceInvitationWorksOnceAndExpires(t *testing.T) {
 	code := ana.DeviceCode(0)
 	phone := nodetest.Join(t, street, code, "phone")
 	street.Meet(ana, phone)
-	d := phone.Await("joined", nodetest.Joined)
-	if d.Me.ID != ana.See().Me.ID || len(d.Me.Devices) != 2 {
-		t.Errorf("the phone is %s's with %d devices", d.Me.Name, len(d.Me.Devices))
+	v := phone.Await("joined", nodetest.Joined)
+	if v.Me.ID != ana.See().Me.ID || len(v.Me.Devices) != 2 {
+		t.Errorf("the phone is %s's with %d devices", v.Me.Name, len(v.Me.Devices))
 	}
 	nodetest.AwaitSame(ana, phone)
 	phone.Does(offers("Apples"))
@@ -222,7 +222,7 @@ func TestDeviceInvitationWorksOnceAndExpires(t *testing.T) {
 	}
 
 	ana.Does(wish.RevokeDevice{Device: "phone"})
-	phone.Await("revoked", func(d *desk.Desk) bool { return !d.State.People.Stands(d.Device) })
+	phone.Await("revoked", func(v *desk.View) bool { return !v.State.People.Stands(v.Device) })
 	phone.Refuses(offers("Pears"), "device/out", "revoked")
 }
 
@@ -246,7 +246,7 @@ func TestRestartKeepsState(t *testing.T) {
 	cache := func(change func(*store.Store)) {
 		t.Helper()
 		ana.Close()
-		s, err := store.Open(ana.Home.StoreDir())
+		s, err := store.Open(ana.DataDir.StoreDir())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -340,7 +340,7 @@ func TestRecordIsDurableBeforePublished(t *testing.T) {
 		if !held(ana, id) {
 			t.Error("a record was acknowledged before it was on the disk")
 		}
-		if m, ok := ana.Home.Marked(); !ok || m.ID != id {
+		if m, ok := ana.DataDir.Marked(); !ok || m.ID != id {
 			t.Errorf("the marker names seq %d, not the record that was acknowledged", m.Seq)
 		}
 		if got := <-s.received; got != id {
@@ -369,8 +369,8 @@ func TestUnstoredRecordIsNotPublished(t *testing.T) {
 			t.Error("a record was acknowledged that cannot be stored")
 		}
 	}
-	if d := ana.See(); d.Me.Name != "Ana" || d.Broken == nil || d.Broken.Code != "node/stopped-writing" {
-		t.Errorf("the node shows %q, broken: %v", d.Me.Name, d.Broken)
+	if v := ana.See(); v.Me.Name != "Ana" || v.Broken == nil || v.Broken.Code != "node/stopped-writing" {
+		t.Errorf("the node shows %q, broken: %v", v.Me.Name, v.Broken)
 	}
 	if len(s.received) > 0 {
 		t.Error("a record was published that cannot be stored")
@@ -379,7 +379,7 @@ func TestUnstoredRecordIsNotPublished(t *testing.T) {
 		t.Error("the node closes as if nothing had been wrong")
 	}
 	ana.Node = nil
-	ana.Home.Close()
+	ana.DataDir.Close()
 }
 
 // TestClosedNodeFailsCalls checks that a closed node returns an error, and that a cancelled
@@ -388,7 +388,7 @@ func TestClosedNodeFailsCalls(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	look := func(*desk.Desk) {}
+	look := func(*desk.View) {}
 	if err := ana.Read(ctx, look); err != nil && !errors.Is(err, context.Canceled) {
 		t.Errorf("a call that was given up: got %v", err)
 	}
@@ -407,15 +407,15 @@ func TestLogSignalsFollowers(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	news, err := ana.Follow(ctx)
+	notifications, err := ana.Follow(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
 	id := others[0].Does(offers("Apples"))
-	<-news
+	<-notifications
 	nodetest.AwaitSame(ana, others[0])
 	log := func(after, most int) []desk.Entry {
-		return nodetest.Ask(ana, func(d *desk.Desk) []desk.Entry { return d.Log(after, most) })
+		return nodetest.Ask(ana, func(v *desk.View) []desk.Entry { return v.Log(after, most) })
 	}
 	entries := log(0, 1000)
 	last, bo := entries[len(entries)-1], others[0].See()
@@ -423,7 +423,7 @@ func TestLogSignalsFollowers(t *testing.T) {
 		last.Place != len(entries) || !last.Problem.Zero() {
 		t.Errorf("last entry: got %+v", last)
 	}
-	if first := entries[0]; first.Kind != member.KindFound || !first.Minuted || first.Author != ana.See().Me.ID {
+	if first := entries[0]; first.Kind != member.KindFound || !first.Committed || first.Author != ana.See().Me.ID {
 		t.Errorf("first entry: got %+v", first)
 	}
 	if two := log(1, 2); len(two) != 2 || two[0].Place != 2 {
@@ -456,8 +456,8 @@ func TestSyncPullsOnlyFromRequestedPeers(t *testing.T) {
 
 	me := bo.See().Me.ID
 	bo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Bo has left", func(d *desk.Desk) bool {
-		m, _ := d.State.Minuted.People.Members.Get(me)
+	ana.Await("Bo has left", func(v *desk.View) bool {
+		m, _ := v.State.Committed.People.Members.Get(me)
 		return m.Status == member.StatusLeft
 	})
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // After a reboot, a device signs nothing until it has asked a peer what it signed
-// before, because the disk may have been rolled back; see [rollback.Vigil.Asks]. A
+// before, because the disk may have been rolled back; see [rollback.Detector.Asks]. A
 // device that syncs by file has no peer to ask. It reads the files first if it
 // has any, and then signs, as a running node does that finds nobody online.
 
@@ -38,8 +38,8 @@ func loadFileSync(s *store.Store) (fileSync, error) {
 	return f, errors.Join(err, errLocked, errCarriage)
 }
 
-// lay copies what is known about sync files into a view that already has [desk.Here.Synced].
-func (f *fileSync) lay(h *desk.Here, records int) {
+// lay copies what is known about sync files into a view that already has [desk.Local.Synced].
+func (f *fileSync) lay(h *desk.Local, records int) {
 	h.ByFile = f.last
 	h.LockedOut = f.lockedOutAt > 0 && f.lockedOutAt == records
 	h.Folder = f.folder
@@ -50,7 +50,7 @@ func (f *fileSync) lay(h *desk.Here, records int) {
 	h.FilesTravel = c.filesTravel(h.Synced)
 }
 
-// noteLockedOut records that a sync file was not encrypted for this device; see [coop/node/desk.Here.LockedOut].
+// noteLockedOut records that a sync file was not encrypted for this device; see [coop/node/desk.Local.LockedOut].
 func (n *Node) noteLockedOut() {
 	if held := n.coop.History().Len(); held != n.files.lockedOutAt {
 		n.files.lockedOutAt = held
@@ -77,7 +77,7 @@ func (n *Node) noteSync(byFile bool) {
 // maySignWithoutPeer reports whether signing is suspended only because of a
 // reboot, and waiting for a peer would be pointless.
 func (n *Node) maySignWithoutPeer() bool {
-	if !n.vigil.Asks() || n.coop.History().Len() == 0 {
+	if !n.rollback.Asks() || n.coop.History().Len() == 0 {
 		return false
 	}
 	isOnlyDevice := n.coop.People().Devices.Len() == 1
@@ -90,6 +90,6 @@ func (n *Node) maySignWithoutPeer() bool {
 // as late as it can, so that all files of a drive are read first.
 func (n *Node) resumeWithoutPeer() {
 	if n.maySignWithoutPeer() {
-		n.vigil.Pulled()
+		n.rollback.Pulled()
 	}
 }

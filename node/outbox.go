@@ -16,7 +16,7 @@ func (n *Node) openOutbox() {
 
 // signOutbox signs the commands that have waited for the device key, if it is back.
 func (n *Node) signOutbox() {
-	if !n.Outbox.Waits() || n.vigil.Why() != nil || n.writable() != nil {
+	if !n.Outbox.Waits() || n.rollback.Why() != nil || n.writable() != nil {
 		return
 	}
 	n.flush()

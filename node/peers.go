@@ -84,7 +84,7 @@ func (n *Node) awaitLive(ctx context.Context, addr string) error {
 			for _, p := range n.replica.Peers() {
 				if p.Live && strings.HasSuffix(n.network.Addr(p.Session), id) {
 					live = true
-					n.places.Remember(p.Session) // an existing session raises no EventWelcome
+					n.addrBook.Remember(p.Session) // an existing session raises no EventWelcome
 				}
 			}
 			shut = nilIfZero(n.handshake.ShutOut)
@@ -112,8 +112,8 @@ func (n *Node) KnownAddrs() []string { return append(n.sharableAddrs(), n.phoneb
 
 // sharableAddrs returns those of [Node.KnownAddrs] that a phone may put into an invitation.
 func (n *Node) sharableAddrs() []string {
-	addrs := n.cfg.Home.PeerAddrs()
-	if invite, err := member.ParseInvite(n.cfg.Home.Secrets().Invite); err == nil {
+	addrs := n.cfg.DataDir.PeerAddrs()
+	if invite, err := member.ParseInvite(n.cfg.DataDir.Secrets().Invite); err == nil {
 		addrs = append(invite.Addrs, addrs...)
 	}
 	return phoneaddr.Without(addrs)
@@ -149,7 +149,7 @@ func (n *Node) rememberDelivery() {
 	}
 	peers := n.replica.Peers()
 	n.others.See(n.coop, peers)
-	if !n.others.NewlyDelivered(n.coop, n.cfg.Home.Device().Public()) {
+	if !n.others.NewlyDelivered(n.coop, n.cfg.DataDir.Device().Public()) {
 		return
 	}
 	others := n.others.Clone()

@@ -17,8 +17,8 @@ func joinByPhone(t *testing.T, street *nodetest.Street, ana *nodetest.House, cod
 	phone := nodetest.JoinByPhone(t, street, code, who)
 	street.Meet(ana, phone)
 	key := phone.Await("joined", nodetest.Joined).Device
-	ana.Await("the announcement", func(*desk.Desk) bool {
-		return nodetest.Ask(ana, func(d *desk.Desk) bool { return d.Coop.IsPhone(key) })
+	ana.Await("the announcement", func(*desk.View) bool {
+		return nodetest.Ask(ana, func(v *desk.View) bool { return v.Coop.IsPhone(key) })
 	})
 	return phone
 }
@@ -31,10 +31,10 @@ func TestPhonesAreNotSuggestedAsTellers(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 	computers := []record.Key{ana.See().Device, bo.See().Device}
 	for _, h := range []*nodetest.House{ana, chi} {
-		if got := nodetest.Ask(h, func(d *desk.Desk) []record.Key { return d.Suggest(desk.But()) }); !slices.Equal(got, computers) {
+		if got := nodetest.Ask(h, func(v *desk.View) []record.Key { return v.Suggest(desk.But()) }); !slices.Equal(got, computers) {
 			t.Errorf("%s suggests %v, want the two computers", h.Name, got)
 		}
-		if advice := nodetest.Ask(h, (*desk.Desk).Advice); advice != nil {
+		if advice := nodetest.Ask(h, (*desk.View).Advice); advice != nil {
 			t.Errorf("%s asks for a third teller, although only a phone is left: %v", h.Name, advice)
 		}
 	}
@@ -67,14 +67,14 @@ func TestPhoneAnnouncesItselfOnce(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, phone)
 	key := phone.See().Device
-	written := nodetest.Ask(ana, func(d *desk.Desk) uint64 {
-		h := d.Coop.History()
+	written := nodetest.Ask(ana, func(v *desk.View) uint64 {
+		h := v.Coop.History()
 		return uint64(h.At(h.TipsOf(key)[0]).Seq)
 	})
 	if written != 7 {
 		t.Errorf("the phone wrote %d records, want the announcement and 6 listings", written)
 	}
-	if !nodetest.Ask(ana, func(d *desk.Desk) bool { return d.Coop.IsPhone(key) && !d.Coop.IsPhone(d.Device) }) {
+	if !nodetest.Ask(ana, func(v *desk.View) bool { return v.Coop.IsPhone(key) && !v.Coop.IsPhone(v.Device) }) {
 		t.Error("the phone and the laptop are not told apart")
 	}
 }
@@ -86,7 +86,7 @@ func TestPhoneStoresThatItDelivered(t *testing.T) {
 	for range 2 {
 		before := phone.Store.Count()
 		phone.Offers("Plums") // no teller acknowledges a listing
-		phone.Await("the stored sighting", func(*desk.Desk) bool {
+		phone.Await("the stored sighting", func(*desk.View) bool {
 			var stored []desk.Sighting
 			_, err := phone.Store.ReadSmall("others", &stored)
 			return err == nil && desk.NewOthers(stored).Shared[ana.See().Device] > before

@@ -64,7 +64,7 @@ func (n *Node) photoNames() *photos.Names {
 	if n.photosAwaitJoin {
 		return nil
 	}
-	names := photos.NamesFor(n.coop, n.cfg.Home.Device().Public(), n.Attention.Hidden(), n.cfg.Now())
+	names := photos.NamesFor(n.coop, n.cfg.DataDir.Device().Public(), n.Prefs.Hidden(), n.cfg.Now())
 	if names != nil {
 		names.Phone = n.cfg.Phone
 	}

@@ -63,8 +63,8 @@ func TestUnreferencedPhotosAreDeleted(t *testing.T) {
 	bo.Refuses(wish.EditListing{ID: id.String(), Listing: wish.Listing{}}, "document/nothing-changed")
 	ana.Does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Photos: &[]string{photos[1].String()}}})
 	bo.AwaitPhotos(false, photos[0].Small)
-	ugly := nodetest.Ask(bo, func(d *desk.Desk) (id record.ID) {
-		for _, l := range d.State.Listings.All() {
+	ugly := nodetest.Ask(bo, func(v *desk.View) (id record.ID) {
+		for _, l := range v.State.Listings.All() {
 			if l.Title == "Ugly" {
 				id = l.ID
 			}
@@ -115,7 +115,7 @@ func TestInvalidPhotoIsNeverShown(t *testing.T) {
 	jpeg, _ := ana.Photo(good[0].Small)
 	var names []string
 	var ids []record.ID
-	own := filepath.Join(ana.Home.PhotosDir(), "own")
+	own := filepath.Join(ana.DataDir.PhotosDir(), "own")
 	for _, b := range [][]byte{
 		[]byte("<script>alert(1)</script>"), append(bytes.Clone(jpeg), "GPS"...), bytes.Repeat([]byte{7}, blob.PieceLen+1),
 	} {

@@ -3,8 +3,9 @@ package node
 // returnLoanedPhrase deletes a recovery phrase that was typed into a page, once the device has no more use for it.
 // After a failure the phrase stays, Home goes on saying so, and the next pass of the loop tries again.
 func (n *Node) returnLoanedPhrase() {
-	home := n.cfg.Home
-	if !home.Origin().PhraseOnLoan || home.Secrets().Words == "" || !n.replica.Joined() || n.cannotWrite() != nil {
+	dataDir := n.cfg.DataDir
+	if !dataDir.Origin().PhraseOnLoan || dataDir.Secrets().Words == "" || !n.replica.Joined() ||
+		n.cannotWrite() != nil {
 		return
 	}
 	needed := true
@@ -18,7 +19,7 @@ func (n *Node) returnLoanedPhrase() {
 	if due, retry := n.dueDeliveries(n.cfg.Now(), true); len(due) > 0 || !retry.IsZero() || n.writable() != nil {
 		return
 	}
-	if err := home.ForgetWords(""); err != nil {
+	if err := dataDir.ForgetWords(""); err != nil {
 		n.cfg.Log.Warn("cannot delete the recovery phrase", "error", err)
 		return
 	}

@@ -57,12 +57,12 @@ func TestLateAddressIsRemembered(t *testing.T) {
 // TestLateChecksWakeTheNode checks that an idle node looks for late addresses for a while, and then sleeps.
 func TestLateChecksWakeTheNode(t *testing.T) {
 	t.Parallel()
-	home, err := keys.Open(t.TempDir())
+	dataDir, err := keys.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer home.Close()
-	p := addrbook.Places{Home: home, Replica: replica.New(replica.Config{Coop: coop.New(nil)})}
+	defer dataDir.Close()
+	p := addrbook.Book{DataDir: dataDir, Replica: replica.New(replica.Config{Coop: coop.New(nil)})}
 	start := time.Now()
 	p.Attach(&gate{}, start)
 	p.Welcomed(hand)

@@ -29,7 +29,7 @@ func (n *Node) fromHomeStatus() reach.Status {
 		return s
 	}
 	for _, c := range n.listPorts().Open {
-		if c.Device == n.cfg.Home.Device().Public() {
+		if c.Device == n.cfg.DataDir.Device().Public() {
 			s.Phones.Addr = c.Addr
 		} else {
 			s.Phones.Through = append(s.Phones.Through, c.Device)
@@ -57,7 +57,7 @@ func (n *Node) listPorts() (a phonebook.Answer) {
 
 // isAdmitted reports whether a device is authorized, and its admission is committed. It runs in the loop.
 func (n *Node) isAdmitted(device record.Key) bool {
-	return n.coop.History().Len() > 0 && n.coop.Stands(device) && n.coop.StandsByMinutes(device)
+	return n.coop.History().Len() > 0 && n.coop.Stands(device) && n.coop.StandsByLog(device)
 }
 
 var errNotAdmitted = errors.New("only admitted devices are told of open ports")
@@ -72,7 +72,7 @@ func (n *Node) answerPorts(from replica.SessionID, _ []byte) ([]byte, error) {
 		})
 		answer = n.listPorts()
 		if !n.fromHome.status().On {
-			answer.Off = []record.Key{n.cfg.Home.Device().Public()}
+			answer.Off = []record.Key{n.cfg.DataDir.Device().Public()}
 		}
 	})
 	if err != nil {

@@ -55,8 +55,8 @@ func (n *Node) usePhonebook() {
 		}
 	}
 	err := n.phonebook.Tidy(met, n.replica.IsOut, n.cfg.Now())
-	own := n.cfg.Home.Device().Public()
-	if n.replica.Joined() && n.replica.IsOut(own) && !n.coop.StandsByMinutes(own) { // until then it has to tell others
+	own := n.cfg.DataDir.Device().Public()
+	if n.replica.Joined() && n.replica.IsOut(own) && !n.coop.StandsByLog(own) { // until then it has to tell others
 		err = n.phonebook.Switch(false)
 	}
 	if err != nil {
@@ -73,7 +73,7 @@ func (n *Node) switchPhone(ctx context.Context, on bool) error {
 	return n.changePhonebook(ctx, func() error {
 		defer n.followers.wake()
 		err := n.phonebook.Switch(on)
-		if invite, _ := InviteOf(n.cfg.Home); invite != nil && err == nil {
+		if invite, _ := InviteOf(n.cfg.DataDir); invite != nil && err == nil {
 			err = n.phonebook.AddCode(*invite, n.cfg.Now())
 		}
 		return err
@@ -102,7 +102,7 @@ func (n *Node) describePhone(s *reach.Status) {
 	}
 	s.Peers = n.waysFromPhone(s.Phones.Through)
 	s.Joining = ""
-	invite, _ := InviteOf(n.cfg.Home)
+	invite, _ := InviteOf(n.cfg.DataDir)
 	switch {
 	case invite == nil || slices.ContainsFunc(phoneaddr.Without(invite.Addrs), reach.IsPublic):
 	case len(s.Phones.Through) > 0:

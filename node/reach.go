@@ -37,21 +37,21 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 	var wait bool
 	patience := maxPingWait
 	start := func() error {
-		d := n.view()
-		if wait = d.Reachable() || d.PingDue(); !wait {
+		v := n.view()
+		if wait = v.Reachable() || v.PingDue(); !wait {
 			return nil
 		}
-		n.pullTowardsTellers(d)
-		if d.Reachable() {
+		n.pullTowardsTellers(v)
+		if v.Reachable() {
 			patience = maxSessionWait
 			return nil
 		}
-		return n.replica.Ping(d.Now)
+		return n.replica.Ping(v.Now)
 	}
 	check := func() {
-		d := n.view()
-		d.AskedAt = asked
-		wait = len(d.Peers) > 0 && !d.Answering().Reachable()
+		v := n.view()
+		v.AskedAt = asked
+		wait = len(v.Peers) > 0 && !v.Answering().Reachable()
 	}
 	if reason.Is(refused, coop.Unconfirmed) {
 		check = func() { wait = n.coop.Provisional() > 0 && len(n.replica.Peers()) > 0 }
@@ -73,10 +73,10 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 }
 
 // pullTowardsTellers makes the connected tellers answer, or all peers if there are none.
-func (n *Node) pullTowardsTellers(d *desk.Desk) {
-	tellers := d.State.Minuted.People.Tellers
-	direct := slices.ContainsFunc(tellers, d.Connected)
-	for _, p := range d.Peers {
+func (n *Node) pullTowardsTellers(v *desk.View) {
+	tellers := v.State.Committed.People.Tellers
+	direct := slices.ContainsFunc(tellers, v.Connected)
+	for _, p := range v.Peers {
 		if !direct || slices.Contains(tellers, p.Device) {
 			n.replica.Pull(p.Session)
 		}

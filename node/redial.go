@@ -21,7 +21,7 @@ func (n *Node) SyncByCode(ctx context.Context, code string) error {
 	switch {
 	case err != nil:
 		return err
-	case invite.Coop != n.cfg.Home.Secrets().Coop:
+	case invite.Coop != n.cfg.DataDir.Secrets().Coop:
 		return reason.New("connect/other-coop", invite.CoopName)
 	}
 	addrs, phoneAddr := phoneaddr.Without(invite.Addrs), phoneaddr.In(invite)
@@ -70,9 +70,9 @@ func (n *Node) syncWithAny(ctx context.Context, addrs []string) bool {
 // dial a phone, so it names the always-on node and the computers that it reached most recently.
 func (n *Node) addrsForInvite() (addrs []string) {
 	if !n.cfg.Phone {
-		return n.places.ForInvite()
+		return n.addrBook.ForInvite()
 	}
-	addrs = n.places.AlwaysOn()
+	addrs = n.addrBook.AlwaysOn()
 	for _, addr := range slices.Backward(n.sharableAddrs()) {
 		if len(addr) <= member.MaxAddrLen && len(addrs) < member.MaxAddrs && !slices.Contains(addrs, addr) {
 			addrs = append(addrs, addr)

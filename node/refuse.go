@@ -29,21 +29,21 @@ const refusalsName = "refused"
 //
 // Refuse signs nothing, so it does not bind other nodes, and the invitation
 // stays valid.
-func (n *Node) Refuse(ctx context.Context, who string) (refused member.Card, err error) {
-	err = n.doWithView(ctx, func(d *desk.Desk) error {
-		pending := n.pendingRequests(d)
-		card, err := findRequest(d, pending, who)
+func (n *Node) Refuse(ctx context.Context, who string) (refused member.JoinRequest, err error) {
+	err = n.doWithView(ctx, func(v *desk.View) error {
+		pending := n.pendingRequests(v)
+		request, err := findRequest(v, pending, who)
 		if err != nil {
 			return err
 		}
-		ofDevice := slices.DeleteFunc(pending, func(c member.Card) bool { return c.Device != card.Device })
+		ofDevice := slices.DeleteFunc(pending, func(c member.JoinRequest) bool { return c.Device != request.Device })
 		if err := n.refusals.add(ofDevice); err != nil {
 			return err
 		}
-		refused = card
-		delete(n.cards, card.Device)
-		n.events.withdraw(card.Device)
-		n.replica.Refuse(card.Device)
+		refused = request
+		delete(n.joins, request.Device)
+		n.events.withdraw(request.Device)
+		n.replica.Refuse(request.Device)
 		n.followers.wake()
 		return nil
 	})
@@ -52,31 +52,31 @@ func (n *Node) Refuse(ctx context.Context, who string) (refused member.Card, err
 
 // pendingRequests returns the requests made to this node, followed by those that
 // other members forwarded. A device can have one of each.
-func (n *Node) pendingRequests(d *desk.Desk) (pending []member.Card) {
-	for _, c := range d.AtDoor() {
-		pending = append(pending, c.Card)
+func (n *Node) pendingRequests(v *desk.View) (pending []member.JoinRequest) {
+	for _, c := range v.PendingJoins() {
+		pending = append(pending, c.Request)
 	}
-	for _, forwarded := range d.State.People.Carried.All() {
-		if !n.refusals.has(forwarded.Card) {
-			pending = append(pending, forwarded.Card)
+	for _, forwarded := range v.State.People.Carried.All() {
+		if !n.refusals.has(forwarded.Request) {
+			pending = append(pending, forwarded.Request)
 		}
 	}
 	return pending
 }
 
 // findRequest returns the pending request that the user means by who.
-func findRequest(d *desk.Desk, pending []member.Card, who string) (member.Card, error) {
-	if _, isCode := keys.ParseCardWords(who); isCode {
-		c, err := d.FindCard(who)
-		return c.Card, err
+func findRequest(v *desk.View, pending []member.JoinRequest, who string) (member.JoinRequest, error) {
+	if _, isCode := keys.ParseVerificationCode(who); isCode {
+		c, err := v.FindPendingJoin(who)
+		return c.Request, err
 	}
 	seen := map[record.Key]bool{}
-	onePerDevice := slices.DeleteFunc(slices.Clone(pending), func(c member.Card) bool {
+	onePerDevice := slices.DeleteFunc(slices.Clone(pending), func(c member.JoinRequest) bool {
 		duplicate := seen[c.Device]
 		seen[c.Device] = true
 		return duplicate
 	})
-	return desk.OneCard(who, onePerDevice, func(c member.Card) member.Card { return c })
+	return desk.FindJoinRequest(who, onePerDevice, func(c member.JoinRequest) member.JoinRequest { return c })
 }
 
 // A refusal identifies a refused request. It leaves out the names in the request,
@@ -87,7 +87,7 @@ type refusal struct {
 	Invite record.Key // zero for a recovery request
 }
 
-func refusalOf(c member.Card) refusal { return refusal{Device: c.Device, Invite: c.Invite} }
+func refusalOf(c member.JoinRequest) refusal { return refusal{Device: c.Device, Invite: c.Invite} }
 
 // refusals is the durable list of refused requests. It belongs to the loop.
 type refusals struct {
@@ -107,12 +107,12 @@ func loadRefusals(s *store.Store) (*refusals, error) {
 func (r *refusals) snapshot() *refusals { return &refusals{list: r.list} }
 
 // has reports whether the request c was refused.
-func (r *refusals) has(c member.Card) bool { return slices.Contains(r.list, refusalOf(c)) }
+func (r *refusals) has(c member.JoinRequest) bool { return slices.Contains(r.list, refusalOf(c)) }
 
 // add records that cards are refused. If that cannot be stored, the list is unchanged.
-func (r *refusals) add(cards []member.Card) error {
+func (r *refusals) add(requests []member.JoinRequest) error {
 	list := slices.Clone(r.list)
-	for _, c := range cards {
+	for _, c := range requests {
 		if !slices.Contains(list, refusalOf(c)) {
 			list = append(list, refusalOf(c))
 		}

@@ -21,13 +21,13 @@ func askingCode(t *testing.T, h *nodetest.House) string {
 }
 
 // requests returns a condition that holds when n requests are pending.
-func requests(n int) func(*desk.Desk) bool {
-	return func(d *desk.Desk) bool { return len(d.AtDoor()) == n }
+func requests(n int) func(*desk.View) bool {
+	return func(v *desk.View) bool { return len(v.PendingJoins()) == n }
 }
 
-func isRefused(d *desk.Desk) bool { return nodetest.Within(d.ShutOut, replica.DoorRefused) != nil }
+func isRefused(v *desk.View) bool { return nodetest.Within(v.ShutOut, replica.HandshakeRefused) != nil }
 
-func isAlone(d *desk.Desk) bool { return len(d.Peers) == 0 }
+func isAlone(v *desk.View) bool { return len(v.Peers) == 0 }
 
 // TestRefusedRequestStaysAway checks that a refused request is dropped, that the applicant is told,
 // that it stays away after a restart, and that a new invitation still works.
@@ -42,13 +42,13 @@ func TestRefusedRequestStaysAway(t *testing.T) {
 
 	_, err := ana.Refuse(t.Context(), "Chi")
 	nodetest.Refuse(t, err, "card/none")
-	if card, err := ana.Refuse(t.Context(), bo.See().Card()); err != nil || card.Device != bo.See().Device {
-		t.Fatalf("refused %s, %v", card.Device.Short(), err)
+	if request, err := ana.Refuse(t.Context(), bo.See().VerificationCode()); err != nil || request.Device != bo.See().Device {
+		t.Fatalf("refused %s, %v", request.Device.Short(), err)
 	}
 	bo.Await("the refusal", isRefused)
 	ana.Await("the end of the session", isAlone)
-	if d := ana.See(); len(d.Cards) != 0 || len(d.Events) != 0 || ana.Store.Count() != records {
-		t.Errorf("%d requests, %d new records and the events %v remain", len(d.Cards), ana.Store.Count()-records, d.Events)
+	if v := ana.See(); len(v.Joins) != 0 || len(v.Events) != 0 || ana.Store.Count() != records {
+		t.Errorf("%d requests, %d new records and the events %v remain", len(v.Joins), ana.Store.Count()-records, v.Events)
 	}
 
 	ana.Reopen()
@@ -57,8 +57,8 @@ func TestRefusedRequestStaysAway(t *testing.T) {
 	}
 	street.Meet(ana, bo)
 	bo.Await("the refusal after a restart", isRefused)
-	if d := ana.See(); len(d.Cards) != 0 || len(d.Events) != 0 {
-		t.Errorf("%d requests and the events %v came back", len(d.Cards), d.Events)
+	if v := ana.See(); len(v.Joins) != 0 || len(v.Events) != 0 {
+		t.Errorf("%d requests and the events %v came back", len(v.Joins), v.Events)
 	}
 
 	if err := bo.JoinAgain(askingCode(t, ana)); err != nil {
@@ -96,7 +96,7 @@ func TestRecoveryRequestCanBeRefused(t *testing.T) {
 	impostor := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "desk")
 	street.Meet(ana, impostor)
 	ana.Await("the request", requests(1))
-	if _, err := ana.Refuse(t.Context(), impostor.See().Card()); err != nil {
+	if _, err := ana.Refuse(t.Context(), impostor.See().VerificationCode()); err != nil {
 		t.Fatal(err)
 	}
 	impostor.Await("the refusal", isRefused)
@@ -115,20 +115,20 @@ func TestForwardedRequestCanBeRefused(t *testing.T) {
 	bo.Does(wish.Admit{Who: "Chi"})
 	nodetest.AwaitSame(ana, bo)
 
-	card, err := ana.Refuse(t.Context(), "Chi")
+	request, err := ana.Refuse(t.Context(), "Chi")
 	if err != nil {
 		t.Fatal(err)
 	}
-	isHidden := func(d *desk.Desk) bool { return d.Refused(card) }
+	isHidden := func(v *desk.View) bool { return v.Refused(request) }
 	if !nodetest.Ask(ana, isHidden) || nodetest.Ask(bo, isHidden) {
 		t.Error("the request is not refused on Ana's node alone")
 	}
 	_, err = ana.Refuse(t.Context(), "Chi")
 	nodetest.Refuse(t, err, "card/none")
 	street.Meet(ana, chi)
-	chi.Await("the refusal", func(d *desk.Desk) bool {
-		return slices.ContainsFunc(d.Events, func(e desk.Event) bool {
-			return nodetest.Within(e.What, replica.DoorRefused) != nil
+	chi.Await("the refusal", func(v *desk.View) bool {
+		return slices.ContainsFunc(v.Events, func(e desk.Event) bool {
+			return nodetest.Within(e.What, replica.HandshakeRefused) != nil
 		})
 	})
 }
@@ -137,11 +137,11 @@ func TestForwardedRequestCanBeRefused(t *testing.T) {
 func TestRefusalsAreBounded(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
-	cards := make([]member.Card, node.MaxRefusals)
+	joins := make([]member.JoinRequest, node.MaxRefusals)
 	var stored [][2]record.Key // a device and an invitation each
-	for i := range cards {
-		cards[i].Device = record.Key{byte(i), byte(i >> 8)}
-		stored = append(stored, [2]record.Key{cards[i].Device})
+	for i := range joins {
+		joins[i].Device = record.Key{byte(i), byte(i >> 8)}
+		stored = append(stored, [2]record.Key{joins[i].Device})
 	}
 	if err := ana.Store.SetSmall("refused", record.Marshal(stored)); err != nil {
 		t.Fatal(err)
@@ -149,10 +149,10 @@ func TestRefusalsAreBounded(t *testing.T) {
 	ana.Reopen()
 	street.Meet(ana, nodetest.Join(t, street, askingCode(t, ana), "Bo"))
 	ana.Await("Bo's request", requests(1))
-	cards = append(cards, must[member.Card](t)(ana.Refuse(t.Context(), "Bo")))
+	joins = append(joins, must[member.JoinRequest](t)(ana.Refuse(t.Context(), "Bo")))
 	ana.Reopen()
 	refused := ana.See().Refused
-	for i, c := range cards {
+	for i, c := range joins {
 		if refused(c) != (i > 0) {
 			t.Errorf("refusal %d is remembered: %v", i, refused(c))
 		}

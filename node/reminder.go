@@ -40,7 +40,7 @@ type Reminders struct {
 func loadReminders(n *Node) (*Reminders, error) {
 	saved, err := n.cfg.Store.Small(remindersName)
 	save := func(b []byte) error {
-		return n.doWithView(context.Background(), func(*desk.Desk) error {
+		return n.doWithView(context.Background(), func(*desk.View) error {
 			return n.cfg.Store.SetSmall(remindersName, b)
 		})
 	}
@@ -129,7 +129,7 @@ func (n *Node) alwaysOnPeer() (_ replica.Peer, found bool) {
 			continue
 		}
 		people := n.coop.State().People
-		if people.IsArchive(p.Device) && !people.IsArchive(n.cfg.Home.Device().Public()) {
+		if people.IsArchive(p.Device) && !people.IsArchive(n.cfg.DataDir.Device().Public()) {
 			return p, true
 		}
 	}
@@ -142,10 +142,10 @@ func (n *Node) alwaysOnLink() reminder.Link {
 	if !found {
 		return reminder.Link{}
 	}
-	d, network := n.view(), n.network.(reminderNetwork)
+	v, network := n.view(), n.network.(reminderNetwork)
 	return reminder.Link{
-		Session: uint64(p.Session), Ignored: d.Ignored(),
-		Zone: reminder.ZoneOf(d.Now.Local(), d.State.People.Bylaws.Text(member.TimeZone)),
+		Session: uint64(p.Session), Ignored: v.Ignored(),
+		Zone: reminder.ZoneOf(v.Now.Local(), v.State.People.Bylaws.Text(member.TimeZone)),
 		Ask: func(ctx context.Context, request []byte) ([]byte, error) {
 			return network.AskReminders(ctx, p.Session, request)
 		},

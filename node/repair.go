@@ -55,7 +55,7 @@ func (n *Node) verifyFiles(ctx context.Context, proceed func() bool) error {
 		return err
 	}
 	return n.read(ctx, func() {
-		if !n.cacher.Intact() {
+		if !n.snapshots.Intact() {
 			n.replaceDamagedCaches()
 		}
 	})

@@ -32,7 +32,7 @@ func postMany(h *nodetest.House, title string, n, size int) {
 // files that match a pattern within the store.
 func flipBitAt(t *testing.T, h *nodetest.House, pattern, text string) {
 	t.Helper()
-	for _, path := range must[[]string](t)(filepath.Glob(filepath.Join(h.Home.StoreDir(), pattern))) {
+	for _, path := range must[[]string](t)(filepath.Glob(filepath.Join(h.DataDir.StoreDir(), pattern))) {
 		if at := bytes.Index(must[[]byte](t)(os.ReadFile(path)), []byte(text)); at >= 0 {
 			f := must[*os.File](t)(os.OpenFile(path, os.O_WRONLY, 0))
 			defer f.Close()
@@ -55,11 +55,11 @@ func damagedAna(t *testing.T) (street *nodetest.Street, ana, bo *nodetest.House)
 	return street, ana, others[0]
 }
 
-func isDamaged(d *desk.Desk) bool { return d.Damage != nil && d.Damage.Code == "damage/records" }
+func isDamaged(v *desk.View) bool { return v.Damage != nil && v.Damage.Code == "damage/records" }
 
-func hasEvent(code string) func(*desk.Desk) bool {
-	return func(d *desk.Desk) bool {
-		return slices.ContainsFunc(d.Events, func(e desk.Event) bool { return e.What.Code == code })
+func hasEvent(code string) func(*desk.View) bool {
+	return func(v *desk.View) bool {
+		return slices.ContainsFunc(v.Events, func(e desk.Event) bool { return e.What.Code == code })
 	}
 }
 
@@ -67,8 +67,8 @@ func wantIntact(t *testing.T, h *nodetest.House) {
 	t.Helper()
 	h.Reopen()
 	must[int](t)(h.Verify(t.Context()))
-	if d := h.See(); d.Damage != nil || d.Broken != nil {
-		t.Errorf("damage: %v, broken: %v", d.Damage, d.Broken)
+	if v := h.See(); v.Damage != nil || v.Broken != nil {
+		t.Errorf("damage: %v, broken: %v", v.Damage, v.Broken)
 	}
 }
 
@@ -76,21 +76,21 @@ func wantIntact(t *testing.T, h *nodetest.House) {
 // it has.
 func syncByFile(t *testing.T, from, to *node.Node) {
 	t.Helper()
-	_, note, err := to.Courier().Have(t.Context())
+	_, note, err := to.FileSyncer().Have(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	held, err := from.Courier().ReadNote(note)
+	held, err := from.FileSyncer().ReadNote(note)
 	var file bytes.Buffer
 	if err == nil {
 		o := filesync.Order{}
 		o.Readers = append(o.Readers, held)
-		err = from.Courier().Write(t.Context(), &file, o, func(int) {})
+		err = from.FileSyncer().Write(t.Context(), &file, o, func(int) {})
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	must[*filesync.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
+	must[*filesync.Came](t)(to.FileSyncer().Read(t.Context(), &file, "", false))
 }
 
 // TestDamageIsFoundAndRepaired checks that a node finds damage without reading the
@@ -106,7 +106,7 @@ func TestDamageIsFoundAndRepaired(t *testing.T) {
 	street.Meet(ana, bo)
 	ana.Await("it is repaired", hasEvent("damage/repaired"))
 	nodetest.AwaitSame(ana, bo)
-	bo.Await("Ana is in sync", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Equal })
+	bo.Await("Ana is in sync", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
 	wantIntact(t, ana)
 }
 
@@ -115,15 +115,15 @@ func TestDamageIsFoundAndRepaired(t *testing.T) {
 func TestDamageIsRepairedByFile(t *testing.T) {
 	_, ana, bo := damagedAna(t)
 	before := ana.See().State.Digest()
-	if ana.Read(t.Context(), func(d *desk.Desk) {
-		for _, ref := range d.Coop.History().Beyond(nil) {
-			d.Load(ref)
+	if ana.Read(t.Context(), func(v *desk.View) {
+		for _, ref := range v.Coop.History().Beyond(nil) {
+			v.Load(ref)
 		}
 	}) == nil {
 		t.Error("a damaged record was read")
 	}
-	if d := ana.Await("it says so", isDamaged); d.Broken != nil || d.State.Digest() != before {
-		t.Errorf("after the failed read: broken: %v, state %v, want %v", d.Broken, d.State.Digest(), before)
+	if v := ana.Await("it says so", isDamaged); v.Broken != nil || v.State.Digest() != before {
+		t.Errorf("after the failed read: broken: %v, state %v, want %v", v.Broken, v.State.Digest(), before)
 	}
 	syncByFile(t, bo.Node, ana.Node)
 	ana.Await("it is repaired", hasEvent("damage/repaired"))
@@ -149,30 +149,30 @@ func TestDamagedCacheIsRebuiltFromRecords(t *testing.T) {
 		"truncation": func() {
 			// In the event loop, so that it cannot interrupt the node's first commit. That would stop the node.
 			var err error
-			truncate := func(*desk.Desk) { err = os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0) }
+			truncate := func(*desk.View) { err = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0) }
 			if unread := ana.Read(t.Context(), truncate); unread != nil || err != nil {
 				t.Fatal(unread, err)
 			}
-			if err := ana.Read(t.Context(), func(d *desk.Desk) { d.State.Digest() }); err != nil {
+			if err := ana.Read(t.Context(), func(v *desk.View) { v.State.Digest() }); err != nil {
 				t.Errorf("the first read after a truncation: %v", err)
 			}
 			ana.Does(offers("Pears"))
 		},
 		"truncation between the reads of one batch": func() {
 			second := make(chan error)
-			first := ana.Read(t.Context(), func(*desk.Desk) {
-				go func() { second <- ana.Read(t.Context(), func(d *desk.Desk) { d.State.Digest() }) }()
+			first := ana.Read(t.Context(), func(*desk.View) {
+				go func() { second <- ana.Read(t.Context(), func(v *desk.View) { v.State.Digest() }) }()
 				time.Sleep(50 * time.Millisecond) // lets it join this batch; it must succeed either way
-				_ = os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0)
+				_ = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0)
 			})
 			if err := <-second; first != nil || err != nil {
 				t.Errorf("the reads before and after a truncation: %v, %v", first, err)
 			}
 		},
 		"truncation during a read": func() {
-			err := ana.Read(t.Context(), func(d *desk.Desk) {
-				_ = os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0)
-				d.State.Digest()
+			err := ana.Read(t.Context(), func(v *desk.View) {
+				_ = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0)
+				v.State.Digest()
 			})
 			nodetest.Refuse(t, err, "damage/cache")
 		},
@@ -181,7 +181,7 @@ func TestDamagedCacheIsRebuiltFromRecords(t *testing.T) {
 		harm()
 		got := ana.See().State.Digest()
 		ana.Close()
-		if err := os.RemoveAll(filepath.Join(ana.Home.StoreDir(), "cache")); err != nil {
+		if err := os.RemoveAll(filepath.Join(ana.DataDir.StoreDir(), "cache")); err != nil {
 			t.Fatal(err)
 		}
 		if ana.Reopen(); ana.See().State.Digest() != got {
@@ -198,7 +198,7 @@ func offline(t *testing.T, h *nodetest.House, do func(*node.Node)) {
 		t.Fatal(err)
 	}
 	defer h.Close()
-	cfg := node.Config{Home: h.Home, Store: h.Store, Now: time.Now, Log: slog.New(slog.DiscardHandler)}
+	cfg := node.Config{DataDir: h.DataDir, Store: h.Store, Now: time.Now, Log: slog.New(slog.DiscardHandler)}
 	n := must[*node.Node](t)(node.Open(cfg))
 	defer n.Close()
 	do(n)

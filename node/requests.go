@@ -17,28 +17,28 @@ import (
 // [Node.addDevice] instead.
 func (n *Node) handleRequest(e replica.Event) {
 	// A device card also parses as a device request, so it is tried first.
-	if card, err := member.ParseDeviceCard(e.Card); err == nil && e.Session == 0 {
-		n.addRecovering(card)
+	if grant, err := member.ParseDeviceGrant(e.JoinRequest); err == nil && e.Session == 0 {
+		n.addRecovering(grant)
 		return
 	}
-	if req, err := member.ParseDeviceRequest(e.Card); err == nil {
+	if req, err := member.ParseDeviceRequest(e.JoinRequest); err == nil {
 		n.addDevice(req)
 		return
 	}
-	card, err := member.ParseCard(e.Card)
-	if err != nil || n.refusals.has(card) { // the refusal may be newer than the event
+	request, err := member.ParseJoinRequest(e.JoinRequest)
+	if err != nil || n.refusals.has(request) { // the refusal may be newer than the event
 		return
 	}
-	c := n.cards[e.Device]
-	fresh := !bytes.Equal(c.Bytes, e.Card) // also true if a known device returns with a new invitation
+	c := n.joins[e.Device]
+	fresh := !bytes.Equal(c.Bytes, e.JoinRequest) // also true if a known device returns with a new invitation
 	if fresh {
-		m, _ := n.coop.People().Members.Get(card.Recovers)
-		c = newRequest(card, e.Card, m.Root)
+		m, _ := n.coop.People().Members.Get(request.Recovers)
+		c = newRequest(request, e.JoinRequest, m.Root)
 	}
 	c.Seen, c.Session = n.cfg.Now(), e.Session
 	c.InFile = c.InFile || e.Session == 0
-	n.cards[e.Device] = c
-	desk.DropCards(n.cards, n.replica.Peers(), n.coop.Introduced)
+	n.joins[e.Device] = c
+	desk.DropJoins(n.joins, n.replica.Peers(), n.coop.Introduced)
 	if e.Session == 0 {
 		n.saveFileRequests()
 	}
@@ -47,35 +47,36 @@ func (n *Node) handleRequest(e replica.Event) {
 	}
 }
 
-func newRequest(card member.Card, encoded []byte, root record.Key) desk.Card {
-	words := sync.OnceValue(func() string { return keys.CardWords(card.Root, card.Device) })
-	return desk.Card{Card: card, Bytes: encoded, Root: root, Words: words}
+func newRequest(request member.JoinRequest, encoded []byte, root record.Key) desk.PendingJoin {
+	words := sync.OnceValue(func() string { return keys.VerificationCode(request.Root, request.Device) })
+	return desk.PendingJoin{Request: request, Bytes: encoded, Root: root, Words: words}
 }
 
 // addDevice authorizes another device of the user, if its request matches an
 // unexpired invitation that this node created. The invitation is used up.
 func (n *Node) addDevice(req member.DeviceRequest) {
-	phrase, err := keys.ParsePhrase(n.cfg.Home.Secrets().Words)
-	if err != nil || n.vigil.Blocked() != nil {
+	phrase, err := keys.ParsePhrase(n.cfg.DataDir.Secrets().Words)
+	if err != nil || n.rollback.Blocked() != nil {
 		return // the node cannot sign, so the invitation stays valid
 	}
-	for _, inv := range n.cfg.Home.DeviceInvites() {
+	for _, inv := range n.cfg.DataDir.DeviceInvites() {
 		if n.clock.Trusted() != nil {
 			return // expiry cannot be judged with a suspect clock
 		}
 		if n.cfg.Now().UnixMilli() > inv.Expires {
 			continue
 		}
-		card, err := req.Grant(n.coop.History().Coop(), inv.Key, phrase.Root())
+		grant, err := req.Grant(n.coop.History().Coop(), inv.Key, phrase.Root())
 		if err != nil {
 			continue
 		}
-		if err := n.cfg.Home.DropDeviceInvite(inv.Key); err != nil {
+		if err := n.cfg.DataDir.DropDeviceInvite(inv.Key); err != nil {
 			n.cfg.Log.Error("cannot mark the device invitation as used", "error", err)
 			return
 		}
-		if err = n.coop.TryAutomatic(n.cfg.Home.Device().Public(), member.KindDeviceAdd, card.Encode()); err == nil {
-			_, err = n.replica.Write(n.cfg.Now(), member.KindDeviceAdd, card.Encode())
+		err = n.coop.TryAutomatic(n.cfg.DataDir.Device().Public(), member.KindDeviceAdd, grant.Encode())
+		if err == nil {
+			_, err = n.replica.Write(n.cfg.Now(), member.KindDeviceAdd, grant.Encode())
 		}
 		if err != nil {
 			n.events.say(reason.New("device/not-added", err))

@@ -25,23 +25,23 @@ type storedRequest struct {
 	_       struct{} `cbor:",toarray"`
 	Encoded []byte
 	Seen    int64      // Unix milliseconds
-	Root    record.Key // see [coop/node/desk.Card.Root]
+	Root    record.Key // see [coop/node/desk.PendingJoin.Root]
 }
 
 // recoveringDevice is a device that a member's root key has certified, and that has yet to add itself.
 type recoveringDevice struct {
-	card member.DeviceCard
-	seen time.Time
+	grant member.DeviceGrant
+	seen  time.Time
 }
 
 // addRecovering remembers a device as a recipient of sync files. Too many of one member displace only each other.
-func (n *Node) addRecovering(card member.DeviceCard) {
-	kept, ofMember := []recoveringDevice{{card, n.cfg.Now()}}, 1
+func (n *Node) addRecovering(grant member.DeviceGrant) {
+	kept, ofMember := []recoveringDevice{{grant, n.cfg.Now()}}, 1
 	for _, r := range n.files.recovering {
-		if r.card.Device == card.Device || n.coop.Introduced(r.card.Device) {
+		if r.grant.Device == grant.Device || n.coop.Introduced(r.grant.Device) {
 			continue
 		}
-		if r.card.Root == card.Root {
+		if r.grant.Root == grant.Root {
 			ofMember++
 			if ofMember > maxRecoveringPerMember {
 				continue
@@ -57,9 +57,9 @@ func (n *Node) addRecovering(card member.DeviceCard) {
 func (n *Node) recoveringDevices() map[record.Key]record.ID {
 	owners := map[record.Key]record.ID{}
 	for _, r := range n.files.recovering {
-		owner, err := n.coop.People().CheckDevice(r.card.Root, r.card.Device)
-		if err == nil && !n.coop.Introduced(r.card.Device) && n.cfg.Now().Sub(r.seen) <= fileRequestLifetime {
-			owners[r.card.Device] = owner.ID
+		owner, err := n.coop.People().CheckDevice(r.grant.Root, r.grant.Device)
+		if err == nil && !n.coop.Introduced(r.grant.Device) && n.cfg.Now().Sub(r.seen) <= fileRequestLifetime {
+			owners[r.grant.Device] = owner.ID
 		}
 	}
 	return owners
@@ -67,13 +67,13 @@ func (n *Node) recoveringDevices() map[record.Key]record.ID {
 
 func (n *Node) saveFileRequests() {
 	var all []storedRequest
-	for device, c := range n.cards {
+	for device, c := range n.joins {
 		if c.InFile && !n.coop.Introduced(device) {
 			all = append(all, storedRequest{Encoded: c.Bytes, Seen: c.Seen.UnixMilli(), Root: c.Root})
 		}
 	}
 	for _, r := range n.files.recovering {
-		all = append(all, storedRequest{Encoded: r.card.Encode(), Seen: r.seen.UnixMilli()})
+		all = append(all, storedRequest{Encoded: r.grant.Encode(), Seen: r.seen.UnixMilli()})
 	}
 	n.remember(fileRequestsName, all)
 }
@@ -90,13 +90,13 @@ func (n *Node) loadFileRequests() {
 		if n.cfg.Now().Sub(seen) > fileRequestLifetime || n.coop.History().Len() == 0 {
 			continue
 		}
-		if card, err := member.ParseDeviceCard(r.Encoded); err == nil {
-			n.files.recovering = append(n.files.recovering, recoveringDevice{card, seen})
-		} else if card, err := member.ParseCard(r.Encoded); err == nil && !n.refusals.has(card) {
-			c := newRequest(card, r.Encoded, r.Root)
+		if grant, err := member.ParseDeviceGrant(r.Encoded); err == nil {
+			n.files.recovering = append(n.files.recovering, recoveringDevice{grant, seen})
+		} else if request, err := member.ParseJoinRequest(r.Encoded); err == nil && !n.refusals.has(request) {
+			c := newRequest(request, r.Encoded, r.Root)
 			c.Seen, c.InFile = seen, true
-			if c.Recovers() || n.coop.People().CheckInvite(card) == nil {
-				n.cards[card.Device] = c
+			if c.Recovers() || n.coop.People().CheckInvite(request) == nil {
+				n.joins[request.Device] = c
 			}
 		}
 	}

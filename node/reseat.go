@@ -11,10 +11,10 @@ import (
 	"coop/node/wish"
 )
 
-// Reseat starts a forced change of the tellers, or continues one that another
+// ForceChange starts a forced change of the tellers, or continues one that another
 // member passed on, and adds the user's signature if w asks for that. When that
 // brings enough signatures, it writes the record, unless w collects spare ones.
-func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, err error) {
+func (n *Node) ForceChange(ctx context.Context, w wish.ForcedChangeStep) (out wish.ForcedChangeProgress, err error) {
 	sign, again := w.Signs()
 	err = n.do(ctx, func() error {
 		a, err := n.author()
@@ -24,22 +24,22 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 		a.Words = cmp.Or(typedPhrase(w), a.Words)
 		r, err := w.Terms(a)
 		if err == nil {
-			err = a.CheckReseat(r)
+			err = a.CheckForcedChange(r)
 		}
 		if err == nil && sign {
-			r, err = signReseat(n.cfg.Home, a, r, again)
+			r, err = signForcedChange(n.cfg.DataDir, a, r, again)
 		}
 		if err != nil {
 			return err
 		}
-		if out = a.ReseatOf(r); !sign || len(out.Signed) < out.Needs {
+		if out = a.ProgressOfForcedChange(r); !sign || len(out.Signed) < out.Needs {
 			return nil
 		}
-		if s, ok := w.(wish.SignReseat); ok && s.Collect && len(out.Missing) > 0 {
+		if s, ok := w.(wish.SignForcedChange); ok && s.Collect && len(out.Missing) > 0 {
 			return nil
 		}
-		ids, err := n.execute(wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) {
-			return []wish.Statement{{Kind: member.KindReseat, Body: r.Encode()}}, nil
+		ids, err := n.execute(wish.Upkeep(func(*wish.Author) ([]wish.Unsigned, error) {
+			return []wish.Unsigned{{Kind: member.KindForcedChange, Body: r.Encode()}}, nil
 		}))
 		if err == nil {
 			out.ID = ids[0]
@@ -50,26 +50,28 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 }
 
 // typedPhrase returns the recovery phrase that came with w, if any.
-func typedPhrase(w wish.Reseating) string {
+func typedPhrase(w wish.ForcedChangeStep) string {
 	switch w := w.(type) {
 	case wish.ReplaceTellers:
 		return w.Words
-	case wish.SignReseat:
+	case wish.SignForcedChange:
 		return w.Words
 	}
 	return ""
 }
 
-// signReseat adds the user's signature to r. It refuses to sign a second,
+// signForcedChange adds the user's signature to r. It refuses to sign a second,
 // different change for the same branch of the minutes unless again is set: if
 // both took effect, each would undo the other's entries.
-func signReseat(home *keys.Home, a *wish.Author, r member.Reseat, again bool) (member.Reseat, error) {
-	key, err := a.ReseatKey()
+func signForcedChange(
+	dataDir *keys.DataDir, a *wish.Author, r member.ForcedChange, again bool,
+) (member.ForcedChange, error) {
+	key, err := a.ForcedChangeKey()
 	if err != nil {
 		return r, err
 	}
-	b := home.Secrets().Kept.Reseat
-	before, err := member.ParseReseat(b)
+	b := dataDir.Secrets().Kept.ForcedChange
+	before, err := member.ParseForcedChange(b)
 	if b != nil && err != nil {
 		return r, reason.New("reseat/kept-unreadable", err)
 	}
@@ -79,7 +81,7 @@ func signReseat(home *keys.Home, a *wish.Author, r member.Reseat, again bool) (m
 	}
 	terms := r
 	terms.Sigs = nil
-	if err := home.Keep(func(k *keys.Kept) { k.Reseat = terms.Encode() }); err != nil {
+	if err := dataDir.Keep(func(k *keys.Kept) { k.ForcedChange = terms.Encode() }); err != nil {
 		return r, err
 	}
 	return r.Signed(a.State.People.Coop, a.Me.ID, key), nil

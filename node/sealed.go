@@ -16,7 +16,7 @@ func (n *Node) newKeyring() *seal.Keyring {
 	var words string
 	var root *record.Private
 	currentRoot := func() *record.Private {
-		if stored := n.cfg.Home.Secrets().Words; stored != words {
+		if stored := n.cfg.DataDir.Secrets().Words; stored != words {
 			words, root = stored, nil
 			if phrase, err := keys.ParsePhrase(stored); err == nil {
 				root = phrase.Root()
@@ -24,7 +24,7 @@ func (n *Node) newKeyring() *seal.Keyring {
 		}
 		return root
 	}
-	return seal.NewKeyring(n.coop, n.cfg.Home.Device(), currentRoot, newRandom(sha256.Sum256(n.cfg.Seed[:])))
+	return seal.NewKeyring(n.coop, n.cfg.DataDir.Device(), currentRoot, newRandom(sha256.Sum256(n.cfg.Seed[:])))
 }
 
 // dueDeliveries is [seal.Keyring.Due], except that a bug in it does not stop the node.

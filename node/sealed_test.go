@@ -21,8 +21,8 @@ import (
 // wantUnsealed checks the words of a text, or else the code of the error.
 func wantUnsealed(t *testing.T, h *nodetest.House, doc record.ID, want string) {
 	t.Helper()
-	got := nodetest.Ask(h, func(d *desk.Desk) string {
-		words, err := d.Unseal(doc)
+	got := nodetest.Ask(h, func(v *desk.View) string {
+		words, err := v.Unseal(doc)
 		if err != nil {
 			return reason.Of(err).Code
 		}
@@ -33,7 +33,7 @@ func wantUnsealed(t *testing.T, h *nodetest.House, doc record.ID, want string) {
 	}
 }
 
-func hasDeliveries(d *desk.Desk) bool { return d.State != nil && d.State.Deliveries.Len() > 0 }
+func hasDeliveries(v *desk.View) bool { return v.State != nil && v.State.Deliveries.Len() > 0 }
 
 func TestSealedKeysFollowAPhoneUntilItIsRemoved(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
@@ -57,11 +57,11 @@ func TestSealedKeysFollowAPhoneUntilItIsRemoved(t *testing.T) {
 	if err := bo.PassKeys(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	opened := nodetest.Ask(bo, func(d *desk.Desk) (all []string) {
-		ring := seal.NewKeyring(d.Coop, phone.Home.Device(), func() *record.Private { return nil }, nil)
+	opened := nodetest.Ask(bo, func(v *desk.View) (all []string) {
+		ring := seal.NewKeyring(v.Coop, phone.DataDir.Device(), func() *record.Private { return nil }, nil)
 		for _, id := range []record.ID{before, after} {
-			text, _ := d.State.Sealed.Get(id)
-			words, _ := ring.Open(d.State, text)
+			text, _ := v.State.Sealed.Get(id)
+			words, _ := ring.Open(v.State, text)
 			all = append(all, words)
 		}
 		return all
@@ -117,10 +117,10 @@ func TestSealedTextsStayClosedWhileLocked(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo")
 	id := ana.Does(wish.SendMessage{To: "Bo", Text: "Hello"})
 	wantUnsealed(t, ana, id, "Hello")
-	if err := ana.Latch.Protect(keys.GuardPassphrase, "a long enough passphrase", ""); err != nil {
+	if err := ana.KeyLock.Protect(keys.GuardPassphrase, "a long enough passphrase", ""); err != nil {
 		t.Fatal(err)
 	}
-	if err := ana.Latch.Lock(); err != nil {
+	if err := ana.KeyLock.Lock(); err != nil {
 		t.Fatal(err)
 	}
 	wantUnsealed(t, ana, id, "sealed/locked")
@@ -154,7 +154,7 @@ func TestSealedMessagesReachHelpers(t *testing.T) {
 	bo.Does(wish.SendMessage{To: "Dee", Text: "not a party", About: text.Header.About.String()})
 	bo.Does(wish.RemoveHelper{Helper: "Bo", Of: "Paz"})
 	nodetest.AwaitSame(all...)
-	notes := nodetest.Ask(dee, func(d *desk.Desk) []*desk.Message { return d.TradeMessages(text.Header.About) })
+	notes := nodetest.Ask(dee, func(v *desk.View) []*desk.Message { return v.TradeMessages(text.Header.About) })
 	if len(notes) != 1 || notes[0].ID != note {
 		t.Errorf("the payment has %d notes, want only the helper's", len(notes))
 	}
@@ -165,12 +165,12 @@ func TestSealedDetailsOfAnImportGoIfItIsRejected(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Does(wish.MoveIn{From: "timeoverflow", File: []byte("N,Name,Phone,Balance\n1,Paz,555,0\n"), WithoutDevice: true,
 		Details: true})
-	if due := nodetest.Ask(ana, func(d *desk.Desk) int { return len(d.Coop.DueErasures(d.Device)) }); due > 0 ||
+	if due := nodetest.Ask(ana, func(v *desk.View) int { return len(v.Coop.DueErasures(v.Device)) }); due > 0 ||
 		ana.See().State.Sealed.Len() != 1 {
 		t.Fatal("the details do not wait for the vote")
 	}
 	ana.Votes(ana.See().Open()[0].ID, proposal.No)
-	ana.Await("the erasure", func(d *desk.Desk) bool { return d.State.Sealed.Len() == 0 })
+	ana.Await("the erasure", func(v *desk.View) bool { return v.State.Sealed.Len() == 0 })
 }
 
 func TestSealedDetailsOutlastAMistakenDeparture(t *testing.T) {
@@ -183,7 +183,7 @@ func TestSealedDetailsOutlastAMistakenDeparture(t *testing.T) {
 		h.Votes(admission, proposal.Yes)
 	}
 	paz := member.DevicelessID(ana.See().State.People.Coop, "Paz")
-	ana.Await("the admission", func(d *desk.Desk) bool { return d.State.Minuted.People.Members.Has(paz) })
+	ana.Await("the admission", func(v *desk.View) bool { return v.State.Committed.People.Members.Has(paz) })
 	ana.Does(wish.SavePrivateDetails{Who: "Paz", Phone: new("555")})
 	details, _ := ana.See().State.DetailsOf(paz)
 	const day = 24 * time.Hour
@@ -200,7 +200,7 @@ func TestSealedDetailsOutlastAMistakenDeparture(t *testing.T) {
 	change(member.ChangeReturned, 2*day)
 	wantUnsealed(t, ana, details, `{"phone":"555"}`)
 	change(member.ChangeResigned, 31*day)
-	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Sealed.Has(details) })
+	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Sealed.Has(details) })
 }
 
 func TestSealedNotesOfAHelperStayWithTheAccount(t *testing.T) {
@@ -235,7 +235,7 @@ func TestSealedNotesOfAHelperStayWithTheAccount(t *testing.T) {
 		for _, note := range notes {
 			wantUnsealed(t, h, note, want)
 			text, _ := h.See().State.Sealed.Get(note)
-			if n := nodetest.Ask(h, func(d *desk.Desk) int { return len(d.TradeMessages(text.Header.About)) }); n != 1 {
+			if n := nodetest.Ask(h, func(v *desk.View) int { return len(v.TradeMessages(text.Header.About)) }); n != 1 {
 				t.Errorf("%s finds %d notes on the payment, want 1", h.Name, n)
 			}
 		}
@@ -246,7 +246,7 @@ func TestSealedNotesOfAHelperStayWithTheAccount(t *testing.T) {
 	wantUnsealed(t, chi, fee, "Ironing")
 	wantUnsealed(t, chi, notes[0], seal.NoKey)
 	bo.Does(wish.Leave{Coop: ana.See().State.People.Name})
-	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Sealed.Has(personal) })
+	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Sealed.Has(personal) })
 	wantNotes(ana, "Ironing")
 
 	paz := nodetest.Join(t, street, ana.Code(0), "Eva")
@@ -259,7 +259,7 @@ func TestSealedNotesOfAHelperStayWithTheAccount(t *testing.T) {
 	passKeys(ana, chi, paz)
 	wantNotes(paz, "sealed/unconfirmed")
 	nodetest.Decide([]string{"links:Paz"}, ana, chi)
-	ana.Await("the confirmation", func(d *desk.Desk) bool { return d.State.Minuted.People.Links.Len() == 0 })
+	ana.Await("the confirmation", func(v *desk.View) bool { return v.State.Committed.People.Links.Len() == 0 })
 	passKeys(ana, chi, paz)
 	wantNotes(paz, "Ironing")
 }

@@ -22,10 +22,10 @@ func passDrive(t *testing.T, houses ...*nodetest.House) {
 	t.Helper()
 	for i, from := range houses {
 		var drive bytes.Buffer
-		if err := from.Courier().Write(t.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
+		if err := from.FileSyncer().Write(t.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
 			t.Fatal(err)
 		}
-		came, err := houses[(i+1)%len(houses)].Courier().Read(t.Context(), &drive, "", false)
+		came, err := houses[(i+1)%len(houses)].FileSyncer().Read(t.Context(), &drive, "", false)
 		if err != nil || came.Why != nil {
 			t.Fatal(came, err)
 		}
@@ -36,7 +36,7 @@ func passDrive(t *testing.T, houses ...*nodetest.House) {
 func trusteeSecrets(t *testing.T, h *nodetest.House) map[record.ID]proposal.TrusteeSecret {
 	t.Helper()
 	var list []proposal.TrusteeSecret
-	b, err := h.Home.TrusteeSecrets()
+	b, err := h.DataDir.TrusteeSecrets()
 	if err != nil || record.Unmarshal(b, &list) != nil {
 		t.Fatal("unreadable secrets: ", err)
 	}
@@ -55,8 +55,8 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 	for _, h := range all {
 		street.Part(h)
 	}
-	decide := func(w wish.OpenProposal, choices ...string) record.ID {
-		id := ana.Does(w)
+	decide := func(cmd wish.OpenProposal, choices ...string) record.ID {
+		id := ana.Does(cmd)
 		passDrive(t, all...)
 		for i, choice := range choices {
 			all[i].Does(wish.Vote{Proposal: id.String(), Option: choice})
@@ -75,8 +75,8 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 	closePoll := func(id record.ID) {
 		ana.Sleep(time.Hour)
 		passDrive(t, ana)
-		ana.Await("the close", func(d *desk.Desk) bool {
-			return !d.State.Minuted.Proposals.Unclosed(id)
+		ana.Await("the close", func(v *desk.View) bool {
+			return !v.State.Committed.Proposals.Unclosed(id)
 		})
 	}
 	call := wish.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}
@@ -94,7 +94,7 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 		all[i].Does(vote(names))
 	}
 	passDrive(t, all...)
-	if n := nodetest.Ask(ana, func(d *desk.Desk) uint64 { return d.Coop.BallotsVerified() }); n != 1 {
+	if n := nodetest.Ask(ana, func(v *desk.View) uint64 { return v.Coop.BallotsVerified() }); n != 1 {
 		t.Errorf("the event loop verified %d ballots, want only its own", n)
 	}
 	closePoll(id)
@@ -126,7 +126,7 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 		}
 	}
 	restored := nodetest.Restore(t, street, bo.Backup(), bo.Phrase(), "new")
-	if _, err := os.Stat(filepath.Join(restored.Home.Dir(), "trustee")); !os.IsNotExist(err) {
+	if _, err := os.Stat(filepath.Join(restored.DataDir.Dir(), "trustee")); !os.IsNotExist(err) {
 		t.Errorf("a backup brought back a trustee's secrets: %v", err)
 	}
 }
@@ -136,7 +136,7 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 func TestTrusteeSignsOnlyWithStoredSecrets(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy")
 	bo, cy := rest[0], rest[1]
-	file := filepath.Join(bo.Home.Dir(), "trustee")
+	file := filepath.Join(bo.DataDir.Dir(), "trustee")
 	if err := os.MkdirAll(filepath.Join(file, "in the way"), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -152,7 +152,7 @@ func TestTrusteeSignsOnlyWithStoredSecrets(t *testing.T) {
 	}
 	bo.Reopen()
 	street.Meet(ana, bo, cy)
-	ana.Await("the keys", func(d *desk.Desk) bool { return d.State.Proposals.ReadyKeys() == proposal.StockedKeys })
+	ana.Await("the keys", func(v *desk.View) bool { return v.State.Proposals.ReadyKeys() == proposal.StockedKeys })
 
 	tablet := nodetest.Join(t, street, cy.DeviceCode(0), "tablet")
 	street.Meet(cy, tablet)
@@ -160,7 +160,7 @@ func TestTrusteeSignsOnlyWithStoredSecrets(t *testing.T) {
 	street.Meet(ana, tablet)
 	nodetest.AwaitSame(ana, bo, cy, tablet)
 	tablet.Does(wish.RevokeDevice{Device: cy.See().Device.String()})
-	bo.Await("the removal", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Trustees().Stopped() })
+	bo.Await("the removal", func(v *desk.View) bool { return v.State.Committed.Proposals.Trustees().Stopped() })
 	if bo.Reopen(); len(trusteeSecrets(t, bo)) > 0 {
 		t.Error("the trustee kept the secrets of discarded keys")
 	}

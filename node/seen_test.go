@@ -15,8 +15,8 @@ import (
 
 // unseenNotifications lists a user's unseen notifications, each with its reason and subject.
 func unseenNotifications(h *nodetest.House) []string {
-	return nodetest.Ask(h, func(d *desk.Desk) (new []string) {
-		all, _ := d.News()
+	return nodetest.Ask(h, func(v *desk.View) (new []string) {
+		all, _ := v.Notifications()
 		for _, n := range all {
 			if n.New {
 				line := string(n.Why) + " " + n.What.Code
@@ -126,8 +126,8 @@ func TestDecisionIsNotifiedDespiteEarlierOrder(t *testing.T) {
 	markSeen(t, ana)
 	wantNotifications(t, ana)
 	street.Meet(ana, chi)
-	seen := ana.Await("the decision", func(d *desk.Desk) bool {
-		p, _ := d.State.Proposals.Proposals.Get(id)
+	seen := ana.Await("the decision", func(v *desk.View) bool {
+		p, _ := v.State.Proposals.Proposals.Get(id)
 		return p.Decided != record.ID{}
 	})
 	if p, _ := seen.State.Proposals.Proposals.Get(id); p.Decided != mine {
@@ -171,7 +171,7 @@ func TestAuthorIsNotifiedOfOwnConflict(t *testing.T) {
 	for _, id := range pears[1:] {
 		costs(ana, id, "1 hour")
 	}
-	if all := nodetest.Ask(ana, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all }); all[0].What.Code != "due/settle" ||
+	if all := nodetest.Ask(ana, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all }); all[0].What.Code != "due/settle" ||
 		all[0].More != 0 || all[1].Why == desk.WhyDue {
 		t.Errorf("of one that is not settled it tells %+v", all)
 	}
@@ -203,7 +203,7 @@ func TestUrgentTaskCausesOneReminder(t *testing.T) {
 	wantNotifications(t, ana, "due due/vote", "due due/accept", "due due/pay")
 	markSeen(t, ana)
 	wantNotifications(t, ana)
-	if all := nodetest.Ask(ana, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all }); len(all) < 3 || all[0].Why != desk.WhyDue {
+	if all := nodetest.Ask(ana, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all }); len(all) < 3 || all[0].Why != desk.WhyDue {
 		t.Errorf("what waits is told no more: %+v", all)
 	}
 }

@@ -16,14 +16,14 @@ func TestAwaitedVotesFollowTheUser(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Votes(ana.Does(wish.OpenProposal{Title: "Fridge"}), proposal.Yes)
 	bo := others[0].See().Me
-	hasToVote := func(d *desk.Desk) bool {
-		return slices.ContainsFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskVote })
+	hasToVote := func(v *desk.View) bool {
+		return slices.ContainsFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskVote })
 	}
-	got := nodetest.Ask(ana, func(d *desk.Desk) []bool {
-		own := hasToVote(d)
-		his := *d
+	got := nodetest.Ask(ana, func(v *desk.View) []bool {
+		own := hasToVote(v)
+		his := *v
 		his.Me = bo
-		return []bool{own, hasToVote(&his), hasToVote(&his), hasToVote(d)}
+		return []bool{own, hasToVote(&his), hasToVote(&his), hasToVote(v)}
 	})
 	if want := []bool{false, true, true, false}; !slices.Equal(got, want) {
 		t.Errorf("Ana, Bo, Bo and Ana have to vote: %v, want %v", got, want)

@@ -33,7 +33,7 @@ type tellerMemory struct {
 	leaderWait replica.LeaderWait
 	heard      replica.Heard
 	saved      bool // whether the store has a value for synced
-	warned     bool // whether the event log has the warning of [desk.Desk.Unsynced] for the current absence
+	warned     bool // whether the event log has the warning of [desk.View.Unsynced] for the current absence
 
 	synced   atomic.Int64 // when the node last completed a pull or read a sync file
 	awaited  atomic.Int64 // when a command last waited in vain for that
@@ -58,7 +58,7 @@ func (n *Node) loadTellerMemory() error {
 }
 
 // lay copies the memory into a view.
-func (m *tellerMemory) lay(h *desk.Here) {
+func (m *tellerMemory) lay(h *desk.Local) {
 	h.Reversals = m.reversals
 	h.TellerHeard = m.heard
 	if m.synced.Load() != 0 {
@@ -131,7 +131,7 @@ func (n *Node) noteContact() {
 	}
 }
 
-// awaitContact gives a teller that is [desk.Desk.Unsynced] up to maxPingWait to sync before it signs. After a failure
+// awaitContact gives a teller that is [desk.View.Unsynced] up to maxPingWait to sync before it signs. After a failure
 // it does not wait again for a day.
 func (n *Node) awaitContact(ctx context.Context) {
 	if n.since(&n.tellers.synced) < desk.UnsyncedAfter || n.since(&n.tellers.awaited).Abs() < 24*time.Hour {
@@ -153,15 +153,15 @@ func (n *Node) awaitContact(ctx context.Context) {
 	}
 }
 
-// CheckSynced tries to sync if this device is [desk.Desk.Unsynced], and returns that warning if it still is. An
+// CheckSynced tries to sync if this device is [desk.View.Unsynced], and returns that warning if it still is. An
 // interactive caller should then ask the user before [Node.Do], which would sign anyway.
 func (n *Node) CheckSynced(ctx context.Context) (warning error) {
 	if n.since(&n.tellers.synced) < desk.UnsyncedAfter || n.since(&n.tellers.accepted).Abs() < 24*time.Hour {
 		return nil
 	}
 	n.awaitContact(ctx)
-	err := n.Read(ctx, func(d *desk.Desk) {
-		if why := d.Unsynced(); why != nil {
+	err := n.Read(ctx, func(v *desk.View) {
+		if why := v.Unsynced(); why != nil {
 			warning = why
 		}
 	})

@@ -25,6 +25,6 @@ func TestTellerStoresWhatArrivesAfterALongAbsence(t *testing.T) {
 	}
 	ana.Reopen()
 	carryDrive(t, bo, ana)
-	ana.Await("the payment", func(d *desk.Desk) bool { return d.State.Ledger.Payments.Has(paid) })
+	ana.Await("the payment", func(v *desk.View) bool { return v.State.Ledger.Payments.Has(paid) })
 	ana.Offers("Pears")
 }

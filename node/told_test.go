@@ -28,7 +28,7 @@ const hand = replica.SessionID(1 << 60)
 func syncUntilIdle(a, b *nodetest.House, pass func(wire.Message) wire.Message) {
 	ends := []*nodetest.House{a, b}
 	for i, h := range ends {
-		key := record.NewPrivate(ends[1-i].Home.Secrets().Transport)
+		key := record.NewPrivate(ends[1-i].DataDir.Secrets().Transport)
 		h.Connected(hand, wire.TransportIdentity(key.Public()), i == 0)
 	}
 	for silent := 0; silent < 2; {
@@ -70,10 +70,10 @@ func TestApplicantLearnsOnlyOfDurableAdmission(t *testing.T) {
 		street := nodetest.NewStreet()
 		ana := nodetest.Found(t, street, "Ana")
 		bo := nodetest.Join(t, street, ana.Code(0), "Bo")
-		var card wire.Message
+		var request wire.Message
 		syncUntilIdle(ana, bo, func(m wire.Message) wire.Message {
 			if _, ok := m.(wire.Vouch); ok {
-				card = m
+				request = m
 				return nil
 			}
 			return m
@@ -97,7 +97,7 @@ func TestApplicantLearnsOnlyOfDurableAdmission(t *testing.T) {
 			}
 		}
 		shown := make(chan struct{})
-		queue.Go(func() { n.Message(hand, card); close(shown) })
+		queue.Go(func() { n.Message(hand, request); close(shown) })
 		queued()
 		for range 4 {
 			queue.Go(func() {
@@ -125,7 +125,7 @@ func TestApplicantLearnsOnlyOfDurableAdmission(t *testing.T) {
 			t.Error("the node closes as if nothing had been wrong")
 		}
 		ana.Node = nil
-		ana.Home.Close()
+		ana.DataDir.Close()
 	}
 }
 
@@ -153,11 +153,11 @@ func TestJoinWaitsForDeviceAuthorization(t *testing.T) {
 			}
 			return m
 		})
-		d := bo.See()
-		if d.Joined != admitted {
-			t.Errorf("holds what admits them: %v, joined: %v", admitted, d.Joined)
+		v := bo.See()
+		if v.Joined != admitted {
+			t.Errorf("holds what admits them: %v, joined: %v", admitted, v.Joined)
 		}
-		if d.State == nil || !held(bo, invite.Leader) {
+		if v.State == nil || !held(bo, invite.Leader) {
 			t.Error("Bo does not hold what the invite names")
 		}
 	}
@@ -168,7 +168,7 @@ func TestJoinWaitsForDeviceAuthorization(t *testing.T) {
 func TestSuspendedTellerWritesNoAcks(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	dir, backup := filepath.Dir(ana.Home.StoreDir()), filepath.Join(t.TempDir(), "backup")
+	dir, backup := filepath.Dir(ana.DataDir.StoreDir()), filepath.Join(t.TempDir(), "backup")
 	ana.Close()
 	restoreDirectory(t, backup, dir)
 	ana.Reopen()
@@ -183,11 +183,11 @@ func TestSuspendedTellerWritesNoAcks(t *testing.T) {
 	street.Meet(ana, bo)
 	ana.Await("it has noticed the other copy", broken("home/copy-signed"))
 	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "1"})
-	ana.Await("the payment", func(*desk.Desk) bool { return held(ana, paid) })
+	ana.Await("the payment", func(*desk.View) bool { return held(ana, paid) })
 	// A sole teller waits for nobody, so an acknowledgement would be stored with
 	// the payment.
 	last := must[*record.Record](t)(ana.Store.Record(ana.Store.Count() - 1))
-	if last.Kind == coop.KindAck || ana.See().State.InMinutes(paid) {
+	if last.Kind == coop.KindAck || ana.See().State.InLog(paid) {
 		t.Errorf("a device that may not sign wrote %s", last.Kind)
 	}
 }

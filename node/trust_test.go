@@ -29,8 +29,8 @@ func TestInvitationOfAnotherHistoryNeverJoins(t *testing.T) {
 			change(&invite)
 			bo := nodetest.Join(t, street, invite.String(), "Bo")
 			street.Meet(ana, bo)
-			d := bo.Await("all is pulled", func(d *desk.Desk) bool {
-				return d.Me.ID != record.ID{} && len(d.Peers) == 1 && d.Peers[0].Equal && d.State.Records > 2
+			v := bo.Await("all is pulled", func(v *desk.View) bool {
+				return v.Me.ID != record.ID{} && len(v.Peers) == 1 && v.Peers[0].Equal && v.State.Records > 2
 			})
 			if invite.Leader == named.Leader && invite.Anchors == named.Anchors {
 				bo.Await("joined", nodetest.Joined)
@@ -39,9 +39,9 @@ func TestInvitationOfAnotherHistoryNeverJoins(t *testing.T) {
 			if err := pears(t, ana); err != nil {
 				t.Fatal(err)
 			}
-			before := d.State.Records
-			more := func(d *desk.Desk) bool { return d.State.Records > before && d.Peers[0].Equal }
-			if d = bo.Await("more is pulled", more); d.Joined {
+			before := v.State.Records
+			more := func(v *desk.View) bool { return v.State.Records > before && v.Peers[0].Equal }
+			if v = bo.Await("more is pulled", more); v.Joined {
 				t.Error("Bo joined")
 			}
 			bo.Refuses(offers("Pears"), "node/not-admitted")
@@ -61,8 +61,8 @@ func TestStaysJoinedWhenPinnedEntriesGo(t *testing.T) {
 
 	other := must[member.Invite](t)(member.ParseInvite(code))
 	other.Leader = record.ID{1}
-	kept := bo.Home.Secrets()
-	if err := bo.Home.TakeCode(other.String(), kept.Network, kept.Card); err != nil {
+	kept := bo.DataDir.Secrets()
+	if err := bo.DataDir.TakeCode(other.String(), kept.Network, kept.JoinRequest); err != nil {
 		t.Fatal(err)
 	}
 	bo.Reopen()
@@ -117,7 +117,7 @@ func TestRestoredStoreSignsNothingUntilCaughtUp(t *testing.T) {
 	for _, whole := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Bo")
 		bo := others[0]
-		dir, backup := bo.Home.StoreDir(), filepath.Join(t.TempDir(), "backup")
+		dir, backup := bo.DataDir.StoreDir(), filepath.Join(t.TempDir(), "backup")
 		if whole {
 			dir = filepath.Dir(dir)
 		}
@@ -128,7 +128,7 @@ func TestRestoredStoreSignsNothingUntilCaughtUp(t *testing.T) {
 		bo.Refuses(offers("Pears"), map[bool]string{false: "home/put-back", true: "home/moved"}[whole])
 		street.Meet(ana, bo)
 		if !whole {
-			bo.Await("it signs again", func(d *desk.Desk) bool { return d.Broken == nil })
+			bo.Await("it signs again", func(v *desk.View) bool { return v.Broken == nil })
 			if err := pears(t, bo); err != nil {
 				t.Error(err)
 			}
@@ -161,7 +161,7 @@ func TestRestoredStoreSignsNothingUntilCaughtUp(t *testing.T) {
 // at the next start, so that a later rollback of the store is detected.
 func TestLaggingMarkerCatchesUpAtStart(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	path := filepath.Join(filepath.Dir(ana.Home.StoreDir()), "marker")
+	path := filepath.Join(filepath.Dir(ana.DataDir.StoreDir()), "marker")
 	if err := pears(t, ana); err != nil {
 		t.Fatal(err)
 	}
@@ -169,13 +169,13 @@ func TestLaggingMarkerCatchesUpAtStart(t *testing.T) {
 	if err := pears(t, ana); err != nil {
 		t.Fatal(err)
 	}
-	last, _ := ana.Home.Marked()
+	last, _ := ana.DataDir.Marked()
 	ana.Close()
 	if err := os.WriteFile(path, before, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	ana.Reopen()
-	if m, ok := ana.Home.Marked(); !ok || m.ID != last.ID {
+	if m, ok := ana.DataDir.Marked(); !ok || m.ID != last.ID {
 		t.Errorf("the marker names seq %d, the store ends with %d", m.Seq, last.Seq)
 	}
 }
@@ -186,7 +186,7 @@ func TestAnchorIsSavedWithFirstBatch(t *testing.T) {
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
 	ana.Code(0) // gives the new tellers something to commit
 	nodetest.AwaitSame(ana, others[0])
-	stored := ana.Home.Secrets().Kept.Anchors
+	stored := ana.DataDir.Secrets().Kept.Anchors
 	if epochs := ana.See().State.Epochs; len(epochs) != 2 || len(stored) != 1 || stored[0] != epochs[1] {
 		t.Errorf("stored are the anchors %v, of the epochs %v", stored, epochs)
 	}
@@ -215,7 +215,7 @@ func TestGossipOfAStrangerIsIgnored(t *testing.T) {
 func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
-	dir, backups := filepath.Dir(bo.Home.StoreDir()), t.TempDir()
+	dir, backups := filepath.Dir(bo.DataDir.StoreDir()), t.TempDir()
 	before, after := filepath.Join(backups, "before"), filepath.Join(backups, "after")
 	signsBehind(t, street, bo, ana, dir, before)
 	restoreDirectory(t, after, dir)
@@ -226,7 +226,7 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 		t.Fatal(err)
 	}
 	street.Meet(ana, bo)
-	ana.Await("Ana holds the fork", func(*desk.Desk) bool { return len(misbehaviourReports(ana)) == 1 })
+	ana.Await("Ana holds the fork", func(*desk.View) bool { return len(misbehaviourReports(ana)) == 1 })
 	bo.Close()
 
 	restoreDirectory(t, dir, after)
@@ -236,8 +236,8 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 	}
 	street.Meet(ana, bo)
 	for _, when := range []string{"told", "started again"} {
-		bo.Await("it knows that its device forked", func(d *desk.Desk) bool {
-			return nodetest.Says(d.Broken, "device/forked")
+		bo.Await("it knows that its device forked", func(v *desk.View) bool {
+			return nodetest.Says(v.Broken, "device/forked")
 		})
 		bo.Refuses(offers("Pears"), "device/out", "device/forked")
 		nodetest.Refuse(t, bo.TrustHome(t.Context()), "device/out", "device/forked")
@@ -245,17 +245,17 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 		if len(found) != 1 || found[0].Kind != coop.TroubleFork {
 			t.Fatalf("%s: the trouble shown is %v", when, found)
 		}
-		signed := nodetest.Ask(bo, func(d *desk.Desk) []desk.Signed {
-			shown, err := d.FindTrouble(found[0].ID.String())
+		signed := nodetest.Ask(bo, func(v *desk.View) []desk.Signed {
+			shown, err := v.FindTrouble(found[0].ID.String())
 			if err != nil {
 				t.Errorf("%s: %v", when, err)
 			}
-			return d.Signed(shown.Evidence)
+			return v.Signed(shown.Evidence)
 		})
 		if len(signed) != 2 || signed[0].Seq != signed[1].Seq || signed[0].ID == signed[1].ID {
 			t.Errorf("%s: the records shown are no fork", when)
 		}
-		if signed[1].Held || !signed[1].Hollow {
+		if signed[1].Held || !signed[1].HeaderOnly {
 			t.Errorf("%s: the record that is not here is shown as if it were", when)
 		}
 		bo.Reopen()
@@ -263,7 +263,7 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 
 	// The proof is in the data directory, so it survives without the store.
 	bo.Close()
-	if err := os.RemoveAll(bo.Home.StoreDir()); err != nil {
+	if err := os.RemoveAll(bo.DataDir.StoreDir()); err != nil {
 		t.Fatal(err)
 	}
 	bo.Reopen()
@@ -274,16 +274,16 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 
 // misbehaviourReports returns the misbehaviour reports of a house's node.
 func misbehaviourReports(h *nodetest.House) []desk.Trouble {
-	return nodetest.Ask(h, func(d *desk.Desk) []desk.Trouble {
-		found, _ := d.Troubles()
+	return nodetest.Ask(h, func(v *desk.View) []desk.Trouble {
+		found, _ := v.Troubles()
 		return found
 	})
 }
 
 // broken returns a condition that holds when a node cannot write for the given
 // reason.
-func broken(code string) func(*desk.Desk) bool {
-	return func(d *desk.Desk) bool { return d.Broken != nil && d.Broken.Code == code }
+func broken(code string) func(*desk.View) bool {
+	return func(v *desk.View) bool { return v.Broken != nil && v.Broken.Code == code }
 }
 
 // TestDeviceInvitationOutlastsSuspension checks that a device invitation is not used up while signing is
@@ -295,7 +295,7 @@ func TestDeviceInvitationOutlastsSuspension(t *testing.T) {
 	if err := pears(t, ana); err != nil {
 		t.Fatal(err)
 	}
-	dir, moved := filepath.Dir(ana.Home.StoreDir()), filepath.Join(t.TempDir(), "moved")
+	dir, moved := filepath.Dir(ana.DataDir.StoreDir()), filepath.Join(t.TempDir(), "moved")
 	ana.Close()
 	restoreDirectory(t, moved, dir)
 	restoreDirectory(t, dir, moved)

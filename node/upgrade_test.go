@@ -32,7 +32,7 @@ func TestOldRulesRefuseNewWorkUntilTheUpgrade(t *testing.T) {
 		_, ana, others := nodetest.OnRules(t, rules, "Bo")
 		bo := others[0]
 		pay := wish.Pay{Who: "Bo", Amount: "2"}
-		for _, w := range []wish.Wish{
+		for _, cmd := range []wish.Command{
 			pay,
 			wish.Pay{Who: "Nobody", Amount: "much"}, // the upgrade comes before any lesser mistake
 			wish.DraftProposal{Title: "A shed", Text: "Shall we?"},
@@ -43,7 +43,7 @@ func TestOldRulesRefuseNewWorkUntilTheUpgrade(t *testing.T) {
 			wish.OpenProposal{Title: "A poll", Type: "consent", Effects: upgradeProposal.Effects},
 			wish.OnBehalfOf("", pay),
 		} {
-			ana.Refuses(w, upgradeFirst)
+			ana.Refuses(cmd, upgradeFirst)
 		}
 		_, err := ana.Invite(t.Context(), 1, 0, false)
 		nodetest.Refuse(t, err, upgradeFirst)
@@ -74,8 +74,8 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 		ana.Does(wish.Erase{ID: listing.String()})
 		ana.Does(wish.WithdrawProposal{Proposal: ana.Does(upgradeProposal).String()})
 		nodetest.AwaitSame(ana, bo)
-		d := bo.See()
-		if got := d.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Balance; got != 100 {
+		v := bo.See()
+		if got := v.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance; got != 100 {
 			t.Errorf("Bo has %d cents, want the 100 that he accepted", got)
 		}
 
@@ -84,8 +84,8 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 		tablet.Await("the second device", nodetest.Joined)
 		bo.Does(wish.RevokeDevice{Device: "tablet"})
 		bo.Does(wish.Leave{Coop: "Willow Street"})
-		ana.Await("Bo has left", func(now *desk.Desk) bool {
-			m, _ := now.State.People.Members.Get(d.Me.ID)
+		ana.Await("Bo has left", func(now *desk.View) bool {
+			m, _ := now.State.People.Members.Get(v.Me.ID)
 			return m.Gone()
 		})
 	})
@@ -93,7 +93,7 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 
 // tasksOf returns the kinds of a user's tasks, and the one to upgrade.
 func tasksOf(h *nodetest.House) (kinds []desk.TaskKind, upgrade desk.Task) {
-	for _, list := range nodetest.Ask(h, (*desk.Desk).Tasks) {
+	for _, list := range nodetest.Ask(h, (*desk.View).Tasks) {
 		kinds = append(kinds, list.Kind)
 		if list.Kind == desk.TaskUpgrade {
 			upgrade = list.Tasks[0]
@@ -166,18 +166,18 @@ func TestUpgradeIsProposedAgainWithoutAnInactiveMember(t *testing.T) {
 	}
 	wantUpgradeTask(t, ana, "task/upgrade-first")
 	ana.Votes(ana.Does(upgradeProposal), proposal.Yes)
-	ana.Await("the upgrade", func(d *desk.Desk) bool { return !d.MustUpgrade() })
+	ana.Await("the upgrade", func(v *desk.View) bool { return !v.MustUpgrade() })
 }
 
 func TestUpgradeTaskFollowsWhatTheTellersKnow(t *testing.T) {
 	_, ana, others := nodetest.OnRules(t, 5, "Bo")
-	bo, teller := others[0], ana.Home.Device()
+	bo, teller := others[0], ana.DataDir.Device()
 	ana.Close()
 	bo.HearsRules(teller, 6)
 	wantUpgradeTask(t, bo, "task/upgrade-tellers")
 	bo.HearsRules(teller, desk.WorkingRules)
 	wantUpgradeTask(t, bo, "task/upgrade-first")
-	if got := nodetest.Ask(bo, (*desk.Desk).NextRules); got != desk.WorkingRules {
+	if got := nodetest.Ask(bo, (*desk.View).NextRules); got != desk.WorkingRules {
 		t.Errorf("Bo would propose rules %d, which the teller lacks", got)
 	}
 }

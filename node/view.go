@@ -16,50 +16,51 @@ import (
 )
 
 // view returns a read view of the node's current state.
-func (n *Node) view() *desk.Desk {
-	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load,
-		Here: n.localStatus(), Lately: &n.lately, Panics: n.panics, Keyring: n.keyring}
-	d.Refused, d.Searches = n.refusals.snapshot().has, n.Attention.Searches()
+func (n *Node) view() *desk.View {
+	v := &desk.View{Coop: n.coop, Device: n.cfg.DataDir.Device().Public(), Now: n.cfg.Now(), Load: n.load,
+		Local: n.localStatus(), Cache: &n.viewCache, Panics: n.panics, Keyring: n.keyring}
+	v.Refused, v.Searches = n.refusals.snapshot().has, n.Prefs.Searches()
 	if n.Customers != nil {
-		d.Requests = n.Customers.All()
+		v.Requests = n.Customers.All()
 	}
 	if n.replica != nil {
-		d.Peers, d.Delays = n.replica.Peers(), n.replica.Delays()
-		n.others.See(n.coop, d.Peers)
-		d.Others = n.others.Clone()
-		desk.DropCards(n.cards, d.Peers, n.coop.Introduced)
-		d.Cards = slices.Collect(maps.Values(n.cards))
+		v.Peers, v.Delays = n.replica.Peers(), n.replica.Delays()
+		n.others.See(n.coop, v.Peers)
+		v.Others = n.others.Clone()
+		desk.DropJoins(n.joins, v.Peers, n.coop.Introduced)
+		v.Joins = slices.Collect(maps.Values(n.joins))
 	}
 	if n.network != nil {
-		d.Since, d.Where = n.attached, map[replica.SessionID]string{}
-		for _, p := range d.Peers {
-			d.Where[p.Session] = n.network.Addr(p.Session)
+		v.Since, v.Where = n.attached, map[replica.SessionID]string{}
+		for _, p := range v.Peers {
+			v.Where[p.Session] = n.network.Addr(p.Session)
 		}
 	}
 	if network, ok := n.network.(measuringNetwork); ok {
-		d.Links = sync.OnceValue(func() desk.Links { return n.links(network, d.Where) })
+		v.Links = sync.OnceValue(func() desk.Links { return n.links(network, v.Where) })
 	}
 	if n.coop.History().Len() > 0 {
-		d.State = n.coop.State()
-		d.Me, _ = d.State.People.Author(d.Device)
+		v.State = n.coop.State()
+		v.Me, _ = v.State.People.Author(v.Device)
 	}
-	return d
+	return v
 }
 
 // localStatus returns the part of the view that describes this device.
-func (n *Node) localStatus() desk.Here {
-	secrets := n.cfg.Home.Secrets()
-	h := desk.Here{
-		Proof: n.vigil.Proof(), Events: n.events.recent(),
+func (n *Node) localStatus() desk.Local {
+	secrets := n.cfg.DataDir.Secrets()
+	h := desk.Local{
+		Proof: n.rollback.Proof(), Events: n.events.recent(),
 		Waits: nilIfZero(n.handshake.Waits), ShutOut: nilIfZero(n.handshake.ShutOut),
-		Words: secrets.Words != "", Card: n.cardWords, Guard: n.Latch.Guard(), Locked: n.Latch.Locked(),
+		Words: secrets.Words != "", VerificationCode: n.verificationCode, Guard: n.KeyLock.Guard(),
+		Locked:   n.KeyLock.Locked(),
 		HasPhoto: n.photos.Has, HasAttachment: n.photos.Attachments.Has,
-		Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
+		Differ: n.Checker.Found(), Backup: n.Backups.Last(),
 	}
 	h.AppDiffers, h.HostHealth = n.events.appDiffers, n.events.hostHealth
 	h.Seat = n.seat
-	h.Origin = n.cfg.Home.Origin()
-	n.Attention.Lay(&h)
+	h.Origin = n.cfg.DataDir.Origin()
+	n.Prefs.Lay(&h)
 	n.tellers.lay(&h)
 	n.files.lay(&h, n.coop.History().Len())
 	n.contacts.lay(&h, n.cfg.Now())
@@ -79,7 +80,7 @@ func (n *Node) localStatus() desk.Here {
 	h.FromHome = n.fromHomeStatus
 	h.FromAfar = n.fromHome.prospect
 	h.NotIn = reason.New("node/not-admitted")
-	if why := n.vigil.Why(); why != nil {
+	if why := n.rollback.Why(); why != nil {
 		h.NotIn = why
 	}
 	h.Broken = n.cannotWrite()
@@ -94,48 +95,48 @@ func (n *Node) cannotWrite() *reason.Reason {
 	switch err := n.writable(); {
 	case err != nil:
 		return reason.Of(err)
-	case n.vigil.Blocked() != nil && !n.maySignWithoutPeer():
-		return n.vigil.Blocked()
+	case n.rollback.Blocked() != nil && !n.maySignWithoutPeer():
+		return n.rollback.Blocked()
 	case n.coop.ReadOnly() != nil:
 		return reason.Of(n.coop.ReadOnly())
 	}
-	return n.vigil.Excluded()
+	return n.rollback.Excluded()
 }
 
 // Read calls f with a consistent view of the node's state. It runs f in the
 // event loop, so f must be quick, must not wait for the node, and must not
 // retain the view's Coop. Read returns when the records that f saw are durable,
 // or their write has failed.
-func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
+func (n *Node) Read(ctx context.Context, f func(*desk.View)) error {
 	return n.readDurable(ctx, func() { f(n.view()) })
 }
 
 // doWithView is like [queue.do], but passes f a view. It fails if the node has
 // no co-op to show yet.
-func (n *Node) doWithView(ctx context.Context, f func(*desk.Desk) error) error {
+func (n *Node) doWithView(ctx context.Context, f func(*desk.View) error) error {
 	return n.do(ctx, func() error {
-		d := n.view()
-		if d.State == nil || !d.Known {
-			return d.NotIn
+		v := n.view()
+		if v.State == nil || !v.Known {
+			return v.NotIn
 		}
-		return n.readOrFail(func() error { return f(d) })
+		return n.readOrFail(func() error { return f(v) })
 	})
 }
 
 // Look returns a view of a data directory on which no node is running. The
 // view's Known field reports whether the store holds the co-op that the
 // directory has joined or was invited to. Look writes nothing except caches.
-func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err error) {
-	n, err := loadNode(Config{Home: home, Store: s, Log: slog.New(slog.DiscardHandler),
+func Look(dataDir *keys.DataDir, s *store.Store, now time.Time) (v *desk.View, err error) {
+	n, err := loadNode(Config{DataDir: dataDir, Store: s, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return now }})
 	if err != nil {
 		return nil, err
 	}
-	invite, err := InviteOf(home)
+	invite, err := InviteOf(dataDir)
 	if err != nil {
 		return nil, err
 	}
-	d = n.view()
-	d.Known = d.State != nil && (invite == nil || desk.Holds(n.coop, *invite))
-	return d, nil
+	v = n.view()
+	v.Known = v.State != nil && (invite == nil || desk.Holds(n.coop, *invite))
+	return v, nil
 }

@@ -23,7 +23,7 @@ func TestCertificatesAreVerifiedOutsideTheLoop(t *testing.T) {
 	before := record.Remembered()
 	busy, over, read := make(chan struct{}), make(chan struct{}), make(chan error, 1)
 	go func() {
-		read <- ana.Read(t.Context(), func(*desk.Desk) {
+		read <- ana.Read(t.Context(), func(*desk.View) {
 			close(busy)
 			<-over
 		})

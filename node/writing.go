@@ -68,7 +68,7 @@ func (n *Node) stopWriting() {
 
 // takeSmalls returns the small values that must be stored in one transaction with the records of a batch.
 func (n *Node) takeSmalls() []store.Small {
-	all := append(n.wishes.Take(), n.Outbox.Take()...)
+	all := append(n.idempotency.Take(), n.Outbox.Take()...)
 	for _, r := range n.Writing.TakeReceipts() {
 		all = append(all, store.Small{Name: r.Name, Value: r.Value})
 	}
@@ -92,16 +92,16 @@ func (h *writingHost) Run(ctx context.Context, writes bool, f func() error) erro
 }
 
 func (h *writingHost) Now() time.Time             { return h.n.cfg.Now() }
-func (h *writingHost) Device() record.Key         { return h.n.cfg.Home.Device().Public() }
+func (h *writingHost) Device() record.Key         { return h.n.cfg.DataDir.Device().Public() }
 func (h *writingHost) Library() *document.Library { return h.n.coop.Library() }
 
 func (h *writingHost) Stored(name string) ([]byte, error) { return h.n.cfg.Store.Small(name) }
 
 func (h *writingHost) Signer(ref history.Ref) record.Key { return h.n.coop.History().At(ref).Device }
 
-// desk returns a view of the records alone, which is much cheaper than [Node.view].
-func (h *writingHost) desk() *desk.Desk {
-	return &desk.Desk{Coop: h.n.coop, State: h.n.coop.State(), Device: h.Device(), Lately: &h.n.lately}
+// view returns a view of the records alone, which is much cheaper than [Node.view].
+func (h *writingHost) view() *desk.View {
+	return &desk.View{Coop: h.n.coop, State: h.n.coop.State(), Device: h.Device(), Cache: &h.n.viewCache}
 }
 
 func (h *writingHost) Describe(doc record.ID) (live.Kind, error) {
@@ -124,15 +124,15 @@ func (h *writingHost) Permit(doc record.ID) error {
 	if err := a.CheckNewWork(); err != nil {
 		return err
 	}
-	return mayEditText(a.Desk, doc)
+	return mayEditText(a.View, doc)
 }
 
 // mayEditText returns why the rules forbid the user to edit the text of a draft or a listing, or nil.
-func mayEditText(d *desk.Desk, doc record.ID) error {
-	if l, ok := d.State.Listings.Get(doc); ok && l.Owner != d.Owner() {
+func mayEditText(v *desk.View, doc record.ID) error {
+	if l, ok := v.State.Listings.Get(doc); ok && l.Owner != v.Owner() {
 		return reason.New("field/of-another", "text")
 	}
-	return d.Me.MayWrite(document.KindEditText)
+	return v.Me.MayWrite(document.KindEditText)
 }
 
 // Sign does not ask the latch, which let the typing pass when it was pushed.
@@ -140,7 +140,7 @@ func (h *writingHost) Sign(kind live.Kind, e document.Edit) (last record.ID, err
 	if why := h.n.cannotWrite(); why != nil {
 		return last, why
 	}
-	if err := h.Library().CheckEdit(h.Device(), h.desk().Owner(), e); err != nil {
+	if err := h.Library().CheckEdit(h.Device(), h.view().Owner(), e); err != nil {
 		return last, err
 	}
 	recordKind := document.KindEdit
@@ -166,31 +166,31 @@ func (h *writingHost) Attested(doc record.ID, version []record.ID) bool {
 }
 
 func (h *writingHost) Status(doc, last record.ID) live.Status {
-	d := h.n.view()
-	status := live.Status{Reached: []live.Person{}, Problem: d.Broken}
-	if err := mayEditText(d, doc); err != nil {
+	v := h.n.view()
+	status := live.Status{Reached: []live.Person{}, Problem: v.Broken}
+	if err := mayEditText(v, doc); err != nil {
 		status.Problem = reason.Of(err)
 	}
-	if d.Locked {
+	if v.Locked {
 		status.Problem = cmp.Or(status.Problem, reason.New(keys.Locked))
 	}
-	ref, wrote := d.Coop.History().Find(last)
-	if !wrote || !d.State.Texts.Has(doc) {
+	ref, wrote := v.Coop.History().Find(last)
+	if !wrote || !v.State.Texts.Has(doc) {
 		return status
 	}
-	status.Delivery = string(d.DeliveryOf(ref))
-	for _, id := range d.ReachOf(last).Held {
-		if id != d.Me.ID {
-			status.Reached = append(status.Reached, live.Person{ID: id, Name: d.Labels().Name(id)})
+	status.Delivery = string(v.DeliveryOf(ref))
+	for _, id := range v.ReachOf(last).Held {
+		if id != v.Me.ID {
+			status.Reached = append(status.Reached, live.Person{ID: id, Name: v.Labels().Name(id)})
 		}
 	}
 	return status
 }
 
 func (h *writingHost) Person(device record.Key) live.Person {
-	d := h.desk()
-	m, _ := d.State.People.Person(d.State.People.OwnerOf(device))
-	return live.Person{ID: m.ID, Name: d.Labels().Name(m.ID)}
+	v := h.view()
+	m, _ := v.State.People.Person(v.State.People.OwnerOf(device))
+	return live.Person{ID: m.ID, Name: v.Labels().Name(m.ID)}
 }
 
 // Peers leaves out archives, at which nobody reads or writes.

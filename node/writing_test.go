@@ -64,8 +64,8 @@ func (e editor) await(what string, is func(live.Update) bool) {
 
 func wantSigned(t *testing.T, h *nodetest.House, draft record.ID, want string) {
 	t.Helper()
-	got := nodetest.Ask(h, func(d *desk.Desk) string {
-		text, _ := d.State.Texts.Get(draft)
+	got := nodetest.Ask(h, func(v *desk.View) string {
+		text, _ := v.State.Texts.Get(draft)
 		return text.Text
 	})
 	if got != want {
@@ -124,18 +124,18 @@ func TestLockedKeysRefuseTypingButSignWhatWasAccepted(t *testing.T) {
 	const passphrase = "a long enough passphrase"
 	_, ana, _ := nodetest.Willow(t, true)
 	draft := ana.Does(wish.DraftProposal{Title: "Flour", Text: "."})
-	if err := ana.Latch.Protect(keys.GuardPassphrase, passphrase, ""); err != nil {
+	if err := ana.KeyLock.Protect(keys.GuardPassphrase, passphrase, ""); err != nil {
 		t.Fatal(err)
 	}
 	e := openEditor(t, ana, draft)
 	e.types(live.Splice{Text: "Buy "})
-	if err := ana.Latch.Lock(); err != nil {
+	if err := ana.KeyLock.Lock(); err != nil {
 		t.Fatal(err)
 	}
 	e.await("the lock", func(u live.Update) bool { return e.Saved() && nodetest.Says(u.Status.Problem, keys.Locked) })
 	_, err := e.try(live.Splice{At: 4, Text: "rye"})
 	nodetest.Refuse(t, err, keys.Locked)
-	if err := ana.Latch.Unlock(passphrase); err != nil {
+	if err := ana.KeyLock.Unlock(passphrase); err != nil {
 		t.Fatal(err)
 	}
 	e.types()
@@ -169,12 +169,12 @@ func TestOnlyItsOwnerWritesAListingUntilItIsErased(t *testing.T) {
 	if _, err := ana.Writing.Flush(t.Context(), pears); err != nil {
 		t.Fatal(err)
 	}
-	others[0].Await("the text", func(d *desk.Desk) bool {
-		l, _ := d.State.Listings.Get(pears)
+	others[0].Await("the text", func(v *desk.View) bool {
+		l, _ := v.State.Listings.Get(pears)
 		return l.Text == "Ripe"
 	})
 	ana.Does(wish.Erase{ID: pears.String()})
-	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Listings.Has(pears) })
+	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Listings.Has(pears) })
 	_, err = e.Open(t.Context(), ana.Writing, pears)
 	nodetest.Refuse(t, err, "document/unknown")
 }
@@ -199,8 +199,8 @@ func TestSettledDraftIsVotedOnAsTheEditorShowsIt(t *testing.T) {
 	id := ana.Does(wish.OpenProposal{Draft: draft.String()})
 	nodetest.AwaitSame(ana, others[0])
 	p, _ := others[0].See().State.Proposals.Proposals.Get(id)
-	voted := nodetest.Ask(others[0], func(d *desk.Desk) string {
-		text, _ := desk.TextOf(d.Coop, p)
+	voted := nodetest.Ask(others[0], func(v *desk.View) string {
+		text, _ := desk.TextOf(v.Coop, p)
 		return text
 	})
 	if voted != shown || !slices.Equal(p.Version, version) {

@@ -26,7 +26,7 @@ func (b *bench) crowd() {
 	began := time.Now()
 	writers(n, func(i int) {
 		peers[i+1].online()
-		peers[i+1].await(func(v desk.Desk) bool { return v.Me.ID != (record.ID{}) && v.State.Listings.Len() == held })
+		peers[i+1].await(func(v desk.View) bool { return v.Me.ID != (record.ID{}) && v.State.Listings.Len() == held })
 	})
 	b.print("crowd: all have joined", n, "s", []float64{seconds(began)}, nil)
 	awaitSame(peers)
@@ -47,7 +47,7 @@ func (b *bench) terms() {
 		began := time.Now()
 		b.decide(peers, fmt.Sprint("tellers:Ana,Bo ", 1+i%2))
 		for _, p := range peers {
-			p.await(func(v desk.Desk) bool { return len(v.State.Epochs) == i+3 })
+			p.await(func(v desk.View) bool { return len(v.State.Epochs) == i+3 })
 		}
 		took = append(took, millis(began))
 	}

@@ -72,7 +72,7 @@ func (b *bench) town(people, records int) string {
 	s := a.view().State.People
 	a.node.Close()
 	rs := a.records(1)
-	last, teller := rs[0], &flood.Pen{Key: a.home.Device(), Last: rs[0]}
+	last, teller := rs[0], &flood.Pen{Key: a.dataDir.Device(), Last: rs[0]}
 	rs = nil
 	write := func(p *flood.Pen, kind string, body []byte) {
 		last = p.Write(kind, body, last)
@@ -114,12 +114,12 @@ func visit(ctx context.Context, dir string) (out grown) {
 	}
 	out.OwnMost = most()
 	b, client := &bench{ctx: ctx}, api.Direct(api.New(p.node, words.English, api.Process{}))
-	out.Status = timeQuery(b, client, api.StatusR, api.StatusQ{}, func() {
+	out.Status = timeQuery(b, client, api.StatusRoute, api.StatusRequest{}, func() {
 		began := time.Now()
 		p.does(wish.Pay{Who: member.Treasury, Amount: "0.01"})
 		out.Append = append(out.Append, millis(began))
 	})
-	out.Page = timeQuery(b, client, api.ListingsR, api.ListingsQ{}, func() {})
+	out.Page = timeQuery(b, client, api.ListingsRoute, api.ListingsRequest{}, func() {})
 	out.Own = ownMemory()
 	out.Heap, out.Peak = heap(), peakMemory()
 	return out

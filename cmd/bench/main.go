@@ -84,7 +84,7 @@ var works = []work{
 	{"W4", (*bench).difference, []string{"W4", "W4 wire"}},
 	starting,
 	{"W6", (*bench).fanOut, []string{"W6 p50", "W6 p99", "W6 burst", "W6 wire an item"}},
-	{"minuted", (*bench).minuted, []string{"act to minuted p50, 4 tellers", "act to minuted p99, 4 tellers"}},
+	{"minuted", (*bench).committed, []string{"act to minuted p50, 4 tellers", "act to minuted p99, 4 tellers"}},
 	{"page", (*bench).page, []string{"list of all listings", "search"}},
 	searching,
 	{"answers", (*bench).answers, append([]string{
@@ -381,7 +381,7 @@ func spread(peers []*peer, i int) float64 {
 	began := time.Now()
 	id := peers[0].does(wish.AddListing{Listing: draft(i)})
 	for _, p := range peers[1:] {
-		p.await(func(v desk.Desk) bool { return v.State.Listings.Has(id) })
+		p.await(func(v desk.View) bool { return v.State.Listings.Has(id) })
 	}
 	return millis(began)
 }
@@ -397,7 +397,7 @@ func (b *bench) burst() {
 		by := func(writers int) float64 {
 			had, began := peers[1].view().State.Listings.Len(), time.Now()
 			write(peers[0], n, writers)
-			peers[1].await(func(v desk.Desk) bool { return v.State.Listings.Len() == had+n })
+			peers[1].await(func(v desk.View) bool { return v.State.Listings.Len() == had+n })
 			return seconds(began)
 		}
 		few, raw = append(few, by(4)), append(raw, peers[0].rawCatchUp(b.home(), n))
@@ -448,9 +448,9 @@ func (b *bench) fill(p *peer, n int) {
 // drafts is a command that creates the listings numbered from to to-1.
 type drafts struct{ from, to int }
 
-func (d drafts) Statements(a *wish.Author) (all []wish.Statement, err error) {
+func (d drafts) Records(a *wish.Author) (all []wish.Unsigned, err error) {
 	for i := d.from; i < d.to; i++ {
-		one, err := wish.AddListing{Listing: draft(i)}.Statements(a)
+		one, err := wish.AddListing{Listing: draft(i)}.Records(a)
 		if err != nil {
 			return nil, err
 		}
@@ -499,7 +499,7 @@ func (b *bench) fanOut() {
 		began := time.Now()
 		write(peers[0], n, 4)
 		for _, p := range peers[1:] {
-			p.await(func(v desk.Desk) bool { return v.State.Listings.Len() == b.held+3*n })
+			p.await(func(v desk.View) bool { return v.State.Listings.Len() == b.held+3*n })
 		}
 		burst = append(burst, seconds(began))
 		closeAll(peers)
@@ -512,8 +512,8 @@ func (b *bench) fanOut() {
 	b.print("W6 wire an item", n, "kB", wire, nil)
 }
 
-// minuted measures the commit latency of an operation with four tellers (validators).
-func (b *bench) minuted() {
+// committed measures the commit latency of an operation with four tellers (validators).
+func (b *bench) committed() {
 	const tellers = 4
 	n := b.size(100)
 	peers := b.group(tellers)
@@ -524,7 +524,7 @@ func (b *bench) minuted() {
 	took, raw := peers[0].inTurns(n, func(i int) float64 {
 		began := time.Now()
 		id := peers[i%tellers].does(wish.OpenProposal{Title: fmt.Sprint("Proposal ", i)})
-		peers[0].await(func(v desk.Desk) bool { _, ok := v.State.Minuted.Proposals.Proposals.Get(id); return ok })
+		peers[0].await(func(v desk.View) bool { _, ok := v.State.Committed.Proposals.Proposals.Get(id); return ok })
 		return millis(began)
 	}, hop)
 	b.print("act to minuted p50, 4 tellers", n, "ms", took, []float64{5 * median(raw)}) // five hops
@@ -550,8 +550,8 @@ func (b *bench) page() {
 // list fetches all listings that match search, page by page as the CLI does, and returns the milliseconds taken.
 func (b *bench) list(client *api.Client, search string) float64 {
 	began := time.Now()
-	for q := (api.ListingsQ{Search: search, Page: api.Page{Limit: api.PageMost}}); ; {
-		out, err := api.Ask(b.ctx, client, api.ListingsR, q)
+	for q := (api.ListingsRequest{Search: search, Page: api.Page{Limit: api.PageMost}}); ; {
+		out, err := api.Call(b.ctx, client, api.ListingsRoute, q)
 		check(err)
 		if len(out.Listings) == 0 {
 			check(fmt.Errorf("nothing found"))
@@ -575,13 +575,14 @@ func (b *bench) answers() {
 	writers(payments, func(int) { a.does(wish.Pay{Who: "treasury", Amount: "0.01"}) })
 	writers(proposals, func(i int) { a.does(wish.OpenProposal{Title: fmt.Sprint("Proposal ", i)}) })
 	client := api.Direct(api.New(a.node, words.English, api.Process{}))
-	answers(b, client, "status", payments, api.StatusR, api.StatusQ{})
-	answers(b, client, "proposals", proposals, api.ProposalsR, api.ProposalsQ{})
-	answers(b, client, "listings", listings, api.ListingsR, api.ListingsQ{})
-	answers(b, client, "payments", payments, api.PaymentsR, api.PaymentsQ{})
-	b.print("answer status after a record", payments, "ms", timeQuery(b, client, api.StatusR, api.StatusQ{}, func() {
-		a.does(wish.Pay{Who: "treasury", Amount: "0.01"})
-	}), nil)
+	answers(b, client, "status", payments, api.StatusRoute, api.StatusRequest{})
+	answers(b, client, "proposals", proposals, api.ProposalsRoute, api.ProposalsRequest{})
+	answers(b, client, "listings", listings, api.ListingsRoute, api.ListingsRequest{})
+	answers(b, client, "payments", payments, api.PaymentsRoute, api.PaymentsRequest{})
+	b.print("answer status after a record", payments, "ms",
+		timeQuery(b, client, api.StatusRoute, api.StatusRequest{}, func() {
+			a.does(wish.Pay{Who: "treasury", Amount: "0.01"})
+		}), nil)
 	b.window(a, payments)
 }
 
@@ -609,7 +610,7 @@ func timeQuery[Q, A any](b *bench, client *api.Client, r api.Route[Q, A], q Q, b
 	for range 20 {
 		before()
 		began := time.Now()
-		_, err := api.Ask(b.ctx, client, r, q)
+		_, err := api.Call(b.ctx, client, r, q)
 		check(err)
 		took = append(took, millis(began))
 	}
@@ -651,7 +652,7 @@ func child(args []string) error {
 		}
 		p.online()
 		client := api.Direct(api.New(p.node, words.English, api.Process{}))
-		if page, err := api.Ask(ctx, client, api.ListingsR, api.ListingsQ{}); len(page.Listings) == 0 {
+		if page, err := api.Call(ctx, client, api.ListingsRoute, api.ListingsRequest{}); len(page.Listings) == 0 {
 			return fmt.Errorf("there are no listings: %w", err)
 		}
 		p.close()
@@ -675,7 +676,7 @@ func joinAndTell(ctx context.Context, dir, code, name, count string) error {
 	began, most := time.Now(), watchOwnMemory()
 	p.online()
 	var out caughtUp
-	p.await(func(v desk.Desk) bool {
+	p.await(func(v desk.View) bool {
 		if out.First == 0 && v.State != nil && v.State.Records > 1 {
 			out.First = seconds(began)
 		}

@@ -20,11 +20,11 @@ import (
 
 // peer is a node with its data directory, store and network.
 type peer struct {
-	dir   string
-	home  *keys.Home
-	store *store.Store
-	node  *node.Node
-	net   *p2p.Net // nil while offline
+	dir     string
+	dataDir *keys.DataDir
+	store   *store.Store
+	node    *node.Node
+	net     *p2p.Net // nil while offline
 
 	news     <-chan struct{} // change notifications, always subscribed as with an open web UI
 	listen   []string
@@ -34,17 +34,17 @@ type peer struct {
 // openPeer opens, offline, the node of a data directory that has a co-op or is joining one.
 func openPeer(dir string) (p *peer, err error) {
 	p = &peer{dir: dir}
-	if p.home, err = keys.Open(dir); err != nil {
+	if p.dataDir, err = keys.Open(dir); err != nil {
 		return nil, err
 	}
 	return p, p.open()
 }
 
 func (p *peer) open() (err error) {
-	if p.store, err = openStore(p.home.StoreDir(), true); err != nil {
+	if p.store, err = openStore(p.dataDir.StoreDir(), true); err != nil {
 		return err
 	}
-	cfg := node.Config{Home: p.home, Store: p.store, Now: time.Now, Log: quietLog(), Agent: "bench",
+	cfg := node.Config{DataDir: p.dataDir, Store: p.store, Now: time.Now, Log: quietLog(), Agent: "bench",
 		Unlisted: p.unlisted}
 	if _, err := rand.Read(cfg.Seed[:]); err != nil {
 		return err
@@ -58,15 +58,15 @@ func (p *peer) open() (err error) {
 // found creates a co-op with the number of listings that the workload expects to start with.
 func (b *bench) found() *peer {
 	dir := b.home()
-	home, err := keys.Open(dir)
+	dataDir, err := keys.Open(dir)
 	check(err)
-	s, err := store.Open(home.StoreDir())
+	s, err := store.Open(dataDir.StoreDir())
 	check(err)
 	append := func(r *record.Record) error { return s.Append([]*record.Record{r}) }
-	_, err = start.Found(home, append, start.FoundAs{Name: "Willow Street", As: "Ana"}, time.Now())
+	_, err = start.Found(dataDir, append, start.FoundAs{Name: "Willow Street", As: "Ana"}, time.Now())
 	check(err)
 	check(s.Close())
-	p := &peer{dir: dir, home: home}
+	p := &peer{dir: dir, dataDir: dataDir}
 	check(p.open())
 	b.fill(p, b.held)
 	return p
@@ -77,9 +77,9 @@ func joiner(dir, code, name string) *peer { return (&peer{dir: dir}).joining(cod
 
 func (p *peer) joining(code, name string) *peer {
 	var err error
-	p.home, err = keys.Open(p.dir)
+	p.dataDir, err = keys.Open(p.dir)
 	check(err)
-	_, err = start.Join(p.home, start.JoinAs{Code: code, As: name}, time.Now())
+	_, err = start.Join(p.dataDir, start.JoinAs{Code: code, As: name}, time.Now())
 	check(err)
 	check(p.open())
 	return p
@@ -107,7 +107,7 @@ func (p *peer) plug() {
 	if listen == nil {
 		listen = []string{"127.0.0.1:0"}
 	}
-	secrets := p.home.Secrets()
+	secrets := p.dataDir.Secrets()
 	var err error
 	p.net, err = p2p.New(context.Background(), p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: p.node, Listen: listen,
@@ -133,7 +133,7 @@ func (p *peer) close() {
 	}
 	p.node.Close()
 	p.store.Close()
-	p.home.Close()
+	p.dataDir.Close()
 }
 
 func closeAll(peers []*peer) {
@@ -143,15 +143,15 @@ func closeAll(peers []*peer) {
 }
 
 // view returns a copy of the node's read view. Callers must not use the parts that the event loop owns.
-func (p *peer) view() (v desk.Desk) {
-	check(p.node.Read(context.Background(), func(d *desk.Desk) { v = *d }))
-	v.Coop, v.Load = nil, nil
-	return v
+func (p *peer) view() (view desk.View) {
+	check(p.node.Read(context.Background(), func(v *desk.View) { view = *v }))
+	view.Coop, view.Load = nil, nil
+	return view
 }
 
 // does runs a command on the peer and returns the ID of the resulting record.
-func (p *peer) does(w wish.Wish) record.ID {
-	ids, err := p.node.Do(context.Background(), w)
+func (p *peer) does(cmd wish.Command) record.ID {
+	ids, err := p.node.Do(context.Background(), cmd)
 	check(err)
 	return ids[len(ids)-1]
 }
@@ -160,7 +160,7 @@ func (p *peer) does(w wish.Wish) record.ID {
 const maxWait = 2 * time.Minute
 
 // await blocks until the peer's read view satisfies wanted. It exits the program after maxWait.
-func (p *peer) await(wanted func(desk.Desk) bool) {
+func (p *peer) await(wanted func(desk.View) bool) {
 	over := time.After(maxWait)
 	for tick := time.NewTicker(10 * time.Millisecond); !wanted(p.view()); {
 		select {
@@ -176,7 +176,7 @@ func (p *peer) await(wanted func(desk.Desk) bool) {
 func awaitSame(peers []*peer) {
 	want := func() [32]byte { return peers[0].view().State.Frontier }
 	for _, p := range peers[1:] {
-		p.await(func(v desk.Desk) bool { return v.State != nil && v.State.Frontier == want() })
+		p.await(func(v desk.View) bool { return v.State != nil && v.State.Frontier == want() })
 	}
 }
 
@@ -186,7 +186,7 @@ func (b *bench) group(n int) []*peer {
 	for i := 1; i < n; i++ {
 		p := joiner(b.home(), peers[0].invite(), fmt.Sprint("Bo ", i))
 		p.online()
-		p.await(func(v desk.Desk) bool { return v.Joined && v.Me.ID != (record.ID{}) })
+		p.await(func(v desk.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
 		for _, q := range peers[1:] {
 			check(p.net.Connect(b.ctx, q.net.Addrs()[0]))
 		}
@@ -194,7 +194,7 @@ func (b *bench) group(n int) []*peer {
 	}
 	awaitSame(peers)
 	for _, p := range peers {
-		p.await(func(v desk.Desk) bool {
+		p.await(func(v desk.View) bool {
 			live := 0
 			for _, q := range v.Peers {
 				if q.Live {
@@ -211,7 +211,7 @@ func (b *bench) group(n int) []*peer {
 func (b *bench) decide(members []*peer, effect string) {
 	id := members[0].does(wish.OpenProposal{Title: "Go on", Effects: []string{effect}})
 	for _, p := range members {
-		p.await(func(v desk.Desk) bool { return v.State.Proposals.Proposals.Has(id) })
+		p.await(func(v desk.View) bool { return v.State.Proposals.Proposals.Has(id) })
 		if _, err := p.node.Do(b.ctx, wish.Vote{Proposal: id.String(), Option: "yes"}); err != nil {
 			break // already passed
 		}
@@ -224,7 +224,7 @@ func (b *bench) seat(peers []*peer) {
 	for i := range peers[1:] {
 		name := fmt.Sprint("Bo ", i+1)
 		b.decide(peers[:i+1], "members:"+name)
-		peers[0].await(func(v desk.Desk) bool {
+		peers[0].await(func(v desk.View) bool {
 			m, err := desk.FindMember(v.State, name)
 			return err == nil && m.Status == member.StatusMember
 		})
@@ -232,6 +232,6 @@ func (b *bench) seat(peers []*peer) {
 	}
 	b.decide(peers, tellers)
 	for _, p := range peers {
-		p.await(func(v desk.Desk) bool { return len(v.State.Minuted.People.Tellers) == len(peers) })
+		p.await(func(v desk.View) bool { return len(v.State.Committed.People.Tellers) == len(peers) })
 	}
 }

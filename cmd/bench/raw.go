@@ -226,7 +226,7 @@ func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func
 }
 
 // rawPen returns a pen for baseline records, which no node receives.
-func (p *peer) rawPen() *flood.Pen { return &flood.Pen{Key: p.home.Device(), Last: p.records(1)[0]} }
+func (p *peer) rawPen() *flood.Pen { return &flood.Pen{Key: p.dataDir.Device(), Last: p.records(1)[0]} }
 
 // rawBurst returns the seconds until a second host has stored n records that are signed and synced in groups of writers
 // and sent in larger batches. This is the baseline for writers who each wait for durability.
@@ -269,19 +269,19 @@ func awaitAll(group []*raw) bool {
 
 // rawOpen is the baseline for start-up: it only opens the store and starts the network.
 func rawOpen(dir string) error {
-	home, err := keys.Open(dir)
+	dataDir, err := keys.Open(dir)
 	if err != nil {
 		return err
 	}
-	defer home.Close()
-	s, err := openStore(home.StoreDir(), false)
+	defer dataDir.Close()
+	s, err := openStore(dataDir.StoreDir(), false)
 	if err != nil {
 		return err
 	}
 	defer s.Close()
 	r := &raw{store: s}
 	r.net, err = p2p.New(context.Background(), p2p.Config{
-		Seed: home.Secrets().Transport, Handler: r, Listen: []string{"127.0.0.1:0"}, Log: quietLog(),
+		Seed: dataDir.Secrets().Transport, Handler: r, Listen: []string{"127.0.0.1:0"}, Log: quietLog(),
 		Addrs: func() []string { return nil },
 	})
 	if err == nil {

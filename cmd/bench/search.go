@@ -23,15 +23,16 @@ func (b *bench) search() {
 	check(err)
 	defer a.close()
 	client := api.Direct(api.New(a.node, words.English, api.Process{}))
-	rare := api.ListingsQ{Search: "777"}
-	b.print("search for a rare word", n, "ms", timeQuery(b, client, api.ListingsR, rare, func() {}), nil)
+	rare := api.ListingsRequest{Search: "777"}
+	b.print("search for a rare word", n, "ms", timeQuery(b, client, api.ListingsRoute, rare, func() {}), nil)
 	b.print("search for a word in every listing", n, "ms",
-		timeQuery(b, client, api.ListingsR, api.ListingsQ{Search: "bread"}, func() {}), nil)
+		timeQuery(b, client, api.ListingsRoute, api.ListingsRequest{Search: "bread"}, func() {}), nil)
 	var took []float64
 	for range 20 {
 		began := time.Now()
-		check(a.node.Read(b.ctx, func(d *desk.Desk) {
-			_, err := api.ViewOf(d, words.Speaker{Language: words.English}).Storefront(api.StorefrontQ{ListingsQ: rare})
+		check(a.node.Read(b.ctx, func(v *desk.View) {
+			_, err := api.NewPresenter(v,
+				words.Speaker{Language: words.English}).Storefront(api.StorefrontRequest{ListingsRequest: rare})
 			check(err)
 		}))
 		took = append(took, millis(began))

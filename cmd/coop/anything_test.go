@@ -27,7 +27,7 @@ func TestAnythingIsShown(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	records := ana.Anything(7, 250)
 	state := ana.See().State
-	files, home := t.TempDir(), filepath.Dir(ana.Home.StoreDir())
+	files, home := t.TempDir(), filepath.Dir(ana.DataDir.StoreDir())
 	reads := [][]string{
 		{"status"}, {"trouble"}, {"log"}, {"member", "list"}, {"member", "waiting"}, {"device", "list"},
 		{"listing", "list"}, {"proposal", "list"}, {"ledger"}, {"ledger", "show", "treasury"}, {"tellers"},
@@ -57,7 +57,7 @@ func TestAnythingIsShown(t *testing.T) {
 	}
 	for i := 0; i < len(records); i += 12 {
 		id := records[i]
-		if nodetest.Ask(ana, func(d *desk.Desk) bool { _, held := d.Coop.History().Find(id); return held }) {
+		if nodetest.Ask(ana, func(v *desk.View) bool { _, held := v.Coop.History().Find(id); return held }) {
 			reads = append(reads, []string{"log", "show", id.String()}) // the other IDs are members
 		}
 	}
@@ -141,7 +141,7 @@ func TestPagedListsAreShownWhole(t *testing.T) {
 	if _, err := ana.Do(t.Context(), all); err != nil {
 		t.Fatal(err)
 	}
-	home := filepath.Dir(ana.Home.StoreDir())
+	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
 	for command, want := range map[string]int{"listing list": len(all.Listings), "log": len(all.Listings) + 3} {
 		ids := strings.Fields(pipedOutput(t, home, append(strings.Fields(command), "--quiet")...))

@@ -32,7 +32,7 @@ var afterAct func(*coop.Acts, *record.Record)
 //go:linkname taskSources coop/node/desk.taskSources
 var taskSources []struct {
 	_    desk.TaskKind
-	find func(*desk.Desk) desk.TaskList
+	find func(*desk.View) desk.TaskList
 }
 
 //go:linkname subjects coop/node/desk.subjects
@@ -50,7 +50,7 @@ func init() {
 	case "news": // in everything that asks all subjects, such as the notifications
 		subjects = append(subjects, nil)
 	case "tasks": // in one source of tasks
-		taskSources[0].find = func(*desk.Desk) desk.TaskList { panic("planted") }
+		taskSources[0].find = func(*desk.View) desk.TaskList { panic("planted") }
 	}
 }
 
@@ -80,7 +80,7 @@ func printPages(ts *testscript.TestScript, neg bool, args []string) {
 	c.Env = append(os.Environ(), "HOME=/no-home", "PLANTED="+ts.Getenv("PLANTED"))
 	ts.Check(start(c))
 	defer stop(c)
-	link, err := api.Ask(context.Background(), api.Dial(keys.Socket(home)), api.OpenR, api.OpenQ{})
+	link, err := api.Call(context.Background(), api.Dial(keys.Socket(home)), api.OpenRoute, api.OpenRequest{})
 	ts.Check(err)
 	jar, _ := cookiejar.New(nil)
 	get := func(address string) string {

@@ -52,7 +52,7 @@ func (h testDir) connectNodes(home string, others ...string) {
 // writeBoth writes document edits and ordered operations until it is stopped or the node has gone.
 func (k *ackedIDs) writeBoth(c *api.Client, whom string, enough context.Context) {
 	for i := 0; enough.Err() == nil; i++ {
-		var wanted wish.Wish = offerCommand("Bread")
+		var wanted wish.Command = offerCommand("Bread")
 		if i%2 == 1 {
 			wanted = wish.Request{Who: whom, Amount: "1"}
 		}

@@ -135,7 +135,7 @@ func (h testDir) startNodeWith(home string, flags ...string) *exec.Cmd {
 }
 
 // messageContains reports whether a message exists and has the words in its text or hint.
-func messageContains(why *api.Said, words string) bool {
+func messageContains(why *api.Localized, words string) bool {
 	return why != nil && strings.Contains(why.Text+" "+why.Hint, words)
 }
 
@@ -229,14 +229,14 @@ type ackedIDs struct {
 func (k *ackedIDs) write(c *api.Client, worker int) {
 	ctx, about := context.Background(), record.ID{}
 	for i := 0; ; i++ {
-		var made api.Made
+		var made api.CommandResult
 		var err error
 		switch {
 		case i%4 == 1:
 			made, err = c.Do(ctx, wish.Comment{About: about.String(), Text: "Still warm"})
 		case i%8 == 6:
-			var invite api.InviteA
-			invite, err = api.Ask(ctx, c, api.InviteR, api.InviteQ{Uses: 1})
+			var invite api.InviteResponse
+			invite, err = api.Call(ctx, c, api.InviteRoute, api.InviteRequest{Uses: 1})
 			made.ID = invite.ID
 		default:
 			made, err = c.Do(ctx, offerCommand(fmt.Sprintf("Bread of oven %d", worker)))
@@ -344,7 +344,7 @@ func (h testDir) testPaidOnce() {
 // wantAcknowledged checks that a node has everything it acknowledged, and reports no fault.
 func (h testDir) wantAcknowledged(home string, k *ackedIDs) {
 	h.t.Helper()
-	var log api.LogA
+	var log api.LogResponse
 	if err := json.Unmarshal([]byte(h.mustRun(home, "log", "--json")), &log); err != nil {
 		h.t.Fatal(err)
 	}
@@ -582,26 +582,26 @@ func cpuTime(t *testing.T, c *exec.Cmd) time.Duration {
 
 // testClockJumps moves a node's clock years back and forth while it writes.
 func (h testDir) testClockJumps() {
-	home, err := keys.Open(h.home("a"))
+	dataDir, err := keys.Open(h.home("a"))
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	defer home.Close()
-	s, err := store.Open(home.StoreDir())
+	defer dataDir.Close()
+	s, err := store.Open(dataDir.StoreDir())
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	defer s.Close()
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	first := func(r *record.Record) error { return s.Append([]*record.Record{r}) }
-	_, err = begin.Found(home, first, begin.FoundAs{Name: "Willow Street", As: "Ana"}, now)
+	_, err = begin.Found(dataDir, first, begin.FoundAs{Name: "Willow Street", As: "Ana"}, now)
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	for _, at := range []int{2026, 1970, 2400, 1999, 2026} {
 		now = time.Date(at, 1, 1, 0, 0, 0, 0, time.UTC)
 		clock := now
-		n, err := node.Open(node.Config{Home: home, Store: s, Now: func() time.Time { return clock }, Log: slog.New(slog.NewTextHandler(io.Discard, nil))})
+		n, err := node.Open(node.Config{DataDir: dataDir, Store: s, Now: func() time.Time { return clock }, Log: slog.New(slog.NewTextHandler(io.Discard, nil))})
 		if err != nil {
 			h.t.Fatalf("in %d: %v", at, err)
 		}
@@ -618,12 +618,12 @@ func (h testDir) testClockJumps() {
 		if _, err := n.Do(h.t.Context(), wish.Comment{About: ids[0].String(), Text: "Yes"}); err != nil {
 			h.t.Errorf("a comment in %d: %v", at, err)
 		}
-		err = n.Read(h.t.Context(), func(d *desk.Desk) {
-			for _, p := range d.State.Problems().All() {
+		err = n.Read(h.t.Context(), func(v *desk.View) {
+			for _, p := range v.State.Problems().All() {
 				h.t.Errorf("in %d %s has no effect: %s", at, p.Kind, p.Reason)
 			}
-			if len(d.Events) > 0 != doubted || d.State.Order != d.State.Records {
-				h.t.Errorf("in %d: events %v, %d of %d records in the minutes", at, d.Events, d.State.Order, d.State.Records)
+			if len(v.Events) > 0 != doubted || v.State.Order != v.State.Records {
+				h.t.Errorf("in %d: events %v, %d of %d records in the minutes", at, v.Events, v.State.Order, v.State.Records)
 			}
 		})
 		if err != nil {

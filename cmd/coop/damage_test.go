@@ -243,14 +243,14 @@ func (h damageCase) replaceByCopy() {
 func (h damageCase) copySecrets() (copied string) {
 	copied = h.testDir.home("kept-secrets")
 	h.sh("cp", "-p", h.file("secrets"), copied)
-	home, err := keys.Open(h.testDir.home(h.home))
+	dataDir, err := keys.Open(h.testDir.home(h.home))
 	if err == nil {
-		err = home.SetPort(home.Secrets().Port + 1)
+		err = dataDir.SetPort(dataDir.Secrets().Port + 1)
 	}
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	home.Close()
+	dataDir.Close()
 	return copied
 }
 
@@ -353,13 +353,13 @@ func TestStartingNodeWaitsForCommand(t *testing.T) {
 	tier.Long(t)
 	h := testDir{t, shortDir(t), program(t)}
 	h.createCoop("a", 0)
-	home, err := keys.Open(h.home("a"))
+	dataDir, err := keys.Open(h.home("a"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	go func() {
 		time.Sleep(time.Second)
-		home.Close()
+		dataDir.Close()
 	}()
 	h.startNode("a")
 	if _, errs, status := h.tryCommand("a", "up"); status != 4 || !regexp.MustCompile(`already running .* \(process [0-9]+\)`).MatchString(errs) {

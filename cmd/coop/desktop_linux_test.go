@@ -33,7 +33,7 @@ func (u *desktopUser) awaitReminders(folders ...string) {
 
 func (u *desktopUser) hasReminders(folder string) bool {
 	u.t.Helper()
-	settings, err := api.Ask(u.t.Context(), u.client(folder), api.RemindersR, api.Nothing{})
+	settings, err := api.Call(u.t.Context(), u.client(folder), api.RemindersRoute, api.Nothing{})
 	check(u.t, err)
 	return settings.Desktop
 }

@@ -66,10 +66,11 @@ type (
 		Comments                                              []format0Comment
 	}
 	format0Audit struct {
-		Coop, Leader     string
-		Records, Minuted int
-		Ledger           format0Ledger
-		Proposal         format0Proposal
+		Coop, Leader string
+		Records      int
+		Committed    int `json:"minuted"`
+		Ledger       format0Ledger
+		Proposal     format0Proposal
 	}
 )
 

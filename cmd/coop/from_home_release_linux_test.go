@@ -59,7 +59,7 @@ func TestLastReleaseSyncsWithMembersAtHome(t *testing.T) {
 	awaitAgreement(ana, bo, old)
 	bo.awaitOutput("Eggs", "listing", "list")
 	wantNoOutsider(t, atOld)
-	status, err := api.Ask(t.Context(), api.Dial(keys.Socket(old.home)), api.StatusR, api.StatusQ{})
+	status, err := api.Call(t.Context(), api.Dial(keys.Socket(old.home)), api.StatusRoute, api.StatusRequest{})
 	if err != nil || slices.ContainsFunc(status.Events, func(e api.Event) bool { return e.Trouble }) {
 		t.Errorf("the release reports %+v, %v", status.Events, err)
 	}

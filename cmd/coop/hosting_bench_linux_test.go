@@ -39,7 +39,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 	client := api.Dial(keys.Socket(home))
 	var all []*lightDevice
 	awaitAll := func() {
-		want := orPanic(api.Ask(b.Context(), client, api.StatusR, api.StatusQ{})).Records
+		want := orPanic(api.Call(b.Context(), client, api.StatusRoute, api.StatusRequest{})).Records
 		for i, d := range all {
 			if _, ok := timeUntil(5*time.Minute, func() bool { return d.holds(want) }); !ok {
 				b.Fatalf("device %d has not caught up", i)
@@ -47,7 +47,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 		}
 	}
 	for len(all) < devices {
-		invited := orPanic(api.Ask(b.Context(), client, api.InviteR, api.InviteQ{Uses: batch}))
+		invited := orPanic(api.Call(b.Context(), client, api.InviteRoute, api.InviteRequest{Uses: batch}))
 		invite := orPanic(member.ParseInvite(invited.Code))
 		for i := range batch {
 			all = append(all, joinLightly(b, invite, len(all), invite.Addrs[2*(i%2)]))
@@ -65,7 +65,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 		orPanic(exec.Command("coop", "--home", home, "listing", "add", "--offer", "--title", fmt.Sprint("Eggs ", i)).Output())
 		awaitAll()
 	}
-	if peers := orPanic(api.Ask(b.Context(), client, api.StatusR, api.StatusQ{})).Peers; len(peers) != devices {
+	if peers := orPanic(api.Call(b.Context(), client, api.StatusRoute, api.StatusRequest{})).Peers; len(peers) != devices {
 		b.Errorf("%d devices are connected", len(peers))
 	}
 	reportPeakMemory(b, pid, targetMB)
@@ -120,16 +120,16 @@ func joinLightly(b *testing.B, invite member.Invite, n int, host string) *lightD
 	seed := func(of string) [32]byte { return sha256.Sum256(fmt.Append(nil, of, n)) }
 	key := record.NewPrivate(seed("device"))
 	transport := wire.TransportIdentity(record.NewPrivate(seed("transport")).Public())
-	terms := member.CardTerms{Coop: invite.Coop, Name: fmt.Sprint("Member ", n), DeviceName: "laptop"}
+	terms := member.JoinRequestTerms{Coop: invite.Coop, Name: fmt.Sprint("Member ", n), DeviceName: "laptop"}
 	d := &lightDevice{id: peer.ID(transport).String(), host: host}
 	d.r = replica.New(replica.Config{
 		Coop:   coop.New(func(ref history.Ref) *record.Record { return orPanic(d.r.Load(ref)) }),
 		CoopID: invite.Coop, Key: key, Device: key.Public(), Transport: transport, Secret: invite.Secret, Agent: "bench",
-		Card:    orPanic(member.NewCard(terms, invite.Key(), record.NewPrivate(seed("root")), key)).Encode(),
-		Load:    func(ref history.Ref) (*record.Record, error) { return d.records[ref], nil },
-		Random:  rand.New(rand.NewChaCha8(seed("random"))),
-		ShowSig: key.Sign(record.DomainTransport, wire.TransportClaim(invite.Coop, transport)),
-		Joined:  func(c *coop.Coop) bool { return c.History().Len() > 0 && c.Stands(key.Public()) },
+		JoinRequest: orPanic(member.NewJoinRequest(terms, invite.Key(), record.NewPrivate(seed("root")), key)).Encode(),
+		Load:        func(ref history.Ref) (*record.Record, error) { return d.records[ref], nil },
+		Random:      rand.New(rand.NewChaCha8(seed("random"))),
+		ShowSig:     key.Sign(record.DomainTransport, wire.TransportClaim(invite.Coop, transport)),
+		Joined:      func(c *coop.Coop) bool { return c.History().Len() > 0 && c.Stands(key.Public()) },
 	})
 	d.net = orPanic(p2p.New(b.Context(), p2p.Config{
 		Seed: seed("transport"), Secret: invite.Secret, Handler: d, Log: slog.New(slog.DiscardHandler),

@@ -111,7 +111,7 @@ func (c *onlineComputer) awaitHostAfter(moved time.Time) {
 func (c *onlineComputer) awaitHostSession(what string, matches func(api.Peer) bool) {
 	c.t.Helper()
 	c.await(what, func(client *api.Client) bool {
-		s, _ := api.Ask(c.t.Context(), client, api.StatusR, api.StatusQ{})
+		s, _ := api.Call(c.t.Context(), client, api.StatusRoute, api.StatusRequest{})
 		return slices.ContainsFunc(s.Peers, func(p api.Peer) bool {
 			return p.Live && p.Member.Name == hostName && matches(p)
 		})
@@ -124,7 +124,7 @@ func awaitAgreement(all ...*onlineComputer) {
 	all[0].await("the same confirmed state", func(*api.Client) bool {
 		digests := map[string]bool{}
 		for _, c := range all {
-			s, err := api.Ask(c.t.Context(), api.Dial(keys.Socket(c.home)), api.StatusR, api.StatusQ{Full: true})
+			s, err := api.Call(c.t.Context(), api.Dial(keys.Socket(c.home)), api.StatusRoute, api.StatusRequest{Full: true})
 			if err != nil || s.Full == nil || s.Provisional > 0 {
 				return false
 			}

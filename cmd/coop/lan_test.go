@@ -158,7 +158,7 @@ func (l *testLAN) startNode(i int, flags ...string) (stop func()) {
 // status queries a node over its socket. Starting a process would distort the measured times.
 func (l *testLAN) status(i int) api.Status {
 	l.t.Helper()
-	s, err := api.Ask(context.Background(), api.Dial(keys.Socket(l.home(i))), api.StatusR, api.StatusQ{})
+	s, err := api.Call(context.Background(), api.Dial(keys.Socket(l.home(i))), api.StatusRoute, api.StatusRequest{})
 	if err != nil {
 		l.t.Fatalf("host %d: status: %v", i, err)
 	}
@@ -364,7 +364,7 @@ func TestPartitionedHalvesConverge(t *testing.T) {
 		return func() bool {
 			digests := map[string]bool{}
 			for i := from; i < to; i++ {
-				s, err := api.Ask(t.Context(), api.Dial(keys.Socket(l.home(i))), api.StatusR, api.StatusQ{Full: true})
+				s, err := api.Call(t.Context(), api.Dial(keys.Socket(l.home(i))), api.StatusRoute, api.StatusRequest{Full: true})
 				if err != nil || s.Full == nil {
 					return false
 				}

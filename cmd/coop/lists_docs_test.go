@@ -94,7 +94,7 @@ func TestTasksTableMatchesProgram(t *testing.T) {
 }
 
 // bylawsOfNewCoop creates a co-op and returns its bylaws.
-func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws api.BylawsA) {
+func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws api.BylawsResponse) {
 	t.Helper()
 	home := shortDir(t)
 	found := append([]string{"create", "--name", "Willow Street", "--as", "Ana"}, flags...)

@@ -26,7 +26,7 @@ func TestKilledDelegatesPayOnce(t *testing.T) {
 		running[bank] = h.startNode(bank + "/home")
 		h.connectNodes(bank+"/bo", bank+"/home")
 		h.waitUntil("the network opens", func() bool {
-			_, err := api.Ask(t.Context(), h.client(bank+"/ring"), api.StatusR, api.StatusQ{})
+			_, err := api.Call(t.Context(), h.client(bank+"/ring"), api.StatusRoute, api.StatusRequest{})
 			return err == nil
 		})
 	}
@@ -96,9 +96,9 @@ func (h testDir) foundNetwork(banks []string) {
 	}
 }
 
-func (h testDir) network(home string) api.NetworkA {
+func (h testDir) network(home string) api.NetworkResponse {
 	h.t.Helper()
-	a, err := api.Ask(h.t.Context(), h.client(home), api.NetworkR, api.WhoQ{})
+	a, err := api.Call(h.t.Context(), h.client(home), api.NetworkRoute, api.WhoRequest{})
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -39,16 +39,16 @@ func TestOtherProgramsParsePipedTables(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	for _, note := range notes {
 		offer := "offer"
-		for _, w := range []wish.Wish{
+		for _, cmd := range []wish.Command{
 			wish.Pay{Who: "treasury", Amount: "1 euro", Note: note},
 			wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &note}},
 		} {
-			if _, err := ana.Do(t.Context(), w); err != nil {
+			if _, err := ana.Do(t.Context(), cmd); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	home := filepath.Dir(ana.Home.StoreDir())
+	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
 	ledger, listings := pipedOutput(t, home, "ledger"), pipedOutput(t, home, "listing", "list")
 
@@ -117,10 +117,10 @@ func TestHledgerComputesSameBalances(t *testing.T) {
 	}
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("admitted", func(d *desk.Desk) bool { return d.Joined && d.Me.ID != (record.ID{}) })
-	do := func(h *nodetest.House, w wish.Wish) string {
+	bo.Await("admitted", func(v *desk.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
+	do := func(h *nodetest.House, cmd wish.Command) string {
 		t.Helper()
-		ids, err := h.Do(t.Context(), w)
+		ids, err := h.Do(t.Context(), cmd)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -143,7 +143,7 @@ func TestHledgerComputesSameBalances(t *testing.T) {
 	do(ana, wish.Vote{Proposal: mill, Option: "yes"})
 	do(ana, wish.PayInstalment{Proposal: mill})
 
-	home := filepath.Dir(ana.Home.StoreDir())
+	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
 	ledger := pipedOutput(t, home, "ledger")
 	_, books := hledger(t, ledger)
@@ -206,7 +206,7 @@ func hledger(t *testing.T, ledger string) (notes []string, balances string) {
 func TestBooksUseTheLocalDay(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "kg-rice")
 	ana.Does(wish.Pay{Who: "treasury", Amount: "1 kg-rice", Note: "dues"})
-	home := filepath.Dir(ana.Home.StoreDir())
+	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
 	ledger := pipedOutput(t, home, "ledger")
 	at, err := time.Parse(time.RFC3339, column(t, ledger, 12, 5)[0])

@@ -19,11 +19,11 @@ func TestMissedQuorumShowsShortfall(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	id := ana.Does(wish.OpenProposal{Title: "Soup", Days: 1})
 	ana.Sleep(25 * time.Hour)
-	ana.Await("the poll is closed", func(d *desk.Desk) bool {
-		p, _ := d.State.Proposals.Proposals.Get(id)
+	ana.Await("the poll is closed", func(v *desk.View) bool {
+		p, _ := v.State.Proposals.Proposals.Get(id)
 		return p.Status == proposal.StatusRejected
 	})
-	home := filepath.Dir(ana.Home.StoreDir())
+	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
 	const want = "0 yes, 0 no, 0 abstain; 1 eligible; 1 short of the quorum of 1"
 	if out, errs, _ := coop.Execute(home, "proposal", "show", id.String()); !strings.Contains(out, want) ||

@@ -28,8 +28,8 @@ func TestVerifyShowsStagesAndLots(t *testing.T) {
 	nodetest.AwaitSame(ana, rest[0])
 	rest[0].Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	ana.Await("the result", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
-	home, dir := filepath.Dir(ana.Home.StoreDir()), t.TempDir()
+	ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	home, dir := filepath.Dir(ana.DataDir.StoreDir()), t.TempDir()
 	ana.Close()
 	run := func(args ...string) string {
 		out, errs, status := coop.Execute(home, args...)

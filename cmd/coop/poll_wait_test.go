@@ -15,7 +15,7 @@ func TestSoleTellerIsWarnedOfClosingEarly(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true, "Bo")
 	id := ana.Does(wish.OpenProposal{Title: "Soup", Days: 1}).String()
 	street.Part(ana)
-	home := filepath.Dir(ana.Home.StoreDir())
+	home := filepath.Dir(ana.DataDir.StoreDir())
 	later := ana.Now().Add(25 * time.Hour)
 	ana.Close()
 	for _, c := range []struct {

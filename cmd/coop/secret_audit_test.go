@@ -24,7 +24,7 @@ func TestSecretPollCanBeRecounted(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all := append([]*nodetest.House{ana}, rest...)
 	await := func(what string, done func(*proposal.State) bool) {
-		ana.Await(what, func(d *desk.Desk) bool { return done(d.State.Minuted.Proposals) })
+		ana.Await(what, func(v *desk.View) bool { return done(v.State.Committed.Proposals) })
 		nodetest.AwaitSame(all...)
 	}
 	public := ana.Does(wish.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Ana,Bo,Ed", "bylaw:proxy-max=1"}})
@@ -60,14 +60,14 @@ func TestSecretPollCanBeRecounted(t *testing.T) {
 	for _, h := range all {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	ana.Await("the wait for Ed", func(d *desk.Desk) bool { return len(d.TellerHeard.Began) > 0 })
+	ana.Await("the wait for Ed", func(v *desk.View) bool { return len(v.TellerHeard.Began) > 0 })
 	for _, h := range all {
 		h.Sleep(7 * 24 * time.Hour)
 	}
 	await("the result", func(s *proposal.State) bool { return s.Undecided.Len() == 0 })
 	open := openSecret("Sell the van")
 
-	home, dir := filepath.Dir(ana.Home.StoreDir()), t.TempDir()
+	home, dir := filepath.Dir(ana.DataDir.StoreDir()), t.TempDir()
 	ana.Close()
 	run := func(want int, args ...string) string {
 		out, errs, status := coop.Execute(home, args...)

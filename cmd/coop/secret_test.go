@@ -19,9 +19,9 @@ import (
 func TestSecretVotingWorksWithoutNode(t *testing.T) {
 	tier.Long(t)
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
-	all, home := append([]*nodetest.House{ana}, rest...), filepath.Dir(ana.Home.StoreDir())
+	all, home := append([]*nodetest.House{ana}, rest...), filepath.Dir(ana.DataDir.StoreDir())
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy", "bylaw:proxy-max=1", "bylaw:secret-people=1"}, all...)
-	ana.Await("the keys", func(d *desk.Desk) bool { return d.State.Proposals.ReadyKeys() == proposal.StockedKeys })
+	ana.Await("the keys", func(v *desk.View) bool { return v.State.Proposals.ReadyKeys() == proposal.StockedKeys })
 	poll := rest[0].Does(wish.OpenProposal{
 		Title: "Paint", Type: "score", Top: 3, Secret: true, Options: []wish.PollOption{{Text: "Red"}, {Text: "Sky blue"}},
 	})
@@ -75,7 +75,7 @@ func TestSecretVotingWorksWithoutNode(t *testing.T) {
 	for _, h := range all {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	ana.Await("the result", func(d *desk.Desk) bool { return !d.State.Minuted.Proposals.Undecided.Has(poll) })
+	ana.Await("the result", func(v *desk.View) bool { return !v.State.Committed.Proposals.Undecided.Has(poll) })
 	ana.Close()
 	run("", "proposal show ID", "12  #1 Red (score 2: 3, score 3: 2, winner)", " 3  #2 Sky blue", "This vote was counted")
 }

@@ -42,18 +42,18 @@ func appendUnknownKind(t *testing.T, dir string) {
 			t.Fatal(err)
 		}
 	}
-	home, err := keys.Open(dir)
+	dataDir, err := keys.Open(dir)
 	must(err)
-	defer home.Close()
-	s, err := store.Open(home.StoreDir())
+	defer dataDir.Close()
+	s, err := store.Open(dataDir.StoreDir())
 	must(err)
 	defer s.Close()
 	last, err := s.Record(s.Count() - 1)
 	must(err)
 	r, err := record.New(record.Header{
-		Coop: home.Secrets().Coop, Seq: last.Seq + 1, Prev: last.ID, Depth: last.Depth + 1, Time: last.Time,
+		Coop: dataDir.Secrets().Coop, Seq: last.Seq + 1, Prev: last.ID, Depth: last.Depth + 1, Time: last.Time,
 		Kind: "deal/open",
-	}, nil, home.Device())
+	}, nil, dataDir.Device())
 	must(err)
 	must(s.Append([]*record.Record{r}))
 }

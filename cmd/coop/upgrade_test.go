@@ -137,7 +137,7 @@ func wantListings(h testDir, got []api.Listing, only string) {
 // wantHistory compares a folder's imported history with everything that the old program showed.
 func wantHistory(h testDir, home string) {
 	t := h.t
-	past, books := decodeOutput[api.PastA](h, home, "past", "show", "Willow Street"), readAnswer[format0Ledger](h, "ledger")
+	past, books := decodeOutput[api.PastResponse](h, home, "past", "show", "Willow Street"), readAnswer[format0Ledger](h, "ledger")
 	wantBalances(t, past.Books.Accounts.Balances, books)
 	wantPayments(t, past.Books.Payments, books, "")
 	wantListings(h, past.Listings, "")
@@ -213,7 +213,7 @@ func TestUpgradeKeepsReleasesAnswers(t *testing.T) {
 	}
 	wantRows(t, "people", []string{fmt.Sprint(decodeOutput[people](h, "bo", "member", "list"))},
 		[]string{fmt.Sprint(readAnswer[people](h, "members"))})
-	wantListings(h, decodeOutput[api.ListingsA](h, "bo", "listing", "list", "--all").Listings, "open")
+	wantListings(h, decodeOutput[api.ListingsResponse](h, "bo", "listing", "list", "--all").Listings, "open")
 	list := decodeOutput[struct {
 		Proposals []api.Proposal
 		Drafts    []api.Draft
@@ -317,8 +317,8 @@ func TestOldExportsVerify(t *testing.T) {
 	for _, name := range []string{"ledger", "decision", "alone"} {
 		got := decodeOutput[api.Audited](h, "none", "verify", h.home(name+".evidence"))
 		want := readAnswer[format0Audit](h, "verify-"+name)
-		wantRows(t, name, []string{fmt.Sprint(got.Coop.String(), got.Leader.String(), got.Records, got.Minuted, got.Format0)},
-			[]string{fmt.Sprint(want.Coop, want.Leader, want.Records, want.Minuted, true)})
+		wantRows(t, name, []string{fmt.Sprint(got.Coop.String(), got.Leader.String(), got.Records, got.Committed, got.Format0)},
+			[]string{fmt.Sprint(want.Coop, want.Leader, want.Records, want.Committed, true)})
 		if name == "decision" {
 			wantProposal(t, *got.Proposal, want.Proposal)
 			continue

@@ -115,8 +115,8 @@ func TestEveryEffectFieldHasAKind(t *testing.T) {
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	for _, kind := range wish.EffectKinds() {
-		for _, f := range nodetest.Ask(ana, func(d *desk.Desk) []wish.FormField {
-			fields, _ := wish.EffectForm(d, kind.Kind, nil)
+		for _, f := range nodetest.Ask(ana, func(v *desk.View) []wish.FormField {
+			fields, _ := wish.EffectForm(v, kind.Kind, nil)
 			return fields
 		}) {
 			typed := f.Input == wish.InputLine || f.Input == wish.InputAmount || f.Input == wish.InputNumber
@@ -226,8 +226,8 @@ func TestValuesAreReadAlike(t *testing.T) {
 		case "plain", "untried":
 		case "closed":
 			ExecuteAt(u.Now, u.home, "proposal", "close", args[0]) // fails if the node was first
-			u.Await("the poll is closed", func(d *desk.Desk) bool {
-				p, err := desk.FindProposal(d.State, args[0])
+			u.Await("the poll is closed", func(v *desk.View) bool {
+				p, err := desk.FindProposal(v.State, args[0])
 				return err == nil && p.Status != proposal.StatusOpen
 			})
 		case "file":
@@ -252,9 +252,9 @@ func TestValuesAreReadAlike(t *testing.T) {
 
 func TestTodayIsTheLocalDate(t *testing.T) {
 	for _, hour := range []int{0, 23} {
-		d := desk.Desk{Now: time.Date(2027, 1, 1, hour, 30, 0, 0, time.Local).UTC()}
-		if got := d.Today().String(); got != "2027-01-01" {
-			t.Errorf("at %v, today is %s", d.Now.Local(), got)
+		v := desk.View{Now: time.Date(2027, 1, 1, hour, 30, 0, 0, time.Local).UTC()}
+		if got := v.Today().String(); got != "2027-01-01" {
+			t.Errorf("at %v, today is %s", v.Now.Local(), got)
 		}
 	}
 }

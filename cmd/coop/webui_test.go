@@ -158,9 +158,9 @@ func TestPeopleFoundAndJoinInBrowser(t *testing.T) {
 		t.Errorf("the code does not say what it is for: %s", page)
 	}
 	bo.post("/join", url.Values{"code": {string(code)}, "as": {"Bo"}})
-	card := regexp.MustCompile(`class="fingerprint">([^<]+)<`)
+	request := regexp.MustCompile(`class="fingerprint">([^<]+)<`)
 	door := ana.waitForText("/", "wants to join")
-	if got, want := card.FindStringSubmatch(door), card.FindStringSubmatch(bo.get("/wait")); got[1] != want[1] {
+	if got, want := request.FindStringSubmatch(door), request.FindStringSubmatch(bo.get("/wait")); got[1] != want[1] {
 		t.Errorf("the screens show %s and %s", got[1], want[1])
 	}
 	id := regexp.MustCompile(`name="id" value="([^"]+)"`).FindStringSubmatch(door)

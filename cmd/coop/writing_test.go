@@ -176,9 +176,9 @@ func TestThreePeopleTypeThroughFaults(t *testing.T) {
 	}
 }
 
-func askForText(t *testing.T, c *api.Client, draft string) api.TextA {
+func askForText(t *testing.T, c *api.Client, draft string) api.TextResponse {
 	t.Helper()
-	text, err := api.Ask(t.Context(), c, api.TextR, api.TextQ{ID: draft})
+	text, err := api.Call(t.Context(), c, api.TextRoute, api.TextRequest{ID: draft})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -39,7 +39,7 @@ type app struct {
 	removing atomic.Bool // whether the user has asked to remove the co-op
 
 	mu      sync.Mutex // guards the fields below
-	home    *keys.Home
+	dataDir *keys.DataDir
 	store   *store.Store
 	node    *node.Node // nil while the directory is empty
 	network *p2p.Net   // nil while the directory is empty
@@ -54,17 +54,17 @@ type handlers struct {
 
 // open opens the data directory, and starts its node if it has a co-op.
 func (a *app) open() (err error) {
-	if a.home, err = keys.Open(dataDir); err != nil {
+	if a.dataDir, err = keys.Open(dataDir); err != nil {
 		return err
 	}
-	if a.store, err = store.Open(a.home.StoreDir()); err != nil {
+	if a.store, err = store.Open(a.dataDir.StoreDir()); err != nil {
 		return err
 	}
 	ui := web.New([32]byte{}, a.log) // the key only names the cookies
 	ui.Phone = true
 	ui.Begin(a)
 	a.current.Store(&handlers{ui, ui.EmbeddedHandler(), api.Begin(words.English, api.Process{})})
-	if a.home.Empty() {
+	if a.dataDir.Empty() {
 		return nil
 	}
 	return a.startNode()
@@ -72,7 +72,7 @@ func (a *app) open() (err error) {
 
 func (a *app) startNode() (err error) {
 	cfg := node.Config{
-		Home: a.home, Store: a.store, Now: time.Now, Log: a.log, Agent: "coop-phone " + version, Phone: true,
+		DataDir: a.dataDir, Store: a.store, Now: time.Now, Log: a.log, Agent: "coop-phone " + version, Phone: true,
 		StagedMost: maxStagedBytes, PhotosMost: maxPhotoBytes,
 		Reading: func(done, all int) { shell.Call("progress", done, all) },
 	}
@@ -80,7 +80,7 @@ func (a *app) startNode() (err error) {
 	if a.node, err = node.Open(cfg); err != nil {
 		return err
 	}
-	secrets := a.home.Secrets()
+	secrets := a.dataDir.Secrets()
 	a.network, err = p2p.New(context.Background(), p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: a.node, Log: a.log, Addrs: a.node.KnownAddrs,
 	})
@@ -109,7 +109,7 @@ func (a *app) Join(_ context.Context, in start.JoinAs) error {
 	if a.node != nil { // the form was sent twice
 		return nil
 	}
-	if _, err := start.Join(a.home, in, time.Now()); err != nil {
+	if _, err := start.Join(a.dataDir, in, time.Now()); err != nil {
 		return err
 	}
 	if err := a.startNode(); err != nil {
@@ -132,11 +132,11 @@ func (a *app) removeIfAsked() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	deleteLastHome()
-	a.home.RemoveOnClose()
+	a.dataDir.RemoveOnClose()
 	a.network.Stop()
 	a.node.Close()
 	a.store.Close()
-	a.home.Close()
+	a.dataDir.Close()
 	a.node, a.network = nil, nil
 	a.cookies.clear()
 	if err := a.open(); err != nil {

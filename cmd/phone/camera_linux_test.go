@@ -43,7 +43,7 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	proposal := s.do(wish.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})
 	s.do(wish.Vote{Proposal: proposal.ID.String(), Option: "yes"})
 	s.do(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Code: "oil", Name: "Olive oil", Price: "8.90", Add: "6"}}})
-	showToCamera(t, video, ask(t, s.Client(), api.InviteR, api.InviteQ{Device: true}).AppLink)
+	showToCamera(t, video, ask(t, s.Client(), api.InviteRoute, api.InviteRequest{Device: true}).AppLink)
 	p := newPhone(t, host, chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-file-for-fake-video-capture", video))
 
@@ -55,12 +55,12 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	p.press("Add this phone")
 	p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)
 	p.eventually("the shop to know that it is a phone", func() bool {
-		devices := ask(t, s.Client(), api.DevicesR, api.Nothing{}).Devices
+		devices := ask(t, s.Client(), api.DevicesRoute, api.Nothing{}).Devices
 		return slices.ContainsFunc(devices, func(d api.Device) bool { return d.Phone && d.Name == "phone" })
 	})
 
 	var label string
-	check(t, s.Node.Read(t.Context(), func(d *desk.Desk) { label = desk.Code{Item: "oil"}.Text(d.State) }))
+	check(t, s.Node.Read(t.Context(), func(v *desk.View) { label = desk.Code{Item: "oil"}.Text(v.State) }))
 	showToCamera(t, video, label)
 	p.visit("/")
 	p.screenshot("second-device-home")

@@ -83,7 +83,7 @@ func TestPhoneReconnects(t *testing.T) {
 
 	// A newer poster gives the new address, which the phone then remembers.
 	shop.move()
-	bo.launch(shop.invite(api.InviteQ{Uses: 20, Asks: true}))
+	bo.launch(shop.invite(api.InviteRequest{Uses: 20, Asks: true}))
 	bo.await("only to find your co-op")
 	bo.run(`page.querySelector('main form.box button').click()`) // by its label, "Connecting…" would match first
 	bo.await("Connected to your co-op.")

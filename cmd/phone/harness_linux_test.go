@@ -141,7 +141,7 @@ func (p *phone) launch(code string) {
 // join installs the app and joins the shop's co-op as a guest, with an invitation that needs no approval.
 func (p *phone) join(s *shop, name string) {
 	p.t.Helper()
-	p.launch(s.invite(api.InviteQ{}))
+	p.launch(s.invite(api.InviteRequest{}))
 	p.fill("[name=as]", name)
 	p.press("Ask to join")
 	p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)
@@ -159,7 +159,7 @@ func (p *phone) dismissNotices() {
 func (p *phone) awaitSame(s *shop) {
 	p.t.Helper()
 	p.eventually("the same digest as the shop", func() bool {
-		status, err := api.Ask(p.t.Context(), p.client(), api.StatusR, api.StatusQ{Full: true})
+		status, err := api.Call(p.t.Context(), p.client(), api.StatusRoute, api.StatusRequest{Full: true})
 		return err == nil && status.Full != nil && status.Full.Digest == s.status().Full.Digest
 	})
 }

@@ -34,14 +34,14 @@ func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
 	bo.press("Send €4.00")
 	bo.await("Paid to Hill/")
 	bo.screenshot("network")
-	femi.Await("the payment", func(d *desk.Desk) bool {
-		return d.State.Minuted.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Balance == 400
+	femi.Await("the payment", func(v *desk.View) bool {
+		return v.State.Committed.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance == 400
 	})
 }
 
-func (s *shop) decideAlone(w wish.Wish) {
+func (s *shop) decideAlone(cmd wish.Command) {
 	s.t.Helper()
-	s.do(wish.Vote{Proposal: s.do(w).ID.String(), Option: "yes"})
+	s.do(wish.Vote{Proposal: s.do(cmd).ID.String(), Option: "yes"})
 }
 
 // joinNetwork puts the shop's co-op into a network with Hill, runs both delegates, and returns someone in Hill.
@@ -53,7 +53,7 @@ func joinNetwork(t *testing.T, s *shop) *nodetest.House {
 		h.Await("joined", nodetest.Joined)
 		return h
 	}
-	terms := func(seat *nodetest.House, who string) wish.Wish {
+	terms := func(seat *nodetest.House, who string) wish.Command {
 		return wish.ProposeNetwork{Code: "Ring/" + seat.See().Me.ID.String(), Limit: "20", Delegates: []string{who}}
 	}
 	euros := []string{"euro"}

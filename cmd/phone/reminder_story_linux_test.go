@@ -49,7 +49,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	inSync := func(client *api.Client) {
 		t.Helper()
 		bo.eventually("the same digest as the node", func() bool {
-			return ask(t, client, api.StatusR, api.StatusQ{Full: true}).Full.Digest == node.status().Full.Digest
+			return ask(t, client, api.StatusRoute, api.StatusRequest{Full: true}).Full.Digest == node.status().Full.Digest
 		})
 	}
 	nextEmail := func() mailtest.Received {
@@ -62,7 +62,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 		return got[0]
 	}
 
-	bo.launch(ask(t, ana.client, api.InviteR, api.InviteQ{Uses: 20, Asks: true}).Code)
+	bo.launch(ask(t, ana.client, api.InviteRoute, api.InviteRequest{Uses: 20, Asks: true}).Code)
 	bo.fill("[name=as]", "Bo")
 	bo.press("Ask to join")
 	bo.eventually("the join request", func() bool { return len(ana.status().JoinRequests()) == 1 })
@@ -73,7 +73,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	order := wish.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	ana.do(order)
-	week := ask(t, ana.client, api.OrdersR, api.OrdersQ{}).Orders[0].ID.String()
+	week := ask(t, ana.client, api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
 	inSync(ana.client)
 	ana.stop()
 
@@ -103,7 +103,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	bo.kill()
 	ana.start("", "up", "--no-browser")
 	ana.await("Bo's basket in the order", func() bool {
-		baskets := ask(t, ana.client, api.OrderR, api.OrderQ{ID: week, Members: true}).Members
+		baskets := ask(t, ana.client, api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members
 		return len(baskets) == 1 && baskets[0].Who.Name == "Bo" && baskets[0].Charge == "40.00"
 	})
 
@@ -133,7 +133,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 // supplies the subscription and delivers the message itself. With all topics off, the node sends none.
 func checkPushOnPhone(p *phone) {
 	p.t.Helper()
-	pushKey := ask(p.t, p.client(), api.SetRemindersR, api.SetRemindersQ{Topics: &[]string{}}).PushKey
+	pushKey := ask(p.t, p.client(), api.SetRemindersRoute, api.SetRemindersRequest{Topics: &[]string{}}).PushKey
 	_, err := chromedp.Call(p.ctx, browser.SetPermission, browser.SetPermissionParams{
 		Permission: &browser.PermissionDescriptor{Name: "notifications"}, Setting: "granted", Origin: nodeOrigin})
 	check(p.t, err)
@@ -160,7 +160,7 @@ func checkPushOnPhone(p *phone) {
 			.some(n => n.title === 'Willow' && n.body === 'The order closes')`)
 	})
 	p.press("Stop reminding me")
-	if state := ask(p.t, p.client(), api.RemindersR, api.Nothing{}).Push.State; state != "off" {
+	if state := ask(p.t, p.client(), api.RemindersRoute, api.Nothing{}).Push.State; state != "off" {
 		p.t.Errorf("push is %s", state)
 	}
 }
@@ -183,7 +183,7 @@ func newHostedCoop(t *testing.T, in *internet.Internet, flags ...string) (ana, n
 
 	ana.run("", "create", "--name", "Willow", "--as", "Ana", "--unit", "euro")
 	ana.start("", "up", "--no-browser")
-	node.start(ask(t, ana.client, api.InviteR, api.InviteQ{Uses: 1}).Code,
+	node.start(ask(t, ana.client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code,
 		append([]string{"host", nodeName, "--no-service", "--acme", internet.ACME, "--app", "--files", app}, flags...)...)
 	ana.do(wish.Vote{Proposal: ana.run("", "host", "add", nodeName, "--app", "--yes"), Option: "yes"})
 	node.await("the members' approval", func() bool { return node.status().Standing == "archive" })
@@ -246,7 +246,7 @@ func (n *nativeNode) start(input string, args ...string) {
 	n.t.Helper()
 	n.stop = n.Start(n.command(input, args...))
 	n.await("the start", func() bool {
-		_, err := api.Ask(n.t.Context(), n.client, api.StatusR, api.StatusQ{})
+		_, err := api.Call(n.t.Context(), n.client, api.StatusRoute, api.StatusRequest{})
 		return err == nil
 	})
 }
@@ -261,14 +261,14 @@ func (n *nativeNode) await(what string, condition func() bool) {
 }
 
 // do signs a command, and returns the ID of its record.
-func (n *nativeNode) do(w wish.Wish) string {
+func (n *nativeNode) do(cmd wish.Command) string {
 	n.t.Helper()
-	made, err := n.client.Do(n.t.Context(), w)
+	made, err := n.client.Do(n.t.Context(), cmd)
 	check(n.t, err)
 	return made.ID.String()
 }
 
 func (n *nativeNode) status() api.Status {
 	n.t.Helper()
-	return ask(n.t, n.client, api.StatusR, api.StatusQ{Full: true})
+	return ask(n.t, n.client, api.StatusRoute, api.StatusRequest{Full: true})
 }

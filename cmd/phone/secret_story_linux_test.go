@@ -54,12 +54,12 @@ func joinByComputer(ana *shop, name string) *shop {
 	dir, err := os.MkdirTemp("", "home")
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
-	home, err := host.OpenKeys(t.Context(), dir, nil)
+	dataDir, err := host.OpenKeys(t.Context(), dir, nil)
 	check(t, err)
-	_, err = host.Fill(home, func(home *keys.Home, _ *store.Store) (string, error) {
-		return start.Join(home, start.JoinAs{Code: ana.invite(api.InviteQ{}), As: name, Device: "laptop"}, time.Now())
+	_, err = host.Fill(dataDir, func(dataDir *keys.DataDir, _ *store.Store) (string, error) {
+		return start.Join(dataDir, start.JoinAs{Code: ana.invite(api.InviteRequest{}), As: name, Device: "laptop"}, time.Now())
 	})
-	home.Close()
+	dataDir.Close()
 	check(t, err)
 	log, err := os.Create(filepath.Join(dir, "debug.log"))
 	check(t, err)
@@ -100,7 +100,7 @@ func (e electorate) await(id, what string, is func(api.Proposal) bool) (p api.Pr
 	for _, c := range clients {
 		e.bo.eventually(what, func() bool {
 			var err error
-			p, err = api.Ask(e.t.Context(), c, api.ProposalR, api.IDQ{ID: id})
+			p, err = api.Call(e.t.Context(), c, api.ProposalRoute, api.IDRequest{ID: id})
 			return err == nil && is(p)
 		})
 	}
@@ -109,7 +109,7 @@ func (e electorate) await(id, what string, is func(api.Proposal) bool) (p api.Pr
 
 func isOpen(p api.Proposal) bool    { return p.Status == "open" }
 func isVoting(p api.Proposal) bool  { return p.Secret.Stage == "voting" }
-func hasPassed(p api.Proposal) bool { return p.Status == "passed" && p.Minuted }
+func hasPassed(p api.Proposal) bool { return p.Status == "passed" && p.Committed }
 
 // appointTrustees passes a proposal that names them, and waits for their keys.
 func (e electorate) appointTrustees(id string) {
@@ -118,7 +118,7 @@ func (e electorate) appointTrustees(id string) {
 		s.do(wish.Vote{Proposal: id, Option: "yes"})
 	}
 	e.bo.eventually("the keys", func() bool {
-		return ask(e.t, e.ana.Client(), api.TrusteesR, api.Nothing{}).ReadyKeys == proposal.StockedKeys
+		return ask(e.t, e.ana.Client(), api.TrusteesRoute, api.Nothing{}).ReadyKeys == proposal.StockedKeys
 	})
 }
 
@@ -143,8 +143,8 @@ func (b *tab) voteInSecret(id, button string, names ...string) (code string, cas
 }
 
 // commandHash returns the hash that a node stores with the idempotency key of a public vote.
-func commandHash(w wish.CastBallot) []byte {
-	body, _ := json.Marshal(w)
+func commandHash(cmd wish.CastBallot) []byte {
+	body, _ := json.Marshal(cmd)
 	hash := sha256.Sum256(append([]byte{0}, body...))
 	return hash[:]
 }
@@ -253,8 +253,8 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 // checkNoMarks looks for ballots as forms, as JSON, as a log would print them, and as hashes.
 func checkNoMarks(t *testing.T, places map[string][]byte, ballots []wish.CastBallot) {
 	traces := [][]byte{[]byte("option=%23"), []byte(`"choices":["#`), []byte(`\"choices\":[\"#`), []byte("Choices:[#")}
-	for _, w := range ballots {
-		traces = append(traces, commandHash(w))
+	for _, cmd := range ballots {
+		traces = append(traces, commandHash(cmd))
 	}
 	for place, content := range places {
 		for _, trace := range traces {

@@ -150,13 +150,13 @@ func newShopWithRules(t testing.TB, rules int64) *shop {
 	dir, err := os.MkdirTemp("", "shop") // it holds a Unix socket, so its path must be short
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
-	home, err := host.OpenKeys(t.Context(), dir, nil)
+	dataDir, err := host.OpenKeys(t.Context(), dir, nil)
 	check(t, err)
-	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
+	_, err = host.Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
 		as := start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: rules}
-		return start.Found(home, host.AppendTo(s), as, time.Now())
+		return start.Found(dataDir, host.AppendTo(s), as, time.Now())
 	})
-	home.Close()
+	dataDir.Close()
 	check(t, err)
 	h := &host.Host{
 		Session: desktop.Session{Getenv: func(string) string { return dir }}, Observer: quietObserver{}, Now: time.Now,
@@ -190,28 +190,28 @@ func (s *shop) move() {
 }
 
 // do signs a command as Ana.
-func (s *shop) do(w wish.Wish) api.Made {
+func (s *shop) do(cmd wish.Command) api.CommandResult {
 	s.t.Helper()
-	made, err := s.Client().Do(s.t.Context(), w)
+	made, err := s.Client().Do(s.t.Context(), cmd)
 	check(s.t, err)
 	return made
 }
 
 // invite returns a new invitation code.
-func (s *shop) invite(q api.InviteQ) string {
+func (s *shop) invite(q api.InviteRequest) string {
 	s.t.Helper()
 	q.Uses = max(q.Uses, 1)
-	return ask(s.t, s.Client(), api.InviteR, q).Code
+	return ask(s.t, s.Client(), api.InviteRoute, q).Code
 }
 
 func (s *shop) status() api.Status {
 	s.t.Helper()
-	return ask(s.t, s.Client(), api.StatusR, api.StatusQ{Full: true})
+	return ask(s.t, s.Client(), api.StatusRoute, api.StatusRequest{Full: true})
 }
 
 func ask[Q, A any](t testing.TB, c *api.Client, route api.Route[Q, A], q Q) A {
 	t.Helper()
-	answer, err := api.Ask(t.Context(), c, route, q)
+	answer, err := api.Call(t.Context(), c, route, q)
 	check(t, err)
 	return answer
 }

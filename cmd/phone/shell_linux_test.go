@@ -241,7 +241,7 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	if evaluate[bool](second, `!!document.querySelector('#preview')`) {
 		t.Error("the second tab keeps showing the copy of Home")
 	}
-	if _, err := api.Ask(t.Context(), second.client(), api.StatusR, api.StatusQ{}); err == nil {
+	if _, err := api.Call(t.Context(), second.client(), api.StatusRoute, api.StatusRequest{}); err == nil {
 		t.Error("the second tab runs a node too")
 	}
 	bo.bringToFront()
@@ -413,7 +413,7 @@ func checkRemoval(t *testing.T, bo *phone, shop *shop) {
 	bo.screenshot("welcome")
 
 	// A poster that is scanned while the app is open changes only the fragment.
-	bo.run(fmt.Sprintf(`location.hash = %q`, shop.invite(api.InviteQ{Asks: true})))
+	bo.run(fmt.Sprintf(`location.hash = %q`, shop.invite(api.InviteRequest{Asks: true})))
 	bo.fill("[name=as]", "Chiara")
 	bo.press("Ask to join")
 

@@ -23,7 +23,7 @@ func orderAndVoteAtOnce(t *testing.T, shop *shop, bo *phone) {
 	order := wish.OpenOrder{Title: "Week 21"}
 	order.File, order.Unit = []byte(millList), "euro"
 	shop.do(order)
-	week := ask(t, shop.Client(), api.OrdersR, api.OrdersQ{}).Orders[0].ID.String()
+	week := ask(t, shop.Client(), api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
 	bo.awaitSame(shop)
 	bo.visit("/")
 	bo.awaitTrue("the copy of Home", fmt.Sprintf(`%s.includes(%q)`, lastHome, poll))
@@ -54,8 +54,8 @@ func orderAndVoteAtOnce(t *testing.T, shop *shop, bo *phone) {
 	var votes []api.Vote
 	var baskets []api.OrderMember
 	bo.eventually("the vote and the basket at the shop", func() bool {
-		votes = ask(t, shop.Client(), api.ProposalR, api.IDQ{ID: poll}).Votes
-		baskets = ask(t, shop.Client(), api.OrderR, api.OrderQ{ID: week, Members: true}).Members
+		votes = ask(t, shop.Client(), api.ProposalRoute, api.IDRequest{ID: poll}).Votes
+		baskets = ask(t, shop.Client(), api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members
 		return len(votes) > 0 && len(baskets) > 0
 	})
 	if len(votes) != 1 || votes[0].Option != "yes" || baskets[0].Charge != "3.00" {

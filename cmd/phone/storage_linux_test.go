@@ -76,7 +76,7 @@ func randomText(length int) string {
 func awaitSigning(p *phone) {
 	p.t.Helper()
 	p.eventually("permission to sign", func() bool {
-		status, err := api.Ask(p.t.Context(), p.client(), api.StatusR, api.StatusQ{})
+		status, err := api.Call(p.t.Context(), p.client(), api.StatusRoute, api.StatusRequest{})
 		return err == nil && status.Joined && status.Broken == nil
 	})
 }
@@ -84,8 +84,8 @@ func awaitSigning(p *phone) {
 // listingsOfBo returns the IDs of the phone's listings that a node holds.
 func (s *storageTest) listingsOfBo(c *api.Client) map[record.ID]bool {
 	ids := map[record.ID]bool{}
-	for q := (api.ListingsQ{Owner: "Bo"}); ; {
-		page := ask(s.t, c, api.ListingsR, q)
+	for q := (api.ListingsRequest{Owner: "Bo"}); ; {
+		page := ask(s.t, c, api.ListingsRoute, q)
 		for _, l := range page.Listings {
 			ids[l.ID] = true
 		}
@@ -124,7 +124,7 @@ func (s *storageTest) reconnect() {
 	s.phone.awaitTrue("the network", `navigator.onLine`)
 	s.phone.launch("")
 	s.phone.eventually("the shop", func() bool {
-		return len(ask(s.t, s.phone.client(), api.StatusR, api.StatusQ{}).Peers) > 0
+		return len(ask(s.t, s.phone.client(), api.StatusRoute, api.StatusRequest{}).Peers) > 0
 	})
 	s.expectAgreement()
 }
@@ -134,7 +134,7 @@ func (s *storageTest) expectAgreement() {
 	s.t.Helper()
 	s.phone.awaitSame(s.shop)
 	awaitSigning(s.phone)
-	for _, status := range []api.Status{s.shop.status(), ask(s.t, s.phone.client(), api.StatusR, api.StatusQ{})} {
+	for _, status := range []api.Status{s.shop.status(), ask(s.t, s.phone.client(), api.StatusRoute, api.StatusRequest{})} {
 		if status.Trouble > 0 || status.Damage != nil {
 			s.t.Fatalf("%s reports %d problems and the damage %v", status.DeviceName, status.Trouble, status.Damage)
 		}
@@ -150,7 +150,7 @@ func (s *storageTest) killWhileWriting(online bool, random *mathrand.Rand) {
 	go func() {
 		defer close(saved)
 		for i := 0; i < cap(saved) && refusal == nil; i++ {
-			var made api.Made
+			var made api.CommandResult
 			if made, refusal = client.Do(s.t.Context(), newOffer("Jam", randomText(200))); refusal == nil {
 				saved <- made.ID
 			}
@@ -219,20 +219,20 @@ func (s *storageTest) fillQuota() {
 // lose the seed from which the old contents could be decrypted.
 func (s *storageTest) erase() {
 	p, client, secret := s.phone, s.phone.client(), rand.Text()
-	photo := ask(s.t, client, api.AddPhotoR, api.AddPhotoQ{Picture: nodetest.Picture(color.Black)})
+	photo := ask(s.t, client, api.AddPhotoRoute, api.AddPhotoRequest{Picture: nodetest.Picture(color.Black)})
 	offer := newOffer("Private", secret)
 	offer.Photos = &[]string{photo.Name}
 	made, err := client.Do(s.t.Context(), offer)
 	check(s.t, err)
-	phrase := ask(s.t, client, api.WordsR, api.Nothing{}).Words
-	jpeg := ask(s.t, client, api.PhotoR, api.IDQ{ID: photo.Large.String()}).JPEG
+	phrase := ask(s.t, client, api.WordsRoute, api.Nothing{}).Words
+	jpeg := ask(s.t, client, api.PhotoRoute, api.IDRequest{ID: photo.Large.String()}).JPEG
 
 	s.expectPurged("the listing", [][]byte{[]byte(secret), jpeg}, func() {
 		_, err := client.Do(s.t.Context(), wish.Erase{ID: made.ID.String()})
 		check(s.t, err)
 	})
 	s.expectPurged("the recovery phrase", [][]byte{[]byte(phrase)}, func() {
-		ask(s.t, client, api.ForgetWordsR, api.ForgetWordsQ{})
+		ask(s.t, client, api.ForgetWordsRoute, api.ForgetWordsRequest{})
 	})
 	p.awaitSame(s.shop)
 }

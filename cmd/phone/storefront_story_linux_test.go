@@ -78,26 +78,26 @@ func TestCustomerOrderReachesAccounts(t *testing.T) {
 func (s *storefrontStory) sync() {
 	s.Helper()
 	s.seller.eventually("the same digest everywhere", func() bool {
-		digest := ask(s, s.seller.client(), api.StatusR, api.StatusQ{Full: true}).Full.Digest
+		digest := ask(s, s.seller.client(), api.StatusRoute, api.StatusRequest{Full: true}).Full.Digest
 		return digest == s.ana.status().Full.Digest && digest == s.node.status().Full.Digest
 	})
 }
 
-func (s *storefrontStory) sellerDoes(w wish.Wish) string {
+func (s *storefrontStory) sellerDoes(cmd wish.Command) string {
 	s.Helper()
-	made, err := s.seller.client().Do(s.Context(), w)
+	made, err := s.seller.client().Do(s.Context(), cmd)
 	check(s, err)
 	return made.ID.String()
 }
 
 func (s *storefrontStory) openStorefront() {
-	decide := func(w wish.Wish) { s.ana.do(wish.Vote{Proposal: s.ana.do(w), Option: "yes"}) }
+	decide := func(cmd wish.Command) { s.ana.do(wish.Vote{Proposal: s.ana.do(cmd), Option: "yes"}) }
 	decide(wish.ProposeBankAccount{Name: "Current", IBAN: "DE89370400440532013000"})
 	decide(wish.OpenProposal{Title: "Sell to all", Effects: []string{"storefront:address=" + siteName + ",host=" +
 		s.node.status().Me.ID.String() + ",shelf=yes,bylaws=yes,totals=yes,pickup=Fridays at the mill"}})
 	s.ana.do(wish.StockShelf{Items: []wish.ShelfItem{{Name: "Bread", Price: "4.50", Add: "10"}}})
 
-	s.seller.launch(ask(s, s.ana.client, api.InviteR, api.InviteQ{Uses: 1}).Code)
+	s.seller.launch(ask(s, s.ana.client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code)
 	s.seller.fill("[name=as]", sellerName)
 	s.seller.press("Ask to join")
 	s.seller.awaitTrue("Home", `!!page.querySelector('#nav')`)
@@ -158,8 +158,8 @@ func (s *storefrontStory) order(product string, fields ...string) {
 	s.seller.screenshot("request")
 }
 
-func (s *storefrontStory) sales(q api.SalesQ) []api.Sale {
-	return ask(s, s.ana.client, api.SalesR, q).Sales
+func (s *storefrontStory) sales(q api.SalesRequest) []api.Sale {
+	return ask(s, s.ana.client, api.SalesRoute, q).Sales
 }
 
 func (s *storefrontStory) nextEmail() string {
@@ -177,7 +177,7 @@ func (s *storefrontStory) acceptAndConfirm(product, total string) api.Sale {
 	s.seller.press("Accept")
 	email := s.nextEmail()
 	s.seller.screenshot("sale")
-	sale := s.sales(api.SalesQ{})[0]
+	sale := s.sales(api.SalesRequest{})[0]
 	for _, want := range []string{product, total, "Fridays at the mill", "DE89", sale.Reference} {
 		if !strings.Contains(email, want) {
 			s.Errorf("the confirmation lacks %q:\n%s", want, email)
@@ -193,7 +193,7 @@ func (s *storefrontStory) payByTransfer(bread, repair api.Sale) {
 	}
 	s.ana.run(statement, "bank", "import", "-", "--signs", "keep")
 	s.sync()
-	payment := ask(s, s.ana.client, api.SaleR, api.IDQ{ID: bread.Reference}).Payments
+	payment := ask(s, s.ana.client, api.SaleRoute, api.IDRequest{ID: bread.Reference}).Payments
 	if len(payment) != 1 {
 		s.Fatalf("the import matched %v", payment)
 	}
@@ -201,7 +201,7 @@ func (s *storefrontStory) payByTransfer(bread, repair api.Sale) {
 	s.seller.await(repair.Reference)
 	s.seller.press("Confirm ticked entries")
 	s.sync()
-	if unpaid := s.sales(api.SalesQ{Unpaid: true}); len(unpaid) > 0 {
+	if unpaid := s.sales(api.SalesRequest{Unpaid: true}); len(unpaid) > 0 {
 		s.Errorf("still unpaid: %v", unpaid)
 	}
 	income := s.ana.run("", "report", "income", "--year", time.Now().Format("2006"))
@@ -222,8 +222,8 @@ func (s *storefrontStory) raceForCake() {
 	deal := s.ana.run("", "deal", "request", s.cake, "--quiet")
 	s.ana.start("", "up", "--no-browser")
 	s.sync()
-	status := ask(s, s.ana.client, api.DealR, api.IDQ{ID: deal}).Status
-	if sales := s.sales(api.SalesQ{}); status != "accepted" || len(sales) != 2 {
+	status := ask(s, s.ana.client, api.DealRoute, api.IDRequest{ID: deal}).Status
+	if sales := s.sales(api.SalesRequest{}); status != "accepted" || len(sales) != 2 {
 		s.Fatalf("Ana's deal is %s, and the sales are %v", status, sales)
 	}
 	s.seller.visit("/sales")
@@ -249,7 +249,7 @@ func (s *storefrontStory) eachFile(dir string, f func(path string, content []byt
 
 func (s *storefrontStory) checkSiteIsAnonymous() {
 	private := []string{"Quince", "Ana", sellerName, customerName}
-	for _, m := range ask(s, s.ana.client, api.MembersR, api.MembersQ{}).Members {
+	for _, m := range ask(s, s.ana.client, api.MembersRoute, api.MembersRequest{}).Members {
 		private = append(private, m.ID.Short())
 	}
 	dir := filepath.Join(s.dir, "site")
@@ -294,8 +294,8 @@ func (s *storefrontStory) checkCustomerIsPrivate() {
 			s.Errorf("%s cannot be searched for names", name)
 		}
 	}
-	for _, x := range s.sales(api.SalesQ{}) { // as a buyer, she may also have fetched the first request
-		if _, err := api.Ask(s.Context(), s.ana.client, api.RequestR, api.IDQ{ID: x.Reference}); err == nil {
+	for _, x := range s.sales(api.SalesRequest{}) { // as a buyer, she may also have fetched the first request
+		if _, err := api.Call(s.Context(), s.ana.client, api.RequestRoute, api.IDRequest{ID: x.Reference}); err == nil {
 			s.ana.run("", "sale", "forget", x.Reference)
 		}
 	}
@@ -316,7 +316,7 @@ func (s *storefrontStory) written(input string, args ...string) io.Reader {
 }
 
 func (s *storefrontStory) plainBackup() []byte {
-	phrase, err := keys.ParsePhrase(ask(s, s.ana.client, api.WordsR, api.Nothing{}).Words)
+	phrase, err := keys.ParsePhrase(ask(s, s.ana.client, api.WordsRoute, api.Nothing{}).Words)
 	check(s, err)
 	plain, err := bundle.Open(s.written("", "backup", "create"), "", phrase.Root())
 	check(s, err)

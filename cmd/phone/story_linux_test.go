@@ -35,7 +35,7 @@ func TestAppWorksInWebKit(t *testing.T) {
 }
 
 func tellStory(t *testing.T, shop *shop, bo *phone) {
-	host, poster := bo.host, shop.invite(api.InviteQ{Uses: 20, Asks: true})
+	host, poster := bo.host, shop.invite(api.InviteRequest{Uses: 20, Asks: true})
 	bo.launch(poster)
 	if address := evaluate[string](bo.tab, `location.href`); address != host.url {
 		t.Errorf("the address bar shows %s", address)
@@ -71,7 +71,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	bo.screenshot("voted")
 	bo.restart()
 	bo.await("Willow")
-	votes := func() []api.Vote { return ask(t, shop.Client(), api.ProposalR, api.IDQ{ID: fridge}).Votes }
+	votes := func() []api.Vote { return ask(t, shop.Client(), api.ProposalRoute, api.IDRequest{ID: fridge}).Votes }
 	if len(votes()) != 0 {
 		t.Fatal("the vote reached the shop without a network")
 	}
@@ -87,7 +87,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	order := wish.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	shop.do(order)
-	week := ask(t, shop.Client(), api.OrdersR, api.OrdersQ{}).Orders[0].ID.String()
+	week := ask(t, shop.Client(), api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
 	bo.awaitSame(shop)
 	bo.visit("/orders/" + week)
 	bo.fill(`[name="n:flour"]`, "2")
@@ -102,7 +102,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	bo.press("Send €4.40")
 
 	bo.awaitSame(shop)
-	baskets := ask(t, shop.Client(), api.OrderR, api.OrderQ{ID: week, Members: true}).Members
+	baskets := ask(t, shop.Client(), api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members
 	if len(baskets) != 1 || baskets[0].Who.Name != "Bo" || baskets[0].Charge != "3.00" {
 		t.Errorf("the shop has the baskets %+v", baskets)
 	}

@@ -35,17 +35,17 @@ func addWeeklyOrders(s *shop, weeks int) (open record.ID, records int) {
 	credit := s.do(wish.OpenProposal{Title: "Credit", Effects: []string{"bylaw:credit-limit/euro=1000000"}})
 	s.do(wish.Vote{Proposal: credit.ID.String(), Option: "yes"})
 	var people *member.State
-	check(s.t, s.Node.Read(s.t.Context(), func(d *desk.Desk) { people = d.State.People }))
+	check(s.t, s.Node.Read(s.t.Context(), func(v *desk.View) { people = v.State.People }))
 	s.Close()
-	home, err := host.OpenKeys(s.t.Context(), s.dir, nil)
+	dataDir, err := host.OpenKeys(s.t.Context(), s.dir, nil)
 	check(s.t, err)
-	stored, err := store.Open(home.StoreDir())
+	stored, err := store.Open(dataDir.StoreDir())
 	check(s.t, err)
 	last, err := stored.Record(stored.Count() - 1)
 	check(s.t, err)
 
 	c := &foodCoop{
-		random: rand.New(rand.NewPCG(1, 1)), teller: &flood.Pen{Key: home.Device(), Last: last},
+		random: rand.New(rand.NewPCG(1, 1)), teller: &flood.Pen{Key: dataDir.Device(), Last: last},
 		records: []*record.Record{last},
 	}
 	c.members = flood.Enrol(people, c.teller.Key, 0, households,
@@ -66,7 +66,7 @@ func addWeeklyOrders(s *shop, weeks int) (open record.ID, records int) {
 	}
 	records = stored.Count()
 	check(s.t, stored.Close())
-	home.Close()
+	dataDir.Close()
 	s.start()
 	if problems := s.status().Full.Problems; len(problems) > 0 {
 		s.t.Fatalf("%d records were rejected, such as %+v", len(problems), problems[0])

@@ -25,7 +25,7 @@ func TestPhoneWritesWithALaptop(t *testing.T) {
 	awaitOnLaptop := func(text string) {
 		t.Helper()
 		bo.eventually("the text on the laptop", func() bool {
-			return ask(t, ana.Client(), api.DraftR, api.IDQ{ID: draft}).Text == text
+			return ask(t, ana.Client(), api.DraftRoute, api.IDRequest{ID: draft}).Text == text
 		})
 	}
 	typeAfter := func(passage string, keys ...chromedp.Action[chromedp.Void]) {

@@ -133,8 +133,8 @@ func TestEachRuleMatters(t *testing.T) {
 		r     rules
 		world func(uint64) *world
 	}{
-		{"a re-seating need not be in the past", rules{reseatAnywhere: true}, seatsWorld},
-		{"what a re-seating has seen is not ordered anew", rules{reseatFromAnchor: true}, seatsWorld},
+		{"a re-seating need not be in the past", rules{forcedChangeAnywhere: true}, seatsWorld},
+		{"what a re-seating has seen is not ordered anew", rules{forcedChangeFromAnchor: true}, seatsWorld},
 		{"a wave is one round shorter", rules{shortWave: true}, fourWorld},
 		{"anchor need not be committed", rules{anchorUncommitted: true}, seatsWorld},
 		{"anchor need only be ratified", rules{anchorApproved: true}, seatsWorld},
@@ -145,9 +145,9 @@ func TestEachRuleMatters(t *testing.T) {
 			right, wrong := newJudge(w, nil, rules{}), newJudge(w, nil, c.r)
 			a, _ := right.minutes(w.full())
 			b, _ := wrong.minutes(w.full())
-			if r, ok := w.reseat(right); ok {
-				a, _ = right.reseated(w.full(), r)
-				b, _ = wrong.reseated(w.full(), r)
+			if r, ok := w.forceChange(right); ok {
+				a, _ = right.forced(w.full(), r)
+				b, _ = wrong.forced(w.full(), r)
 			}
 			found = fmt.Sprint(a) != fmt.Sprint(b)
 		}

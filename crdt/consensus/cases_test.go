@@ -173,8 +173,8 @@ func TestEquivocatingSoleTellerRevertsBatch(t *testing.T) {
 	if _, ok := f.m.TakenBack(); ok {
 		t.Error("taken back twice")
 	}
-	if f.m.Batches() != 1 || f.m.Last() != 1 || f.m.Minuted(2) {
-		t.Errorf("got %d batches, last %d, record 2 minuted %v", f.m.Batches(), f.m.Last(), f.m.Minuted(2))
+	if f.m.Batches() != 1 || f.m.Last() != 1 || f.m.Committed(2) {
+		t.Errorf("got %d batches, last %d, record 2 minuted %v", f.m.Batches(), f.m.Last(), f.m.Committed(2))
 	}
 	b, ok := f.m.Next()
 	if !ok || b.Leader != ref {
@@ -323,7 +323,7 @@ func TestStatusMatchesExampleGraphs(t *testing.T) {
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
-	if f.m.Minuted(1) || !f.m.Minuted(0) || f.m.Last() != 0 || f.m.Batches() != 0 {
+	if f.m.Committed(1) || !f.m.Committed(0) || f.m.Last() != 0 || f.m.Batches() != 0 {
 		t.Errorf("before the first batch only the founding record is minuted")
 	}
 	if _, ok := f.m.Due(key(3)); ok {

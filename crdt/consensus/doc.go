@@ -10,10 +10,10 @@
 //
 // # Use
 //
-// Create a log with [New] or [Open], and call [Minutes.Add] for each admitted
-// record. Then check [Minutes.TakenBack], and apply the batches that
-// [Minutes.Next] delivers. If a batch changes the tellers, call [Minutes.Seat]
-// before taking the next. A teller's node asks [Minutes.Due] when to write.
+// Create a log with [New] or [Open], and call [Log.Add] for each admitted
+// record. Then check [Log.TakenBack], and apply the batches that
+// [Log.Next] delivers. If a batch changes the tellers, call [Log.Seat]
+// before taking the next. A teller's node asks [Log.Due] when to write.
 //
 // The log only grows, as long as at most f tellers equivocate.
 //
@@ -86,7 +86,7 @@
 // # Re-seating
 //
 // A re-seating is a forced change of tellers; package coop decides which one is
-// valid. [Reseat] branches off another log at a committed leader L, or at its
+// valid. [ForcedChange] branches off another log at a committed leader L, or at its
 // start, with an epoch whose anchor is the re-seating R. A block of that epoch
 // needs only R in its past. Its batches continue from L, so the records that the
 // other log committed after L are ordered again.

@@ -11,7 +11,7 @@ type Verdict struct {
 }
 
 // Verdicts returns the verdict on each block of each epoch.
-func (m *Minutes) Verdicts() (all []map[history.Ref]Verdict) {
+func (m *Log) Verdicts() (all []map[history.Ref]Verdict) {
 	for _, e := range m.epochs {
 		verdicts := map[history.Ref]Verdict{}
 		for ref := range history.Ref(e.h.Len()) {

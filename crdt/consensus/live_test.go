@@ -109,7 +109,7 @@ func (c *computer) take(r *record.Record) {
 	if r.Kind != "ack" {
 		c.open = append(c.open, ref)
 	}
-	c.open = slices.DeleteFunc(c.open, c.m.Minuted)
+	c.open = slices.DeleteFunc(c.open, c.m.Committed)
 	early := c.early
 	c.early = nil
 	for _, e := range early {
@@ -187,7 +187,7 @@ func (n *network) consider(c *computer) {
 func (n *network) committedByAll(id record.ID) bool {
 	return !slices.ContainsFunc(n.computers, func(c *computer) bool {
 		ref, ok := c.h.Find(id)
-		return c.on && !(ok && c.m.Minuted(ref))
+		return c.on && !(ok && c.m.Committed(ref))
 	})
 }
 

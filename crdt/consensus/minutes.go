@@ -27,13 +27,13 @@ type Epoch struct {
 	Tellers []record.Key
 }
 
-// Minutes computes the committed log of one co-op. It is not safe for concurrent
+// Log computes the committed log of one co-op. It is not safe for concurrent
 // use.
 //
 // A teller's record costs time proportional to the blocks that its device sees for
 // the first time, and a batch to its size. Neither walks the history. Any other
 // record costs one lookup.
-type Minutes struct {
+type Log struct {
 	h       *history.History
 	added   history.Ref         // number of records added
 	sat     map[record.Key]bool // current and former tellers
@@ -51,17 +51,17 @@ type Minutes struct {
 // New returns the log of a co-op whose first epoch has the given tellers. The
 // founding record must be in h by the time it is added.
 //
-// The anchors are those that this node stored earlier (see [Minutes.Anchors]) or
+// The anchors are those that this node stored earlier (see [Log.Anchors]) or
 // that its invitation names. While h lacks the next such anchor, nothing more is
 // committed. New panics unless there are 1 to [MaxTellers] distinct tellers.
-func New(h *history.History, tellers []record.Key, anchors ...record.ID) *Minutes {
+func New(h *history.History, tellers []record.Key, anchors ...record.ID) *Log {
 	m := empty(h, anchors)
 	m.openEpoch(0, tellers)
 	return m
 }
 
-func empty(h *history.History, anchors []record.ID) *Minutes {
-	return &Minutes{
+func empty(h *history.History, anchors []record.ID) *Log {
+	return &Log{
 		h:       h,
 		sat:     map[record.Key]bool{},
 		anchors: slices.Clone(anchors),
@@ -70,7 +70,7 @@ func empty(h *history.History, anchors []record.ID) *Minutes {
 }
 
 // openEpoch appends an epoch without adding its blocks.
-func (m *Minutes) openEpoch(anchor history.Ref, tellers []record.Key) *epoch {
+func (m *Log) openEpoch(anchor history.Ref, tellers []record.Key) *epoch {
 	if err := checkTellers(tellers); err != nil {
 		panic("minutes: " + err.Error())
 	}
@@ -107,11 +107,11 @@ func checkTellers(tellers []record.Key) error {
 	return nil
 }
 
-func (m *Minutes) top() *epoch { return m.epochs[len(m.epochs)-1] }
+func (m *Log) top() *epoch { return m.epochs[len(m.epochs)-1] }
 
 // Add processes the history's records up to and including ref, skipping those
 // already added. Call it for every admitted record, in order of admission.
-func (m *Minutes) Add(ref history.Ref) {
+func (m *Log) Add(ref history.Ref) {
 	for ; m.added <= ref; m.added++ {
 		if n := m.h.At(m.added); m.sat[n.Device] {
 			m.counted++
@@ -123,7 +123,7 @@ func (m *Minutes) Add(ref history.Ref) {
 // count adds a record to the epochs in which it is a block. Once a device has a
 // block in the stored epoch, earlier epochs skip its records, which could prove
 // nothing new there.
-func (m *Minutes) count(ref history.Ref, n history.Vertex) {
+func (m *Log) count(ref history.Ref, n history.Vertex) {
 	from := m.stored
 	for from > 0 && m.epochs[from].block(n.Prev) == nil {
 		from--
@@ -134,9 +134,9 @@ func (m *Minutes) count(ref history.Ref, n history.Vertex) {
 }
 
 // Seat starts a new epoch whose anchor is the leader of the last batch from
-// [Minutes.Next]. The state machine calls it when that batch changed the list of
+// [Log.Next]. The state machine calls it when that batch changed the list of
 // tellers. It panics unless there are 1 to [MaxTellers] distinct tellers.
-func (m *Minutes) Seat(tellers []record.Key) {
+func (m *Log) Seat(tellers []record.Key) {
 	anchor := m.Last()
 	if n := len(m.epochs) - 1; n < len(m.anchors) && m.anchors[n] != m.h.ID(anchor) {
 		m.anchors = m.anchors[:n] // the given anchors contradict the batches that led here
@@ -153,8 +153,8 @@ func (m *Minutes) Seat(tellers []record.Key) {
 }
 
 // Next delivers the next committed batch. It returns false if there is none, or if
-// delivered batches were reverted; see [Minutes.TakenBack].
-func (m *Minutes) Next() (Batch, bool) {
+// delivered batches were reverted; see [Log.TakenBack].
+func (m *Log) Next() (Batch, bool) {
 	e := m.top()
 	e.plan()
 	if len(e.ahead) == 0 || m.revisableEpoch().isReverted() {
@@ -170,7 +170,7 @@ func (m *Minutes) Next() (Batch, bool) {
 
 // between returns the ancestors of to that are not ancestors of from, in batch
 // order.
-func (m *Minutes) between(from, to history.Ref) []history.Ref {
+func (m *Log) between(from, to history.Ref) []history.Ref {
 	records := []history.Ref{to}
 	found := map[history.Ref]bool{to: true}
 	visit := func(ref history.Ref) {
@@ -196,14 +196,14 @@ func (m *Minutes) between(from, to history.Ref) []history.Ref {
 }
 
 // revisableEpoch returns the epoch whose batches can still be reverted.
-func (m *Minutes) revisableEpoch() *epoch { return m.epochs[m.stored] }
+func (m *Log) revisableEpoch() *epoch { return m.epochs[m.stored] }
 
 // TakenBack reports whether delivered batches were reverted, which takes more than
 // f equivocating tellers. If so, to is the number of batches that remain, counted
-// from the last one with [Batch.Opens] inclusive. [Minutes.Next] then delivers the
+// from the last one with [Batch.Opens] inclusive. [Log.Next] then delivers the
 // replacements, and any later call of Seat is undone. To replay from the start of
-// that epoch instead, call [Minutes.Rewind].
-func (m *Minutes) TakenBack() (to int, ok bool) {
+// that epoch instead, call [Log.Rewind].
+func (m *Log) TakenBack() (to int, ok bool) {
 	e := m.revisableEpoch()
 	if !e.isReverted() {
 		return 0, false
@@ -212,20 +212,20 @@ func (m *Minutes) TakenBack() (to int, ok bool) {
 	return e.stay, true
 }
 
-// Rewind makes [Minutes.Next] deliver the batches again, starting with the last
+// Rewind makes [Log.Next] deliver the batches again, starting with the last
 // one with [Batch.Opens].
-func (m *Minutes) Rewind() { m.PutBack(len(m.revisableEpoch().handed)) }
+func (m *Log) Rewind() { m.PutBack(len(m.revisableEpoch().handed)) }
 
-// PutBack makes [Minutes.Next] deliver the last n batches again, and undoes any
+// PutBack makes [Log.Next] deliver the last n batches again, and undoes any
 // later call of Seat. None of them may precede the last one with [Batch.Opens].
-func (m *Minutes) PutBack(n int) {
+func (m *Log) PutBack(n int) {
 	e := m.revisableEpoch()
 	m.forget(len(e.handed) - n)
 	e.planned = false
 }
 
 // forget marks all but the first n batches of the revisable epoch as undelivered.
-func (m *Minutes) forget(n int) {
+func (m *Log) forget(n int) {
 	e := m.revisableEpoch()
 	m.epochs = m.epochs[:m.stored+1]
 	m.batches -= len(e.handed) - n
@@ -237,7 +237,7 @@ func (m *Minutes) forget(n int) {
 
 // Last returns the leader of the last delivered batch. If there is none, it
 // returns the founding record or the re-seating's branch point.
-func (m *Minutes) Last() history.Ref {
+func (m *Log) Last() history.Ref {
 	e := m.top()
 	if n := len(e.handed); n > 0 {
 		return e.handed[n-1]
@@ -245,24 +245,24 @@ func (m *Minutes) Last() history.Ref {
 	return e.from
 }
 
-// Minuted reports whether a record is committed, that is, in a delivered batch.
+// Committed reports whether a record is committed, that is, in a delivered batch.
 // The founding record always is.
-func (m *Minutes) Minuted(ref history.Ref) bool { return m.h.InPast(ref, m.Last()) }
+func (m *Log) Committed(ref history.Ref) bool { return m.h.InPast(ref, m.Last()) }
 
 // Batches returns the number of delivered batches. A re-seating counts as one.
-func (m *Minutes) Batches() int { return m.batches }
+func (m *Log) Batches() int { return m.batches }
 
 // Counted returns the number of tellers' records added since [New] or [Open]. The
-// result of [Minutes.LastWithout] can change only when this does.
-func (m *Minutes) Counted() int { return m.counted }
+// result of [Log.LastWithout] can change only when this does.
+func (m *Log) Counted() int { return m.counted }
 
 // Epochs returns all epochs so far. The last may still be reverted while it has no
 // batch.
-func (m *Minutes) Epochs() []Epoch {
+func (m *Log) Epochs() []Epoch {
 	return append(slices.Clone(m.base), m.ownEpochs()...)
 }
 
-func (m *Minutes) ownEpochs() []Epoch {
+func (m *Log) ownEpochs() []Epoch {
 	var epochs []Epoch
 	for _, e := range m.epochs {
 		epochs = append(epochs, e.describe())
@@ -278,7 +278,7 @@ func (e *epoch) describe() Epoch {
 // once its epoch has a batch. A node must keep them permanently, separate from its
 // caches, and pass them to [New] when it rebuilds the log. An invitation names
 // them by their hash.
-func (m *Minutes) Anchors() []record.ID {
+func (m *Log) Anchors() []record.ID {
 	var anchors []record.ID
 	for _, e := range m.base[min(1, len(m.base)):] {
 		anchors = append(anchors, e.Anchor)
@@ -289,7 +289,7 @@ func (m *Minutes) Anchors() []record.ID {
 	return append(anchors, m.ownAnchors()...)
 }
 
-func (m *Minutes) ownAnchors() []record.ID {
+func (m *Log) ownAnchors() []record.ID {
 	var anchors []record.ID
 	for _, e := range m.epochs[1 : m.stored+1] {
 		anchors = append(anchors, m.h.ID(e.anchor))

@@ -17,7 +17,7 @@ import (
 type tellerMachine struct {
 	t       testing.TB
 	h       *history.History
-	m       *consensus.Minutes
+	m       *consensus.Log
 	order   []int // world index of each ref
 	list    []int
 	batches []batch
@@ -148,13 +148,13 @@ func (f *tellerMachine) check(w *world, view bitset, anchors []record.ID) []*see
 			f.t.Fatalf("seed %d: record %d is in batch %d, want %d", seed, index, got, places[index])
 		}
 	}
-	minuted := newBitset(maxRecords)
-	minuted.set(0)
+	committed := newBitset(maxRecords)
+	committed.set(0)
 	for _, b := range want {
-		minuted.join(w.recs[b.leader].past)
+		committed.join(w.recs[b.leader].past)
 	}
 	for ref, i := range f.order {
-		if got := f.m.Minuted(history.Ref(ref)); got != minuted.has(i) {
+		if got := f.m.Committed(history.Ref(ref)); got != committed.has(i) {
 			f.t.Fatalf("seed %d: record %d minuted: got %v", seed, i, got)
 		}
 	}
@@ -269,7 +269,7 @@ func TestLogIgnoresArrivalOrderDespiteFaultyTellers(t *testing.T) {
 }
 
 // saved returns the cache of a log.
-func saved(m *consensus.Minutes) []byte {
+func saved(m *consensus.Log) []byte {
 	var b bytes.Buffer
 	m.Save(&b)
 	return b.Bytes()
@@ -277,7 +277,7 @@ func saved(m *consensus.Minutes) []byte {
 
 // reopened loads a log from its cache. The log must not write to the cache, which
 // may be memory-mapped.
-func reopened(t *testing.T, h *history.History, m *consensus.Minutes) *consensus.Minutes {
+func reopened(t *testing.T, h *history.History, m *consensus.Log) *consensus.Log {
 	t.Helper()
 	cache := saved(m)
 	was := slices.Clone(cache)
@@ -294,7 +294,7 @@ func reopened(t *testing.T, h *history.History, m *consensus.Minutes) *consensus
 }
 
 // observed returns everything that a log reports.
-func observed(h *history.History, m *consensus.Minutes) string {
+func observed(h *history.History, m *consensus.Log) string {
 	all := []any{m.Epochs(), m.Anchors(), m.Batches(), m.Last(), m.Held()}
 	for _, teller := range m.Epochs()[len(m.Epochs())-1].Tellers {
 		turn, due := m.Due(teller)

@@ -24,7 +24,7 @@ type Progress struct {
 }
 
 // Status returns the progress of an uncommitted record.
-func (m *Minutes) Status(ref history.Ref) Progress {
+func (m *Log) Status(ref history.Ref) Progress {
 	e := m.top()
 	var seen [MaxTellers]bool
 	for _, br := range e.branches {
@@ -51,7 +51,7 @@ type Turn struct {
 // acknowledgement (docs/protocol/log.md 9.6). It returns false if the device is not a
 // teller, or if the acknowledgement would not reach a higher round than its last
 // block.
-func (m *Minutes) Due(device record.Key) (Turn, bool) {
+func (m *Log) Due(device record.Key) (Turn, bool) {
 	e := m.top()
 	next := e.nextRound(e.top)
 	for seat, teller := range e.tellers {
@@ -85,14 +85,14 @@ func (e *epoch) failedBefore(wave int) int {
 
 // FailedWaves returns how many waves in a row have ended without a final leader, and the current
 // tellers. The caller must not modify the slice.
-func (m *Minutes) FailedWaves() (n int, tellers []record.Key) {
+func (m *Log) FailedWaves() (n int, tellers []record.Key) {
 	e := m.top()
 	return e.failedBefore(e.wave(e.nextRound(e.top))), e.tellers
 }
 
 // OwesVote reports whether a teller's next block would be its first to see, or to ratify, a leader
 // block of an undecided wave. That can help to commit even if it does not raise the teller's round.
-func (m *Minutes) OwesVote(device record.Key) bool {
+func (m *Log) OwesVote(device record.Key) bool {
 	e := m.top()
 	tips := m.h.TipsOf(device)
 	if len(tips) != 1 || e.block(tips[0]) == nil {
@@ -110,9 +110,9 @@ func (m *Minutes) OwesVote(device record.Key) bool {
 }
 
 // InBatch returns the number of the batch that contains a record, counted like
-// [Minutes.Batches] and equal on every node. It returns 0 if the record is
+// [Log.Batches] and equal on every node. It returns 0 if the record is
 // uncommitted or precedes the start of this log.
-func (m *Minutes) InBatch(ref history.Ref) int {
+func (m *Log) InBatch(ref history.Ref) int {
 	if m.h.InPast(ref, m.epochs[0].from) {
 		return 0
 	}
@@ -130,6 +130,6 @@ func (m *Minutes) InBatch(ref history.Ref) int {
 
 // firstWith returns the index of the first leader that descends from ref, or
 // len(leaders) if none does.
-func (m *Minutes) firstWith(ref history.Ref, leaders []history.Ref) int {
+func (m *Log) firstWith(ref history.Ref, leaders []history.Ref) int {
 	return sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i]) })
 }

@@ -7,11 +7,11 @@ import (
 	"coop/crdt/record"
 )
 
-// Reseat returns the branch of the log that the re-seating by starts. It continues
-// from after, a leader of below that [Minutes.Place] must find, and has all
+// ForcedChange returns the branch of the log that the re-seating by starts. It continues
+// from after, a leader of below that [Log.Place] must find, and has all
 // records added that below has. The anchors are those stored earlier for its later
 // epochs. It panics unless there are 1 to [MaxTellers] distinct tellers.
-func Reseat(below *Minutes, after, by history.Ref, tellers []record.Key, anchors ...record.ID) *Minutes {
+func ForcedChange(below *Log, after, by history.Ref, tellers []record.Key, anchors ...record.ID) *Log {
 	m := empty(below.h, anchors)
 	m.base, m.batches = below.upTo(after)
 	m.openEpoch(by, tellers).from = after
@@ -21,7 +21,7 @@ func Reseat(below *Minutes, after, by history.Ref, tellers []record.Key, anchors
 
 // Again returns a copy of the log with the same stored anchors and no batches
 // delivered.
-func (m *Minutes) Again() *Minutes {
+func (m *Log) Again() *Log {
 	again := empty(m.h, m.ownAnchors())
 	again.base = m.base
 	again.hold = m.hold
@@ -38,14 +38,14 @@ func (m *Minutes) Again() *Minutes {
 
 // Begun reports whether a log started by a re-seating has ever had a batch of its
 // own.
-func (m *Minutes) Begun() bool {
+func (m *Log) Begun() bool {
 	return m.stored > 0 || len(m.anchors) > 0 || len(m.epochs[0].handed) > 0
 }
 
 // Between returns the records of the batches after leader from, up to and
 // including leader to, in log order. Each must be a delivered leader or the start
 // of the log. The cost is proportional to the result.
-func (m *Minutes) Between(from, to history.Ref) []history.Ref {
+func (m *Log) Between(from, to history.Ref) []history.Ref {
 	var batches [][]history.Ref
 	for to != from {
 		in, _ := m.Place(to)
@@ -64,7 +64,7 @@ func (m *Minutes) Between(from, to history.Ref) []history.Ref {
 // LastWithout returns the last leader, no earlier than the given one, that was
 // final even for a node that had not seen the record unheard. Leaders that descend
 // from that record form a suffix of the log, which is skipped by binary search.
-func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
+func (m *Log) LastWithout(leader, unheard history.Ref) history.Ref {
 	for k := len(m.epochs) - 1; k >= 0; k-- {
 		if m.h.InPast(unheard, m.epochs[k].anchor) {
 			continue
@@ -83,9 +83,9 @@ func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 	return leader
 }
 
-// CommittedWithout is like [Minutes.LastWithout], but also finds an anchor that is not final itself.
+// CommittedWithout is like [Log.LastWithout], but also finds an anchor that is not final itself.
 // It was committed as the predecessor of a leader that the change of epoch then discarded.
-func (m *Minutes) CommittedWithout(from, unheard history.Ref) history.Ref {
+func (m *Log) CommittedWithout(from, unheard history.Ref) history.Ref {
 	last := m.LastWithout(from, unheard)
 	for _, e := range m.epochs[1:] {
 		if e.anchor > last && e.before.commitsWithout(e.before.leaderOf(e.anchor), unheard) {
@@ -115,7 +115,7 @@ func (e *epoch) finalWithout(l *leader, unheard history.Ref) bool {
 
 // Place returns the epoch of a delivered leader, counted from this log's first, or
 // -1 for the start of the log. It returns false for any other record.
-func (m *Minutes) Place(ref history.Ref) (epoch int, ok bool) {
+func (m *Log) Place(ref history.Ref) (epoch int, ok bool) {
 	if ref == m.epochs[0].from {
 		return -1, true
 	}
@@ -129,7 +129,7 @@ func (m *Minutes) Place(ref history.Ref) (epoch int, ok bool) {
 
 // upTo returns the epochs up to that of the leader after, and the number of
 // batches with which a re-seating at that leader starts.
-func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
+func (m *Log) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	in, ok := m.Place(after)
 	if !ok {
 		panic("minutes: a re-seating goes on from what is not committed")
@@ -154,11 +154,11 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 }
 
 // Hold pins the leader from which a re-seating continues, in the epoch that
-// [Minutes.Place] returned. Only leaders that go back to it may then decide that
+// [Log.Place] returned. Only leaders that go back to it may then decide that
 // epoch, so the old tellers cannot undo it by equivocating. [history.None] removes
 // the pin. Hold reports whether the pin changed, in which case batches may be
 // reverted.
-func (m *Minutes) Hold(leader history.Ref, epoch int) (changed bool) {
+func (m *Log) Hold(leader history.Ref, epoch int) (changed bool) {
 	if epoch < 0 {
 		leader, epoch = history.None, 0
 	}
@@ -179,5 +179,5 @@ func (m *Minutes) Hold(leader history.Ref, epoch int) (changed bool) {
 	return true
 }
 
-// Held returns the leader pinned by [Minutes.Hold], or [history.None].
-func (m *Minutes) Held() history.Ref { return m.hold }
+// Held returns the leader pinned by [Log.Hold], or [history.None].
+func (m *Log) Held() history.Ref { return m.hold }

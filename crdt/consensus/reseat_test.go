@@ -11,9 +11,9 @@ import (
 	"coop/internal/lab/tier"
 )
 
-// reseat invents a re-seating: a record that branches off a committed leader among
+// forceChange invents a re-seating: a record that branches off a committed leader among
 // its ancestors, with other tellers.
-func (w *world) reseat(j *judge) (r reseat, ok bool) {
+func (w *world) forceChange(j *judge) (r forcedChange, ok bool) {
 	rng := rand.New(rand.NewPCG(w.seed, 11))
 	batches, _ := j.minutes(w.full())
 	if len(batches) == 0 {
@@ -33,22 +33,22 @@ func (w *world) reseat(j *judge) (r reseat, ok bool) {
 	return r, ok && r.tellers != nil
 }
 
-// reseated returns a fold that continues from a re-seating.
-func (f *tellerMachine) reseated(w *world, r reseat) *tellerMachine {
+// forced returns a fold that continues from a re-seating.
+func (f *tellerMachine) forced(w *world, r forcedChange) *tellerMachine {
 	after, _ := f.h.Find(w.recs[r.after].id)
 	by, _ := f.h.Find(w.recs[r.by].id)
 	at := slices.IndexFunc(f.batches, func(b batch) bool { return b.leader == r.after })
 	g := &tellerMachine{t: f.t, h: f.h, order: slices.Clone(f.order), list: r.tellers, batches: slices.Clone(f.batches[:at+1])}
 	g.openList, g.openBatches = g.list, at+1
-	g.m = consensus.Reseat(f.m, after, by, keysOf(r.tellers))
+	g.m = consensus.ForcedChange(f.m, after, by, keysOf(r.tellers))
 	g.settle()
 	return g
 }
 
-// checkReseated compares a fold with the specification.
-func (f *tellerMachine) checkReseated(w *world, view bitset, r reseat) (epochs int) {
+// checkForced compares a fold with the specification.
+func (f *tellerMachine) checkForced(w *world, view bitset, r forcedChange) (epochs int) {
 	f.t.Helper()
-	want, own := newJudge(w, nil, rules{}).reseated(view, r)
+	want, own := newJudge(w, nil, rules{}).forced(view, r)
 	if fmt.Sprint(f.batches) != fmt.Sprint(want) {
 		f.t.Fatalf("seed %d: %v: got batches\n%v, want\n%v", w.seed, r, f.batches, want)
 	}
@@ -62,12 +62,12 @@ func (f *tellerMachine) checkReseated(w *world, view bitset, r reseat) (epochs i
 			f.t.Fatalf("seed %d: epoch %d after the re-seating is not that of the specification", w.seed, i)
 		}
 	}
-	minuted := w.recs[r.after].past.clone()
+	committed := w.recs[r.after].past.clone()
 	for _, b := range want {
-		minuted.join(w.recs[b.leader].past)
+		committed.join(w.recs[b.leader].past)
 	}
 	for ref, i := range f.order {
-		if got := f.m.Minuted(history.Ref(ref)); got != minuted.has(i) {
+		if got := f.m.Committed(history.Ref(ref)); got != committed.has(i) {
 			f.t.Fatalf("seed %d: record %d minuted: got %v", w.seed, i, got)
 		}
 	}
@@ -77,7 +77,7 @@ func (f *tellerMachine) checkReseated(w *world, view bitset, r reseat) (epochs i
 }
 
 // checkSince checks LastWithout and CommittedWithout against the specification for some records.
-func (f *tellerMachine) checkSince(w *world, view bitset, r reseat, want []batch, own []*seen) {
+func (f *tellerMachine) checkSince(w *world, view bitset, r forcedChange, want []batch, own []*seen) {
 	f.t.Helper()
 	held := view.members()
 	after, _ := f.h.Find(w.recs[r.after].id)
@@ -105,7 +105,7 @@ func (f *tellerMachine) checkSince(w *world, view bitset, r reseat, want []batch
 		}
 		unheard, _ := f.h.Find(w.recs[x].id)
 		committed := r.after
-		if batches, _ := newJudge(w, nil, rules{}).reseated(unaware, r); len(batches) > 0 {
+		if batches, _ := newJudge(w, nil, rules{}).forced(unaware, r); len(batches) > 0 {
 			committed = batches[len(batches)-1].leader
 		}
 		if got := f.order[f.m.CommittedWithout(after, unheard)]; got != committed {
@@ -132,7 +132,7 @@ func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 			w = seatsWorld(seed)
 		}
 		signed := w.sign(t)
-		r, ok := w.reseat(newJudge(w, nil, rules{}))
+		r, ok := w.forceChange(newJudge(w, nil, rules{}))
 		if !ok {
 			continue
 		}
@@ -148,25 +148,25 @@ func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 				g.m.Add(history.Ref(n))
 				g.settle()
 			} else if view.has(r.by) && slices.Contains(f.leaders(), r.after) {
-				g = f.reseated(w, r)
+				g = f.forced(w, r)
 			}
 			if g == nil || n%9 > 0 && n < len(signed)-1 {
 				continue
 			}
-			g.checkReseated(w, view, r)
+			g.checkForced(w, view, r)
 			again := reopened(t, g.h, g.m)
 			if observed(g.h, again) != observed(g.h, g.m) {
 				t.Fatalf("seed %d: restored other minutes", seed)
 			}
 			g.m = again
 		}
-		epochs += g.checkReseated(w, view, r)
+		epochs += g.checkForced(w, view, r)
 		batches += len(g.batches)
 
 		from := *g
 		from.m, from.list, from.batches = g.m.Again(), r.tellers, g.batches[:slices.IndexFunc(g.batches, func(b batch) bool { return b.leader == r.after })+1]
 		from.settle()
-		from.checkReseated(w, view, r)
+		from.checkForced(w, view, r)
 	}
 	t.Logf("%d re-seatings, %d epochs, %d batches", tried, epochs, batches)
 	if tried < 100 || epochs < tried+10 {

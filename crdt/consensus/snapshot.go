@@ -92,7 +92,7 @@ func (e *epoch) loadLeader(k keptLeader) *leader {
 
 // Save writes a cache of the log for [Open]. The format is specific to this
 // machine. The caller must check w for errors.
-func (m *Minutes) Save(w io.Writer) {
+func (m *Log) Save(w io.Writer) {
 	s := snapshot{Base: m.base, Anchors: m.ownAnchors(), Hold: m.hold, HoldIn: m.holdIn, Batches: m.batches,
 		Added: m.added}
 	for _, e := range m.epochs {
@@ -144,14 +144,14 @@ func (e *epoch) keepWaves() (all keptWaves) {
 
 var errCache = errors.New("cache of the minutes: it is cut off, or of another history or machine")
 
-// Open loads a log written by [Minutes.Save], adds the records that h has gained
+// Open loads a log written by [Log.Save], adds the records that h has gained
 // since, and returns the remaining bytes. After an error the caller must rebuild
 // the log.
 //
 // Blocks are read in place, so loading costs one step per epoch and teller branch.
 // The caller must have verified by checksum that b is intact and belongs to h. It
 // must be 8-byte aligned and must not change while the log is in use.
-func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
+func Open(h *history.History, b []byte) (m *Log, rest []byte, err error) {
 	var s snapshot
 	if record.Unmarshal(column.Read[byte](&b), &s) != nil || len(s.Epochs) == 0 || int(s.Added) > h.Len() {
 		return nil, nil, errCache

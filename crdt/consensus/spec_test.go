@@ -11,31 +11,31 @@ import (
 // rules disables or alters parts of the algorithm. The zero value is the algorithm
 // in the package comment.
 type rules struct {
-	fLess             int  // subtracted from f, the number of tolerated liars
-	qRound            int  // added to q where rounds are computed
-	qRatify           int  // added to q where approvals are counted
-	qFinal            int  // added to q where supports are counted
-	shortWave         bool // a wave has one round fewer
-	leaderFirstRound  bool // any block of the leader in the first round of the wave leads
-	leaderAnyRound    bool // any block of the leader in the wave leads
-	leaderOneRound    bool // blocks lead whose prev is in the first round of the wave
-	approveRival      bool // approve even if a rival is an ancestor
-	ratifySeen        bool // ratify any ancestor
-	supportLate       bool // support although prev is in the last round of the wave
-	supportAlways     bool // support wherever prev is
-	supportSeen       bool // support without ratifying
-	predecessorSeen   bool // the predecessor need not be ratified
-	predecessorNear   bool // the predecessor is in the wave right before, or there is none
-	predecessorFinal  bool // the predecessor must be final in the past
-	predecessorNone   bool // only final leaders are committed
-	blocksRound       bool // count blocks instead of tellers in rounds
-	blocksRatify      bool // count blocks instead of tellers in approvals
-	blocksFinal       bool // count blocks instead of tellers in supports
-	anchorAnywhere    bool // blocks need not descend from the anchor
-	anchorUncommitted bool // a block's ancestors need not prove that the anchor was committed
-	anchorApproved    bool // the anchor need only be ratified among a block's ancestors
-	reseatAnywhere    bool // after a re-seating, a block need only descend from the branch point
-	reseatFromAnchor  bool // the ancestors of a re-seating are not ordered again
+	fLess                  int  // subtracted from f, the number of tolerated liars
+	qRound                 int  // added to q where rounds are computed
+	qRatify                int  // added to q where approvals are counted
+	qFinal                 int  // added to q where supports are counted
+	shortWave              bool // a wave has one round fewer
+	leaderFirstRound       bool // any block of the leader in the first round of the wave leads
+	leaderAnyRound         bool // any block of the leader in the wave leads
+	leaderOneRound         bool // blocks lead whose prev is in the first round of the wave
+	approveRival           bool // approve even if a rival is an ancestor
+	ratifySeen             bool // ratify any ancestor
+	supportLate            bool // support although prev is in the last round of the wave
+	supportAlways          bool // support wherever prev is
+	supportSeen            bool // support without ratifying
+	predecessorSeen        bool // the predecessor need not be ratified
+	predecessorNear        bool // the predecessor is in the wave right before, or there is none
+	predecessorFinal       bool // the predecessor must be final in the past
+	predecessorNone        bool // only final leaders are committed
+	blocksRound            bool // count blocks instead of tellers in rounds
+	blocksRatify           bool // count blocks instead of tellers in approvals
+	blocksFinal            bool // count blocks instead of tellers in supports
+	anchorAnywhere         bool // blocks need not descend from the anchor
+	anchorUncommitted      bool // a block's ancestors need not prove that the anchor was committed
+	anchorApproved         bool // the anchor need only be ratified among a block's ancestors
+	forcedChangeAnywhere   bool // after a re-seating, a block need only descend from the branch point
+	forcedChangeFromAnchor bool // the ancestors of a re-seating are not ordered again
 }
 
 // seen is a literal implementation of the specification for one epoch. It covers
@@ -337,22 +337,22 @@ func (j *judge) minutes(view bitset) (batches []batch, epochs []*seen) {
 	return j.goOn(view, j.epoch(j.w.tellers, 0, nil), done)
 }
 
-// reseat is a valid re-seating, in which the record by seats tellers after the
+// forcedChange is a valid re-seating, in which the record by seats tellers after the
 // leader after.
-type reseat struct {
+type forcedChange struct {
 	after, by int
 	tellers   []int
 }
 
-// reseated returns the batches and epochs of the log that a re-seating starts.
-func (j *judge) reseated(view bitset, r reseat) (batches []batch, epochs []*seen) {
+// forced returns the batches and epochs of the log that a re-seating starts.
+func (j *judge) forced(view bitset, r forcedChange) (batches []batch, epochs []*seen) {
 	natural, _ := j.minutes(view)
 	at := slices.IndexFunc(natural, func(b batch) bool { return b.leader == r.after })
 	done, anchor := j.w.recs[r.after].past.clone(), r.by
-	if j.r.reseatFromAnchor {
+	if j.r.forcedChangeFromAnchor {
 		done.join(j.w.recs[r.by].past)
 	}
-	if j.r.reseatAnywhere {
+	if j.r.forcedChangeAnywhere {
 		anchor = r.after
 	}
 	more, epochs := j.goOn(view, j.epoch(r.tellers, anchor, nil), done)

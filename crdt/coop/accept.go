@@ -18,7 +18,7 @@ func (c *Coop) Introduced(device record.Key) bool {
 	if c.h.Len() == 0 {
 		return false
 	}
-	c.settleMinutes()
+	c.settleLog()
 	if c.introduced(device) {
 		return true
 	}
@@ -31,7 +31,7 @@ func (c *Coop) Introduced(device record.Key) bool {
 // backlog. The replay is therefore left to the next call of Changed, once for the
 // whole group. Until then, checks behave as if the newest records had not arrived.
 func (c *Coop) catchUp() {
-	c.settleMinutes()
+	c.settleLog()
 	if c.valid >= c.layered || c.changed == 0 {
 		c.settle()
 	}
@@ -51,9 +51,9 @@ func (c *Coop) Stands(device record.Key) bool {
 	return c.Introduced(device) && !c.committed.removed(device) && !c.forked(device)
 }
 
-// StandsByMinutes reports whether a device is authorized and its introduction is
+// StandsByLog reports whether a device is authorized and its introduction is
 // committed.
-func (c *Coop) StandsByMinutes(device record.Key) bool {
+func (c *Coop) StandsByLog(device record.Key) bool {
 	return c.Stands(device) && c.committed.People.Devices.Has(device)
 }
 
@@ -75,9 +75,9 @@ func (c *Coop) WhyNot(device record.Key) error {
 // Claim holds the facts that [Coop.Takes] needs about a record. It depends only on
 // the record, so a waiting record can be rechecked without reading it again.
 type Claim struct {
-	Device   record.Key
-	founding bool
-	card     *history.Introduction // set if the record is a device's first and carries its own card
+	Device      record.Key
+	founding    bool
+	joinRequest *history.Introduction // set if the record is a device's first and carries its own card
 }
 
 // ClaimOf returns a record's claim, verifying the signatures on its device card if
@@ -89,7 +89,7 @@ func ClaimOf(r *record.Record) Claim {
 	}
 	for _, in := range member.Introduces(r) {
 		if in.Device == r.Device {
-			claim.card = &in
+			claim.joinRequest = &in
 			break
 		}
 	}
@@ -99,8 +99,8 @@ func ClaimOf(r *record.Record) Claim {
 // OfDevice returns the claim of an ordinary record by a device.
 func OfDevice(device record.Key) Claim { return Claim{Device: device} }
 
-// Card reports whether the record is one by which a new device adds itself.
-func (cl Claim) Card() bool { return cl.card != nil }
+// JoinRequest reports whether the record is one by which a new device adds itself.
+func (cl Claim) JoinRequest() bool { return cl.joinRequest != nil }
 
 // Takes reports whether a record may be accepted from a peer in its own right,
 // rather than as an ancestor of another. That holds for the founding record, for a
@@ -119,7 +119,7 @@ func (c *Coop) Takes(cl Claim) bool {
 	if c.introduced(cl.Device) && !c.committed.removed(cl.Device) && !c.forked(cl.Device) {
 		return true
 	}
-	return cl.card != nil && c.mayAdd(cl.Device, cl.card.Member, cl.card.SignedBy)
+	return cl.joinRequest != nil && c.mayAdd(cl.Device, cl.joinRequest.Member, cl.joinRequest.SignedBy)
 }
 
 // MayAdd reports whether a device card signed by this root key would be accepted.
@@ -140,7 +140,7 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 	if c.forked(device) || c.committed.removed(device) {
 		return false
 	}
-	if c.cards[root] >= member.MaxDevices {
+	if c.joinRequests[root] >= member.MaxDevices {
 		return false
 	}
 	states := []*Acts{c.committed, c.layer, c.lenient}
@@ -159,11 +159,13 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 // Uncovered returns the tips that other nodes may never accept unless the device
 // own acknowledges (covers) them. They belong to devices that are unauthorized or
 // exceed the card limit, and have not been acknowledged by own or by a device that
-// [Coop.StandsByMinutes]. A forked device must be covered by a different person;
+// [Coop.StandsByLog]. A forked device must be covered by a different person;
 // see [Toll].
 func (c *Coop) Uncovered(own record.Key) []history.Ref {
 	c.settle()
-	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool { return !c.Stands(d) || c.exceedsCardLimit(d) })
+	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool {
+		return !c.Stands(d) || c.exceedsJoinRequestLimit(d)
+	})
 	asked := map[record.ID]bool{}
 	for _, device := range c.h.Forked() {
 		if by := c.Party(OfDevice(device)).Person; !asked[by] && len(bare) == 0 {
@@ -180,24 +182,24 @@ func (c *Coop) Uncovered(own record.Key) []history.Ref {
 func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) bool) []history.Ref {
 	bare := c.h.Uncovered(func(tip history.Ref) bool {
 		device := c.h.At(tip).Device
-		return device == own || (c.partyOf(tip).Person != but && c.StandsByMinutes(device))
+		return device == own || (c.partyOf(tip).Person != but && c.StandsByLog(device))
 	})
 	return slices.DeleteFunc(bare, func(tip history.Ref) bool { return !needs(c.h.At(tip).Device) })
 }
 
-// exceedsCardLimit reports whether a device added itself, is not committed yet,
+// exceedsJoinRequestLimit reports whether a device added itself, is not committed yet,
 // and has a root key that reached the card limit on this node.
-func (c *Coop) exceedsCardLimit(device record.Key) bool {
-	root, own := c.cardOf[device]
-	return own && c.cards[root] >= member.MaxDevices && !c.committed.People.Devices.Has(device)
+func (c *Coop) exceedsJoinRequestLimit(device record.Key) bool {
+	root, own := c.joinRequestOf[device]
+	return own && c.joinRequests[root] >= member.MaxDevices && !c.committed.People.Devices.Has(device)
 }
 
-// noteCard counts self-added devices by the root key that signed their card.
-func (c *Coop) noteCard(r *record.Record) {
+// noteJoinRequest counts self-added devices by the root key that signed their card.
+func (c *Coop) noteJoinRequest(r *record.Record) {
 	claim := ClaimOf(r)
-	if _, known := c.cardOf[r.Device]; known || claim.card == nil {
+	if _, known := c.joinRequestOf[r.Device]; known || claim.joinRequest == nil {
 		return
 	}
-	c.cardOf[r.Device] = claim.card.SignedBy
-	c.cards[claim.card.SignedBy]++
+	c.joinRequestOf[r.Device] = claim.joinRequest.SignedBy
+	c.joinRequests[claim.joinRequest.SignedBy]++
 }

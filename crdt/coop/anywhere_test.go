@@ -70,29 +70,29 @@ func TestNewerRulesStopOperationsWithoutBlame(t *testing.T) {
 func TestSparePhraseRegainsAccountAndSeat(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	names := func(root, next string) []byte { return member.NewSpare(w.id, rootOf(root), rootOf(next).Public()) }
-	card := func(root, device string) []byte {
-		terms := member.CardTerms{Coop: w.id, Recovers: ana.id(), Name: "Ana", DeviceName: "new"}
-		c, err := member.NewRecoveryCard(terms, rootOf(root), key(device))
+	request := func(root, device string) []byte {
+		terms := member.JoinRequestTerms{Coop: w.id, Recovers: ana.id(), Name: "Ana", DeviceName: "new"}
+		c, err := member.NewRecoveryRequest(terms, rootOf(root), key(device))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return c.Encode()
 	}
-	refuse(t, ben.problem(ben.write(member.KindRotate, card("Thief", "a"))), "spare/other")
+	refuse(t, ben.problem(ben.write(member.KindRotate, request("Thief", "a"))), "spare/other")
 	refuse(t, ana.problem(ana.write(member.KindSpare, names("Thief", "Thief"))), "spare/unsigned")
 	refuse(t, ana.problem(ana.write(member.KindSpare, names("Ana", "Ana"))), "spare/in-use")
 	ana.act(member.KindSpare, names("Ana", "Spare"))
 
 	refuse(t, ana.problem(ana.write(member.KindSpare, names("Ana", "Thief"))), "spare/named-before")
-	refuse(t, ana.problem(ana.write(member.KindRotate, card("Thief", "b"))), "spare/other")
+	refuse(t, ana.problem(ana.write(member.KindRotate, request("Thief", "b"))), "spare/other")
 	helper := ana.invited("Helper")
 	equal(t, "the spare signs for other tellers", ana.c.People().Consents(ana.id(), rootOf("Spare").Public()), true)
-	ben.pull(ana).act(member.KindRotate, card("Spare", "new"))
+	ben.pull(ana).act(member.KindRotate, request("Spare", "new"))
 	refuse(t, errorText(ben.c.People().CheckInvite(helper)), "invite/revoked")
 	equal(t, "her root", ben.member(ana).Root, rootOf("Spare").Public())
 	equalSlices(t, "the tellers", ben.c.People().Tellers, []record.Key{key("new").Public()})
 	refuse(t, ana.pull(ben).problem(ana.write(member.KindRename, member.NewRename("Thief"))), "device/revoked")
-	refuse(t, ben.problem(ben.write(member.KindRotate, card("Spare", "c"))), "card/root-had")
+	refuse(t, ben.problem(ben.write(member.KindRotate, request("Spare", "c"))), "card/root-had")
 
 	root, device := "Spare", "new"
 	namesNext := func() string {
@@ -104,7 +104,7 @@ func TestSparePhraseRegainsAccountAndSeat(t *testing.T) {
 	for range member.MaxRotations - 1 {
 		equal(t, "another spare", namesNext(), "")
 		root, device = root+"'", device+"'"
-		ben.act(member.KindRotate, card(root, device))
+		ben.act(member.KindRotate, request(root, device))
 	}
 	refuse(t, namesNext(), "spare/too-often")
 }

@@ -83,7 +83,7 @@ func (c *Coop) rebuildBacklog() {
 	c.backlog = backlog{queues: map[Party]*queue{}, deferred: table.New[record.ID, bool](), valid: -1,
 		numbers: usedNumbers{}, checkpoint: c.checkpoint}
 	c.parties = parties{}
-	beyond := c.h.Beyond([]history.Ref{c.minutes.Last()})
+	beyond := c.h.Beyond([]history.Ref{c.log.Last()})
 	c.branch.records = c.h.Len() - len(beyond)
 	slices.SortFunc(beyond, c.compare)
 	for _, ref := range beyond {
@@ -100,7 +100,7 @@ func (c *Coop) enqueueAdded(ref history.Ref) {
 	if _, second, _ := c.h.Fork(device); second != ref {
 		return
 	}
-	for at := c.h.TipsOf(device)[0]; at != history.None && !c.minutes.Minuted(at); at = c.h.At(at).Prev {
+	for at := c.h.TipsOf(device)[0]; at != history.None && !c.log.Committed(at); at = c.h.At(at).Prev {
 		if !isAct(c.h.At(at).Kind) {
 			c.enqueue(at)
 		}
@@ -184,10 +184,10 @@ func (c *Coop) deferRecord(q *queue, ref history.Ref) {
 // newcomers, whose party may have changed.
 func (c *Coop) dequeueCommitted(came bool) {
 	var again []history.Ref
-	minuted := func(w *waiting) bool { return c.minutes.Minuted(w.ref) }
+	committed := func(w *waiting) bool { return c.log.Committed(w.ref) }
 	for party, q := range c.queues {
 		mayChangeParty := came && (party.Newcomers || c.committed.People.Linked(party.Person))
-		if mayChangeParty || slices.ContainsFunc(q.folded, minuted) || slices.ContainsFunc(q.rest, c.minutes.Minuted) {
+		if mayChangeParty || slices.ContainsFunc(q.folded, committed) || slices.ContainsFunc(q.rest, c.log.Committed) {
 			delete(c.queues, party)
 			again = append(again, q.rest...)
 			for _, w := range q.folded {
@@ -205,7 +205,7 @@ func (c *Coop) dequeueCommitted(came bool) {
 			c.acts--
 			c.deferred.Delete(n.ID)
 		}
-		if !c.minutes.Minuted(ref) {
+		if !c.log.Committed(ref) {
 			c.enqueue(ref)
 		}
 	}

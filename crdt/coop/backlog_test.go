@@ -31,7 +31,7 @@ func TestBacklogIsDeferredUntilCommit(t *testing.T) {
 	ana.pull(ben).pay(w.id, 100)
 	s := ana.c.State()
 	equal(t, "paid so far", ana.balance(w.id), 101)
-	equal(t, "deferred", s.Deferred.Has(late) && !s.InMinutes(late), true)
+	equal(t, "deferred", s.Deferred.Has(late) && !s.InLog(late), true)
 	equal(t, "acts that wait", s.Provisional(), coop.MaxProvisional+2)
 	commitAll(ds...)
 	equal(t, "paid in the end", ana.balance(w.id), 111)
@@ -158,13 +158,13 @@ func TestRepeatedNumberIntroducesNobody(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			w, ds := found(t, "Ana", "Ben", "Cleo")
 			ana, ben, cleo := ds[0], ds[1], ds[2]
-			card := ben.invited("Eve")
+			request := ben.invited("Eve")
 			twin := w.desk("Ben", "Ben", ben.held)
 			for range 10 {
 				cleo.ack() // what descends from these sorts after what does not
 			}
 			twin.pull(cleo).ack()
-			twin.act(member.KindAdmit, member.Admit(card, twin.key))
+			twin.act(member.KindAdmit, member.Admit(request, twin.key))
 			for range tt.acks - 1 {
 				ben.ack()
 			}

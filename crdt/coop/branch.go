@@ -14,12 +14,12 @@ import (
 // one branches off the previous one at a re-seating, which is a forced change of
 // tellers (docs/protocol/log.md 9.8). The last is the current one.
 type branch struct {
-	minutes   *consensus.Minutes
+	log       *consensus.Log
 	committed *Acts // the state after the last batch
 	opening   *Acts // the state at the start of the open epoch, for rollback
 	records   int   // number of committed records; accurate only for the current branch
 
-	by     *reseat // the re-seating that started this branch, or nil for the first
+	by     *forcedChange // the re-seating that started this branch, or nil for the first
 	below  *branch
 	took   []record.ID // acts that were committed on the branch below after the branch point
 	tookTo history.Ref // the last leader that took covers
@@ -29,7 +29,7 @@ type branch struct {
 	judged    history.Ref                   // the last leader when this branch's re-seatings were last checked
 	judgedBy  int                           // minutes.Counted at that check
 	judgedAll int                           // number of re-seatings and checkpoints at that check
-	supported *reseat                       // the one that a headcount chose at that check, or nil
+	supported *forcedChange                 // the one that a headcount chose at that check, or nil
 	turnover  turnover
 
 	undo       undoPoint
@@ -38,8 +38,8 @@ type branch struct {
 	stopped    *stop // where a panic has stopped it, or nil
 }
 
-func newBranch(m *consensus.Minutes, begins *Acts) *branch {
-	l := &branch{minutes: m, committed: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
+func newBranch(m *consensus.Log, begins *Acts) *branch {
+	l := &branch{log: m, committed: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
 		judged: history.None, tookTo: history.None, voters: table.New[history.Ref, int](), turnover: newTurnover()}
 	l.countVoters()
 	l.turnover.noteBeginning(m.Last(), begins.People)
@@ -49,14 +49,14 @@ func newBranch(m *consensus.Minutes, begins *Acts) *branch {
 // forgetUndelivered drops what was derived from batches that the log has taken back.
 func (l *branch) forgetUndelivered() {
 	clear(l.asOf)
-	l.turnover.rewind(l.minutes.Last())
+	l.turnover.rewind(l.log.Last())
 }
 
 // countVoters records the number of voters after the last leader, if it changed.
 // Entries for reverted leaders may remain, because each later leader is compared
 // with them.
 func (l *branch) countVoters() {
-	last := l.minutes.Last()
+	last := l.log.Last()
 	n := len(l.committed.People.Voters())
 	if l.voters.Len() == 0 || l.votersAt(last) != n {
 		l.voters.Put(last, n)
@@ -92,7 +92,7 @@ func (c *Coop) settleBranches() (moved, rewritten bool) {
 		m, taken := c.settleBranch(l)
 		moved = moved || m
 		rewritten = rewritten || taken
-		next := c.chooseReseat(l)
+		next := c.chooseForcedChange(l)
 		if above := c.branches[i+1:]; next != nil && len(above) > 0 && above[0].by == next {
 			c.noteReverted(above[0])
 			continue
@@ -101,8 +101,8 @@ func (c *Coop) settleBranches() (moved, rewritten bool) {
 			c.noteRewrite(c.find(c.branches[i+1].by.After))
 		}
 		c.branches = c.branches[:i+1]
-		if held := l.minutes.Held(); held != history.None && (next == nil || c.find(next.After) != held) {
-			l.minutes.Hold(history.None, 0)
+		if held := l.log.Held(); held != history.None && (next == nil || c.find(next.After) != held) {
+			l.log.Hold(history.None, 0)
 			i-- // leaders that the pin excluded may now commit
 		} else if next != nil {
 			c.noteRewrite(c.find(next.After))
@@ -110,8 +110,8 @@ func (c *Coop) settleBranches() (moved, rewritten bool) {
 		}
 	}
 	for i, l := range c.branches[1:] {
-		below := c.branches[i].minutes
-		if l.minutes.Begun() {
+		below := c.branches[i].log
+		if l.log.Begun() {
 			after := c.find(l.by.After)
 			in, _ := below.Place(after)
 			below.Hold(after, in)
@@ -127,11 +127,11 @@ func (c *Coop) settleBranches() (moved, rewritten bool) {
 // rolls back to the start of the epoch. That happens only when more tellers
 // equivocate than the log tolerates, and their signed records prove it.
 func (c *Coop) settleBranch(l *branch) (moved, taken bool) {
-	to, taken := l.minutes.TakenBack()
+	to, taken := l.log.TakenBack()
 	if taken {
-		c.noteRewrite(l.minutes.Last())
+		c.noteRewrite(l.log.Last())
 		l.committed = l.opening.clone()
-		l.minutes.Rewind()
+		l.log.Rewind()
 		l.forgetUndelivered()
 		l.judged = history.None
 		l.stopped = nil
@@ -154,7 +154,7 @@ func (c *Coop) applyNextBatch(l *branch) bool {
 	if l.stopped != nil {
 		return false
 	}
-	b, ok := l.minutes.Next()
+	b, ok := l.log.Next()
 	if !ok {
 		return false
 	}
@@ -167,7 +167,7 @@ func (c *Coop) applyNextBatch(l *branch) bool {
 // stateAt returns a branch's state after one of its leaders, or at its start. The
 // caller must not modify it.
 func (c *Coop) stateAt(l *branch, leader history.Ref) *Acts {
-	if leader == l.minutes.Last() {
+	if leader == l.log.Last() {
 		return l.committed
 	}
 	if a, ok := l.asOf[leader]; ok {
@@ -179,7 +179,7 @@ func (c *Coop) stateAt(l *branch, leader history.Ref) *Acts {
 
 // replayTo advances a result of restartBranch to a leader, and returns its state.
 func (c *Coop) replayTo(again *branch, leader history.Ref) *Acts {
-	for again.minutes.Last() != leader && c.applyNextBatch(again) {
+	for again.log.Last() != leader && c.applyNextBatch(again) {
 	}
 	if again.stopped != nil { // the later state came from a cache that another version wrote
 		panic(again.stopped.why)
@@ -194,19 +194,19 @@ func (c *Coop) restartBranch(l *branch) *branch {
 		panic("coop: the founding record was admitted and founds nothing: " + err.Error())
 	}
 	if l.by != nil {
-		begins = c.reseatedActs(l.below, l.by)
+		begins = c.forcedActs(l.below, l.by)
 	}
-	return newBranch(l.minutes.Again(), begins)
+	return newBranch(l.log.Again(), begins)
 }
 
-// indexAnchors sorts the anchors from [consensus.Minutes.Anchors] by branch, and
+// indexAnchors sorts the anchors from [consensus.Log.Anchors] by branch, and
 // notes which leaders the re-seatings among them pin.
 func (c *Coop) indexAnchors(anchors []record.ID) {
 	clear(c.anchors)
 	var by record.ID
 	for _, id := range anchors {
-		if r := c.findReseat(id); r != nil {
-			for by = id; r != nil; r = c.findReseat(r.Replaces) {
+		if r := c.findForcedChange(id); r != nil {
+			for by = id; r != nil; r = c.findForcedChange(r.Replaces) {
 				c.holds[r.Replaces] = r.After
 			}
 		} else {
@@ -216,8 +216,8 @@ func (c *Coop) indexAnchors(anchors []record.ID) {
 }
 
 // restoreHold pins the leader that was pinned when the branch's anchors were
-// stored. See [consensus.Minutes.Hold].
-func (c *Coop) restoreHold(m *consensus.Minutes, by record.ID) {
+// stored. See [consensus.Log.Hold].
+func (c *Coop) restoreHold(m *consensus.Log, by record.ID) {
 	if after, ok := c.h.Find(c.holds[by]); ok {
 		m.Hold(after, len(c.anchors[by]))
 	}
@@ -231,7 +231,7 @@ func (c *Coop) Place(ref history.Ref) int {
 	for l.by != nil && c.h.InPast(ref, c.find(l.by.After)) {
 		l = l.below
 	}
-	return l.minutes.InBatch(ref)
+	return l.log.InBatch(ref)
 }
 
 // Precedes reports whether a is applied before b: by the committed log first, then
@@ -252,7 +252,7 @@ func (c *Coop) effectiveBatch(ref history.Ref) int {
 			return c.Place(c.find(l.by.After)) + 1
 		}
 	}
-	if !c.minutes.Minuted(ref) {
+	if !c.log.Committed(ref) {
 		return math.MaxInt
 	}
 	return c.Place(ref)

@@ -69,7 +69,7 @@ func (c *Coop) Frozen() error {
 	if c.h.Len() == 0 {
 		return nil
 	}
-	c.settleMinutes()
+	c.settleLog()
 	if c.frozen != nil {
 		return c.frozen
 	}

@@ -15,8 +15,8 @@ func (c *Coop) settlePending() {
 	}
 	if c.branch.undo.acts != nil && c.panics(c.committed.Ledger.CheckZero) { // a committed act is to blame
 		c.branch.rollBack()
-		c.staleMinutes = true
-		c.settleMinutes()
+		c.staleLog = true
+		c.settleLog()
 	}
 	c.valid = -1
 	c.applyPending(c.applyOrLeaveOut)

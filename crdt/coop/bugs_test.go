@@ -77,7 +77,7 @@ func TestCommittedPanicFreezesAllNodesAlike(t *testing.T) {
 				fatal := cleo.pay(w.id, 4)
 				teller.pull(cleo).ack()
 				later := teller.pay(w.id, 8)
-				want, anchors := teller.c.State().Digest(), teller.c.Minutes().Anchors()
+				want, anchors := teller.c.State().Digest(), teller.c.Log().Anchors()
 
 				fix := plantAt(t, fatal, bug)
 				caches.Load, caches.Records, caches.Anchors = teller.load, len(teller.held), anchors
@@ -90,9 +90,9 @@ func TestCommittedPanicFreezesAllNodesAlike(t *testing.T) {
 					refuse(t, errorText(c.ReadOnly()), "bug/frozen("+fatal.Short()+", ledger/transfer)")
 					equal(t, "the last leader", s.Last, before.Last)
 					equal(t, "committed records", s.Order, before.Order)
-					equal(t, "the committed state", bytes.Equal(bytesOf(s.Minuted), bytesOf(before.Minuted)), true)
-					equal(t, "the shown state", bytes.Equal(bytesOf(&s.Acts), bytesOf(before.Minuted)), true)
-					equal(t, "confirmed", s.InMinutes(fatal) || s.InMinutes(later), false)
+					equal(t, "the committed state", bytes.Equal(bytesOf(s.Committed), bytesOf(before.Committed)), true)
+					equal(t, "the shown state", bytes.Equal(bytesOf(&s.Acts), bytesOf(before.Committed)), true)
+					equal(t, "confirmed", s.InLog(fatal) || s.InLog(later), false)
 					equal(t, "digest", s.Digest(), frozen[0].State().Digest())
 					equal(t, "snapshot bytes", len(cached(c).Fold), 0)
 				}
@@ -102,7 +102,7 @@ func TestCommittedPanicFreezesAllNodesAlike(t *testing.T) {
 
 				fix()
 				for _, s := range []coop.Stored{caches, written} {
-					fixed, _ := restore(t, teller.held, s, frozen[0].Minutes().Anchors())
+					fixed, _ := restore(t, teller.held, s, frozen[0].Log().Anchors())
 					equal(t, "digest of a fixed program", fixed.State().Digest(), want)
 				}
 			})
@@ -129,7 +129,7 @@ func TestPendingPanicBlocksNoOtherOperation(t *testing.T) {
 				equal(t, "read-only", errorText(d.c.ReadOnly()), "")
 				equal(t, "problems", problems(s), "")
 				equal(t, "warnings", fmt.Sprint(d.c.Bugs()), "[bug/pending("+fatal.Short()+", ledger/transfer)]")
-				equal(t, "confirmed", s.InMinutes(fatal), false)
+				equal(t, "confirmed", s.InLog(fatal), false)
 				equal(t, "applied", slices.Contains(s.Pending, first) && slices.Contains(s.Pending, last), true)
 				equal(t, "acts that wait", s.Provisional(), 5)
 			}
@@ -174,7 +174,7 @@ func TestDiagnosticsPanicDoesNotStopStateMachine(t *testing.T) {
 	plantAt(t, cast, func(a *coop.Acts) { a.Proposals.Ballots.Delete(proposal.BallotKey{Proposal: id, Voter: ben.id()}) })
 	d := w.survivor(ana.held, false)
 	equal(t, "read-only", errorText(d.c.ReadOnly()), "")
-	equal(t, "confirmed", d.c.State().InMinutes(paid), true)
+	equal(t, "confirmed", d.c.State().InLog(paid), true)
 	equal(t, "problems", problems(d.c.State()), "")
 	equal(t, "warnings", fmt.Sprint(d.c.Bugs()), "[bug/troubles]")
 	equal(t, "cacheable", d.c.Cacheable(), false)
@@ -216,7 +216,7 @@ func TestDocumentPanicAffectsOneDocument(t *testing.T) {
 	c.State()
 	for _, id := range []record.ID{eggs, fatal, next} {
 		ref, _ := c.History().Find(id)
-		equal(t, "erased", c.Hollow(ref), true)
+		equal(t, "erased", c.HeaderOnly(ref), true)
 	}
 }
 
@@ -228,7 +228,7 @@ func TestOnlyDecisiveBranchesFreezeTheCoop(t *testing.T) {
 	terms := w.signedBy(dora.plan(dora), "Ana", "Dora", "Eve", "Finn")
 	unaware := ana.pay(w.id, 1)
 	commitAll(ana, ben, cleo)
-	reseat := dora.pull(ana).act(member.KindReseat, terms.Encode())
+	forcedChange := dora.pull(ana).act(member.KindForcedChange, terms.Encode())
 	aware := dora.pay(w.id, 2)
 	ana.pull(dora)
 	for range 8 { // the old tellers commit it on their branch too
@@ -254,10 +254,10 @@ func TestOnlyDecisiveBranchesFreezeTheCoop(t *testing.T) {
 	plantAt(t, unaware, onOldBranch)
 	refuse(t, errorText(w.survivor(dora.held, false).c.Frozen()), "bug/frozen("+unaware.Short())
 
-	plantAt(t, reseat, plantedBugs["panic"])
+	plantAt(t, forcedChange, plantedBugs["panic"])
 	d = w.survivor(dora.held, false)
-	refuse(t, errorText(d.c.Frozen()), "bug/frozen("+reseat.Short())
-	equal(t, "the state", bytes.Equal(bytesOf(&d.c.State().Acts), bytesOf(start.Minuted)), true)
+	refuse(t, errorText(d.c.Frozen()), "bug/frozen("+forcedChange.Short())
+	equal(t, "the state", bytes.Equal(bytesOf(&d.c.State().Acts), bytesOf(start.Committed)), true)
 }
 
 // TestFrozenCoopRejectsNoTellerChange checks that a frozen co-op has no verdict on a re-seating that
@@ -265,7 +265,7 @@ func TestOnlyDecisiveBranchesFreezeTheCoop(t *testing.T) {
 func TestFrozenCoopRejectsNoTellerChange(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	fatal := ana.pay(w.id, 1)
-	ben.pull(ana).act(member.KindReseat, w.signedBy(ben.plan(ben), "Ana", "Ben", "Cleo").Encode())
+	ben.pull(ana).act(member.KindForcedChange, w.signedBy(ben.plan(ben), "Ana", "Ben", "Cleo").Encode())
 	plantAt(t, fatal, plantedBugs["panic"])
 	d := w.survivor(ben.held, false)
 	refuse(t, errorText(d.c.Frozen()), "bug/frozen("+fatal.Short())

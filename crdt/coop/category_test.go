@@ -29,7 +29,7 @@ func newBookkeepers(t *testing.T, rules int64) bookkeepers {
 	m.decide(proposal.NewEffect(proposal.EffectOutside,
 		bank.AccountBody{Name: "Current", Unit: "euro", Kind: ledger.OwnerBank, Currency: "EUR"}))
 	t.Cleanup(func() {
-		restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+		restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 		equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 	})
 	return bookkeepers{m, bank.AccountID(m.id, "Current")}

@@ -105,7 +105,7 @@ func TestJobKeepsItsPastAndItsExceptions(t *testing.T) {
 	fortnightly.First, fortnightly.Every, fortnightly.Weekdays = 7, 2, 1|1<<3
 	m.do(m.ana, client.KindJob, client.JobBody{Client: id, Plan: fortnightly})
 	equal(t, "Mondays and Thursdays of every other week", m.visitDays(m.dee), "[7 18 21]")
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

@@ -32,13 +32,13 @@ type Coop struct {
 	erasures int                // number of final erasures at the last settleErased
 
 	// Branches of the committed log. There is only one until a re-seating.
-	branches  []*branch
-	*branch                                // the current branch, which is the last of branches
-	reseats   map[record.ID][]*reseat      // re-seatings by the one that they replace, sorted by ID
-	reseatsBy map[record.Key][]history.Ref // re-seatings by author device
-	stored    []record.ID                  // the anchors passed to Restore
-	anchors   map[record.ID][]record.ID    // the stored anchors, by the re-seating that starts their branch
-	holds     map[record.ID]record.ID      // the leader pinned on each branch; see restoreHold
+	branches        []*branch
+	*branch                                       // the current branch, which is the last of branches
+	forcedChanges   map[record.ID][]*forcedChange // re-seatings by the one that they replace, sorted by ID
+	forcedChangesBy map[record.Key][]history.Ref  // re-seatings by author device
+	stored          []record.ID                   // the anchors passed to Restore
+	anchors         map[record.ID][]record.ID     // the stored anchors, by the re-seating that starts their branch
+	holds           map[record.ID]record.ID       // the leader pinned on each branch; see restoreHold
 
 	checkpointsAdded int             // number of added records that may be checkpoints
 	checkpointed     checkpointQuery // the latest for which CheckpointDue found none due
@@ -61,10 +61,10 @@ type Coop struct {
 	corrected        correctedTimes        // see CorrectTimes
 	held, heldBefore map[heldKey]time.Time // results of HeldSince in the latest two calls of Due
 
-	cardOf map[record.Key]record.Key // for each self-added device, the root key that signed its card
-	cards  map[record.Key]int        // number of self-added devices per root key
+	joinRequestOf map[record.Key]record.Key // for each self-added device, the root key that signed its card
+	joinRequests  map[record.Key]int        // number of self-added devices per root key
 
-	staleMinutes, staleLayer bool // whether the committed and the provisional state lag behind h
+	staleLog, staleLayer bool // whether the committed and the provisional state lag behind h
 
 	adding   *record.Record // the record that Add is applying, which Source does not have yet
 	addingAs history.Ref
@@ -83,9 +83,9 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 		bodies: bodies{source: load, unstored: map[history.Ref]*record.Record{}},
 		h:      h, findZone: c.findZone, verdicts: c.verdicts, corrected: c.corrected, watch: c.watch,
 		contents: EmptyContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
-		cardOf: map[record.Key]record.Key{}, cards: map[record.Key]int{},
-		branch: &branch{}, reseats: map[record.ID][]*reseat{}, anchors: map[record.ID][]record.ID{},
-		holds: map[record.ID]record.ID{}, reseatsBy: map[record.Key][]history.Ref{},
+		joinRequestOf: map[record.Key]record.Key{}, joinRequests: map[record.Key]int{},
+		branch: &branch{}, forcedChanges: map[record.ID][]*forcedChange{}, anchors: map[record.ID][]record.ID{},
+		holds: map[record.ID]record.ID{}, forcedChangesBy: map[record.Key][]history.Ref{},
 	}
 	c.library = document.NewLibrary(c.h, c.body, schemas())
 	return c
@@ -102,7 +102,7 @@ func schemas() []document.Schema {
 
 func (c *Coop) body(ref history.Ref) ([]byte, bool) {
 	r := c.loadCurrent(ref)
-	return r.Body, !r.Hollow
+	return r.Body, !r.HeaderOnly
 }
 
 // loadCurrent is like load, but also finds the record that is being added.
@@ -113,15 +113,15 @@ func (c *Coop) loadCurrent(ref history.Ref) *record.Record {
 	return c.load(ref)
 }
 
-// Record returns an admitted record, with its body unless it is [Coop.Hollow].
+// Record returns an admitted record, with its body unless it is [Coop.HeaderOnly].
 func (c *Coop) Record(ref history.Ref) *record.Record { return c.load(ref) }
 
 // History returns the record graph. The caller must not modify it.
 func (c *Coop) History() *history.History { return c.h }
 
-// Minutes returns the committed log. The caller must not modify it, and may use it
+// Log returns the committed log. The caller must not modify it, and may use it
 // only on the co-op's goroutine.
-func (c *Coop) Minutes() *consensus.Minutes { return c.minutes }
+func (c *Coop) Log() *consensus.Log { return c.log }
 
 // Library returns the documents. The caller must not modify them.
 func (c *Coop) Library() *document.Library { return c.library }
@@ -185,7 +185,7 @@ func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 	c.branches = []*branch{c.branch}
 	c.layer = c.committed
 	c.rebuildBacklog()
-	c.staleMinutes = true
+	c.staleLog = true
 	c.staleLayer = true
 	return nil
 }
@@ -193,18 +193,18 @@ func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 // applyRecord passes a newly admitted record to the log, the documents and the backlog.
 func (c *Coop) applyRecord(ref history.Ref) {
 	for _, l := range c.branches {
-		l.minutes.Add(ref)
+		l.log.Add(ref)
 	}
-	c.noteReseat(ref)
+	c.noteForcedChange(ref)
 	if mayBeCheckpoint(c.h.At(ref)) {
 		c.checkpointsAdded++
 	}
-	c.noteCard(c.adding)
+	c.noteJoinRequest(c.adding)
 	c.applyEdit(ref)
 	c.enqueueAdded(ref)
-	c.staleMinutes = true
+	c.staleLog = true
 	c.staleLayer = true
-	if c.adding.Kind == member.KindReseat && slices.Contains(c.stored, c.adding.ID) {
+	if c.adding.Kind == member.KindForcedChange && slices.Contains(c.stored, c.adding.ID) {
 		c.reapplyActs()
 	}
 }
@@ -238,7 +238,7 @@ func (c *Coop) settle() {
 	if !c.staleLayer {
 		return
 	}
-	c.settleMinutes()
+	c.settleLog()
 	c.staleLayer = false
 	c.changed++
 	c.shown.state = nil
@@ -246,14 +246,14 @@ func (c *Coop) settle() {
 	c.settlePending()
 }
 
-// settleMinutes updates only the committed state. Its cost is proportional to the
+// settleLog updates only the committed state. Its cost is proportional to the
 // newly committed records, whereas settle may have to reapply every provisional
 // act.
-func (c *Coop) settleMinutes() {
-	if !c.staleMinutes {
+func (c *Coop) settleLog() {
+	if !c.staleLog {
 		return
 	}
-	c.staleMinutes = false
+	c.staleLog = false
 	persons := c.committed.People.Persons.Len()
 	rules := c.committed.People.Rules
 	switch moved, rewritten := c.settleBranches(); {

@@ -80,6 +80,6 @@ func (c *Coop) ConfirmedReviews() int {
 	if c.h.Len() == 0 {
 		return 0
 	}
-	c.settleMinutes()
+	c.settleLog()
 	return c.committed.Deals.Commitments()
 }

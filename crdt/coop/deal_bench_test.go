@@ -32,8 +32,8 @@ func BenchmarkTargetDealCost(b *testing.B) {
 		b.ReportMetric(float64(early[sample/2].Microseconds()), "µs/deal@1k")
 		b.ReportMetric(float64(late[sample/2].Microseconds()), "µs/deal@100k")
 		target.AtMost(b, float64(late[sample/2])/float64(early[sample/2]), "ratio", 2)
-		if s := large.node.c.State(); s.Minuted.Ledger.Payments.Len() < 100_000 || s.Problems().Len() > 0 {
-			b.Fatalf("%d payments and these problems: %s", s.Minuted.Ledger.Payments.Len(), problems(s))
+		if s := large.node.c.State(); s.Committed.Ledger.Payments.Len() < 100_000 || s.Problems().Len() > 0 {
+			b.Fatalf("%d payments and these problems: %s", s.Committed.Ledger.Payments.Len(), problems(s))
 		}
 	}
 }

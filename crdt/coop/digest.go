@@ -14,18 +14,18 @@ import (
 // Digest returns a hash of the whole state (docs/protocol/digest.md 15). It is equal on nodes
 // that hold the same records and bodies.
 func (s *State) Digest() [32]byte {
-	if s.Minuted.People.Has(member.PlainRejections) {
+	if s.Committed.People.Has(member.PlainRejections) {
 		s = s.withoutReasons()
 	}
 	h := sha256.New()
 	h.Write([]byte(record.DomainState))
-	s.Minuted.writeTo(h)
+	s.Committed.writeTo(h)
 	s.Acts.writeTo(h)
 	s.Contents.writeTo(h)
 	h.Write(record.Marshal(s.Pending))
 	h.Write(record.Marshal(s.Epochs))
 	h.Write(s.Last[:])
-	h.Write(record.Marshal(s.Reseatings))
+	h.Write(record.Marshal(s.ForcedChanges))
 	h.Write(s.Frontier[:])
 	return [32]byte(h.Sum(nil))
 }
@@ -40,12 +40,12 @@ func write(w io.Writer, t io.WriterTo) {
 // withoutReasons returns a copy of s that says what was rejected, but not why. A later program can then give a better
 // reason, or make its checks in another order, without changing the digest.
 func (s State) withoutReasons() *State {
-	s.Minuted = s.Minuted.withoutReasons()
+	s.Committed = s.Committed.withoutReasons()
 	s.Acts = *s.Acts.withoutReasons()
 	s.Contents.Problems = plainProblems(s.Contents.Problems)
-	s.Reseatings = slices.Clone(s.Reseatings)
-	for i, r := range s.Reseatings {
-		s.Reseatings[i].Reason = plainReason(r.Reason)
+	s.ForcedChanges = slices.Clone(s.ForcedChanges)
+	for i, r := range s.ForcedChanges {
+		s.ForcedChanges[i].Reason = plainReason(r.Reason)
 	}
 	return &s
 }

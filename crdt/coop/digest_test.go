@@ -16,12 +16,14 @@ func TestDigestHasReasonsOnlyBeforeRules5(t *testing.T) {
 	for _, rules := range []int64{4, member.Rules} {
 		m := newMill(t, rules)
 		for name, reject := range map[string]func(*coop.State, reason.Reason){
-			"an act":          func(s *coop.State, why reason.Reason) { s.Acts.Problems.Put(record.ID{}, coop.Problem{Reason: why}) },
-			"a committed act": func(s *coop.State, why reason.Reason) { s.Minuted.Problems.Put(record.ID{}, coop.Problem{Reason: why}) },
+			"an act": func(s *coop.State, why reason.Reason) { s.Acts.Problems.Put(record.ID{}, coop.Problem{Reason: why}) },
+			"a committed act": func(s *coop.State, why reason.Reason) {
+				s.Committed.Problems.Put(record.ID{}, coop.Problem{Reason: why})
+			},
 			"an edit": func(s *coop.State, why reason.Reason) {
 				s.Contents.Problems.Put(record.ID{}, coop.Problem{Reason: why})
 			},
-			"a replacement": func(s *coop.State, why reason.Reason) { s.Reseatings = []coop.Reseating{{Reason: why}} },
+			"a replacement": func(s *coop.State, why reason.Reason) { s.ForcedChanges = []coop.ForcedChange{{Reason: why}} },
 			"an effect": func(s *coop.State, why reason.Reason) {
 				s.Proposals.Proposals.Put(record.ID{}, proposal.Proposal{Failed: []reason.Reason{why}})
 			},

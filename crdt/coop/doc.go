@@ -32,7 +32,7 @@
 // [Coop.Survive].
 //
 // A committed act is reverted in only two cases: more tellers equivocate than
-// the log tolerates, or the members force a change of tellers ([Reseating]).
+// the log tolerates, or the members force a change of tellers ([ForcedChange]).
 // [Coop.TakeReversal] reports both.
 //
 // # How a payment is confirmed
@@ -46,7 +46,7 @@
 //  3. Tellers that hold an uncommitted act write acknowledgements. Once a quorum
 //     of them has seen the payment and each other's acknowledgements, every node
 //     derives the same next batch of the log. No further message announces this.
-//  4. The batch is applied to [State.Minuted], and [State.InMinutes] reports the
+//  4. The batch is applied to [State.Committed], and [State.InLog] reports the
 //     payment as confirmed. If two devices spent the same credit, the first
 //     payment in the log takes effect and the other becomes a [Problem].
 //  5. The money moves when the payee's [ledger.KindAccept] is applied, which is

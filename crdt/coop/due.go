@@ -26,7 +26,7 @@ type Automatic struct {
 // caller signs the records and limits their rate.
 //
 // Acknowledgements have no deadline in the state. They depend on the node's own
-// timers; see [coop/crdt/consensus.Minutes.Due] and [Coop.Uncovered].
+// timers; see [coop/crdt/consensus.Log.Due] and [Coop.Uncovered].
 func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time.Time) {
 	if !c.mayWriteDue(device) {
 		return nil, next

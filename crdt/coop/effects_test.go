@@ -98,11 +98,11 @@ func TestEffectsApplyWhereProposalPasses(t *testing.T) {
 		{
 			name: "somebody with lost keys goes on with new ones",
 			effects: func(d desks) []proposal.Effect {
-				c, err := member.NewRecoveryCard(member.CardTerms{Coop: d.ana.w.id, Recovers: d.cleo.id(), Name: "Cleo", DeviceName: "new laptop"}, key("Cleo's new root"), key("Cleo's new laptop"))
+				c, err := member.NewRecoveryRequest(member.JoinRequestTerms{Coop: d.ana.w.id, Recovers: d.cleo.id(), Name: "Cleo", DeviceName: "new laptop"}, key("Cleo's new root"), key("Cleo's new laptop"))
 				if err != nil {
 					t.Fatal(err)
 				}
-				return []proposal.Effect{{Kind: proposal.EffectRecover, Member: d.cleo.id(), Card: c.Encode()}}
+				return []proposal.Effect{{Kind: proposal.EffectRecover, Member: d.cleo.id(), Body: c.Encode()}}
 			},
 			check: func(t *testing.T, d desks, _, after *coop.State, _ record.ID) {
 				m := d.ana.member(d.cleo)
@@ -228,10 +228,10 @@ func TestEffectsApplyWhereProposalPasses(t *testing.T) {
 			sync(w.desks...)
 			commitAll(d.ana)
 			s := d.ana.c.State()
-			minuted, _ := s.Minuted.Proposals.Proposals.Get(id)
-			equal(t, "status in the minutes", minuted.Status, proposal.StatusPassed)
+			committed, _ := s.Committed.Proposals.Proposals.Get(id)
+			equal(t, "status in the minutes", committed.Status, proposal.StatusPassed)
 			s.Ledger.CheckZero()
-			equal(t, "the minutes hold all", string(bytesOf(s.Minuted)), string(bytesOf(&s.Acts)))
+			equal(t, "the minutes hold all", string(bytesOf(s.Committed)), string(bytesOf(&s.Acts)))
 		})
 	}
 }
@@ -315,14 +315,14 @@ func TestNewTellersTakeOverWhereDecided(t *testing.T) {
 	s = ana.c.State()
 	equal(t, "epochs", len(s.Epochs), 2)
 	equal(t, "the anchor is the last leader", s.Epochs[1], s.Last)
-	equalSlices(t, "tellers in the minutes", s.Minuted.People.Tellers, s.People.Tellers)
+	equalSlices(t, "tellers in the minutes", s.Committed.People.Tellers, s.People.Tellers)
 
 	last := s.Last
 	paid := ana.pay(w.id, 100)
-	equal(t, "a payment only Ana saw is in the minutes", ana.c.State().InMinutes(paid), false)
+	equal(t, "a payment only Ana saw is in the minutes", ana.c.State().InLog(paid), false)
 	equal(t, "Ana alone makes no leader", ana.c.State().Last, last)
 	commitAll(ana, ben)
-	equal(t, "two of three tellers minute it", ana.c.State().InMinutes(paid), true)
+	equal(t, "two of three tellers minute it", ana.c.State().InLog(paid), true)
 
 	// Ana's close becomes sufficient when she is one of fewer tellers, so the poll
 	// closes with that decision.
@@ -339,7 +339,7 @@ func TestNewTellersTakeOverWhereDecided(t *testing.T) {
 	ana.ack()
 	s = ana.c.State()
 	equal(t, "epochs", len(s.Epochs), 3)
-	m, _ := s.Minuted.People.Members.Get(dora.id())
+	m, _ := s.Committed.People.Members.Get(dora.id())
 	equal(t, "Dora in the minutes", m.Status, member.StatusResting)
 	sync(w.desks...)
 	same(w.desks...)
@@ -401,7 +401,7 @@ func (d *testDevice) rejoin(who, computer string) *testDevice {
 	d.w.names++
 	invite := key(fmt.Sprint("invite ", d.w.names))
 	d.act(member.KindInvite, member.NewInvite(invite.Public(), 1, 0, false))
-	c, err := member.NewCard(member.CardTerms{Coop: d.w.id, Name: who, DeviceName: computer}, invite, rootOf(who), key(computer))
+	c, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: d.w.id, Name: who, DeviceName: computer}, invite, rootOf(who), key(computer))
 	if err != nil {
 		d.w.t.Fatal(err)
 	}

@@ -90,13 +90,13 @@ func TestProposalTextsCannotBeErased(t *testing.T) {
 func TestDecisionOrRecoveredOwnerCanErase(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	spam, old := dora.offer("Pills"), dora.offer("Bread")
-	card, err := member.NewRecoveryCard(member.CardTerms{Coop: w.id, Recovers: dora.id(), Name: "Dora",
+	request, err := member.NewRecoveryRequest(member.JoinRequestTerms{Coop: w.id, Recovers: dora.id(), Name: "Dora",
 		DeviceName: "new"}, key("new root"), key("new"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	ana.pull(dora).decide([]*testDevice{ben, cleo}, proposal.Effect{Kind: proposal.EffectErase, Doc: spam},
-		proposal.Effect{Kind: proposal.EffectRecover, Member: dora.id(), Card: card.Encode()})
+		proposal.Effect{Kind: proposal.EffectRecover, Member: dora.id(), Body: request.Encode()})
 	commitAll(ana)
 	equal(t, "what was decided on", ana.has("Pills"), false)
 	refuse(t, dora.problem(dora.pull(ana).write(coop.KindErase, erasing(old))), "device/revoked")
@@ -118,7 +118,7 @@ func TestErasureOutlastsForcedTellerChange(t *testing.T) {
 	act := phone.act(coop.KindErase, erasing(id))
 	commitAll(ana.pull(phone), ds[1], ds[2])
 	dora.act(member.KindRevoke, member.NewRevoke(phone.device()))
-	dora.act(member.KindReseat, record.Marshal(w.signedBy(dora.plan(dora, eve, finn), "Cleo", "Dora", "Eve", "Finn")))
+	dora.act(member.KindForcedChange, record.Marshal(w.signedBy(dora.plan(dora, eve, finn), "Cleo", "Dora", "Eve", "Finn")))
 	commitAll(dora, eve, finn)
 	commitAll(dora.pull(ana), eve, finn)
 	refuse(t, dora.problem(act), "device/revoked")

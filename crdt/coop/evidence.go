@@ -88,7 +88,7 @@ func (c *Coop) writeEvidence(subject string, n int, load Source) []byte {
 func (c *Coop) isUpgraded() bool {
 	const firstRules = 1
 	s := c.State()
-	return s.People.Rules != firstRules || s.Minuted.People.Rules != firstRules
+	return s.People.Rules != firstRules || s.Committed.People.Rules != firstRules
 }
 
 // Report is the result of [Examine].
@@ -181,7 +181,7 @@ func (c *Coop) explainRejected(n int, err error) error {
 // isConfirmed reports whether a record is in the committed log, or is a
 // re-seating, which takes effect without being committed first.
 func (c *Coop) isConfirmed(ref history.Ref) bool {
-	return c.minutes.Minuted(ref) || c.h.At(ref).Kind == member.KindReseat
+	return c.log.Committed(ref) || c.h.At(ref).Kind == member.KindForcedChange
 }
 
 // unreadable returns the problems of the selected records that this version

@@ -28,7 +28,7 @@ func TestAuditorReachesSameState(t *testing.T) {
 		t.Fatalf("got %q, %v", subject, err)
 	}
 	equal(t, "the state", audited.State().Digest(), ana.c.State().Digest())
-	equal(t, "what is in the minutes", audited.State().Minuted.Ledger.Payments.Len(), 1)
+	equal(t, "what is in the minutes", audited.State().Committed.Ledger.Payments.Len(), 1)
 
 	head := bytes.IndexByte(file, '\n') + 1
 	head += bytes.IndexByte(file[head:], '\n') + 1

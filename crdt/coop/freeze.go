@@ -72,13 +72,13 @@ func (c *Coop) applyBatch(l *branch, b consensus.Batch, at *history.Ref) {
 	l.countVoters()
 	l.turnover.noteBatch(c.h, b.Leader, mark, l.committed.People)
 	if newTellers {
-		l.minutes.Seat(after)
+		l.log.Seat(after)
 	}
 }
 
 // rollBack returns a branch to its undo point.
 func (l *branch) rollBack() {
-	l.minutes.PutBack(l.undo.batches)
+	l.log.PutBack(l.undo.batches)
 	l.committed = l.undo.acts.clone()
 	l.undo = undoPoint{acts: l.undo.acts}
 	l.careful = true
@@ -87,22 +87,22 @@ func (l *branch) rollBack() {
 	l.forgetUndelivered()
 }
 
-// judgeReseat is checkReseat, with [BugFrozen] as the verdict if that panics.
-func (c *Coop) judgeReseat(k *headcount, r *reseat) (why error) {
+// judgeForcedChange is checkForcedChange, with [BugFrozen] as the verdict if that panics.
+func (c *Coop) judgeForcedChange(k *headcount, r *forcedChange) (why error) {
 	l := k.on
 	if l.by != nil && l.stopped != nil && l.stopped.leader == l.by.ref { // the branch has no state of its own
 		return l.stopped.why
 	}
-	if c.panics(func() { why = c.checkReseat(k, r) }) {
+	if c.panics(func() { why = c.checkForcedChange(k, r) }) {
 		return c.frozenAt(r.ref)
 	}
 	return why
 }
 
-// reseatedBranch returns the branch with the log m that a re-seating starts. If the re-seating
+// forcedBranch returns the branch with the log m that a re-seating starts. If the re-seating
 // panics, the branch stops at its branch point.
-func (c *Coop) reseatedBranch(m *consensus.Minutes, below *branch, r *reseat) (l *branch) {
-	if c.panics(func() { l = newBranch(m, c.reseatedActs(below, r)); l.committed.Ledger.CheckZero() }) {
+func (c *Coop) forcedBranch(m *consensus.Log, below *branch, r *forcedChange) (l *branch) {
+	if c.panics(func() { l = newBranch(m, c.forcedActs(below, r)); l.committed.Ledger.CheckZero() }) {
 		l = newBranch(m, c.stateAt(below, c.find(r.After)).clone())
 		l.stopped = &stop{r.ref, c.frozenAt(r.ref)}
 	}
@@ -127,7 +127,7 @@ func (c *Coop) settleFrozen() (changed bool) {
 // them depends on that leader or a later one.
 func (c *Coop) freezes(l *branch) *reason.Reason {
 	matters := l == c.branch
-	for _, r := range c.reseats[l.id()] {
+	for _, r := range c.forcedChanges[l.id()] {
 		if reason.Is(r.invalid, BugFrozen) {
 			return reason.Of(r.invalid)
 		}

@@ -110,7 +110,7 @@ func TestFirstDeviceTakesOverDevicelessAccount(t *testing.T) {
 	equal(t, "her balance", m.ana.balance(m.lind), -30)
 	equal(t, "whose quota her device uses", m.ana.c.Party(coop.OfDevice(phone.device())).Person, m.lind)
 	same(m.ana, phone, m.desk("Ana", "replay", m.ana.held))
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

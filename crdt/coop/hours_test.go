@@ -49,7 +49,7 @@ func TestHoursNeedASecondPerson(t *testing.T) {
 	own := m.do(m.ana, hours.KindAdd, work(m.ana, 100, 60))
 	m.do(m.cy, hours.KindReview, hoursReview(own, 0, false))
 	equal(t, "the sole treasurer's minutes", m.worked(m.ana), 60)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

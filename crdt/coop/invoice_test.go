@@ -78,7 +78,7 @@ func TestInvoiceReplacesTheEstimate(t *testing.T) {
 	m.do(m.bo, invoice.KindWithdraw, m.withdrawing(id))
 	m.books("with the estimate and the credit note", 2300, -300)
 	equal(t, "only a review renews the allowance", m.usedBy(m.bo), 1145)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

@@ -29,8 +29,8 @@ type randomRun struct {
 	ids     []record.ID // IDs of all operations
 	docs    []record.ID
 
-	reseats bool        // whether re-seatings occur
-	leaders []record.ID // batch leaders that any node has seen
+	forcedChanges bool        // whether re-seatings occur
+	leaders       []record.ID // batch leaders that any node has seen
 
 	minutes       map[int]string // committed state after each batch
 	refusedWrites int            // operations that were written although Try refused them
@@ -45,7 +45,7 @@ func live(t testing.TB, seed uint64, records int) (l *randomRun, all []*record.R
 		hours = map[string]int64{"Ana": 700, "Dora": -2000, "Eve": 300, "Zoe": 5000}
 	}
 	w, _ := foundFrom(t, hours, []string{"Ana", "Ben", "Cleo"}[:1+seed%3]...)
-	l = &randomRun{world: w, Rand: rand.New(rand.NewPCG(seed, 1)), minutes: map[int]string{}, reseats: seed%4 == 3}
+	l = &randomRun{world: w, Rand: rand.New(rand.NewPCG(seed, 1)), minutes: map[int]string{}, forcedChanges: seed%4 == 3}
 	for _, who := range []string{"Dora", "Eve"} {
 		w.desks[0].join(who)
 	}
@@ -91,12 +91,12 @@ func (l *randomRun) look(d *testDevice) {
 	l.t.Helper()
 	s := d.c.State()
 	s.Ledger.CheckZero()
-	s.Minuted.Ledger.CheckZero()
+	s.Committed.Ledger.CheckZero()
 	l.leaders = append(l.leaders, s.Last)
-	if len(s.Reseatings) > 0 {
+	if len(s.ForcedChanges) > 0 {
 		return // the minutes may continue on another branch, from an earlier batch
 	}
-	batches, means := d.c.Minutes().Batches(), string(bytesOf(s.Minuted))
+	batches, means := d.c.Log().Batches(), string(bytesOf(s.Committed))
 	if other, ok := l.minutes[batches]; ok && other != means {
 		l.t.Errorf("%s: the minutes up to batch %d mean something else than elsewhere", d.name, batches)
 	}
@@ -127,7 +127,7 @@ func (l *randomRun) act(d *testDevice) {
 	}
 	content := coop.IsContent(kind)
 	id := d.write(kind, body)
-	outside := kind == member.KindReseat // Try asks for one that replaces what counts; the fold may take the smaller id
+	outside := kind == member.KindForcedChange // Try asks for one that replaces what counts; the fold may take the smaller id
 	if l.IntN(3) == 0 && !content && !outside && kind != coop.KindAck {
 		if got := d.problem(id); (got == "") != (why == nil) {
 			l.t.Errorf("%s's %s: Try said %v, and it came to %q", d.name, kind, why, got)
@@ -181,8 +181,8 @@ func (l *randomRun) think(d *testDevice) (kind string, body []byte) {
 		} else {
 			return proposal.KindClose, closing(id)
 		}
-	case k < 97 && l.reseats && l.IntN(2) == 0:
-		return l.reseat(d, s)
+	case k < 97 && l.forcedChanges && l.IntN(2) == 0:
+		return l.forceChange(d, s)
 	case k < 97:
 		return l.people(d, s, me)
 	case k == 97:
@@ -294,7 +294,7 @@ func (l *randomRun) people(d *testDevice, s *coop.State, me member.Member) (stri
 		return member.KindInvite, member.NewInvite(invite.Public(), 1, 0, false)
 	case k < 11:
 		invite := pick(l, append(l.invites, key("no invite")))
-		c, err := member.NewCard(member.CardTerms{Coop: l.id, Name: name, DeviceName: "laptop"}, invite, rootOf(name), key(name))
+		c, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: l.id, Name: name, DeviceName: "laptop"}, invite, rootOf(name), key(name))
 		if err != nil {
 			l.t.Fatal(err)
 		}
@@ -309,7 +309,7 @@ func (l *randomRun) people(d *testDevice, s *coop.State, me member.Member) (stri
 		if len(l.desks) < 9 {
 			defer func() { l.comes(d, d.who, name) }()
 		}
-		return member.KindDeviceAdd, l.deviceCard(d.who, name)
+		return member.KindDeviceAdd, l.deviceGrant(d.who, name)
 	case k < 17:
 		return member.KindRevoke, member.NewRevoke(pick(l, l.desks).device())
 	case k < 18:
@@ -320,10 +320,10 @@ func (l *randomRun) people(d *testDevice, s *coop.State, me member.Member) (stri
 	return coop.KindAck, nil
 }
 
-// reseat replaces the tellers, with the consent of all members or all but one.
-func (l *randomRun) reseat(d *testDevice, s *coop.State) (string, []byte) {
-	r := member.Reseat{After: pick(l, append(l.leaders[max(0, len(l.leaders)-5):], l.id, s.Last)), Tellers: []record.Key{d.device()}}
-	for _, other := range s.Reseatings {
+// forceChange replaces the tellers, with the consent of all members or all but one.
+func (l *randomRun) forceChange(d *testDevice, s *coop.State) (string, []byte) {
+	r := member.ForcedChange{After: pick(l, append(l.leaders[max(0, len(l.leaders)-5):], l.id, s.Last)), Tellers: []record.Key{d.device()}}
+	for _, other := range s.ForcedChanges {
 		if l.IntN(2) == 0 && other.Reason.Zero() {
 			r.Replaces = other.Record
 		}
@@ -333,7 +333,7 @@ func (l *randomRun) reseat(d *testDevice, s *coop.State) (string, []byte) {
 			r = r.Signed(l.id, m.ID, rootOf(m.Name))
 		}
 	}
-	return member.KindReseat, r.Encode()
+	return member.KindForcedChange, r.Encode()
 }
 
 // fork restores Eve, who is never a teller, from a backup.
@@ -389,16 +389,16 @@ const randomRuns = 16
 // order, duplicates and intermediate reads.
 func TestSameRecordsGiveSameState(t *testing.T) {
 	tier.Long(t)
-	var passed, failed, wrong, forks, epochs, minuted, reseated, took int
+	var passed, failed, wrong, forks, epochs, committed, forced, took int
 	for seed := range uint64(randomRuns) {
 		l, all := live(t, seed, 160)
 		want := replay(t, all).State()
 		wrong += l.refusedWrites
 		epochs += len(want.Epochs) - 1
-		minuted += want.Order
-		for _, r := range want.Reseatings {
+		committed += want.Order
+		for _, r := range want.ForcedChanges {
 			if r.Reason.Zero() {
-				reseated++
+				forced++
 				took += len(r.Took)
 			}
 		}
@@ -448,8 +448,8 @@ func TestSameRecordsGiveSameState(t *testing.T) {
 			t.Fatalf("seed %d", seed)
 		}
 	}
-	t.Logf("%d lives: %d proposals passed, %d effects failed, %d acts against the rules, %d forks, %d changes of tellers, %d records minuted, %d re-seatings took back %d acts", randomRuns, passed, failed, wrong, forks, epochs, minuted, reseated, took)
-	if passed < randomRuns || failed == 0 || wrong < randomRuns || forks == 0 || epochs == 0 || minuted < 10*randomRuns || reseated < randomRuns/8 || took == 0 {
+	t.Logf("%d lives: %d proposals passed, %d effects failed, %d acts against the rules, %d forks, %d changes of tellers, %d records minuted, %d re-seatings took back %d acts", randomRuns, passed, failed, wrong, forks, epochs, committed, forced, took)
+	if passed < randomRuns || failed == 0 || wrong < randomRuns || forks == 0 || epochs == 0 || committed < 10*randomRuns || forced < randomRuns/8 || took == 0 {
 		t.Error("too little happened in these lives for them to prove anything")
 	}
 }
@@ -505,14 +505,14 @@ func TestAnySnapshotRestoresSameState(t *testing.T) {
 				{"cut off", coop.Stored{Graph: graph, Fold: snapshot[:random.IntN(len(snapshot))]}, 0},
 				{"longer", coop.Stored{Graph: graph, Fold: append(slices.Clone(snapshot), 0)}, 0},
 			} {
-				c, n := restore(t, held, test.snapshot, running.Minutes().Anchors())
+				c, n := restore(t, held, test.snapshot, running.Log().Anchors())
 				if n != test.restored || c.State().Digest() != want {
 					t.Errorf("seed %d: restored %d of %d records from a snapshot (%s): another state", seed, n, i+1, test.name)
 				}
 				if !bytes.Equal(cachedTables(t, c), tables) {
 					t.Errorf("seed %d: a snapshot (%s) of what was restored has other bytes", seed, test.name)
 				}
-				ahead, _ := restore(t, more, test.snapshot, running.Minutes().Anchors())
+				ahead, _ := restore(t, more, test.snapshot, running.Log().Anchors())
 				if whole := replay(t, more); ahead.State().Digest() != whole.State().Digest() || !bytes.Equal(cachedTables(t, ahead), cachedTables(t, whole)) {
 					t.Errorf("seed %d: restored from a snapshot (%s) of %d of %d records: another state", seed, test.name, i+1, len(more))
 				}
@@ -561,7 +561,7 @@ func TestSnapshotBeforeAnchorIsDiscarded(t *testing.T) {
 	commitAll(ds...)
 	ana.pay(ana.w.id, 10)
 	ana.ack()
-	anchors := ana.c.Minutes().Anchors()
+	anchors := ana.c.Log().Anchors()
 	equal(t, "stored anchors", len(anchors), 1)
 	for stored, want := range map[int]int{0: covers, 1: 0} {
 		c, n := restore(t, ana.held, early, anchors[:stored])

@@ -53,7 +53,7 @@ func TestLinkedDeviceHasTheAccountButNoSay(t *testing.T) {
 	ids, devices := m.linked(4)
 	people, d := m.ana.c.People(), devices[0]
 	equal(t, "voters in the app and in the room", [2]int{len(people.Voters()), len(people.RoomVoters())}, [2]int{5, 9})
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "voters in the app after a restart", len(restored.People().Voters()), 5)
 	equal(t, "a payment", d.tries(ledger.KindTransfer, transfer(m.id, 100)), "")
 	equal(t, "may sign a forced change of tellers", people.Consents(ids[0], d.device()), false)
@@ -96,6 +96,6 @@ func TestObjectionLeavesALinkToADecision(t *testing.T) {
 	equal(t, "votes after the notice", [3]bool{m.votes(ids[0]), m.votes(ids[1]), m.votes(ids[2])}, [3]bool{true})
 	m.decide(proposal.Effect{Kind: proposal.EffectLinks, Members: record.SortIDs(slices.Clone(ids))})
 	equal(t, "voters after one decision", len(m.ana.c.People().Voters()), 8)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }

@@ -204,7 +204,7 @@ func TestSeatPassKeepsOtherSignaturesValid(t *testing.T) {
 			d.pull(w.desks...).ack()
 		}
 	}
-	if s := ben.c.State(); !s.InMinutes(id) || s.People.Stands(ana.device()) {
-		t.Errorf("Ana's seat was not passed: final %t", s.InMinutes(id))
+	if s := ben.c.State(); !s.InLog(id) || s.People.Stands(ana.device()) {
+		t.Errorf("Ana's seat was not passed: final %t", s.InLog(id))
 	}
 }

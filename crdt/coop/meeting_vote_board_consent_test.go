@@ -104,7 +104,7 @@ func TestItemThatOneOfficerRestoredNeedsTheOther(t *testing.T) {
 // either means. Her signature is the third of three.
 func TestChangedVoteIsNoSignature(t *testing.T) {
 	t.Parallel()
-	for _, byMinutes := range []bool{false, true} {
+	for _, byLog := range []bool{false, true} {
 		for _, sees := range [][2]bool{{false, false}, {true, false}, {false, true}, {true, true}} {
 			b := newBoardroomIn(t, member.Rules)
 			id := b.fridge()
@@ -117,14 +117,14 @@ func TestChangedVoteIsNoSignature(t *testing.T) {
 				}
 			}
 			for _, officer := range officers {
-				if byMinutes {
+				if byLog {
 					b.signsAlone(officer)
 				} else {
 					b.atHome(officer, proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: 1})
 				}
 			}
 			b.settle()
-			story := fmt.Sprintf("by minutes: %v, seen by %v", byMinutes, sees)
+			story := fmt.Sprintf("by minutes: %v, seen by %v", byLog, sees)
 			if sees[0] || sees[1] {
 				equal(t, story, b.ana.proposal(id).Status, rejected)
 				continue

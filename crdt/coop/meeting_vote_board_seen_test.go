@@ -78,14 +78,14 @@ func TestReplacedBallotsSignNothingInEveryOrder(t *testing.T) {
 // their signatures or not.
 func TestLaterYesSignsOnlyAfterBothSignatures(t *testing.T) {
 	t.Parallel()
-	for _, byMinutes := range []bool{false, true} {
+	for _, byLog := range []bool{false, true} {
 		for _, sees := range [][2]bool{{false, false}, {true, false}, {false, true}, {true, true}} {
 			b := newBoardroomIn(t, member.Rules)
 			id := b.fridge()
 			b.cast(id, []*testDevice{b.bo, b.cy, b.fay}, yes)
 			b.atHome(b.fay, proposal.KindCast, vote(id, proposal.No))
 			for i, officer := range []*testDevice{b.bo, b.cy} {
-				if byMinutes {
+				if byLog {
 					b.atHome(officer, meeting.KindSign, meetingMinutes(b.at, 1, b.bo, b.cy))
 				} else {
 					b.atHome(officer, proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: 1})
@@ -96,7 +96,7 @@ func TestLaterYesSignsOnlyAfterBothSignatures(t *testing.T) {
 			}
 			b.atHome(b.dee, proposal.KindCast, vote(id, proposal.Yes))
 			b.settle()
-			story := fmt.Sprintf("passed by minutes: %v, signatures seen: %v", byMinutes, sees)
+			story := fmt.Sprintf("passed by minutes: %v, signatures seen: %v", byLog, sees)
 			equal(t, story, b.ana.proposal(id).Status == passed, sees[0] && sees[1])
 		}
 	}

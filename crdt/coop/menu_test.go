@@ -16,6 +16,6 @@ func TestAdminChoosesParts(t *testing.T) {
 	m.refused(m.bo, "parts/not-admin", menu.KindSet, choice)
 	m.refused(m.ana, "parts/malformed", menu.KindSet, menu.Choice{})
 	m.do(m.ana, menu.KindSet, choice)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "the choice from the caches", fmt.Sprint(restored.State().Menus.Choice()), fmt.Sprint(choice))
 }

@@ -32,7 +32,7 @@ func TestNetworkRequestIsPaidOnceAndAsAsked(t *testing.T) {
 	first := m.do(m.bo, network.KindRequest, asking(1, bo, 200))
 	m.refused(m.bo, network.Done, network.KindRequest, asking(1, bo, 900))
 	m.hasHours(bo, 0)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 
 	m.do(m.ana, network.KindAnswer, approving(first))
@@ -166,7 +166,7 @@ func TestNetworkVoteChangesOnlyItsOwnTerms(t *testing.T) {
 	m.decide(changedTerms(ringTerms(1, 1000, m.dee), onlyDelegates))
 	want(500, true, m.dee)
 	m.effectFails(changedTerms(ringTerms(2, 5, m.bo), onlyLimit), "outside/none")
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

@@ -66,7 +66,7 @@ func TestNetworkKeyHasOneOutcome(t *testing.T) {
 	m.sendsHours(m.cy, "outside/no-refund", ledger.TransferBody{To: m.outside, Amount: 1, Reverses: paid})
 	m.refused(m.bo, network.Done, network.KindFinish, returning(paid))
 	m.hasHours(m.cy.id(), 600)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

@@ -54,10 +54,10 @@ func TestSuccessorAccountNeedsOldRootKey(t *testing.T) {
 	b.act(ledger.KindTransfer, transfer(ana.id(), 3000))
 	sync(ana, b, eve, mal)
 	same(ana, b, eve, mal)
-	c, n := restore(t, ana.held, cached(ana.c), ana.c.Minutes().Anchors())
+	c, n := restore(t, ana.held, cached(ana.c), ana.c.Log().Anchors())
 	equal(t, "restored from a snapshot", n, len(ana.held))
 	equal(t, "the state from a snapshot", c.State().Digest(), ana.c.State().Digest())
-	c, _ = restore(t, ana.held, coop.Stored{}, ana.c.Minutes().Anchors())
+	c, _ = restore(t, ana.held, coop.Stored{}, ana.c.Log().Anchors())
 	equal(t, "the state folded anew", c.State().Digest(), ana.c.State().Digest())
 }
 
@@ -65,9 +65,9 @@ func TestSuccessorAccountNeedsOldRootKey(t *testing.T) {
 // invitation but not that key.
 func (d *testDevice) stolen() []byte {
 	d.w.t.Helper()
-	terms := d.invited("Bo").CardTerms
+	terms := d.invited("Bo").JoinRequestTerms
 	terms.Device = key("Mal").Public()
 	b := record.Marshal(terms)
-	sign := func(name string) record.Sig { return key(name).Sign(record.DomainCard, b) }
-	return member.Admit(member.Card{CardTerms: terms, InviteSig: sign("invite 1"), RootSig: sign("Mal's root"), DeviceSig: sign("Mal")}, d.key)
+	sign := func(name string) record.Sig { return key(name).Sign(record.DomainJoinRequest, b) }
+	return member.Admit(member.JoinRequest{JoinRequestTerms: terms, InviteSig: sign("invite 1"), RootSig: sign("Mal's root"), DeviceSig: sign("Mal")}, d.key)
 }

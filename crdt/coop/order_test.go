@@ -22,18 +22,18 @@ func TestOperationIsProvisionalUntilTellersSync(t *testing.T) {
 	ana, ben := ds[0], ds[1]
 	ana.pay(w.id, 100)
 	commitAll(ana, ben)
-	before := bytesOf(ana.c.State().Minuted)
+	before := bytesOf(ana.c.State().Committed)
 
 	paid := ana.pay(w.id, 200)
 	s := ana.c.State()
 	equalSlices(t, "pending", s.Pending, []record.ID{paid})
 	equal(t, "waiting", ana.c.Provisional(), 1)
-	equal(t, "in the minutes", s.InMinutes(paid), false)
+	equal(t, "in the minutes", s.InLog(paid), false)
 	equal(t, "balance with what is provisional", ana.balance(w.id), 300)
-	equal(t, "balance in the minutes", s.Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, 100)
-	equal(t, "the minutes", string(bytesOf(s.Minuted)), string(before))
+	equal(t, "balance in the minutes", s.Committed.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, 100)
+	equal(t, "the minutes", string(bytesOf(s.Committed)), string(before))
 	ref, _ := ana.c.History().Find(paid)
-	waits := ana.c.Minutes().Status(ref)
+	waits := ana.c.Log().Status(ref)
 	equal(t, "it needs", fmt.Sprint(waits.Needs, " of ", waits.Of), "2 of 2")
 	ana.offer("Apples")
 	ana.ack()
@@ -42,17 +42,17 @@ func TestOperationIsProvisionalUntilTellersSync(t *testing.T) {
 	commitAll(ana, ben)
 	s = ana.c.State()
 	equal(t, "pending once both have talked", len(s.Pending), 0)
-	equal(t, "in the minutes once both have talked", s.InMinutes(paid), true)
-	equal(t, "balance in the minutes", s.Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, 300)
+	equal(t, "in the minutes once both have talked", s.InLog(paid), true)
+	equal(t, "balance in the minutes", s.Committed.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, 300)
 
-	minuted := bytesOf(s.Minuted)
+	committed := bytesOf(s.Committed)
 	ana.act(member.KindAdmit, member.Admit(ana.invited("Cleo"), ana.key))
 	ana.open(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{member.MemberID(w.id, rootOf("Cleo").Public())}})
 	ana.write(ledger.KindTransfer, transfer(w.id, 1e9))
 	s = ana.c.State()
 	equal(t, "pending", len(s.Pending), 4)
-	equal(t, "the minutes after provisional acts", string(bytesOf(s.Minuted)), string(minuted))
-	equal(t, "a problem that is provisional", s.Minuted.Problems.Len(), 0)
+	equal(t, "the minutes after provisional acts", string(bytesOf(s.Committed)), string(committed))
+	equal(t, "a problem that is provisional", s.Committed.Problems.Len(), 0)
 	equal(t, "problems", s.Acts.Problems.Len(), 1)
 }
 
@@ -170,7 +170,7 @@ func TestTryAgreesWithStateMachine(t *testing.T) {
 		{"leave", cleo, member.KindLeave, nil, ""},
 		{"leave as a teller", ana, member.KindLeave, nil, "member/teller("},
 		{"a forked device", ben, ledger.KindTransfer, transfer(ana.id(), 1), "device/forked("},
-		{"the own card of a new device", &testDevice{w: w, key: key("new")}, member.KindDeviceAdd, w.deviceCard("Ben", "new"), ""},
+		{"the own card of a new device", &testDevice{w: w, key: key("new")}, member.KindDeviceAdd, w.deviceGrant("Ben", "new"), ""},
 		{"a stranger", &testDevice{w: w, key: key("stranger")}, ledger.KindTransfer, transfer(ana.id(), 1), "device/unknown("},
 		{"an unknown kind", cleo, "new/thing", nil, "act/unknown(new/thing)"},
 		{"nonsense", cleo, ledger.KindTransfer, []byte{1, 2, 3}, "act/unreadable(ledger/transfer, "},
@@ -219,8 +219,8 @@ func TestNodesAgreeAfterTellersEquivocate(t *testing.T) {
 			paid, paid2 := ana.pay(cleo.id(), 3000), ana2.pay(w.id, 3000)
 			commitAll(ana, ben)
 			commitAll(ana2, ben2)
-			equal(t, "one payment is final here", ana.c.State().InMinutes(paid) && ana.problem(paid) == "", true)
-			equal(t, "the other is final there", ana2.c.State().InMinutes(paid2) && ana2.problem(paid2) == "", true)
+			equal(t, "one payment is final here", ana.c.State().InLog(paid) && ana.problem(paid) == "", true)
+			equal(t, "the other is final there", ana2.c.State().InLog(paid2) && ana2.problem(paid2) == "", true)
 
 			here, there := ana.held, ana2.held
 			restarted, restarted2 := ana.restart(), ana2.restart()
@@ -254,7 +254,7 @@ func (d *testDevice) restart() *testDevice {
 	d.w.t.Helper()
 	again := &testDevice{w: d.w, who: d.who, name: d.name + " restarted", key: d.key, held: slices.Clone(d.held)}
 	s := cached(d.c)
-	s.Load, s.Records, s.Anchors = again.load, len(again.held), d.c.Minutes().Anchors()
+	s.Load, s.Records, s.Anchors = again.load, len(again.held), d.c.Log().Anchors()
 	c, n, err := coop.Restore(s)
 	if err != nil || n != len(d.held) {
 		d.w.t.Fatalf("%s restarts with %d of %d records: %v", d.name, n, len(d.held), err)
@@ -273,7 +273,7 @@ func TestDocumentsAppearWithoutCommit(t *testing.T) {
 	got, _ := s.Listings.Get(apples)
 	equal(t, "title", got.Title, "Apples")
 	equal(t, "owner", got.Owner, ana.id())
-	equal(t, "a content is final", s.InMinutes(apples), true)
+	equal(t, "a content is final", s.InLog(apples), true)
 
 	ops, err := listing.NewComment(apples, "how many?")
 	if err != nil {
@@ -337,10 +337,10 @@ func TestDigestCoversWholeState(t *testing.T) {
 		"money":                func(s *coop.State) { s.Ledger.Payments.Put(record.ID{}, ledger.Payment{}) },
 		"something hidden":     func(s *coop.State) { s.Hidden.Put(record.ID{}, coop.Hiding{}) },
 		"a problem":            func(s *coop.State) { s.Acts.Problems.Put(record.ID{}, coop.Problem{}) },
-		"minuted people":       func(s *coop.State) { s.Minuted.People.Rest(ana.id(), s.Minuted.People.Acts) },
-		"a minuted proposal":   func(s *coop.State) { s.Minuted.Proposals.Proposals.Put(record.ID{}, proposal.Proposal{}) },
-		"minuted money":        func(s *coop.State) { s.Minuted.Ledger.Payments.Put(record.ID{}, ledger.Payment{}) },
-		"a minuted problem":    func(s *coop.State) { s.Minuted.Problems.Put(record.ID{}, coop.Problem{}) },
+		"minuted people":       func(s *coop.State) { s.Committed.People.Rest(ana.id(), s.Committed.People.Acts) },
+		"a minuted proposal":   func(s *coop.State) { s.Committed.Proposals.Proposals.Put(record.ID{}, proposal.Proposal{}) },
+		"minuted money":        func(s *coop.State) { s.Committed.Ledger.Payments.Put(record.ID{}, ledger.Payment{}) },
+		"a minuted problem":    func(s *coop.State) { s.Committed.Problems.Put(record.ID{}, coop.Problem{}) },
 		"a listing":            func(s *coop.State) { s.Listings.Put(record.ID{}, listing.Listing{}) },
 		"a comment":            func(s *coop.State) { s.Comments.Put(record.ID{}, listing.Comment{}) },
 		"a text":               func(s *coop.State) { s.Texts.Put(record.ID{}, proposal.Text{}) },

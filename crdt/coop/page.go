@@ -14,10 +14,10 @@ import (
 // Each payment has one line with its immutable fields, in ledger order. All
 // mutable fields are in the last line. Merging an older page with a newer one
 // therefore yields the newer one's values.
-func (s *State) Page() document.Page { return s.Minuted.page(s.Last, s.Order) }
+func (s *State) Page() document.Page { return s.Committed.page(s.Last, s.Order) }
 
 // page builds [State.Page] for a log of minuted records whose last leader is last.
-func (a *Acts) page(last record.ID, minuted int) document.Page {
+func (a *Acts) page(last record.ID, committed int) document.Page {
 	coop := a.People.Coop
 	begin := []document.Op{document.Put("@schema", "ledger"), document.Put("coop", coop.String())}
 	page := document.Page{{Names: coop, Actor: document.Actor(coop), Puts: []document.Puts{{Ops: begin}}}}
@@ -27,7 +27,7 @@ func (a *Acts) page(last record.ID, minuted int) document.Page {
 			{In: inPage(p), Ops: a.fixedOps(p)},
 		}})
 	}
-	return append(page, a.lastLine(last, minuted))
+	return append(page, a.lastLine(last, committed))
 }
 
 func inPage(p ledger.Payment) []string { return []string{"payments", p.ID.String()} }
@@ -66,11 +66,11 @@ func (a *Acts) decimals(n int64, unit string) string {
 
 // lastLine returns the mutable fields: the log position, names, balances and
 // payment outcomes. A longer log gives it a greater actor ID, so it wins a merge.
-func (a *Acts) lastLine(last record.ID, minuted int) document.Line {
+func (a *Acts) lastLine(last record.ID, committed int) document.Line {
 	line := document.Line{Names: last, Actor: document.Actor(last), Puts: []document.Puts{{Ops: []document.Op{
 		document.Put("name", a.People.Name), document.Put("minutes", last.String()),
 	}}}}
-	binary.BigEndian.PutUint64(line.Actor[:], uint64(minuted))
+	binary.BigEndian.PutUint64(line.Actor[:], uint64(committed))
 	put := func(op document.Op, in ...string) {
 		line.Puts = append(line.Puts, document.Puts{In: in, Ops: []document.Op{op}})
 	}

@@ -51,11 +51,11 @@ func (c *Coop) Party(cl Claim) Party {
 	if c.h.Len() == 0 {
 		return Party{}
 	}
-	byCard := cl.card != nil && !c.introduced(cl.Device) // a known device is accepted whoever signed its card
+	byRequest := cl.joinRequest != nil && !c.introduced(cl.Device) // a known device is accepted whoever signed its card
 	for _, a := range []*Acts{c.committed, c.layer, cmp.Or(c.lenient, c.layer)} {
 		d, ok := a.People.Devices.Get(cl.Device)
-		if byCard {
-			d.Member, ok = a.People.Persons.Get(cl.card.Member)
+		if byRequest {
+			d.Member, ok = a.People.Persons.Get(cl.joinRequest.Member)
 		}
 		if ok && c.committed.People.Members.Has(d.Member) {
 			return Party{Person: d.Member}
@@ -65,8 +65,8 @@ func (c *Coop) Party(cl Claim) Party {
 		}
 	}
 	by, ok := c.h.IntroducedBy(cl.Device)
-	if !ok && cl.card != nil {
-		by, ok = c.h.RootIntroducedBy(cl.card.SignedBy)
+	if !ok && cl.joinRequest != nil {
+		by, ok = c.h.RootIntroducedBy(cl.joinRequest.SignedBy)
 	}
 	if !ok {
 		return Party{}
@@ -104,9 +104,9 @@ const MaxBranches = 4
 // Extra weights, in bytes, of records that cost every node more than their size.
 // They are node policy, not rules of the state machine.
 const (
-	branchWeight = 64 << 10 // some queries visit every branch
-	personWeight = 16 << 10 // some queries visit every person
-	reseatWeight = 1 << 20  // every re-seating is rechecked whenever a teller writes
+	branchWeight       = 64 << 10 // some queries visit every branch
+	personWeight       = 16 << 10 // some queries visit every person
+	forcedChangeWeight = 1 << 20  // every re-seating is rechecked whenever a teller writes
 )
 
 // Toll is the extra cost of accepting a record from a peer.
@@ -127,8 +127,8 @@ func (c *Coop) Toll(r *record.Record) (t Toll) {
 	switch r.Kind {
 	case member.KindAdmit:
 		t.Weight += personWeight
-	case member.KindReseat:
-		t.Weight += reseatWeight
+	case member.KindForcedChange:
+		t.Weight += forcedChangeWeight
 	case proposal.KindOpen, proposal.KindPoll:
 		t.Weight += int64(len(record.ID{}) * len(c.committed.People.Voters())) // a proposal stores its electorate
 	}

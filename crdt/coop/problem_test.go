@@ -43,7 +43,7 @@ func TestStateMachineSurvivesAnyBody(t *testing.T) {
 		proposal.KindOpen:     open, proposal.KindWithdraw: withdrawal(poll), proposal.KindClose: closing(poll), proposal.KindCast: vote(poll, proposal.Yes),
 		member.KindInvite: member.NewInvite(key("a").Public(), 1, 0, false), member.KindUninvite: member.NewUninvite(key("a").Public()),
 		member.KindAdmit: member.Admit(ana.invited("Finn"), ana.key), member.KindIntroduce: ana.invited("Finn").Encode(), member.KindLeave: {},
-		member.KindDeviceAdd: ana.w.deviceCard("Ana", "more"), member.KindRevoke: member.NewRevoke(ana.device()),
+		member.KindDeviceAdd: ana.w.deviceGrant("Ana", "more"), member.KindRevoke: member.NewRevoke(ana.device()),
 		member.KindSeatPass: ana.c.People().NewSeatPass(ana.device(), ben.device(), true, nil),
 		member.KindFound:    ana.held[0].Body,
 		document.KindCreate: document.Create{Schema: listing.SchemaName, Ops: ops}.Encode(),
@@ -98,14 +98,14 @@ func TestStateMachineSurvivesAnyBody(t *testing.T) {
 func agreed(t *testing.T, s *coop.State) {
 	t.Helper()
 	texts := regexp.MustCompile(`(^|[^/a-z-])` + reason.CodeOther + `\b`)
-	for _, problems := range []table.Table[record.ID, coop.Problem]{s.Acts.Problems, s.Minuted.Problems, s.Contents.Problems} {
+	for _, problems := range []table.Table[record.ID, coop.Problem]{s.Acts.Problems, s.Committed.Problems, s.Contents.Problems} {
 		for _, p := range problems.All() {
 			if texts.MatchString(p.Reason.Error()) {
 				t.Errorf("a problem of a %s is kept with a text: %v", p.Kind, p.Reason)
 			}
 		}
 	}
-	for _, r := range s.Reseatings {
+	for _, r := range s.ForcedChanges {
 		if texts.MatchString(r.Reason.Error()) {
 			t.Errorf("a re-seating is kept with a text: %v", r.Reason)
 		}
@@ -126,7 +126,7 @@ func TestUnknownKindsAreHarmless(t *testing.T) {
 	}
 	equal(t, "people", string(peopleOf(ana.c.State())), string(people))
 	ana.ack()
-	equal(t, "problems in the minutes", ana.c.State().Minuted.Problems.Len(), 10)
+	equal(t, "problems in the minutes", ana.c.State().Committed.Problems.Len(), 10)
 	equal(t, "an ack has none", ana.problem(ana.ack()), "")
 }
 
@@ -149,7 +149,7 @@ func TestRefusedRecordLeavesNoTrace(t *testing.T) {
 		"with a bad signature":  decoded,
 		"with a body left out":  ana.sign(ledger.KindTransfer, transfer(w.id, 1)).Erase(),
 		"with an unknown past":  w.desk("Ana", "Ana", ana.held).after(coop.KindAck).sign(coop.KindAck, nil),
-		"with a stranger's own": stranger.sign(member.KindDeviceAdd, w.deviceCard("Zoe", "stranger")),
+		"with a stranger's own": stranger.sign(member.KindDeviceAdd, w.deviceGrant("Zoe", "stranger")),
 	} {
 		if _, fresh, err := ana.c.Add(r); err == nil || fresh {
 			t.Errorf("a record %s is admitted", name)

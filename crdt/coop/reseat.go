@@ -10,9 +10,9 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// reseat is an admitted re-seating and the result of checking it.
-type reseat struct {
-	member.Reseat
+// forcedChange is an admitted re-seating and the result of checking it.
+type forcedChange struct {
+	member.ForcedChange
 	ref      history.Ref
 	id       record.ID
 	device   record.Key
@@ -26,9 +26,9 @@ type reseat struct {
 	end      history.Ref        // if so, the last leader at which its signatures were counted
 }
 
-// Reseating describes a forced change of tellers, which members sign when the
+// ForcedChange describes a forced change of tellers, which members sign when the
 // committed log has stalled, and its outcome.
-type Reseating struct {
+type ForcedChange struct {
 	_        struct{} `cbor:",toarray"`
 	Record   record.ID
 	Device   record.Key // the device that wrote the record
@@ -40,81 +40,81 @@ type Reseating struct {
 	Took     []record.ID   // committed acts that it reverted, which are ordered again
 }
 
-// MaxReseats is the number of re-seatings that count on one device's chain. Each
+// MaxForcedChanges is the number of re-seatings that count on one device's chain. Each
 // is rechecked whenever a teller writes, and a co-op needs one every few years at
 // most. It is a protocol constant.
-const MaxReseats = 4
+const MaxForcedChanges = 4
 
-// readReseat decodes a re-seating, or returns why it can never count. The result
+// readForcedChange decodes a re-seating, or returns why it can never count. The result
 // depends only on the record and its ancestors.
-func (c *Coop) readReseat(ref history.Ref) (member.Reseat, error) {
-	if err := c.mayReseat(c.h.At(ref).Prev); err != nil {
-		return member.Reseat{}, err
+func (c *Coop) readForcedChange(ref history.Ref) (member.ForcedChange, error) {
+	if err := c.mayForceChange(c.h.At(ref).Prev); err != nil {
+		return member.ForcedChange{}, err
 	}
 	body, _ := c.body(ref)
-	return member.ParseReseat(body)
+	return member.ParseForcedChange(body)
 }
 
-// mayReseat returns an error if the chain ending at prev already has [MaxReseats]
+// mayForceChange returns an error if the chain ending at prev already has [MaxForcedChanges]
 // re-seatings.
-func (c *Coop) mayReseat(prev history.Ref) error {
+func (c *Coop) mayForceChange(prev history.Ref) error {
 	if prev == history.None {
 		return nil
 	}
 	had := 0
-	for _, earlier := range c.reseatsBy[c.h.At(prev).Device] {
+	for _, earlier := range c.forcedChangesBy[c.h.At(prev).Device] {
 		if c.h.InPast(earlier, prev) {
 			had++
 		}
 	}
-	if had >= MaxReseats {
-		return reason.New("reseat/too-many", MaxReseats)
+	if had >= MaxForcedChanges {
+		return reason.New("reseat/too-many", MaxForcedChanges)
 	}
 	return nil
 }
 
-// noteReseat indexes a record if it is a well-formed re-seating.
-func (c *Coop) noteReseat(ref history.Ref) {
+// noteForcedChange indexes a record if it is a well-formed re-seating.
+func (c *Coop) noteForcedChange(ref history.Ref) {
 	n := c.h.At(ref)
-	if n.Kind != member.KindReseat {
+	if n.Kind != member.KindForcedChange {
 		return
 	}
-	terms, err := c.readReseat(ref)
+	terms, err := c.readForcedChange(ref)
 	if err != nil {
 		return
 	}
-	r := &reseat{Reseat: terms, ref: ref, id: n.ID, device: n.Device, good: map[record.ID]bool{}}
-	c.reseatsBy[n.Device] = append(c.reseatsBy[n.Device], ref)
-	rs := c.reseats[r.Replaces]
-	at, _ := slices.BinarySearchFunc(rs, r.id, func(o *reseat, id record.ID) int { return o.id.Compare(id) })
-	c.reseats[r.Replaces] = slices.Insert(rs, at, r)
+	r := &forcedChange{ForcedChange: terms, ref: ref, id: n.ID, device: n.Device, good: map[record.ID]bool{}}
+	c.forcedChangesBy[n.Device] = append(c.forcedChangesBy[n.Device], ref)
+	rs := c.forcedChanges[r.Replaces]
+	at, _ := slices.BinarySearchFunc(rs, r.id, func(o *forcedChange, id record.ID) int { return o.id.Compare(id) })
+	c.forcedChanges[r.Replaces] = slices.Insert(rs, at, r)
 }
 
-// chooseReseat returns the re-seating that continues a branch, or nil. They are rechecked whenever the branch
+// chooseForcedChange returns the re-seating that continues a branch, or nil. They are rechecked whenever the branch
 // advances, or another one or a checkpoint arrives.
-func (c *Coop) chooseReseat(l *branch) *reseat {
-	rs := c.reseats[l.id()]
+func (c *Coop) chooseForcedChange(l *branch) *forcedChange {
+	rs := c.forcedChanges[l.id()]
 	if len(rs) == 0 {
 		return nil
 	}
-	valid := func() []*reseat {
-		return slices.DeleteFunc(slices.Clone(rs), func(r *reseat) bool { return r.invalid != nil })
+	valid := func() []*forcedChange {
+		return slices.DeleteFunc(slices.Clone(rs), func(r *forcedChange) bool { return r.invalid != nil })
 	}
 	arrived := len(rs) + c.checkpointsAdded
-	advanced := l.judged != l.minutes.Last() || l.judgedBy != l.minutes.Counted()
+	advanced := l.judged != l.log.Last() || l.judgedBy != l.log.Counted()
 	if advanced || l.judgedAll != arrived {
 		k := c.newHeadcount(l)
 		for _, r := range rs {
-			r.invalid = c.judgeReseat(k, r)
+			r.invalid = c.judgeForcedChange(k, r)
 			r.copied = false
 		}
 		l.supported = nil
 		rivals := valid()
-		if len(rivals) > 0 && !slices.ContainsFunc(rivals, func(r *reseat) bool { return !r.lasting }) {
+		if len(rivals) > 0 && !slices.ContainsFunc(rivals, func(r *forcedChange) bool { return !r.lasting }) {
 			l.supported = k.mostSupported(rivals)
 		}
-		l.judged = l.minutes.Last()
-		l.judgedBy = l.minutes.Counted()
+		l.judged = l.log.Last()
+		l.judgedBy = l.log.Counted()
 		l.judgedAll = arrived
 		l.turnover.found = k.found
 	}
@@ -124,8 +124,8 @@ func (c *Coop) chooseReseat(l *branch) *reseat {
 	return c.chooseByID(valid())
 }
 
-// checkReseat returns why a re-seating is invalid on a branch, or nil.
-func (c *Coop) checkReseat(k *headcount, r *reseat) error {
+// checkForcedChange returns why a re-seating is invalid on a branch, or nil.
+func (c *Coop) checkForcedChange(k *headcount, r *forcedChange) error {
 	l := k.on
 	if after, ok := c.h.Find(r.After); !ok || !c.h.InPast(after, r.ref) {
 		return reason.New("reseat/leader-unseen", r.After)
@@ -133,22 +133,22 @@ func (c *Coop) checkReseat(k *headcount, r *reseat) error {
 	if l.by != nil && !c.h.InPast(l.by.ref, r.ref) {
 		return reason.New("reseat/replaced-unseen", r.Replaces)
 	}
-	return c.checkReseatTerms(k, r)
+	return c.checkForcedChangeTerms(k, r)
 }
 
-// checkReseatTerms checks a re-seating's signatures and tellers, but not its
+// checkForcedChangeTerms checks a re-seating's signatures and tellers, but not its
 // ancestors, so it also works for one that is not written yet.
-func (c *Coop) checkReseatTerms(k *headcount, r *reseat) error {
+func (c *Coop) checkForcedChangeTerms(k *headcount, r *forcedChange) error {
 	l := k.on
 	r.signers = nil
 	r.judgedAt = nil
 	after, held := c.h.Find(r.After)
-	if _, ok := l.minutes.Place(after); !held || !ok {
+	if _, ok := l.log.Place(after); !held || !ok {
 		return reason.New("reseat/no-leader", r.After)
 	}
-	end := l.minutes.Last()
+	end := l.log.Last()
 	if r.written() {
-		end = l.minutes.LastWithout(after, r.ref)
+		end = l.log.LastWithout(after, r.ref)
 	}
 	begins, ok := l.turnover.begins()
 	r.lasting = ok && begins <= end
@@ -159,10 +159,10 @@ func (c *Coop) checkReseatTerms(k *headcount, r *reseat) error {
 }
 
 // written reports whether r is a record, and not only being tried.
-func (r *reseat) written() bool { return r.id != record.ID{} }
+func (r *forcedChange) written() bool { return r.id != record.ID{} }
 
 // validSigners returns the members whose signatures on r are by an accepted key, and verify.
-func (c *Coop) validSigners(r *reseat, accepts func(member.Consent) bool) (signers []record.ID) {
+func (c *Coop) validSigners(r *forcedChange, accepts func(member.Consent) bool) (signers []record.ID) {
 	for _, s := range r.Sigs {
 		if accepts(s) && c.verifyConsent(r, s) {
 			signers = append(signers, s.Member)
@@ -173,7 +173,7 @@ func (c *Coop) validSigners(r *reseat, accepts func(member.Consent) bool) (signe
 
 // verifyConsent verifies one member's signature on a re-seating and caches the
 // verdict.
-func (c *Coop) verifyConsent(r *reseat, s member.Consent) bool {
+func (c *Coop) verifyConsent(r *forcedChange, s member.Consent) bool {
 	good, ok := r.good[s.Member]
 	if !ok {
 		good = r.Verify(c.h.Coop(), s)
@@ -183,21 +183,21 @@ func (c *Coop) verifyConsent(r *reseat, s member.Consent) bool {
 }
 
 // startBranch returns the branch that a re-seating starts.
-func (c *Coop) startBranch(below *branch, r *reseat) *branch {
-	m := consensus.Reseat(below.minutes, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
+func (c *Coop) startBranch(below *branch, r *forcedChange) *branch {
+	m := consensus.ForcedChange(below.log, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
 	c.restoreHold(m, r.id)
-	l := c.reseatedBranch(m, below, r)
+	l := c.forcedBranch(m, below, r)
 	l.by = r
 	l.below = below
 	c.noteReverted(l)
 	return l
 }
 
-// reseatedActs returns the state at a re-seating's branch point, with its tellers
+// forcedActs returns the state at a re-seating's branch point, with its tellers
 // in place.
-func (c *Coop) reseatedActs(below *branch, r *reseat) *Acts {
+func (c *Coop) forcedActs(below *branch, r *forcedChange) *Acts {
 	s := c.stateAt(below, c.find(r.After)).clone().step(c.h, r.id)
-	s.People.Reseat(r.id, r.Tellers)
+	s.People.ForceChange(r.id, r.Tellers)
 	s.review()
 	if afterAct != nil {
 		afterAct(s.Acts, c.load(r.ref))
@@ -205,9 +205,9 @@ func (c *Coop) reseatedActs(below *branch, r *reseat) *Acts {
 	return s.Acts
 }
 
-// findReseat returns the re-seating with this ID, or nil.
-func (c *Coop) findReseat(id record.ID) *reseat {
-	for _, rs := range c.reseats {
+// findForcedChange returns the re-seating with this ID, or nil.
+func (c *Coop) findForcedChange(id record.ID) *forcedChange {
+	for _, rs := range c.forcedChanges {
 		for _, r := range rs {
 			if r.id == id {
 				return r
@@ -221,9 +221,9 @@ func (c *Coop) findReseat(id record.ID) *reseat {
 // knowing of the re-seating.
 func (c *Coop) lastCommittedBelow(l *branch) history.Ref {
 	if l.by.lasting {
-		return l.below.minutes.CommittedWithout(c.find(l.by.After), l.by.ref)
+		return l.below.log.CommittedWithout(c.find(l.by.After), l.by.ref)
 	}
-	return l.below.minutes.LastWithout(c.find(l.by.After), l.by.ref)
+	return l.below.log.LastWithout(c.find(l.by.After), l.by.ref)
 }
 
 // noteReverted updates l.took with the acts that a node could have seen committed
@@ -231,7 +231,7 @@ func (c *Coop) lastCommittedBelow(l *branch) history.Ref {
 // commit after seeing it was never final for anyone. The cost is proportional to
 // the new batches.
 func (c *Coop) noteReverted(l *branch) {
-	below := l.below.minutes
+	below := l.below.log
 	after := c.find(l.by.After)
 	last := c.lastCommittedBelow(l)
 	if _, stands := below.Place(l.tookTo); !stands || !c.h.InPast(l.tookTo, last) {
@@ -246,22 +246,22 @@ func (c *Coop) noteReverted(l *branch) {
 	l.tookTo = last
 }
 
-// reseatings describes all well-formed re-seatings, sorted by ID. A frozen co-op
+// describeForcedChanges describes all well-formed re-seatings, sorted by ID. A frozen co-op
 // cannot tell that one is invalid, so it lists only those that count.
-func (c *Coop) reseatings() (all []Reseating) {
-	for _, rs := range c.reseats {
+func (c *Coop) describeForcedChanges() (all []ForcedChange) {
+	for _, rs := range c.forcedChanges {
 		for _, r := range rs {
-			if one := c.reseating(r); c.frozen == nil || one.Reason.Zero() {
+			if one := c.describeForcedChange(r); c.frozen == nil || one.Reason.Zero() {
 				all = append(all, one)
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b Reseating) int { return a.Record.Compare(b.Record) })
+	slices.SortFunc(all, func(a, b ForcedChange) int { return a.Record.Compare(b.Record) })
 	return all
 }
 
-func (c *Coop) reseating(r *reseat) Reseating {
-	out := Reseating{Record: r.id, Device: r.device, After: r.After, Replaces: r.Replaces, Tellers: r.Tellers}
+func (c *Coop) describeForcedChange(r *forcedChange) ForcedChange {
+	out := ForcedChange{Record: r.id, Device: r.device, After: r.After, Replaces: r.Replaces, Tellers: r.Tellers}
 	at := slices.IndexFunc(c.branches, func(l *branch) bool { return l.id() == r.Replaces })
 	switch {
 	case at < 0:
@@ -285,15 +285,15 @@ func (c *Coop) reseating(r *reseat) Reseating {
 	return out
 }
 
-// tryReseat returns why a re-seating would be invalid if the device wrote it now,
+// tryForcedChange returns why a re-seating would be invalid if the device wrote it now,
 // or nil.
-func (c *Coop) tryReseat(device record.Key, body []byte) error {
+func (c *Coop) tryForcedChange(device record.Key, body []byte) error {
 	for _, tip := range c.h.TipsOf(device) {
-		if err := c.mayReseat(tip); err != nil {
+		if err := c.mayForceChange(tip); err != nil {
 			return err
 		}
 	}
-	terms, err := member.ParseReseat(body)
+	terms, err := member.ParseForcedChange(body)
 	switch {
 	case err != nil:
 		return err
@@ -302,7 +302,8 @@ func (c *Coop) tryReseat(device record.Key, body []byte) error {
 	case terms.Replaces != c.branch.id():
 		return reason.New("reseat/other-counts", c.branch.id())
 	}
-	return c.checkReseatTerms(c.newHeadcount(c.branch), &reseat{Reseat: terms, good: map[record.ID]bool{}})
+	return c.checkForcedChangeTerms(c.newHeadcount(c.branch),
+		&forcedChange{ForcedChange: terms, good: map[record.ID]bool{}})
 }
 
-func (r Reseating) compare(id record.ID) int { return r.Record.Compare(id) }
+func (r ForcedChange) compare(id record.ID) int { return r.Record.Compare(id) }

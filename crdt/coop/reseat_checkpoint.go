@@ -25,7 +25,7 @@ func (c *Coop) supports(ack history.Ref, branch record.ID, leader history.Ref) b
 	}
 	for follows, last := b.Follows, b.Leader; ; {
 		end, held := c.h.Find(last)
-		r := c.findReseat(follows)
+		r := c.findForcedChange(follows)
 		switch {
 		case !held || !c.h.InPast(end, ack):
 			return false
@@ -58,9 +58,9 @@ type checkpointQuery struct {
 // CheckpointDue returns the checkpoint that a device owes, if any. It owes one until it supports the current branch,
 // and every change of the electorate there in which its member had a vote.
 func (c *Coop) CheckpointDue(device record.Key) (due DueCheckpoint, ok bool) {
-	c.settleMinutes()
+	c.settleLog()
 	query := checkpointQuery{device, c.branch.id(), history.None}
-	for query.change = range c.turnover.changes.Down(c.minutes.Last()) {
+	for query.change = range c.turnover.changes.Down(c.log.Last()) {
 		break
 	}
 	if query.change == history.None || query == c.checkpointed {
@@ -74,12 +74,12 @@ func (c *Coop) CheckpointDue(device record.Key) (due DueCheckpoint, ok bool) {
 		cause = c.by.ref
 		due.Urgent = votes
 	case cause != history.None && !c.hasSupported(device, cause, cause):
-		due.Urgent = len(c.reseats[query.branch]) > 0
+		due.Urgent = len(c.forcedChanges[query.branch]) > 0
 	default:
 		c.checkpointed = query
 		return due, false
 	}
-	body := ackBody{Follows: query.branch, Leader: c.h.ID(c.minutes.Last())}
+	body := ackBody{Follows: query.branch, Leader: c.h.ID(c.log.Last())}
 	if c.committed.People.Rules < member.Rules {
 		body.Rules = member.Rules
 	}
@@ -92,7 +92,7 @@ func (c *Coop) CheckpointDue(device record.Key) (due DueCheckpoint, ok bool) {
 // their device did not write, or None. votes is whether they have one now.
 func (c *Coop) lastChangeToSupport(device record.Key, me record.ID, votes bool) history.Ref {
 	begins, _ := c.turnover.begins()
-	for leader, change := range c.turnover.changes.Down(c.minutes.Last()) {
+	for leader, change := range c.turnover.changes.Down(c.log.Last()) {
 		votes = votes != slices.Contains(change.Toggled, me)
 		if votes && leader != begins && c.h.At(leader).Device != device {
 			return leader

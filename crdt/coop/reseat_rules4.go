@@ -21,9 +21,9 @@ import (
 //
 // Loading old states is expensive, so it happens only after enough signatures have
 // been verified.
-func (c *Coop) checkSignaturesAtEnd(l *branch, r *reseat, after, end history.Ref) error {
+func (c *Coop) checkSignaturesAtEnd(l *branch, r *forcedChange, after, end history.Ref) error {
 	few := func(code string, n, voters int) error {
-		if need := member.ReseatNeeds(voters); n < need {
+		if need := member.ForcedChangeNeeds(voters); n < need {
 			return reason.New(code, n, need)
 		}
 		return nil
@@ -62,9 +62,9 @@ func (c *Coop) checkSignaturesAtEnd(l *branch, r *reseat, after, end history.Ref
 }
 
 // chooseByID returns the valid re-seating with the smallest ID, ignoring late copies of an adopted one, or nil.
-func (c *Coop) chooseByID(counting []*reseat) (chosen *reseat) {
+func (c *Coop) chooseByID(counting []*forcedChange) (chosen *forcedChange) {
 	for i, r := range slices.Backward(counting) {
-		r.copied = slices.ContainsFunc(counting[i+1:], func(o *reseat) bool { return o.began && o.same(r) })
+		r.copied = slices.ContainsFunc(counting[i+1:], func(o *forcedChange) bool { return o.began && o.same(r) })
 		if !r.copied {
 			r.began, chosen = c.isAdopted(r, counting[:i]), r
 		}
@@ -72,18 +72,18 @@ func (c *Coop) chooseByID(counting []*reseat) (chosen *reseat) {
 	return chosen
 }
 
-func (r *reseat) same(o *reseat) bool {
+func (r *forcedChange) same(o *forcedChange) bool {
 	return r.After == o.After && slices.Equal(r.Tellers, o.Tellers)
 }
 
 // isAdopted reports whether a quorum of r's tellers saw r before any re-seating in
 // smaller with the same terms. Anyone can republish its signatures until the
 // record gets a smaller ID, and that must not revert what those tellers committed.
-func (c *Coop) isAdopted(r *reseat, smaller []*reseat) bool {
+func (c *Coop) isAdopted(r *forcedChange, smaller []*forcedChange) bool {
 	sawFirst := func(tip history.Ref) bool {
 		first := c.h.FirstWith(r.ref, tip)
 		return first != history.None &&
-			!slices.ContainsFunc(smaller, func(o *reseat) bool { return o.same(r) && c.h.InPast(o.ref, first) })
+			!slices.ContainsFunc(smaller, func(o *forcedChange) bool { return o.same(r) && c.h.InPast(o.ref, first) })
 	}
 	n := 0
 	for _, teller := range r.Tellers {

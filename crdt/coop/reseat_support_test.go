@@ -52,17 +52,17 @@ func (d *testDevice) goOn(devices ...*testDevice) {
 // takeOver makes d the only teller, with the signatures of some devices.
 func (d *testDevice) takeOver(signers ...*testDevice) record.ID {
 	r := d.plan(d)
-	r.Replaces = d.c.State().Reseated
+	r.Replaces = d.c.State().ForcedBy
 	for _, s := range signers {
 		r = r.Signed(d.w.id, s.id(), s.key)
 	}
-	return d.act(member.KindReseat, r.Encode())
+	return d.act(member.KindForcedChange, r.Encode())
 }
 
 // republish has d publish a re-seating under an ID that is smaller than another.
-func (d *testDevice) republish(r member.Reseat, below record.ID) record.ID {
+func (d *testDevice) republish(r member.ForcedChange, below record.ID) record.ID {
 	for range 1 << 16 {
-		if rec := d.sign(member.KindReseat, r.Encode()); rec.ID.Compare(below) < 0 {
+		if rec := d.sign(member.KindForcedChange, r.Encode()); rec.ID.Compare(below) < 0 {
 			d.add(rec)
 			return rec.ID
 		}
@@ -79,7 +79,7 @@ func (l *linden) replaceAna(signers ...*testDevice) record.ID {
 
 func (l *linden) grow(supporters ...*testDevice) {
 	l.ana.vote(l.growth, proposal.Yes)
-	equal(l.t, "voters after the growth", len(l.ana.c.State().Minuted.People.Voters()), 5)
+	equal(l.t, "voters after the growth", len(l.ana.c.State().Committed.People.Voters()), 5)
 	l.ana.goOn(supporters...)
 }
 
@@ -87,7 +87,7 @@ func (l *linden) grow(supporters ...*testDevice) {
 func (l *linden) wantFollows(want record.ID) {
 	l.t.Helper()
 	all := l.desk("Ana", "observer", nil).pull(l.desks...)
-	equal(l.t, "the chosen re-seating", all.c.State().Reseated, want)
+	equal(l.t, "the chosen re-seating", all.c.State().ForcedBy, want)
 	for seed := range uint64(2) {
 		d := l.desk("Ana", "observer", nil)
 		for i, r := range shuffled(all.held, seed) {
@@ -157,8 +157,8 @@ var supportStories = map[string]func(l *linden) record.ID{
 	},
 	"the founder starts again from the first day": func(l *linden) record.ID {
 		old := l.desk("Ana", "forgotten", l.ana.held[:1])
-		old.act(member.KindDeviceAdd, l.deviceCard("Ana", "forgotten"))
-		old.act(member.KindReseat, l.signedBy(old.plan(l.ana), "Ana").Encode())
+		old.act(member.KindDeviceAdd, l.deviceGrant("Ana", "forgotten"))
+		old.act(member.KindForcedChange, l.signedBy(old.plan(l.ana), "Ana").Encode())
 		return record.ID{}
 	},
 	"a late rival has a smaller ID and more guests": func(l *linden) record.ID {
@@ -212,8 +212,8 @@ func TestContestedForcedChangeIsTheSameEverywhere(t *testing.T) {
 	id := l.replaceAna(l.bo, l.chi)
 	rival := l.desktop.republish(l.signedBy(l.desktop.plan(l.desktop), "Ana", "Bo"), id)
 	l.bo.pull(l.desks...).everywhere()
-	equal(t, "the rival's verdict", l.bo.reseating(rival).Reason.Code, "reseat/less-support")
-	equal(t, "reverted acts", len(l.bo.reseating(id).Took), 1)
+	equal(t, "the rival's verdict", l.bo.forcedChange(rival).Reason.Code, "reseat/less-support")
+	equal(t, "reverted acts", len(l.bo.forcedChange(id).Took), 1)
 }
 
 // The always-on node commits the first admissions, and the founder never writes a checkpoint.
@@ -229,10 +229,10 @@ func TestSoleFounderCannotKeepThePowerToReplaceTellers(t *testing.T) {
 		if grows {
 			ana.decide(nil, promotionOf(bo, chi))
 			host.pull(ana).ack()
-			equal(t, "voters", len(host.c.State().Minuted.People.Voters()), 3)
+			equal(t, "voters", len(host.c.State().Committed.People.Voters()), 3)
 		}
-		id := ana.write(member.KindReseat, early.Encode())
-		equal(t, "her replacement counts", host.pull(ana).c.State().Reseated == id, !grows)
+		id := ana.write(member.KindForcedChange, early.Encode())
+		equal(t, "her replacement counts", host.pull(ana).c.State().ForcedBy == id, !grows)
 	}
 }
 
@@ -241,7 +241,7 @@ func TestUpgradeDoesNotProtectAnEarlierForcedChange(t *testing.T) {
 	l.replaceAna(l.bo, l.chi)
 	l.bo.decide([]*testDevice{l.chi, l.desktop}, proposal.Effect{Kind: proposal.EffectRules, Amount: member.Rules})
 	l.bo.ack()
-	equal(t, "rules", l.bo.c.State().Minuted.People.Rules, member.Rules)
+	equal(t, "rules", l.bo.c.State().Committed.People.Rules, member.Rules)
 	l.bo.goOn(l.chi, l.desktop)
 	l.grow()
 	l.wantFollows(record.ID{})

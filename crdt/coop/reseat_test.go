@@ -33,8 +33,8 @@ func street(t testing.TB) (w *world, ds []*testDevice) {
 }
 
 // plan returns a re-seating with these tellers, from the desk's last leader.
-func (d *testDevice) plan(tellers ...*testDevice) member.Reseat {
-	r := member.Reseat{After: d.c.State().Last}
+func (d *testDevice) plan(tellers ...*testDevice) member.ForcedChange {
+	r := member.ForcedChange{After: d.c.State().Last}
 	for _, t := range tellers {
 		r.Tellers = append(r.Tellers, t.device())
 	}
@@ -42,23 +42,23 @@ func (d *testDevice) plan(tellers ...*testDevice) member.Reseat {
 }
 
 // signedBy adds these members' signatures, made with their root keys.
-func (w *world) signedBy(r member.Reseat, whom ...string) member.Reseat {
+func (w *world) signedBy(r member.ForcedChange, whom ...string) member.ForcedChange {
 	for _, who := range whom {
 		r = r.Signed(w.id, member.MemberID(w.id, rootOf(who).Public()), rootOf(who))
 	}
 	return r
 }
 
-// reseating returns a desk's description of a re-seating.
-func (d *testDevice) reseating(id record.ID) coop.Reseating {
+// forcedChange returns a desk's description of a re-seating.
+func (d *testDevice) forcedChange(id record.ID) coop.ForcedChange {
 	d.w.t.Helper()
-	for _, r := range d.c.State().Reseatings {
+	for _, r := range d.c.State().ForcedChanges {
 		if r.Record == id {
 			return r
 		}
 	}
 	d.w.t.Fatalf("%s does not hold the re-seating %s", d.name, id.Short())
-	return coop.Reseating{}
+	return coop.ForcedChange{}
 }
 
 // everywhere checks that a desk's state is reproduced by other orders of arrival,
@@ -73,7 +73,7 @@ func (d *testDevice) everywhere() {
 		}
 	}
 	same(d, d.restart())
-	bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
+	bare, _ := restore(t, d.held, coop.Stored{}, d.c.Log().Anchors())
 	equal(t, "state from the stored anchors", bare.State().Digest(), want.Digest())
 	d.refilled()
 	d.startsWarm()
@@ -100,27 +100,27 @@ func TestForcedChangeReplacesLostTellers(t *testing.T) {
 		ana.ack()
 	}
 	equal(t, "acts that wait", ana.c.Provisional(), 2)
-	before := ana.c.Minutes().Batches()
+	before := ana.c.Log().Batches()
 
 	r := w.signedBy(eve.plan(dora, eve, finn), "Ana", "Dora", "Eve")
-	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindReseat, r.Encode())), "reseat/few-signed(3, 4)")
+	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindForcedChange, r.Encode())), "reseat/few-signed(3, 4)")
 	r = w.signedBy(r, "Finn")
-	if err := eve.c.Try(eve.device(), member.KindReseat, r.Encode()); err != nil {
+	if err := eve.c.Try(eve.device(), member.KindForcedChange, r.Encode()); err != nil {
 		t.Fatal(err)
 	}
-	id := eve.act(member.KindReseat, r.Encode())
+	id := eve.act(member.KindForcedChange, r.Encode())
 	equalSlices(t, "tellers at once", eve.c.People().Tellers, r.Tellers)
-	equal(t, "it counts as a batch", eve.c.Minutes().Batches(), before+1)
-	equal(t, "before a batch its anchor is not stored", slices.Contains(eve.c.Minutes().Anchors(), id), false)
+	equal(t, "it counts as a batch", eve.c.Log().Batches(), before+1)
+	equal(t, "before a batch its anchor is not stored", slices.Contains(eve.c.Log().Anchors(), id), false)
 	eve.everywhere()
 	commitAll(alive...)
 	same(alive...)
 	s := ana.c.State()
 	equal(t, "Ana has", ana.balance(ana.id()), 700)
-	equal(t, "in the minutes", s.InMinutes(paid) && s.InMinutes(id), true)
-	equalSlices(t, "stored anchors", ana.c.Minutes().Anchors(), []record.ID{id})
+	equal(t, "in the minutes", s.InLog(paid) && s.InLog(id), true)
+	equalSlices(t, "stored anchors", ana.c.Log().Anchors(), []record.ID{id})
 	equalSlices(t, "epochs", s.Epochs, []record.ID{w.id, id})
-	got := ana.reseating(id)
+	got := ana.forcedChange(id)
 	equal(t, "reason", got.Reason.Code, "")
 	equal(t, "signers", len(got.Signers), 4)
 	equal(t, "what it took back", len(got.Took), 0)
@@ -132,7 +132,7 @@ func TestForcedChangeReplacesLostTellers(t *testing.T) {
 	sync(w.desks...)
 	equal(t, "the epoch goes on", ben.c.State().Epochs[1], id)
 	commitAll(alive...)
-	equal(t, "what Ben did while he was away", ana.c.State().InMinutes(late), true)
+	equal(t, "what Ben did while he was away", ana.c.State().InLog(late), true)
 	ana.everywhere()
 
 	// From here on, the tellers change by ordinary decisions.
@@ -145,7 +145,7 @@ func TestForcedChangeReplacesLostTellers(t *testing.T) {
 	sync(w.desks...)
 	same(w.desks...)
 	equal(t, "epochs", len(ana.c.State().Epochs), 3)
-	equal(t, "stored anchors", len(ana.c.Minutes().Anchors()), 2)
+	equal(t, "stored anchors", len(ana.c.Log().Anchors()), 2)
 	ana.everywhere()
 	ana.placed()
 }
@@ -165,7 +165,7 @@ func (d *testDevice) startsWarm() {
 // refilled checks that a node that lost its store reaches the desk's state,
 // wherever it restarts while refilling.
 func (d *testDevice) refilled() {
-	t, anchors := d.w.t, d.c.Minutes().Anchors()
+	t, anchors := d.w.t, d.c.Log().Anchors()
 	t.Helper()
 	load := func(ref history.Ref) *record.Record { return d.held[ref] }
 	for had := 1; had < len(d.held); had += 3 {
@@ -194,11 +194,11 @@ func (d *testDevice) refilled() {
 // record comes after its descendants.
 func (d *testDevice) placed() {
 	d.w.t.Helper()
-	h, batches, reseats := d.c.History(), map[int]bool{}, 0
+	h, batches, forcedChanges := d.c.History(), map[int]bool{}, 0
 	for ref := history.Ref(1); int(ref) < h.Len(); ref++ {
 		place := d.c.Place(ref)
-		if minuted := d.c.Minutes().Minuted(ref); minuted != (place > 0) {
-			d.w.t.Errorf("record %d is in batch %d, in the minutes: %v", ref, place, minuted)
+		if committed := d.c.Log().Committed(ref); committed != (place > 0) {
+			d.w.t.Errorf("record %d is in batch %d, in the minutes: %v", ref, place, committed)
 		}
 		if prev := h.At(ref).Prev; place > 0 && prev != history.None && d.c.Place(prev) > place {
 			d.w.t.Errorf("record %d is in batch %d, the one before it in %d", ref, place, d.c.Place(prev))
@@ -207,13 +207,13 @@ func (d *testDevice) placed() {
 			batches[place] = true
 		}
 	}
-	for _, r := range d.c.State().Reseatings {
+	for _, r := range d.c.State().ForcedChanges {
 		if r.Reason.Zero() {
-			reseats++
+			forcedChanges++
 		}
 	}
-	equal(d.w.t, "batches with records", len(batches), d.c.Minutes().Batches()-reseats)
-	equal(d.w.t, "batch of the last leader", d.c.Place(d.c.Minutes().Last()), d.c.Minutes().Batches())
+	equal(d.w.t, "batches with records", len(batches), d.c.Log().Batches()-forcedChanges)
+	equal(d.w.t, "batch of the last leader", d.c.Place(d.c.Log().Last()), d.c.Log().Batches())
 }
 
 // TestForcedChangeReordersUnseenCommits checks that when a leader unknown to a re-seating appears,
@@ -224,21 +224,21 @@ func TestForcedChangeReordersUnseenCommits(t *testing.T) {
 	ana, ben, dora, eve, finn := ds[0], ds[1], ds[3], ds[4], ds[5]
 	paid := ana.pay(w.id, 900)
 	commitAll(ana, ben)
-	equal(t, "final for Ben", ben.c.State().InMinutes(paid), true)
+	equal(t, "final for Ben", ben.c.State().InLog(paid), true)
 
-	id := eve.act(member.KindReseat, w.signedBy(eve.plan(dora, eve, finn), "Cleo", "Dora", "Eve", "Finn").Encode())
+	id := eve.act(member.KindForcedChange, w.signedBy(eve.plan(dora, eve, finn), "Cleo", "Dora", "Eve", "Finn").Encode())
 	dora.pull(eve).pay(w.id, 100)
 	commitAll(dora, eve, finn)
-	equal(t, "took back as long as nobody knows", len(dora.reseating(id).Took), 0)
+	equal(t, "took back as long as nobody knows", len(dora.forcedChange(id).Took), 0)
 	sync(w.desks...)
 	same(w.desks...)
-	equalSlices(t, "took back", ben.reseating(id).Took, []record.ID{paid})
-	equal(t, "final", ben.c.State().InMinutes(paid), false)
+	equalSlices(t, "took back", ben.forcedChange(id).Took, []record.ID{paid})
+	equal(t, "final", ben.c.State().InLog(paid), false)
 	equal(t, "still there", ben.balance(w.id), 1000)
 	ben.everywhere()
 	commitAll(dora, eve, finn)
-	equal(t, "final again", dora.c.State().InMinutes(paid), true)
-	equalSlices(t, "took back", dora.reseating(id).Took, []record.ID{paid})
+	equal(t, "final again", dora.c.State().InLog(paid), true)
+	equalSlices(t, "took back", dora.forcedChange(id).Took, []record.ID{paid})
 
 	// The old tellers keep acknowledging, but those batches were never final for
 	// anyone.
@@ -249,7 +249,7 @@ func TestForcedChangeReordersUnseenCommits(t *testing.T) {
 	}
 	sync(w.desks...)
 	commitAll(dora, eve, finn)
-	equalSlices(t, "took back when the old tellers go on", dora.reseating(id).Took, []record.ID{paid})
+	equalSlices(t, "took back when the old tellers go on", dora.forcedChange(id).Took, []record.ID{paid})
 	dora.everywhere()
 }
 
@@ -260,10 +260,10 @@ func TestConcurrentForcedChangesConverge(t *testing.T) {
 	w, ds := street(t)
 	ana, ben, cleo, dora, eve, finn := ds[0], ds[1], ds[2], ds[3], ds[4], ds[5]
 	r := eve.plan(dora, eve, finn)
-	one := eve.write(member.KindReseat, w.signedBy(r, "Cleo", "Dora", "Eve", "Finn").Encode())
-	greater := ana.sign(member.KindReseat, w.signedBy(ana.plan(ana, ben, cleo), "Ana", "Ben", "Cleo", "Finn").Encode())
+	one := eve.write(member.KindForcedChange, w.signedBy(r, "Cleo", "Dora", "Eve", "Finn").Encode())
+	greater := ana.sign(member.KindForcedChange, w.signedBy(ana.plan(ana, ben, cleo), "Ana", "Ben", "Cleo", "Finn").Encode())
 	for greater.ID.Compare(one) < 0 {
-		greater = ana.sign(member.KindReseat, greater.Body) // same body, different timestamp
+		greater = ana.sign(member.KindForcedChange, greater.Body) // same body, different timestamp
 	}
 	ana.add(greater)
 	two := greater.ID
@@ -272,36 +272,36 @@ func TestConcurrentForcedChangesConverge(t *testing.T) {
 	commitAll(ana, ben)
 	sync(w.desks...)
 	same(w.desks...)
-	equal(t, "the smaller id", ana.reseating(one).Reason.Code, "")
+	equal(t, "the smaller id", ana.forcedChange(one).Reason.Code, "")
 	refuse(t, ana.problem(two), "reseat/smaller-id("+one.Short()+")")
 	ana.everywhere()
 
 	next := eve.plan(eve)
-	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindReseat, w.signedBy(next, "Ana", "Dora", "Eve", "Finn").Encode())), "reseat/other-counts("+one.Short()+")")
+	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindForcedChange, w.signedBy(next, "Ana", "Dora", "Eve", "Finn").Encode())), "reseat/other-counts("+one.Short()+")")
 	next.Replaces = one
-	third := eve.act(member.KindReseat, w.signedBy(next, "Ana", "Dora", "Eve", "Finn").Encode())
+	third := eve.act(member.KindForcedChange, w.signedBy(next, "Ana", "Dora", "Eve", "Finn").Encode())
 	eve.ack()
 	sync(w.desks...)
 	same(w.desks...)
 	equalSlices(t, "tellers", ana.c.People().Tellers, []record.Key{eve.device()})
-	equal(t, "paid", ana.c.State().InMinutes(paid), true)
-	equal(t, "the last anchor", slices.Contains(ana.c.Minutes().Anchors(), third), true)
+	equal(t, "paid", ana.c.State().InLog(paid), true)
+	equal(t, "the last anchor", slices.Contains(ana.c.Log().Anchors(), third), true)
 	ana.everywhere()
 
 	// This one has the same branch point as the first and replaces it, which
 	// reverts everything committed since.
 	anew := ana.plan(ana)
 	anew.After, anew.Replaces = r.After, one
-	above := ana.sign(member.KindReseat, w.signedBy(anew, "Ana", "Dora", "Eve", "Finn").Encode())
+	above := ana.sign(member.KindForcedChange, w.signedBy(anew, "Ana", "Dora", "Eve", "Finn").Encode())
 	for above.ID.Compare(third) > 0 {
-		above = ana.sign(member.KindReseat, above.Body) // same body, different timestamp
+		above = ana.sign(member.KindForcedChange, above.Body) // same body, different timestamp
 	}
 	ana.add(above)
 	sync(w.desks...)
 	same(w.desks...)
 	equal(t, "it counts", ana.problem(above.ID), "")
 	refuse(t, ana.problem(third), "reseat/smaller-id("+above.ID.Short()+")")
-	equal(t, "it took the payment back", slices.Contains(ana.reseating(above.ID).Took, paid), true)
+	equal(t, "it took the payment back", slices.Contains(ana.forcedChange(above.ID).Took, paid), true)
 	ana.everywhere()
 }
 
@@ -312,72 +312,72 @@ func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 	enough := []string{"Ana", "Dora", "Eve", "Finn"}
 	for _, test := range []struct {
 		name string
-		make func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte)
+		make func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte)
 		want string
 	}{
-		{"nonsense", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) { return ds[4], []byte{1} }, "act/unreadable(seat/reseat, "},
-		{"no tellers", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"nonsense", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) { return ds[4], []byte{1} }, "act/unreadable(seat/reseat, "},
+		{"no tellers", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r.Tellers = nil
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "seat/number(0, "},
-		{"no leader", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"no leader", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r.After = record.ID{}
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "does not say behind which leader"},
-		{"signatures unsorted", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"signatures unsorted", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r = w.signedBy(r, enough...)
 			slices.Reverse(r.Sigs)
 			return ds[4], r.Encode()
 		}, "sorted by member"},
-		{"one member twice", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"one member twice", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r = w.signedBy(r, "Ana", "Dora", "Eve")
 			r.Sigs = append(r.Sigs, r.Sigs[2])
 			return ds[4], r.Encode()
 		}, "each once"},
-		{"too few", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"too few", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			return ds[4], w.signedBy(r, "Ana", "Dora", "Eve").Encode()
 		}, "reseat/few-signed(3, 4)"},
-		{"a stranger among them", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a stranger among them", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			return ds[4], w.signedBy(r, "Ana", "Dora", "Eve", "Zoe").Encode()
 		}, "reseat/few-signed(3, 4)"},
-		{"a key of somebody else", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a key of somebody else", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			return ds[4], w.signedBy(r, "Ana", "Dora", "Eve").Signed(w.id, ds[5].id(), rootOf("Eve")).Encode()
 		}, "reseat/few-signed(3, 4)"},
-		{"a device of somebody else", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a device of somebody else", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			return ds[4], w.signedBy(r, "Ana", "Dora", "Eve").Signed(w.id, ds[5].id(), ds[4].key).Encode()
 		}, "reseat/few-signed(3, 4)"},
-		{"signed other terms", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"signed other terms", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r = w.signedBy(r, enough...)
 			r.Tellers = r.Tellers[:2]
 			return ds[4], r.Encode()
 		}, "reseat/few-signed(0, 4)"},
-		{"signed for another co-op", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"signed for another co-op", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r = w.signedBy(r, "Ana", "Dora", "Eve")
 			return ds[4], r.Signed(record.ID{7}, ds[5].id(), rootOf("Finn")).Encode()
 		}, "reseat/few-signed(3, 4)"},
-		{"a record that leads nothing", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a record that leads nothing", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r.After = ds[4].offer("Pears")
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "reseat/no-leader"},
-		{"a leader its author had not seen", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a leader its author had not seen", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			ds[0].pay(w.id, 1)
 			commitAll(ds[0], ds[1])
 			r.After = ds[0].c.State().Last
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "reseat/leader-unseen"},
-		{"an unknown leader", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"an unknown leader", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r.After = record.ID{1}
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "reseat/leader-unseen"},
-		{"it replaces what is not there", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"it replaces what is not there", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r.Replaces = record.ID{1}
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "reseat/replaces-none"},
-		{"a teller who is a stranger", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a teller who is a stranger", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			r.Tellers[1] = key("Zoe").Public()
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "device/unknown("},
-		{"two tellers of one member", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"two tellers of one member", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			phone := ds[4].addDevice("Eve's phone")
 			ds[0].pull(ds[4])
 			commitAll(ds[0], ds[1])
@@ -386,7 +386,7 @@ func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 			r.Tellers = append(r.Tellers, phone.device())
 			return ds[4], w.signedBy(r, enough...).Encode()
 		}, "seat/two("},
-		{"a teller who was admitted later", func(w *world, ds []*testDevice, r member.Reseat) (*testDevice, []byte) {
+		{"a teller who was admitted later", func(w *world, ds []*testDevice, r member.ForcedChange) (*testDevice, []byte) {
 			gus := ds[0].join("Gus")
 			commitAll(ds[0], ds[1])
 			sync(w.desks...)
@@ -397,7 +397,7 @@ func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			w, ds := street(t)
 			by, body := test.make(w, ds, ds[4].plan(ds[3], ds[4], ds[5]))
-			tried := by.c.Try(by.device(), member.KindReseat, body)
+			tried := by.c.Try(by.device(), member.KindForcedChange, body)
 			if tried == nil && test.want != "reseat/leader-unseen" {
 				t.Error("a node would sign it")
 			}
@@ -405,7 +405,7 @@ func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 				refuse(t, tried.Error(), test.want)
 				test.want = reason.CodeProtocol
 			}
-			id := by.write(member.KindReseat, body)
+			id := by.write(member.KindForcedChange, body)
 			refuse(t, by.problem(id), test.want)
 			sync(w.desks...)
 			equalSlices(t, "tellers", ds[0].c.People().Tellers, []record.Key{ds[0].device(), ds[1].device(), ds[2].device()})
@@ -424,7 +424,7 @@ func TestForcedChangeStaysValid(t *testing.T) {
 	tier.Long(t)
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
-	id := eve.act(member.KindReseat, w.signedBy(eve.plan(ds[3], eve), "Ana", "Dora", "Eve", "Finn").Encode())
+	id := eve.act(member.KindForcedChange, w.signedBy(eve.plan(ds[3], eve), "Ana", "Dora", "Eve", "Finn").Encode())
 	sync(ds...)
 	commitAll(ds...)
 	paid := ana.pay(w.id, 100)
@@ -444,8 +444,8 @@ func TestForcedChangeStaysValid(t *testing.T) {
 	sync(w.desks...)
 	equal(t, "members", len(ana.c.People().Voters()), 11)
 	equal(t, "it counts", ana.problem(id), "")
-	equal(t, "paid", ana.c.State().InMinutes(paid), true)
-	equal(t, "signers", len(ana.reseating(id).Signers), 4)
+	equal(t, "paid", ana.c.State().InLog(paid), true)
+	equal(t, "signers", len(ana.forcedChange(id).Signers), 4)
 	ana.everywhere()
 	same(ana, ana.restart())
 }
@@ -466,9 +466,9 @@ func TestForcedChangeIgnoresInactiveMembers(t *testing.T) {
 	commitAll(ds[:3]...)
 	sync(w.desks...)
 	equal(t, "Finn", ds[0].member(ds[5]).Status, member.StatusResting)
-	void := ds[4].write(member.KindReseat, w.signedBy(ds[4].plan(ds[3], ds[4], ds[5]), "Dora", "Eve", "Ana", "Finn").Encode())
+	void := ds[4].write(member.KindForcedChange, w.signedBy(ds[4].plan(ds[3], ds[4], ds[5]), "Dora", "Eve", "Ana", "Finn").Encode())
 	refuse(t, ds[4].problem(void), "reseat/few-signed(3, 4)")
-	ds[4].act(member.KindReseat, w.signedBy(ds[4].plan(ds[3], ds[4], ds[5]), "Dora", "Eve", "Ana", "Cleo").Encode())
+	ds[4].act(member.KindForcedChange, w.signedBy(ds[4].plan(ds[3], ds[4], ds[5]), "Dora", "Eve", "Ana", "Cleo").Encode())
 	equal(t, "a resting member is a teller", ds[4].c.People().IsTeller(ds[5].id()), true)
 	ds[4].everywhere()
 }
@@ -497,8 +497,8 @@ func TestFoundersCannotTakeOverLater(t *testing.T) {
 		w, ds := w.clone(t)
 		then := 1 + slices.IndexFunc(ana.held, func(r *record.Record) bool { return r.ID == first })
 		old := w.desk("Ana", "Ana's old phone", ana.held[:then])
-		r := member.Reseat{After: after, Tellers: []record.Key{ana.device()}}
-		id := old.write(member.KindReseat, r.Signed(w.id, ana.id(), rootOf("Ana")).Encode())
+		r := member.ForcedChange{After: after, Tellers: []record.Key{ana.device()}}
+		id := old.write(member.KindForcedChange, r.Signed(w.id, ana.id(), rootOf("Ana")).Encode())
 		equal(t, name+": where nothing else is known it counts", old.problem(id), "")
 		for _, d := range []*testDevice{ds[0], ds[2]} {
 			d.pull(old)
@@ -527,13 +527,13 @@ func TestRemovedMembersCannotSignForcedChange(t *testing.T) {
 	sync(w.desks[:5]...)
 
 	// Four of the remaining five must sign.
-	void := eve.write(member.KindReseat, w.signedBy(r, "Cleo", "Dora", "Eve", "Finn").Encode())
+	void := eve.write(member.KindForcedChange, w.signedBy(r, "Cleo", "Dora", "Eve", "Finn").Encode())
 	refuse(t, eve.problem(void), "reseat/few-signed(3, 4)")
-	void = eve.write(member.KindReseat, w.signedBy(r, "Ana", "Cleo", "Dora").Signed(w.id, eve.id(), phone.key).Encode())
+	void = eve.write(member.KindForcedChange, w.signedBy(r, "Ana", "Cleo", "Dora").Signed(w.id, eve.id(), phone.key).Encode())
 	refuse(t, eve.problem(void), "reseat/few-signed(3, 4)")
 	good := w.signedBy(r, "Ana", "Cleo", "Dora").Signed(w.id, eve.id(), eve.key)
-	id := eve.act(member.KindReseat, good.Encode())
-	equal(t, "it took acts back", len(eve.reseating(id).Took) > 0, true)
+	id := eve.act(member.KindForcedChange, good.Encode())
+	equal(t, "it took acts back", len(eve.forcedChange(id).Took) > 0, true)
 	eve.everywhere()
 }
 
@@ -550,9 +550,9 @@ func TestNewcomersDoNotCountAtBranchPoint(t *testing.T) {
 	commitAll(ds...)
 	gus.pull(ana)
 	equal(t, "members", len(ana.c.People().Voters()), 4)
-	void := gus.write(member.KindReseat, w.signedBy(r, "Ana", "Gus").Encode())
+	void := gus.write(member.KindForcedChange, w.signedBy(r, "Ana", "Gus").Encode())
 	refuse(t, gus.problem(void), "reseat/few-signed(2, 3)")
-	gus.act(member.KindReseat, w.signedBy(r, "Ana", "Ben", "Gus").Encode()) // two of three then, three of four now
+	gus.act(member.KindForcedChange, w.signedBy(r, "Ana", "Ben", "Gus").Encode()) // two of three then, three of four now
 	gus.everywhere()
 }
 
@@ -571,7 +571,7 @@ func TestForcedChangeNeedsMembersAtBranchPoint(t *testing.T) {
 	}
 	ana.decide(ds[1:], proposal.Effect{Kind: proposal.EffectMembers, Members: record.SortIDs(others)})
 	commitAll(ds[:3]...)
-	void := ana.write(member.KindReseat, w.signedBy(r, append(names, "Ana")...).Encode())
+	void := ana.write(member.KindForcedChange, w.signedBy(r, append(names, "Ana")...).Encode())
 	refuse(t, ana.problem(void), "reseat/few-signed-then(1, 2)")
 	ana.everywhere()
 }
@@ -585,11 +585,11 @@ func TestForcedChangeOutlastsStolenTellerKeys(t *testing.T) {
 	paid := ana.pay(w.id, 100)
 	commitAll(ds[:3]...)
 	sync(w.desks...)
-	id := eve.act(member.KindReseat, w.signedBy(eve.plan(ds[3], eve, ds[5]), "Cleo", "Dora", "Eve", "Finn").Encode())
+	id := eve.act(member.KindForcedChange, w.signedBy(eve.plan(ds[3], eve, ds[5]), "Cleo", "Dora", "Eve", "Finn").Encode())
 	commitAll(ds[3:6]...)
 	sync(w.desks...)
 	equal(t, "it counts", eve.problem(id), "")
-	equal(t, "stored", slices.Contains(eve.c.Minutes().Anchors(), id), true)
+	equal(t, "stored", slices.Contains(eve.c.Log().Anchors(), id), true)
 
 	// The thieves write many rounds without seeing the re-seating.
 	for range 12 {
@@ -604,8 +604,8 @@ func TestForcedChangeOutlastsStolenTellerKeys(t *testing.T) {
 			t.Fatal("nobody forked")
 		}
 		equal(t, d.name+": it counts", d.problem(id), "")
-		equal(t, d.name+": paid", d.c.State().InMinutes(paid), true)
-		bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
+		equal(t, d.name+": paid", d.c.State().InLog(paid), true)
+		bare, _ := restore(t, d.held, coop.Stored{}, d.c.Log().Anchors())
 		equal(t, d.name+": from the stored anchors", bare.State().Digest(), d.c.State().Digest())
 		same(d, d.restart())
 	}
@@ -618,13 +618,13 @@ func TestForcedChangeCannotReplaceUnseenOne(t *testing.T) {
 	ana, eve := ds[0], ds[4]
 	first := w.signedBy(eve.plan(eve), "Cleo", "Dora", "Eve", "Finn")
 	r := ana.plan(ana)
-	id := eve.act(member.KindReseat, first.Encode())
+	id := eve.act(member.KindForcedChange, first.Encode())
 	r.Replaces = id
-	unseen := ana.write(member.KindReseat, w.signedBy(r, "Ana", "Ben", "Cleo", "Dora").Encode())
+	unseen := ana.write(member.KindForcedChange, w.signedBy(r, "Ana", "Ben", "Cleo", "Dora").Encode())
 	refuse(t, ana.problem(unseen), "reseat/replaces-none")
 	ana.pull(eve)
 	refuse(t, ana.problem(unseen), "reseat/replaced-unseen("+id.Short()+")")
-	equal(t, "the first", ana.reseating(id).Reason.Code, "")
+	equal(t, "the first", ana.forcedChange(id).Reason.Code, "")
 	ana.everywhere()
 }
 
@@ -640,10 +640,10 @@ func TestForcedChangeDecidesClosedPoll(t *testing.T) {
 	commitAll(ds[:3]...)
 	sync(w.desks...)
 	equal(t, "one of three tellers closed it", eve.proposal(poll).Status, proposal.StatusOpen)
-	eve.act(member.KindReseat, w.signedBy(eve.plan(ana), "Cleo", "Dora", "Eve", "Finn").Encode())
+	eve.act(member.KindForcedChange, w.signedBy(eve.plan(ana), "Cleo", "Dora", "Eve", "Finn").Encode())
 	s := eve.c.State()
-	minuted, _ := s.Minuted.Proposals.Proposals.Get(poll)
-	equal(t, "the one teller there is now did", minuted.Status, proposal.StatusPassed)
+	committed, _ := s.Committed.Proposals.Proposals.Get(poll)
+	equal(t, "the one teller there is now did", committed.Status, proposal.StatusPassed)
 	eve.everywhere()
 }
 
@@ -662,8 +662,8 @@ func TestRegisterAttributesDecisionsToForcedChange(t *testing.T) {
 	commitAll(ds[:3]...)
 	sync(w.desks...)
 	restarted := eve.restart()
-	id := eve.act(member.KindReseat, w.signedBy(eve.plan(ana), "Ana", "Cleo", "Dora", "Eve").Encode())
-	register := eve.c.State().Minuted.People.Register
+	id := eve.act(member.KindForcedChange, w.signedBy(eve.plan(ana), "Ana", "Cleo", "Dora", "Eve").Encode())
+	register := eve.c.State().Committed.People.Register
 	last, _ := register.Get(member.Row(register.Len() - 1))
 	equal(t, "the last row", last, member.Change{Member: finn.id(), Status: member.StatusResting, Act: id, Decision: rest})
 	same(eve, restarted.pull(eve))
@@ -673,7 +673,7 @@ func TestRegisterAttributesDecisionsToForcedChange(t *testing.T) {
 	find := func(id record.ID) history.Ref { ref, _ := h.Find(id); return ref }
 	apart := ds[1].pay(ana.id(), 1)
 	eve.pull(ds[1])
-	leader := eve.reseating(id).After
+	leader := eve.forcedChange(id).After
 	for range 2 {
 		equal(t, "it comes behind its leader", eve.c.Precedes(find(leader), find(id)), true)
 		equal(t, "it comes before what waited", eve.c.Precedes(find(id), find(apart)), true)
@@ -688,31 +688,31 @@ func TestCopiedForcedChangeRevertsNothing(t *testing.T) {
 	w, ds := street(t)
 	eve, liar := ds[4], ds[5]
 	body := w.signedBy(eve.plan(eve), ds[0].who, ds[1].who, eve.who, liar.who).Encode()
-	id := eve.act(member.KindReseat, body)
+	id := eve.act(member.KindForcedChange, body)
 	paid := eve.pay(w.id, 1)
-	again := liar.sign(member.KindReseat, body)
+	again := liar.sign(member.KindForcedChange, body)
 	for again.ID.Compare(id) > 0 {
-		again = liar.sign(member.KindReseat, body)
+		again = liar.sign(member.KindForcedChange, body)
 	}
 	liar.add(again)
-	equal(t, "alone it counts", liar.c.State().Reseated, again.ID)
+	equal(t, "alone it counts", liar.c.State().ForcedBy, again.ID)
 	sync(eve, liar)
 	same(eve, liar)
-	equal(t, "the minutes go on from", eve.c.State().Reseated, id)
-	equal(t, "the payment is final", eve.c.State().InMinutes(paid), true)
+	equal(t, "the minutes go on from", eve.c.State().ForcedBy, id)
+	equal(t, "the payment is final", eve.c.State().InLog(paid), true)
 	refuse(t, eve.problem(again.ID), "reseat/copy")
 }
 
 func TestForcedChangesOfOneChainAreLimited(t *testing.T) {
 	w, ds := street(t)
 	eve := ds[4]
-	for range coop.MaxReseats {
-		refuse(t, eve.problem(eve.write(member.KindReseat, eve.plan(eve).Encode())), "reseat/few-signed")
+	for range coop.MaxForcedChanges {
+		refuse(t, eve.problem(eve.write(member.KindForcedChange, eve.plan(eve).Encode())), "reseat/few-signed")
 	}
 	body := w.signedBy(eve.plan(eve), ds[0].who, ds[1].who, eve.who, ds[5].who).Encode()
-	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindReseat, body)), "reseat/too-many")
-	refuse(t, eve.problem(eve.write(member.KindReseat, body)), "reseat/too-many")
-	ds[5].pull(eve).act(member.KindReseat, body)
+	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindForcedChange, body)), "reseat/too-many")
+	refuse(t, eve.problem(eve.write(member.KindForcedChange, body)), "reseat/too-many")
+	ds[5].pull(eve).act(member.KindForcedChange, body)
 }
 
 // A deposed sole teller keeps writing, and each record is committed on the old
@@ -725,7 +725,7 @@ func TestDeposedTellerCostsLittle(t *testing.T) {
 	ana.decide(nil, proposal.Effect{Kind: proposal.EffectMembers, Members: record.SortIDs([]record.ID{ben.id(), cleo.id()})})
 	commitAll(ana)
 	ben.pull(ana)
-	ben.act(member.KindReseat, record.Marshal(w.signedBy(ben.plan(ben), "Ana", "Ben", "Cleo")))
+	ben.act(member.KindForcedChange, record.Marshal(w.signedBy(ben.plan(ben), "Ana", "Ben", "Cleo")))
 	commitAll(ben)
 	const acts = 1000
 	before := ben.c.Work().Steps
@@ -737,6 +737,6 @@ func TestDeposedTellerCostsLittle(t *testing.T) {
 	if steps := (ben.c.Work().Steps - before) / acts; steps > 100 {
 		t.Errorf("%d steps an act", steps)
 	}
-	equal(t, "taken back", len(ben.c.State().Reseatings[0].Took), acts)
+	equal(t, "taken back", len(ben.c.State().ForcedChanges[0].Took), acts)
 	same(ben, ben.restart())
 }

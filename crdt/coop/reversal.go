@@ -31,13 +31,13 @@ type reversalWatch struct {
 
 // Extends reports whether the committed log is p, or has only grown since it was.
 func (c *Coop) Extends(p LogPosition) bool {
-	c.settleMinutes()
+	c.settleLog()
 	leader, held := c.h.Find(p.Leader)
 	at := slices.IndexFunc(c.branches, func(l *branch) bool { return l.id() == p.Follows })
 	if !held || at < 0 {
 		return false
 	}
-	_, committed := c.branches[at].minutes.Place(leader)
+	_, committed := c.branches[at].log.Place(leader)
 	return committed && (c.branches[at] == c.branch || c.h.InPast(leader, c.find(c.branches[at+1].by.After)))
 }
 
@@ -57,9 +57,9 @@ func (c *Coop) TakeReversal() *Reversal {
 	if c.h.Len() == 0 {
 		return nil
 	}
-	c.settleMinutes()
+	c.settleLog()
 	w := c.watch
-	c.watch = reversalWatch{taken: LogPosition{Follows: c.branch.id(), Leader: c.h.ID(c.minutes.Last())}}
+	c.watch = reversalWatch{taken: LogPosition{Follows: c.branch.id(), Leader: c.h.ID(c.log.Last())}}
 	if w.before == nil || c.Extends(w.taken) {
 		return nil
 	}

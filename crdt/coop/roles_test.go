@@ -203,5 +203,5 @@ func TestRoleOneOfSeveralTellersConfirmsNothingAlone(t *testing.T) {
 	equal(t, "the proposal", ana.proposal(id).Status, proposal.StatusOpen)
 	pending := ana.pay(desks[1].id(), 1)
 	ana.ack()
-	equal(t, "confirmed by one teller", ana.c.State().InMinutes(pending), false)
+	equal(t, "confirmed by one teller", ana.c.State().InLog(pending), false)
 }

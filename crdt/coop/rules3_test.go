@@ -51,7 +51,7 @@ func eachRules(t *testing.T, test func(t *testing.T, m *mill, closed bool)) {
 			test(t, m, rules > 2)
 			m.settle()
 			same(m.ana, m.desk("Ana", "replay", m.ana.held))
-			restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+			restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 			equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 		})
 	}
@@ -118,7 +118,7 @@ func (m *mill) refused(who *testDevice, code, kind string, fields any) {
 }
 
 func (m *mill) euros(owner record.ID) int64 {
-	return m.ana.c.State().Minuted.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: owner}).Balance
+	return m.ana.c.State().Committed.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: owner}).Balance
 }
 
 func (m *mill) cash(line bank.LineBody) bank.BookBody {
@@ -189,9 +189,9 @@ func TestRunOffErasesWhatEveryNodeHolds(t *testing.T) {
 				arrive("afterwards")
 				want := arrival == "before the poll" || arrival == "before the run-off" && !closed
 				equal(t, "status", m.ana.proposal(runOff).Status, proposal.StatusPassed)
-				equal(t, "erased", m.ana.c.State().Minuted.Erasures.Has(doc), want)
+				equal(t, "erased", m.ana.c.State().Committed.Erasures.Has(doc), want)
 				early := m.desk("Ana", "listing first", phone.held).pull(m.ana)
-				equal(t, "erased where the listing came first", early.c.State().Minuted.Erasures.Has(doc), want)
+				equal(t, "erased where the listing came first", early.c.State().Committed.Erasures.Has(doc), want)
 			})
 		})
 	}
@@ -199,13 +199,13 @@ func TestRunOffErasesWhatEveryNodeHolds(t *testing.T) {
 
 // recoveryPoll returns the body of a poll that recovers Eli's account, which no node would write.
 func (m *mill) recoveryPoll() (proposal.Terms, []byte) {
-	card, err := member.NewRecoveryCard(member.CardTerms{Coop: m.id, Recovers: m.eli.id(), Name: "Eli", DeviceName: "new"},
+	request, err := member.NewRecoveryRequest(member.JoinRequestTerms{Coop: m.id, Recovers: m.eli.id(), Name: "Eli", DeviceName: "new"},
 		key("Eli's new root"), key("Eli's new laptop"))
 	equal(m.t, "card", errorText(err), "")
 	terms := proposal.Terms{Type: tally.TypeConsent}
 	terms.Title, terms.Rule, terms.ClosesAt = "New keys", proposal.Governance, 1
-	terms.Effects = []proposal.Effect{{Kind: proposal.EffectRecover, Member: m.eli.id(), Card: card.Encode()}}
-	effect := record.MarshalFields(proposal.Effect{Member: m.eli.id(), Card: card.Encode()})
+	terms.Effects = []proposal.Effect{{Kind: proposal.EffectRecover, Member: m.eli.id(), Body: request.Encode()}}
+	effect := record.MarshalFields(proposal.Effect{Member: m.eli.id(), Body: request.Encode()})
 	return terms, record.MarshalFields(proposal.PollBody{
 		Title: terms.Title, Rule: terms.Rule, ClosesAt: 1, Electorate: member.Roll(m.ana.c.People().Voters()),
 		Effects: []proposal.EncodedEffect{{Kind: proposal.EffectRecover, Body: effect}},

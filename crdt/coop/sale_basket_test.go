@@ -79,7 +79,7 @@ func TestCustomerSharesCasesAndShortages(t *testing.T) {
 	equal(t, "Cy's charge, and the supplier's", [2]int64{m.euros(m.cy.id()), m.euros(m.supplier())}, [2]int64{-200, 300})
 	equal(t, "what customers got", m.ana.c.State().Orders.ForCustomers(m.order, 0), 1)
 	equal(t, "the customer's account", m.euros(zoe), 0)
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

@@ -208,7 +208,7 @@ func TestMembersSaleCreditsSellerAndTreasury(t *testing.T) {
 	equal(t, "a late payment is owed back", s.sale(id).Due(), -50)
 	s.do(s.bo, bank.KindReview, agreeTo(s.do(s.ana, bank.KindCorrect, bank.CorrectBody{Target: late, Reverse: true})))
 	holds(0, 0)
-	restored, _ := restore(t, s.ana.held, cached(s.ana.c), s.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, s.ana.held, cached(s.ana.c), s.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), s.ana.c.State().Digest())
 }
 

@@ -61,7 +61,7 @@ func (c *Coop) SaveFold(w io.Writer) {
 	}
 	column.Write(w, record.Marshal(head))
 	for _, l := range c.branches {
-		l.minutes.Save(w) // first, because the tables after it break the alignment
+		l.log.Save(w) // first, because the tables after it break the alignment
 	}
 	w = table.Cache{Writer: w}
 	for _, l := range c.branches {
@@ -76,11 +76,11 @@ func (c *Coop) SaveFold(w io.Writer) {
 // branch.
 func (c *Coop) saveBranch(w io.Writer, l *branch) {
 	var earlier []history.Ref
-	for _, r := range c.reseats[l.id()] {
+	for _, r := range c.forcedChanges[l.id()] {
 		earlier = append(earlier, r.judgedAt...)
 	}
 	slices.Sort(earlier)
-	earlier = slices.DeleteFunc(slices.Compact(earlier), func(at history.Ref) bool { return at == l.minutes.Last() })
+	earlier = slices.DeleteFunc(slices.Compact(earlier), func(at history.Ref) bool { return at == l.log.Last() })
 	saveActs(w, l.committed)
 	saveActs(w, l.opening)
 	write(w, l.voters)
@@ -92,12 +92,12 @@ func (c *Coop) saveBranch(w io.Writer, l *branch) {
 }
 
 // readBranch reads what saveBranch wrote.
-func readBranch(m *consensus.Minutes, b []byte, owner any) (l *branch, rest []byte, err error) {
-	minuted, b, err := readActs(b, owner)
+func readBranch(m *consensus.Log, b []byte, owner any) (l *branch, rest []byte, err error) {
+	committed, b, err := readActs(b, owner)
 	if err != nil {
 		return nil, nil, err
 	}
-	l = newBranch(m, minuted)
+	l = newBranch(m, committed)
 	l.voters = table.New[history.Ref, int]()
 	var earlier []history.Ref
 	if l.opening, b, err = readActs(b, owner); err == nil {
@@ -119,12 +119,12 @@ func readBranch(m *consensus.Minutes, b []byte, owner any) (l *branch, rest []by
 // every record. See [Coop.SaveFold].
 func (c *Coop) SaveGraph(w io.Writer) {
 	c.settle()
-	var hollow []history.Ref
+	var headerOnly []history.Ref
 	for e := range c.contents.headerOnly.All() {
-		hollow = append(hollow, c.find(e.Record))
+		headerOnly = append(headerOnly, c.find(e.Record))
 	}
 	w.Write(graphHead())
-	c.h.Save(w, hollow)
+	c.h.Save(w, headerOnly)
 }
 
 // graphHead returns the 8-byte prefix of a cached graph. It has the rules version,
@@ -137,7 +137,7 @@ func graphHead() []byte {
 type Stored struct {
 	Load    Source
 	Records int         // number of stored records
-	Anchors []record.ID // from [consensus.Minutes.Anchors]; unlike a cache, they must never be lost
+	Anchors []record.ID // from [consensus.Log.Anchors]; unlike a cache, they must never be lost
 
 	// Graph and Fold are the caches from [Coop.SaveGraph] and [Coop.SaveFold].
 	// Either may be absent or stale. The caller guarantees that they are intact,
@@ -225,10 +225,10 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	}
 	c.stored = anchors
 	for _, ref := range c.h.OfKind(member.KindDeviceAdd) {
-		c.noteCard(load(ref))
+		c.noteJoinRequest(load(ref))
 	}
-	for _, ref := range c.h.OfKind(member.KindReseat) {
-		c.noteReseat(ref)
+	for _, ref := range c.h.OfKind(member.KindForcedChange) {
+		c.noteForcedChange(ref)
 	}
 	restored, err = c.resume(s.Fold, s.Owner, anchors)
 	if s.lacksMany(restored) {
@@ -241,7 +241,7 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	for ref := max(restored, 1); ref < c.h.Len(); ref++ {
 		c.applyEdit(history.Ref(ref))
 	}
-	c.staleMinutes = true
+	c.staleLog = true
 	c.staleLayer = true
 	return min(restored, graphed), nil
 }
@@ -263,11 +263,11 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	if err != nil {
 		return 0, err
 	}
-	known := branches[len(branches)-1].minutes.Anchors()
+	known := branches[len(branches)-1].log.Anchors()
 	if len(anchors) > len(known) || !slices.Equal(anchors, known[:len(anchors)]) {
 		return 0, errors.New("snapshot from before an anchor was stored")
 	}
-	late := func(id record.ID) bool { r := c.findReseat(id); return r != nil && uint64(r.ref) >= head.Records }
+	late := func(id record.ID) bool { r := c.findForcedChange(id); return r != nil && uint64(r.ref) >= head.Records }
 	if slices.ContainsFunc(known, late) { // see reapplyActs
 		return 0, errors.New("snapshot that took a re-seating for a change of tellers")
 	}
@@ -291,7 +291,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 
 // readBranches reads the branches of the log that the given re-seatings started.
 func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (branches []*branch, rest []byte, err error) {
-	orders := make([]*consensus.Minutes, len(by))
+	orders := make([]*consensus.Log, len(by))
 	for i := range orders {
 		if orders[i], b, err = consensus.Open(c.h, b); err != nil {
 			return nil, nil, err
@@ -303,7 +303,7 @@ func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (branches []*br
 		if l, b, err = readBranch(m, b, owner); err != nil {
 			return nil, nil, err
 		}
-		l.by = c.findReseat(by[i])
+		l.by = c.findForcedChange(by[i])
 		l.below = below
 		if l.by == nil && by[i] != (record.ID{}) {
 			return nil, nil, errors.New("snapshot of a re-seating that is not held")

@@ -15,7 +15,7 @@ import (
 type authorization struct{ introduced, authorized, byLog bool }
 
 func (d *testDevice) standing(device record.Key) authorization {
-	return authorization{d.c.Introduced(device), d.c.Stands(device), d.c.StandsByMinutes(device)}
+	return authorization{d.c.Introduced(device), d.c.Stands(device), d.c.StandsByLog(device)}
 }
 
 // TestDeviceIsAuthorizedUntilRemovalCommits checks that a device is authorized from its provisional admission
@@ -23,12 +23,12 @@ func (d *testDevice) standing(device record.Key) authorization {
 func TestDeviceIsAuthorizedUntilRemovalCommits(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
-	card := ana.invited("Cleo")
-	equal(t, "before the admission", ana.standing(card.Device), authorization{})
-	refuse(t, fmt.Sprint(ana.c.WhyNot(card.Device)), "device/unknown(")
+	request := ana.invited("Cleo")
+	equal(t, "before the admission", ana.standing(request.Device), authorization{})
+	refuse(t, fmt.Sprint(ana.c.WhyNot(request.Device)), "device/unknown(")
 	equal(t, "a founder", ana.standing(ben.device()), authorization{true, true, true})
 
-	ana.act(member.KindAdmit, member.Admit(card, ana.key))
+	ana.act(member.KindAdmit, member.Admit(request, ana.key))
 	cleo := ana.w.desk("Cleo", "Cleo", ana.held)
 	equal(t, "admitted, not minuted", ana.standing(cleo.device()), authorization{true, true, false})
 	commitAll(ana, ben)
@@ -106,14 +106,14 @@ func TestOnlyAuthorizedRecordsAreAcceptable(t *testing.T) {
 	commitAll(ana, ben)
 
 	// card returns the record by which a new device adds itself.
-	card := func(who, name string) *record.Record {
-		return w.desk(who, name, ana.held).sign(member.KindDeviceAdd, w.deviceCard(who, name))
+	request := func(who, name string) *record.Record {
+		return w.desk(who, name, ana.held).sign(member.KindDeviceAdd, w.deviceGrant(who, name))
 	}
-	forkedCard := card("Ben", "Ben's forked device")
+	forkedRequest := request("Ben", "Ben's forked device")
 	newDevice := w.desk("Ben", "Ben's forked device", ana.held)
-	other := newDevice.sign(member.KindDeviceAdd, w.deviceCard("Ben", "Ben's forked device"))
+	other := newDevice.sign(member.KindDeviceAdd, w.deviceGrant("Ben", "Ben's forked device"))
 	newcomer := ana.sign(member.KindAdmit, member.Admit(ana.invited("Dora"), ana.key))
-	first := card("Ben", "Ben's next device")
+	first := request("Ben", "Ben's next device")
 	h := first.Header
 	h.Seq, h.Prev, h.Parents, h.Depth = 2, first.ID, nil, h.Depth+1
 	again, err := record.New(h, first.Body, key("Ben's next device"))
@@ -129,16 +129,16 @@ func TestOnlyAuthorizedRecordsAreAcceptable(t *testing.T) {
 		{"a record of a device that stands", ben.sign(coop.KindAck, nil), true},
 		{"an act of a device that stands and has no effect", ben.sign("new/thing", nil), true},
 		{"the admission of a newcomer", newcomer, true},
-		{"the own card of a new device", card("Ben", "Ben's new device"), true},
+		{"the own card of a new device", request("Ben", "Ben's new device"), true},
 		{"a record of somebody who left", gone.sign(coop.KindAck, nil), false},
-		{"the own card of a new device of somebody who left", card("Gone", "Gone's new device"), false},
+		{"the own card of a new device of somebody who left", request("Gone", "Gone's new device"), false},
 		{"the own card of a new device, as its second record", again, false},
-		{"the own card of a device that was revoked", card("Ben", "Ben's old device"), false},
+		{"the own card of a device that was revoked", request("Ben", "Ben's old device"), false},
 		{"a record of a forked device", cleo.sign(coop.KindAck, nil), false},
-		{"the own card of a new device of somebody whose other device forked", card("Cleo", "Cleo's new device"), true},
+		{"the own card of a new device of somebody whose other device forked", request("Cleo", "Cleo's new device"), true},
 		{"a record of a stranger", (&testDevice{w: w, key: key("stranger"), c: ana.c}).sign(coop.KindAck, nil), false},
-		{"a device's first record with the card of another", (&testDevice{w: w, key: key("thief"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceCard("Ben", "Ben's new device")), false},
-		{"a device's first record with half a card", (&testDevice{w: w, key: key("thief"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceCard("Ben", "thief")[:99]), false},
+		{"a device's first record with the card of another", (&testDevice{w: w, key: key("thief"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceGrant("Ben", "Ben's new device")), false},
+		{"a device's first record with half a card", (&testDevice{w: w, key: key("thief"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceGrant("Ben", "thief")[:99]), false},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -148,7 +148,7 @@ func TestOnlyAuthorizedRecordsAreAcceptable(t *testing.T) {
 	equal(t, "the founding record, for who holds nothing", coop.New(nil).Takeable(ana.held[0]), true)
 	equal(t, "anything else, for who holds nothing", coop.New(nil).Takeable(ben.sign(coop.KindAck, nil)), false)
 
-	ana.add(forkedCard)
+	ana.add(forkedRequest)
 	ana.c.Changed() // within a stream it may be judged as if the card came later
 	equal(t, "more of a device that has come by its card", ana.c.Takeable(newDevice.sign(coop.KindAck, nil)), true)
 	ana.add(other)
@@ -160,31 +160,31 @@ func TestOnlyAuthorizedRecordsAreAcceptable(t *testing.T) {
 	brief.act(member.KindLeave, nil)
 	ana.pull(brief)
 	equal(t, "Finn", ana.member(brief).Status, member.StatusLeft)
-	equal(t, "a card of somebody who left, not minuted", ana.c.Takeable(card("Finn", "Finn's new device")), true)
+	equal(t, "a card of somebody who left, not minuted", ana.c.Takeable(request("Finn", "Finn's new device")), true)
 	commitAll(ana, ben)
-	equal(t, "a card of somebody who left, minuted", ana.c.Takeable(card("Finn", "Finn's new device")), false)
+	equal(t, "a card of somebody who left, minuted", ana.c.Takeable(request("Finn", "Finn's new device")), false)
 
 	for i := range member.MaxDevices {
-		ben.pull(ana).write(member.KindDeviceAdd, w.deviceCard("Ben", fmt.Sprint("many ", i)))
+		ben.pull(ana).write(member.KindDeviceAdd, w.deviceGrant("Ben", fmt.Sprint("many ", i)))
 		ana.pull(ben)
 	}
 	equal(t, "devices of Ben", len(ana.member(ben).Devices), member.MaxDevices)
 	commitAll(ana, ben)
-	equal(t, "one device too many", ana.c.Takeable(card("Ben", "Ben's last device")), false)
+	equal(t, "one device too many", ana.c.Takeable(request("Ben", "Ben's last device")), false)
 }
 
 // TestRecoveryReplacesRootForDeviceRequests checks that the old root key's cards stop counting when a
 // recovery is committed, and the new key's count as soon as it is known.
 func TestRecoveryReplacesRootForDeviceRequests(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
-	card, err := member.NewRecoveryCard(member.CardTerms{Coop: w.id, Recovers: cleo.id(), Name: "Cleo", DeviceName: "new"}, rootOf("Cleo again"), key("Cleo again"))
+	request, err := member.NewRecoveryRequest(member.JoinRequestTerms{Coop: w.id, Recovers: cleo.id(), Name: "Cleo", DeviceName: "new"}, rootOf("Cleo again"), key("Cleo again"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	ben.decide([]*testDevice{cleo, w.desks[3]}, proposal.Effect{Kind: proposal.EffectRecover, Member: cleo.id(), Card: card.Encode()})
+	ben.decide([]*testDevice{cleo, w.desks[3]}, proposal.Effect{Kind: proposal.EffectRecover, Member: cleo.id(), Body: request.Encode()})
 	ana.pull(ben)
-	old := (&testDevice{w: w, key: key("old"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceCard("Cleo", "old"))
-	fresh := (&testDevice{w: w, key: key("fresh"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceCard("Cleo again", "fresh"))
+	old := (&testDevice{w: w, key: key("old"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceGrant("Cleo", "old"))
+	fresh := (&testDevice{w: w, key: key("fresh"), c: ana.c}).sign(member.KindDeviceAdd, w.deviceGrant("Cleo again", "fresh"))
 	equal(t, "old device, not minuted", ana.standing(cleo.device()), authorization{true, true, true})
 	equal(t, "new device, not minuted", ana.standing(key("Cleo again").Public()), authorization{true, true, false})
 	equal(t, "card of the old root, not minuted", ana.c.Takeable(old), true)
@@ -300,7 +300,7 @@ func TestEquivocationExcludesDevice(t *testing.T) {
 	equal(t, "nothing is bare once the phone has the old tips in its past", len(phone.c.Uncovered(phone.device())), 0)
 	ana.pull(phone).ack()
 	equal(t, "with the teller too", ana.problem(first), "")
-	equal(t, "what the treasury has in the minutes", ana.c.State().Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, won+1)
+	equal(t, "what the treasury has in the minutes", ana.c.State().Committed.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, won+1)
 }
 
 // TestCommittedSideOfEquivocationWins checks that the committed side of a fork wins, even if the
@@ -351,8 +351,8 @@ func TestEquivocatingTellerKeepsSeatUntilPassed(t *testing.T) {
 	}
 	s := phone.pull(ana, cleo).c.State()
 	equal(t, "epochs", len(s.Epochs), 2)
-	equalSlices(t, "tellers in the minutes", s.Minuted.People.Tellers, []record.Key{ana.device(), phone.device(), cleo.device()})
+	equalSlices(t, "tellers in the minutes", s.Committed.People.Tellers, []record.Key{ana.device(), phone.device(), cleo.device()})
 	paid := phone.pay(w.id, 1)
 	commitAll(phone, cleo)
-	equal(t, "the new seat counts", phone.c.State().InMinutes(paid), true)
+	equal(t, "the new seat counts", phone.c.State().InLog(paid), true)
 }

@@ -60,8 +60,8 @@ func (t *Trial) Apply(id record.ID, kind string, body []byte) (err error) {
 }
 
 func (t *Trial) apply(id record.ID, kind string, body []byte) error {
-	if kind == member.KindReseat {
-		return t.c.tryReseat(t.device, body)
+	if kind == member.KindForcedChange {
+		return t.c.tryForcedChange(t.device, body)
 	}
 	// A thief must not be able to block the removal of a stolen device by filling
 	// its owner's backlog.

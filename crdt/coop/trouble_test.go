@@ -138,15 +138,15 @@ func TestOverusedInvitationIsReported(t *testing.T) {
 	finn := ana.invited("Finn")
 	i := member.Invite{Coop: w.id, Seed: [32]byte{9}}
 	ana.act(member.KindInvite, member.NewInvite(i.Key().Public(), 1, 0, false))
-	card := func(who string) member.Card {
-		c, err := member.NewCard(member.CardTerms{Coop: w.id, Name: who, DeviceName: "laptop"}, i.Key(), rootOf(who), key(who))
+	request := func(who string) member.JoinRequest {
+		c, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: w.id, Name: who, DeviceName: "laptop"}, i.Key(), rootOf(who), key(who))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return c
 	}
 	ben.pull(ana)
-	one, other := ana.act(member.KindAdmit, member.Admit(card("Gil"), ana.key)), ben.act(member.KindAdmit, member.Admit(card("Hal"), ben.key))
+	one, other := ana.act(member.KindAdmit, member.Admit(request("Gil"), ana.key)), ben.act(member.KindAdmit, member.Admit(request("Hal"), ben.key))
 	ana.act(member.KindAdmit, member.Admit(finn, ana.key)) // with another invitation
 	ana.pull(ben)
 	ben.pull(ana)
@@ -238,7 +238,7 @@ func TestVoteAfterOwnDeadlineIsNotReported(t *testing.T) {
 func TestRemovedDevicesRecordsFormOneReport(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	twin := w.desk("Ben", "Ben's phone", ben.pull(ben).held)
-	ben.act(member.KindDeviceAdd, w.deviceCard("Ben", "Ben's phone"))
+	ben.act(member.KindDeviceAdd, w.deviceGrant("Ben", "Ben's phone"))
 	twin.pull(ben)
 	ben.act(member.KindRevoke, member.NewRevoke(twin.device()))
 	ana.pull(ben).ack()
@@ -289,7 +289,7 @@ func TestInvalidRecordFloodFormsOneReport(t *testing.T) {
 	for i := range member.MaxDevices + 5 {
 		name := fmt.Sprint("card ", i)
 		d := w.desk("Ben", name, cleo.held)
-		d.write(member.KindDeviceAdd, w.deviceCard("Ben", name))
+		d.write(member.KindDeviceAdd, w.deviceGrant("Ben", name))
 		cleo.pull(d)
 	}
 	all, _ := cleo.c.Troubles()
@@ -305,11 +305,11 @@ func TestOwnerlessEquivocatorsFormOneReport(t *testing.T) {
 	i := member.Invite{Coop: w.id, Seed: [32]byte{9}} // an invitation that nobody issued
 	for n := range 12 {
 		who := fmt.Sprint("Ghost ", n)
-		card, err := member.NewCard(member.CardTerms{Coop: w.id, Name: who, DeviceName: "laptop"}, i.Key(), rootOf(who), key(who))
+		request, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: w.id, Name: who, DeviceName: "laptop"}, i.Key(), rootOf(who), key(who))
 		if err != nil {
 			t.Fatal(err)
 		}
-		ben.write(member.KindAdmit, member.Admit(card, ben.key))
+		ben.write(member.KindAdmit, member.Admit(request, ben.key))
 		ghost, twin := w.desk(who, who, ben.held), w.desk(who, who, ben.held)
 		ghost.write("new/thing", nil)
 		twin.write("other/thing", nil)

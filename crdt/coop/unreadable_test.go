@@ -47,7 +47,7 @@ func TestAuditReportsUnreadableRecord(t *testing.T) {
 		"unknown kind":   {"deal/open", nil},
 		"payment":        {ledger.KindTransfer, record.Marshal([]int{1, 2})},
 		"invitation":     {member.KindInvite, record.Marshal([]int{1, 2, 3})},
-		"re-seating":     {member.KindReseat, []byte{1}},
+		"re-seating":     {member.KindForcedChange, []byte{1}},
 		"unknown effect": {proposal.KindOpen, open(proposal.Constitutional, proposal.Effect{Kind: "levy"})},
 		"unknown rule":   {proposal.KindOpen, open("no-such-rule")},
 		"edit":           {document.KindEdit, []byte{1}},
@@ -65,7 +65,7 @@ func TestAuditReportsUnreadableRecord(t *testing.T) {
 				t.Errorf("unreadable records: %+v", report.Unreadable)
 			}
 			treasury := ledger.AccountKey{Unit: "hour", Owner: w.id}
-			equal(t, "treasury", report.Coop.State().Minuted.Ledger.Account(treasury).Balance, 1000)
+			equal(t, "treasury", report.Coop.State().Committed.Ledger.Account(treasury).Balance, 1000)
 		})
 	}
 }

@@ -61,7 +61,7 @@ func TestPayListNeedsAnIndependentSigner(t *testing.T) {
 	m.do(m.cy, wage.KindReview, raised)
 	m.refused(m.cy, "wage/not-waiting", wage.KindReview, raised)
 	equal(t, "owed", m.payOwed(), [2]int64{900, 600})
-	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 

@@ -207,12 +207,12 @@ func (d *testDevice) problem(id record.ID) string {
 func (d *testDevice) ack() record.ID { return d.write(coop.KindAck, nil) }
 
 // invited issues an invitation and returns a join request that uses it.
-func (d *testDevice) invited(who string) member.Card {
+func (d *testDevice) invited(who string) member.JoinRequest {
 	d.w.t.Helper()
 	d.w.names++
 	invite := key(fmt.Sprint("invite ", d.w.names))
 	d.act(member.KindInvite, member.NewInvite(invite.Public(), 1, 0, false))
-	c, err := member.NewCard(member.CardTerms{Coop: d.w.id, Name: who, DeviceName: "laptop"}, invite, rootOf(who), key(who))
+	c, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: d.w.id, Name: who, DeviceName: "laptop"}, invite, rootOf(who), key(who))
 	if err != nil {
 		d.w.t.Fatal(err)
 	}
@@ -226,10 +226,10 @@ func (d *testDevice) join(who string) *testDevice {
 	return d.w.desk(who, who, d.held)
 }
 
-// deviceCard returns the card for a member's additional device.
-func (w *world) deviceCard(who, name string) []byte {
+// deviceGrant returns the card for a member's additional device.
+func (w *world) deviceGrant(who, name string) []byte {
 	w.t.Helper()
-	c, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.id, Name: name}, rootOf(who), key(name))
+	c, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.id, Name: name}, rootOf(who), key(name))
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -239,7 +239,7 @@ func (w *world) deviceCard(who, name string) []byte {
 // addDevice adds another device of the desk's member and returns its desk.
 func (d *testDevice) addDevice(name string) *testDevice {
 	d.w.t.Helper()
-	d.act(member.KindDeviceAdd, d.w.deviceCard(d.who, name))
+	d.act(member.KindDeviceAdd, d.w.deviceGrant(d.who, name))
 	return d.w.desk(d.who, name, d.held)
 }
 

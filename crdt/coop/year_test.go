@@ -117,7 +117,7 @@ func TestYearDatesPayments(t *testing.T) {
 		m.setDay("2027-01-15") // a slow clock, or a computer that was offline
 		m.countsOn(m.bo.pay(m.id, 1), want[1])
 
-		restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+		restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Log().Anchors())
 		for _, e := range []year.Env{m.years(), restored.State().YearEnv()} {
 			equal(t, "January's dues less its rent", e.Balances("euro", january.Until)[m.id], 5*500-300)
 			equal(t, "the rent's day in statements", bank.Day(e.Ledger.DayOf(rent)).String(), "2027-01-30")

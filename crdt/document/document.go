@@ -235,8 +235,8 @@ func (l *Library) Exceeds(r *record.Record) bool {
 	}
 	e, _ := DecodeEdit(r.Body)
 	d, ok := l.find(e.Doc)
-	if r.Hollow || !ok {
-		return r.Hollow
+	if r.HeaderOnly || !ok {
+		return r.HeaderOnly
 	}
 	total := d.ownSize(d.now(), r.Device).plus(sizeOf(r.Body, e.Ops))
 	return total.check() != nil

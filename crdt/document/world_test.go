@@ -65,7 +65,7 @@ func newReplica(t testing.TB, keys []*record.Private, founding *record.Record) *
 
 func (r *replica) body(ref history.Ref) ([]byte, bool) {
 	r.reads++
-	return r.records[ref].Body, !r.records[ref].Hollow
+	return r.records[ref].Body, !r.records[ref].HeaderOnly
 }
 
 func (r *replica) add(rec *record.Record) (record.ID, error) {

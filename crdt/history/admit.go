@@ -56,7 +56,7 @@ func (h *History) Admit(r *record.Record) (ref Ref, fresh bool, err error) {
 // checkAlone checks A1, A3 and A4. Missing ancestors are reported last, so that
 // only validly signed records are kept waiting.
 func (h *History) checkAlone(r *record.Record) error {
-	if r.Hollow && !h.rules.Content(r.Kind) {
+	if r.HeaderOnly && !h.rules.Content(r.Kind) {
 		return &Refused{"A1", fmt.Errorf("a %s without its body", r.Kind)}
 	}
 	if h.Len() > 0 && r.CoopID() != h.coop {
@@ -133,8 +133,8 @@ func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (claim, error
 		if in.Device != r.Device {
 			continue
 		}
-		isCard := in.SignedBy != record.Key{}
-		if r.Founding() || (isCard && h.counts(in, parents)) {
+		isRequest := in.SignedBy != record.Key{}
+		if r.Founding() || (isRequest && h.counts(in, parents)) {
 			root, _ := h.firstClaim(h.roots[in.SignedBy], parents)
 			return claim{root.ref, in.Member}, nil
 		}
@@ -178,7 +178,7 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 	if n.hops == 0 {
 		h.clocks[ref] = seen
 	}
-	if r.Hollow {
+	if r.HeaderOnly {
 		h.headerOnly = append(h.headerOnly, ref)
 	}
 	h.vertices.Add(n)

@@ -53,8 +53,8 @@ func (v *village) changed(change func(h *record.Header)) *record.Record {
 	return v.sign(keyOf(0), h)
 }
 
-// card returns a device card signed by a root key.
-func card(member, dev, root int) intro {
+// joinRequest returns a device card signed by a root key.
+func joinRequest(member, dev, root int) intro {
 	return intro{Member: memberOf(member), Device: device(dev), SignedBy: rootOf(root)}
 }
 
@@ -97,7 +97,7 @@ func TestAdmitEnforcesEveryRule(t *testing.T) {
 		}, "A4", "signature"},
 		{"A4: signature for another purpose", func(v *village) *record.Record {
 			r := decoded(v.next())
-			r.Sig = keyOf(0).Sign(record.DomainCard, r.Raw)
+			r.Sig = keyOf(0).Sign(record.DomainJoinRequest, r.Raw)
 			return r
 		}, "A4", "signature"},
 		{"A4: bad signature on a record whose past is missing", func(v *village) *record.Record {
@@ -175,25 +175,25 @@ func TestAdmitEnforcesEveryRule(t *testing.T) {
 			return v.act(keyOf(7), nil, list(v.a3, v.b2), intro{Member: memberOf(7), Device: device(7), Root: rootOf(7)})
 		}, "A8", ""},
 		{"A8: a device card in its own first record", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.a2), card(2, 7, 2))
+			return v.act(keyOf(7), nil, list(v.a2), joinRequest(2, 7, 2))
 		}, "", ""},
 		{"A8: a device card behind other introductions", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.a2), card(2, 6, 2), card(1, 7, 2), card(2, 7, 2))
+			return v.act(keyOf(7), nil, list(v.a2), joinRequest(2, 6, 2), joinRequest(1, 7, 2), joinRequest(2, 7, 2))
 		}, "", ""},
 		{"A8: a device card of another device", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.a2), card(2, 6, 2))
+			return v.act(keyOf(7), nil, list(v.a2), joinRequest(2, 6, 2))
 		}, "A8", ""},
 		{"A8: a device card by a root that nobody introduced", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.a3, v.b2), card(2, 7, 7))
+			return v.act(keyOf(7), nil, list(v.a3, v.b2), joinRequest(2, 7, 7))
 		}, "A8", ""},
 		{"A8: a device card by a root that is not in its past", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.b2), card(2, 7, 2))
+			return v.act(keyOf(7), nil, list(v.b2), joinRequest(2, 7, 2))
 		}, "A8", ""},
 		{"A8: a device card by the root of another member", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.a3), card(2, 7, 1))
+			return v.act(keyOf(7), nil, list(v.a3), joinRequest(2, 7, 1))
 		}, "A8", ""},
 		{"A8: a device card by a root that the same record introduces", func(v *village) *record.Record {
-			return v.act(keyOf(7), nil, list(v.a3), intro{Member: memberOf(7), Root: rootOf(7)}, card(7, 7, 7))
+			return v.act(keyOf(7), nil, list(v.a3), intro{Member: memberOf(7), Root: rootOf(7)}, joinRequest(7, 7, 7))
 		}, "A8", ""},
 		{"A8: a second record needs no introduction", func(v *village) *record.Record { return v.act(keyOf(1), v.b2, nil) }, "", ""},
 	}
@@ -399,9 +399,9 @@ func TestDeviceBelongsToEarliestClaim(t *testing.T) {
 		{"both claims", 6, list(x, y), nil, smaller},
 		{"all claims", 6, list(x, z), nil, smaller},
 		{"two claims in one record: the first", 7, list(z), nil, memberOf(13)},
-		{"a card of its own does not count against a claim", 6, list(x), []intro{card(2, 6, 2)}, memberOf(10)},
-		{"a card of its own", 6, list(v.a3), []intro{card(2, 6, 2)}, memberOf(2)},
-		{"the first card of its own that counts", 6, list(v.a3), []intro{card(1, 6, 2), card(2, 6, 2), card(0, 6, 0)}, memberOf(2)},
+		{"a card of its own does not count against a claim", 6, list(x), []intro{joinRequest(2, 6, 2)}, memberOf(10)},
+		{"a card of its own", 6, list(v.a3), []intro{joinRequest(2, 6, 2)}, memberOf(2)},
+		{"the first card of its own that counts", 6, list(v.a3), []intro{joinRequest(1, 6, 2), joinRequest(2, 6, 2), joinRequest(0, 6, 0)}, memberOf(2)},
 	}
 	for _, tt := range tests {
 		r := v.act(keyOf(tt.device), nil, tt.past, tt.intros...)
@@ -419,20 +419,20 @@ func TestDeviceBelongsToEarliestClaim(t *testing.T) {
 // to its record introduces nobody, whatever is admitted later.
 func TestUnknownRootIntroducesNobody(t *testing.T) {
 	tests := []struct {
-		name string
-		card intro
-		by   func(v *village) (*record.Private, *record.Record)
-		want bool
+		name    string
+		request intro
+		by      func(v *village) (*record.Private, *record.Record)
+		want    bool
 	}{
-		{"root in its past", card(2, 7, 2), func(v *village) (*record.Private, *record.Record) { return keyOf(0), v.a3 }, true},
-		{"root not in its past", card(2, 7, 2), func(v *village) (*record.Private, *record.Record) { return keyOf(1), v.b2 }, false},
-		{"root of another member", card(1, 7, 2), func(v *village) (*record.Private, *record.Record) { return keyOf(0), v.a3 }, false},
-		{"root of nobody", card(2, 7, 6), func(v *village) (*record.Private, *record.Record) { return keyOf(0), v.a3 }, false},
+		{"root in its past", joinRequest(2, 7, 2), func(v *village) (*record.Private, *record.Record) { return keyOf(0), v.a3 }, true},
+		{"root not in its past", joinRequest(2, 7, 2), func(v *village) (*record.Private, *record.Record) { return keyOf(1), v.b2 }, false},
+		{"root of another member", joinRequest(1, 7, 2), func(v *village) (*record.Private, *record.Record) { return keyOf(0), v.a3 }, false},
+		{"root of nobody", joinRequest(2, 7, 6), func(v *village) (*record.Private, *record.Record) { return keyOf(0), v.a3 }, false},
 	}
 	for _, tt := range tests {
 		v := newVillage(t)
 		key, prev := tt.by(v)
-		in := v.act(key, prev, nil, tt.card)
+		in := v.act(key, prev, nil, tt.request)
 		both := v.act(key, in, list(v.a3, v.b2), intro{Member: memberOf(2), Root: rootOf(6)}) // now the root is known
 		mustAdmit(t, v.h, in, both)
 		if _, got := v.h.IntroducedBy(device(7)); got != tt.want {

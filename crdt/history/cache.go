@@ -67,7 +67,7 @@ type keptClaim struct {
 // Save writes a cache of the history for [Open], recording hollow as the records
 // that are now header-only. The format is specific to this machine. The caller
 // must check w for errors.
-func (h *History) Save(w io.Writer, hollow []Ref) {
+func (h *History) Save(w io.Writer, headerOnly []Ref) {
 	vertices, spans := h.keepClocks()
 	var branches []keptBranch
 	var refs column.List[Ref]
@@ -83,7 +83,7 @@ func (h *History) Save(w io.Writer, hollow []Ref) {
 	column.Write(w, branches)
 	column.Write(w, refs.Added)
 	column.Write(w, h.Heads())
-	column.Write(w, hollow)
+	column.Write(w, headerOnly)
 	column.Write(w, keepClaims(h.devices))
 	column.Write(w, keepClaims(h.roots))
 	column.Write(w, []byte(strings.Join(h.kinds, " ")))
@@ -164,7 +164,7 @@ func Open(rules Rules, b []byte) (*History, error) {
 	branches := column.Read[keptBranch](&b)
 	refs := column.List[Ref]{Kept: column.Read[Ref](&b)}
 	heads := column.Read[Ref](&b)
-	hollow := column.Read[Ref](&b)
+	headerOnly := column.Read[Ref](&b)
 	devices := column.Read[keptClaim](&b)
 	roots := column.Read[keptClaim](&b)
 	kinds := column.Read[byte](&b)
@@ -172,7 +172,7 @@ func Open(rules Rules, b []byte) (*History, error) {
 		return nil, errors.New("cache of the history: it is cut off, or of another version or machine")
 	}
 	h.coop = h.ID(0)
-	h.headerOnly = hollow
+	h.headerOnly = headerOnly
 	for _, k := range branches {
 		h.addBranch(&branch{device: k.device, owner: k.owner, from: k.from, refs: refs.Of(k.refs)})
 	}

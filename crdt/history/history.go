@@ -155,9 +155,9 @@ func (h *History) Len() int { return h.vertices.Len() }
 
 func (h *History) vertex(ref Ref) *vertex { return h.vertices.At(int(ref)) }
 
-// Hollow returns the records that arrived header-only. The caller must not modify
+// HeaderOnly returns the records that arrived header-only. The caller must not modify
 // the slice.
-func (h *History) Hollow() []Ref { return h.headerOnly }
+func (h *History) HeaderOnly() []Ref { return h.headerOnly }
 
 // Find returns the Ref of an admitted record, or [None] and false.
 func (h *History) Find(id record.ID) (Ref, bool) {

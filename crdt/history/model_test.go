@@ -61,7 +61,7 @@ func (m *model) admit(r *record.Record) string {
 }
 
 func (m *model) judge(r *record.Record) string {
-	if r.Hollow && r.Kind != content {
+	if r.HeaderOnly && r.Kind != content {
 		return "A1"
 	}
 	if len(m.entries) > 0 && r.CoopID() != m.entries[0].record.ID {
@@ -529,7 +529,7 @@ func shuffled(t *testing.T, g *grower) *history.History {
 func reopened(t *testing.T, h *history.History) *history.History {
 	t.Helper()
 	var b bytes.Buffer
-	h.Save(&b, h.Hollow())
+	h.Save(&b, h.HeaderOnly())
 	h, err := history.Open(rules(), b.Bytes())
 	if err != nil {
 		t.Fatal(err)
@@ -581,7 +581,7 @@ func checkNode(t *testing.T, h *history.History, ref history.Ref, e *entry) {
 	t.Helper()
 	n, r := h.At(ref), e.record
 	if n.ID != r.ID || h.ID(ref) != r.ID || n.Device != r.Device || n.Owner != e.owner || n.Seq != r.Seq || n.Depth != r.Depth ||
-		n.Kind != r.Kind || n.Time != r.Time || slices.Contains(h.Hollow(), ref) != r.Hollow {
+		n.Kind != r.Kind || n.Time != r.Time || slices.Contains(h.HeaderOnly(), ref) != r.HeaderOnly {
 		t.Fatalf("node: got %+v, want %+v of %s", n, r.Header, e.owner.Short())
 	}
 	if (n.Prev == history.None) != (e.prev == nil) || e.prev != nil && h.ID(n.Prev) != r.Prev || !slices.Equal(idsOf(h, n.Parents), r.Parents) {

@@ -8,31 +8,31 @@ type Domain string
 
 // The domains of the protocol.
 const (
-	DomainID          Domain = "coop/1 id\x00"          // hash: a record's ID
-	DomainRecord      Domain = "coop/1 record\x00"      // a device's signature of a header
-	DomainMember      Domain = "coop/1 member\x00"      // hash: a member's ID
-	DomainActor       Domain = "coop/1 actor\x00"       // hash: the Automerge actor of an edit
-	DomainFounder     Domain = "coop/1 founder\x00"     // a founder's signature of the founding terms
-	DomainCard        Domain = "coop/1 card\x00"        // signatures of a join card
-	DomainDevice      Domain = "coop/1 device\x00"      // signatures of a device card
-	DomainCertificate Domain = "coop/1 certificate\x00" // signature of a [Certificate]
-	DomainTransport   Domain = "coop/1 transport\x00"   // a device's signature of its node's transport key
-	DomainAddrs       Domain = "coop/1 addrs\x00"       // a transport key's signature of its node's addresses
-	DomainHello       Domain = "coop/1 hello\x00"       // HMAC that proves knowledge of the network secret
-	DomainTopic       Domain = "coop/1 topic\x00"       // HMAC that names the gossip topic
-	DomainState       Domain = "coop/1 state\x00"       // hash: the digest of a state
-	DomainRoll        Domain = "coop/1 roll\x00"        // hash: an electorate
-	DomainFrontier    Domain = "coop/1 frontier\x00"    // hash: the digest of a frontier
-	DomainHollow      Domain = "coop/1 hollow\x00"      // hash: the digest of a node's header-only records
-	DomainAnchors     Domain = "coop/1 anchors\x00"     // hash: the list of anchors
-	DomainSeat        Domain = "coop/1 seat\x00"        // a root's signature that transfers a teller's seat
-	DomainSpare       Domain = "coop/1 spare\x00"       // a root's signature that commits to its successor
-	DomainReseat      Domain = "coop/1 reseat\x00"      // a member's signature of a forced change of tellers
-	DomainInvite      Domain = "coop/1 invite\x00"      // hash: the checksum of an invite code
-	DomainWords       Domain = "coop/1 words\x00"       // stretched hash: a card's verification code
-	DomainBlob        Domain = "coop/1 blob\x00"        // hash: a blob's content address
-	DomainBackup      Domain = "coop/1 backup\x00"      // a device's signature of a backup
-	DomainBundle      Domain = "coop/1 bundle\x00"      // hash: the key that decrypts a join card in a file
+	DomainID           Domain = "coop/1 id\x00"          // hash: a record's ID
+	DomainRecord       Domain = "coop/1 record\x00"      // a device's signature of a header
+	DomainMember       Domain = "coop/1 member\x00"      // hash: a member's ID
+	DomainActor        Domain = "coop/1 actor\x00"       // hash: the Automerge actor of an edit
+	DomainFounder      Domain = "coop/1 founder\x00"     // a founder's signature of the founding terms
+	DomainJoinRequest  Domain = "coop/1 card\x00"        // signatures of a join card
+	DomainDevice       Domain = "coop/1 device\x00"      // signatures of a device card
+	DomainCertificate  Domain = "coop/1 certificate\x00" // signature of a [Certificate]
+	DomainTransport    Domain = "coop/1 transport\x00"   // a device's signature of its node's transport key
+	DomainAddrs        Domain = "coop/1 addrs\x00"       // a transport key's signature of its node's addresses
+	DomainHello        Domain = "coop/1 hello\x00"       // HMAC that proves knowledge of the network secret
+	DomainTopic        Domain = "coop/1 topic\x00"       // HMAC that names the gossip topic
+	DomainState        Domain = "coop/1 state\x00"       // hash: the digest of a state
+	DomainRoll         Domain = "coop/1 roll\x00"        // hash: an electorate
+	DomainFrontier     Domain = "coop/1 frontier\x00"    // hash: the digest of a frontier
+	DomainHeaderOnly   Domain = "coop/1 hollow\x00"      // hash: the digest of a node's header-only records
+	DomainAnchors      Domain = "coop/1 anchors\x00"     // hash: the list of anchors
+	DomainSeat         Domain = "coop/1 seat\x00"        // a root's signature that transfers a teller's seat
+	DomainSpare        Domain = "coop/1 spare\x00"       // a root's signature that commits to its successor
+	DomainForcedChange Domain = "coop/1 reseat\x00"      // a member's signature of a forced change of tellers
+	DomainInvite       Domain = "coop/1 invite\x00"      // hash: the checksum of an invite code
+	DomainWords        Domain = "coop/1 words\x00"       // stretched hash: a card's verification code
+	DomainBlob         Domain = "coop/1 blob\x00"        // hash: a blob's content address
+	DomainBackup       Domain = "coop/1 backup\x00"      // a device's signature of a backup
+	DomainBundle       Domain = "coop/1 bundle\x00"      // hash: the key that decrypts a join card in a file
 
 	// Rules version 2 added these. All are for hashes.
 	DomainSplit   Domain = "coop/1 split\x00"   // breaks ties in a proportional split
@@ -55,9 +55,9 @@ const (
 // Domains returns all domains, so that a test can check that none is a prefix of another.
 func Domains() []Domain {
 	return []Domain{
-		DomainID, DomainRecord, DomainMember, DomainActor, DomainFounder, DomainCard, DomainDevice,
+		DomainID, DomainRecord, DomainMember, DomainActor, DomainFounder, DomainJoinRequest, DomainDevice,
 		DomainCertificate, DomainTransport, DomainAddrs, DomainHello, DomainTopic, DomainState, DomainRoll,
-		DomainFrontier, DomainHollow, DomainAnchors, DomainSeat, DomainReseat, DomainInvite, DomainWords,
+		DomainFrontier, DomainHeaderOnly, DomainAnchors, DomainSeat, DomainForcedChange, DomainInvite, DomainWords,
 		DomainBlob, DomainBackup, DomainBundle, DomainSpare,
 		DomainSplit, DomainDerived, DomainFund, DomainOutside, DomainReview, DomainNonce, DomainSeed, DomainLot,
 		DomainBooks, DomainBallot, DomainShare, DomainCommitments, DomainScalar,

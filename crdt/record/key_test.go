@@ -229,7 +229,7 @@ func signatureVectors(t testing.TB) []signatureVector {
 	add("key of order 8: S of 0 fits every message", small, true, func(m []byte) record.Sig { return small.sign(m, 0, nil, zero.Bytes()) })
 	add("signature of another message", plain, false, func(m []byte) record.Sig { return plainly(append(m[:len(m):len(m)], 0)) })
 	add("signature by another key", plain, false, func(m []byte) record.Sig { return mixed.sign(m, 9, zero, nil) })
-	add("signature for another purpose", plain, false, func(m []byte) record.Sig { return keyOf(1).Sign(record.DomainCard, m) })
+	add("signature for another purpose", plain, false, func(m []byte) record.Sig { return keyOf(1).Sign(record.DomainJoinRequest, m) })
 	add("zeros", plain, false, func([]byte) record.Sig { return record.Sig{} })
 	add("S with its highest bits set", plain, false, func(m []byte) record.Sig {
 		sig := plainly(m)
@@ -352,7 +352,7 @@ func TestSignMatchesStandardLibrary(t *testing.T) {
 
 // TestCachedSignatureValidatesNoOther checks that a cached valid signature does not validate any other.
 func TestCachedSignatureValidatesNoOther(t *testing.T) {
-	d, key, m := record.DomainCard, keyOf(1), []byte("a message")
+	d, key, m := record.DomainJoinRequest, keyOf(1), []byte("a message")
 	sig := key.Sign(d, m)
 	bad := sig
 	bad[40] ^= 1

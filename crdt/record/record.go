@@ -81,11 +81,11 @@ type Header struct {
 // Record is a decoded or newly signed record. Callers must not modify it.
 type Record struct {
 	Header
-	ID     ID
-	Raw    []byte // the encoded header, as signed
-	Sig    Sig
-	Body   []byte // nil if Hollow
-	Hollow bool   // the record is header-only: its body is absent
+	ID         ID
+	Raw        []byte // the encoded header, as signed
+	Sig        Sig
+	Body       []byte // nil if Hollow
+	HeaderOnly bool   // the record is header-only: its body is absent
 
 	verified bool
 	parsed   *parsed // memoized result of [Parse], or nil; see [Record.Remembering]
@@ -178,7 +178,7 @@ func Decode(b []byte) (*Record, error) {
 	return fromParts(e.Header, e.Sig, e.Body, false)
 }
 
-func fromParts(raw, sig, body []byte, hollow bool) (*Record, error) {
+func fromParts(raw, sig, body []byte, headerOnly bool) (*Record, error) {
 	if len(raw) > MaxHeaderLen {
 		return nil, fmt.Errorf("header is %d bytes, more than %d", len(raw), MaxHeaderLen)
 	}
@@ -188,14 +188,14 @@ func fromParts(raw, sig, body []byte, hollow bool) (*Record, error) {
 	if v, ok := versionOf(raw); ok && v > Version {
 		return nil, fmt.Errorf("version %d: %w", v, ErrTooNew)
 	}
-	r := &Record{Raw: raw, ID: idOf(raw), Sig: Sig(sig), Body: body, Hollow: hollow}
+	r := &Record{Raw: raw, ID: idOf(raw), Sig: Sig(sig), Body: body, HeaderOnly: headerOnly}
 	if err := Unmarshal(raw, &r.Header); err != nil {
 		return nil, fmt.Errorf("header: %w", err)
 	}
 	if err := r.Header.check(); err != nil {
 		return nil, err
 	}
-	if hollow {
+	if headerOnly {
 		return r, nil
 	}
 	if uint64(len(body)) != r.BodyLen {
@@ -286,7 +286,7 @@ func (r *Record) CoopID() ID {
 
 // Encode returns the canonical encoding of r.
 func (r *Record) Encode() []byte {
-	if r.Hollow {
+	if r.HeaderOnly {
 		return Marshal(headerOnlyEnvelope{Header: r.Raw, Sig: r.Sig[:]})
 	}
 	return Marshal(envelope{Header: r.Raw, Sig: r.Sig[:], Body: r.Body})
@@ -296,7 +296,7 @@ func (r *Record) Encode() []byte {
 func (r *Record) Erase() *Record {
 	c := *r
 	c.Body = nil
-	c.Hollow = true
+	c.HeaderOnly = true
 	return &c
 }
 
@@ -309,10 +309,12 @@ func SortIDs(ids []ID) []ID {
 // Trusted rebuilds a record from this node's own store. It skips validation and signature
 // verification, which happened before the record was stored. body may be nil if the caller needs
 // only the graph.
-func Trusted(header []byte, sig Sig, body []byte, hollow bool) (*Record, error) {
+func Trusted(header []byte, sig Sig, body []byte, headerOnly bool) (*Record, error) {
 	h, err := decodeStoredHeader(header)
 	if err != nil {
 		return nil, err
 	}
-	return &Record{Header: h, Raw: header, ID: idOf(header), Sig: sig, Body: body, Hollow: hollow, verified: true}, nil
+	return &Record{
+		Header: h, Raw: header, ID: idOf(header), Sig: sig, Body: body, HeaderOnly: headerOnly, verified: true,
+	}, nil
 }

@@ -174,18 +174,18 @@ func checkForms(t interface {
 	Fatalf(string, ...any)
 }, r *record.Record) {
 	t.Helper()
-	hollow := r.Erase()
-	d, err := record.Decode(hollow.Encode())
+	headerOnly := r.Erase()
+	d, err := record.Decode(headerOnly.Encode())
 	if err != nil {
 		t.Fatalf("hollow: %v", err)
 	}
-	if d.ID != r.ID || d.Sig != r.Sig || !d.Hollow || d.Body != nil {
+	if d.ID != r.ID || d.Sig != r.Sig || !d.HeaderOnly || d.Body != nil {
 		t.Fatalf("hollow: got %+v of %+v", d, r)
 	}
 	if (d.Verify() == nil) != (r.Verify() == nil) {
 		t.Fatalf("hollow: the signature is judged in another way")
 	}
-	trusted, err := record.Trusted(r.Raw, r.Sig, r.Body, r.Hollow)
+	trusted, err := record.Trusted(r.Raw, r.Sig, r.Body, r.HeaderOnly)
 	if err != nil {
 		t.Fatalf("trusted: %v", err)
 	}
@@ -213,10 +213,10 @@ func TestTimeIsClamped(t *testing.T) {
 
 func TestEraseReturnsHeaderOnlyCopy(t *testing.T) {
 	r := mustNew(t, second(), []byte("hello"), keyOf(1))
-	if h := r.Erase(); !h.Hollow || h.Body != nil || h.BodyLen != 5 {
+	if h := r.Erase(); !h.HeaderOnly || h.Body != nil || h.BodyLen != 5 {
 		t.Errorf("got %+v", h)
 	}
-	if r.Hollow || string(r.Body) != "hello" {
+	if r.HeaderOnly || string(r.Body) != "hello" {
 		t.Errorf("erasing a copy changed the record: %+v", r)
 	}
 }

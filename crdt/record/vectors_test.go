@@ -37,23 +37,23 @@ type vectors struct {
 }
 
 type recordVector struct {
-	Name      string   `json:"name"`
-	Seed      string   `json:"seed"`
-	Coop      string   `json:"coop"`
-	Device    string   `json:"device"`
-	Seq       uint64   `json:"seq"`
-	Prev      string   `json:"prev"`
-	Parents   []string `json:"parents"`
-	Depth     uint64   `json:"depth"`
-	Kind      string   `json:"kind"`
-	Time      int64    `json:"time"`
-	Body      string   `json:"body"`
-	Hollow    bool     `json:"hollow"`
-	Header    string   `json:"header"`
-	ID        string   `json:"id"`
-	IDText    string   `json:"idText"`
-	Signature string   `json:"signature"`
-	Encoded   string   `json:"encoded"`
+	Name       string   `json:"name"`
+	Seed       string   `json:"seed"`
+	Coop       string   `json:"coop"`
+	Device     string   `json:"device"`
+	Seq        uint64   `json:"seq"`
+	Prev       string   `json:"prev"`
+	Parents    []string `json:"parents"`
+	Depth      uint64   `json:"depth"`
+	Kind       string   `json:"kind"`
+	Time       int64    `json:"time"`
+	Body       string   `json:"body"`
+	HeaderOnly bool     `json:"hollow"`
+	Header     string   `json:"header"`
+	ID         string   `json:"id"`
+	IDText     string   `json:"idText"`
+	Signature  string   `json:"signature"`
+	Encoded    string   `json:"encoded"`
 }
 
 type invalidVector struct {
@@ -93,16 +93,16 @@ func buildVectors(t testing.TB) vectors {
 
 func recordVectors(t testing.TB) []recordVector {
 	var out []recordVector
-	add := func(name string, seed byte, h record.Header, body []byte, hollow bool) *record.Record {
+	add := func(name string, seed byte, h record.Header, body []byte, headerOnly bool) *record.Record {
 		r := mustNew(t, h, body, keyOf(seed))
 		e := r
-		if hollow {
+		if headerOnly {
 			e = r.Erase()
 		}
 		v := recordVector{
 			Name: name, Seed: hexOf(bytes.Repeat([]byte{seed}, 32)), Coop: hexOf(r.Coop[:]), Device: hexOf(r.Device[:]),
 			Seq: r.Seq, Prev: hexOf(r.Prev[:]), Parents: []string{}, Depth: r.Depth, Kind: r.Kind, Time: r.Time,
-			Body: hexOf(body), Hollow: hollow, Header: hexOf(r.Raw), ID: hexOf(r.ID[:]), IDText: r.ID.String(),
+			Body: hexOf(body), HeaderOnly: headerOnly, Header: hexOf(r.Raw), ID: hexOf(r.ID[:]), IDText: r.ID.String(),
 			Signature: hexOf(r.Sig[:]), Encoded: hexOf(e.Encode()),
 		}
 		for _, p := range r.Parents {
@@ -415,7 +415,7 @@ func TestRecordsMatchVectors(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if v.Hollow {
+			if v.HeaderOnly {
 				r = r.Erase()
 			}
 			same(t, "encoded", hexOf(r.Encode()), v.Encoded)
@@ -428,7 +428,7 @@ func TestRecordsMatchVectors(t *testing.T) {
 			id := sha256.Sum256(append([]byte("coop/1 id\x00"), raw...))
 			same(t, "id by hand", hexOf(id[:]), v.ID)
 			encoded := forge(raw, body, key)
-			if v.Hollow {
+			if v.HeaderOnly {
 				encoded = forgeHeaderOnly(raw, key)
 			}
 			same(t, "encoded by hand", hexOf(encoded), v.Encoded)
@@ -455,8 +455,8 @@ func checkDecoded(t *testing.T, v recordVector, body []byte) {
 	if d.Seq != v.Seq || d.Depth != v.Depth || d.Time != v.Time || len(d.Parents) != len(v.Parents) || d.BodyLen != uint64(len(body)) {
 		t.Errorf("fields: got %+v, want %+v", d.Header, v)
 	}
-	if d.Hollow != v.Hollow || d.Hollow != (d.Body == nil) || !d.Hollow && !bytes.Equal(d.Body, body) {
-		t.Errorf("hollow %v with a body of %d bytes, want %v and %d", d.Hollow, len(d.Body), v.Hollow, len(body))
+	if d.HeaderOnly != v.HeaderOnly || d.HeaderOnly != (d.Body == nil) || !d.HeaderOnly && !bytes.Equal(d.Body, body) {
+		t.Errorf("hollow %v with a body of %d bytes, want %v and %d", d.HeaderOnly, len(d.Body), v.HeaderOnly, len(body))
 	}
 	wantCoop := d.Coop
 	if v.Seq == 1 && len(v.Parents) == 0 {

@@ -16,7 +16,7 @@ type alwaysOnNetwork interface {
 
 // alwaysOnName returns the name of the always-on node. It is "" while the co-op has no archive, so that a node that
 // was removed is not dialled even if its name stays in the bylaws.
-func (p *Places) alwaysOnName() string {
+func (p *Book) alwaysOnName() string {
 	c := p.Replica.Coop()
 	if c.History().Len() == 0 || c.People().Bylaws.Text(member.HostName) == "" {
 		return ""
@@ -30,7 +30,7 @@ func (p *Places) alwaysOnName() string {
 }
 
 // updateAlwaysOn tells the network about the always-on node.
-func (p *Places) updateAlwaysOn() {
+func (p *Book) updateAlwaysOn() {
 	network, ok := p.network.(alwaysOnNetwork)
 	if !ok {
 		return
@@ -49,13 +49,13 @@ func (p *Places) updateAlwaysOn() {
 
 // AlwaysOn returns the addresses of the always-on node for an invite. Without a network, it returns the WebSocket at
 // which this device last met that node.
-func (p *Places) AlwaysOn() []string {
+func (p *Book) AlwaysOn() []string {
 	if network, ok := p.network.(alwaysOnNetwork); ok {
 		p.updateAlwaysOn()
 		return network.AlwaysOnAddrs()
 	}
 	host, _, _ := strings.Cut(p.alwaysOnName(), ":")
-	for _, a := range slices.Backward(p.Home.PeerAddrs()) {
+	for _, a := range slices.Backward(p.DataDir.PeerAddrs()) {
 		if strings.HasPrefix(a, "/dns/"+host+"/") && strings.Contains(a, "/wss/") {
 			return []string{a}
 		}

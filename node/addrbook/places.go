@@ -35,7 +35,7 @@ const (
 	lateChecks = 5
 )
 
-// Network is the part of the transport that [Places] uses.
+// Network is the part of the transport that [Book] uses.
 type Network interface {
 	Addrs() []string                         // this node's addresses, most useful first
 	Relays() []string                        // addresses of the relays that now serve this node
@@ -46,9 +46,9 @@ type Network interface {
 	Forget(addrs []string)                   // stops dialling and recognizing these peers
 }
 
-// Places manages the addresses of one node. Only the node's event loop may use it.
-type Places struct {
-	Home     *keys.Home
+// Book manages the addresses of one node. Only the node's event loop may use it.
+type Book struct {
+	DataDir  *keys.DataDir
 	Replica  *replica.Replica
 	Log      *slog.Logger
 	Unlisted bool // whether to publish no address; connected peers still see it
@@ -62,15 +62,15 @@ type Places struct {
 }
 
 // Attach sets the network and loads the saved address lists into the replica.
-func (p *Places) Attach(network Network, now time.Time) {
+func (p *Book) Attach(network Network, now time.Time) {
 	p.network = network
 	p.loadSaved(now)
 	p.forgetRemoved()
 }
 
-func (p *Places) loadSaved(now time.Time) {
+func (p *Book) loadSaved(now time.Time) {
 	var lists []wire.AddrList
-	for _, b := range p.Home.Addresses() {
+	for _, b := range p.DataDir.Addresses() {
 		if l, err := wire.DecodeAddrs(b); err == nil {
 			lists = append(lists, l)
 		}
@@ -80,7 +80,7 @@ func (p *Places) loadSaved(now time.Time) {
 
 // SeeTo publishes this node's addresses and saves those of peers. Both are rate-limited. If either
 // had to be put off, it returns how long to wait before calling again.
-func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
+func (p *Book) SeeTo(now time.Time) (left time.Duration, waits bool) {
 	if p.network == nil {
 		return 0, false
 	}
@@ -122,7 +122,7 @@ func pauseLeft(last, now time.Time, pause time.Duration) time.Duration {
 // publish gives the replica this node's addresses. An empty list does not replace the last one,
 // because a node that is offline will probably return to the same network. Addresses with an IPv6
 // zone are left out, since they are valid on this computer only.
-func (p *Places) publish(now time.Time, all []string) {
+func (p *Book) publish(now time.Time, all []string) {
 	var own []string
 	for _, a := range all {
 		if a, _, _ = strings.Cut(a, "/p2p/"); !strings.HasPrefix(a, "/ip6zone/") {
@@ -138,7 +138,7 @@ func (p *Places) publish(now time.Time, all []string) {
 
 // ForInvite returns the addresses to put in an invite: this node's, and those of the always-on node
 // and of its relays. The list is short enough for a QR code.
-func (p *Places) ForInvite() []string {
+func (p *Book) ForInvite() []string {
 	if p.network == nil {
 		return p.AlwaysOn()
 	}
@@ -155,11 +155,11 @@ func (p *Places) ForInvite() []string {
 
 // Use passes the replica's address lists to the network for dialling. Call it when they have
 // changed.
-func (p *Places) Use() {
+func (p *Book) Use() {
 	p.dirty = true
 	var others []wire.AddrTerms
 	for _, l := range p.Replica.Addrs() {
-		if l.Terms.Device != p.Home.Device().Public() {
+		if l.Terms.Device != p.DataDir.Device().Public() {
 			others = append(others, l.Terms)
 		}
 	}
@@ -167,7 +167,7 @@ func (p *Places) Use() {
 }
 
 // Keep saves the address lists if they have changed, so that the next start can find every peer.
-func (p *Places) Keep() {
+func (p *Book) Keep() {
 	if !p.dirty {
 		return
 	}
@@ -176,20 +176,20 @@ func (p *Places) Keep() {
 	for _, l := range p.Replica.Addrs() {
 		lists = append(lists, l.Encode())
 	}
-	if err := p.Home.SetAddresses(lists); err != nil {
+	if err := p.DataDir.SetAddresses(lists); err != nil {
 		p.Log.Warn("where others are is not kept", "error", err)
 	}
 }
 
-// Welcomed is like [Places.Remember] for a new session. A peer reports its addresses on another
+// Welcomed is like [Book.Remember] for a new session. A peer reports its addresses on another
 // stream, which can be slower than the first pull, so the next checks save them again.
-func (p *Places) Welcomed(id replica.SessionID) {
+func (p *Book) Welcomed(id replica.SessionID) {
 	p.Remember(id)
 	p.lateLeft = lateChecks
 }
 
 // rememberLate saves the addresses of all live peers in one write, if a session began recently.
-func (p *Places) rememberLate() {
+func (p *Book) rememberLate() {
 	if p.lateLeft > 0 {
 		p.lateLeft--
 		p.remember(p.Replica.Peers()...)
@@ -198,9 +198,9 @@ func (p *Places) rememberLate() {
 
 // Remember saves the addresses of a live session's peer. Once this node has joined and has such an
 // address, it no longer needs its invite code, and deletes it.
-func (p *Places) Remember(id replica.SessionID) { p.remember(p.peer(id)) }
+func (p *Book) Remember(id replica.SessionID) { p.remember(p.peer(id)) }
 
-func (p *Places) remember(peers ...replica.Peer) {
+func (p *Book) remember(peers ...replica.Peer) {
 	var addrs []keys.Met
 	for _, peer := range peers {
 		if p.network == nil || !peer.Live {
@@ -213,9 +213,9 @@ func (p *Places) remember(peers ...replica.Peer) {
 	if len(addrs) == 0 {
 		return
 	}
-	err := p.Home.RememberPeers(addrs)
-	if err == nil && p.Home.Secrets().Kept.Joined {
-		err = p.Home.DropCode()
+	err := p.DataDir.RememberPeers(addrs)
+	if err == nil && p.DataDir.Secrets().Kept.Joined {
+		err = p.DataDir.DropCode()
 	}
 	if err != nil {
 		p.Log.Warn("a peer's addresses were not remembered", "error", err)
@@ -223,7 +223,7 @@ func (p *Places) remember(peers ...replica.Peer) {
 }
 
 // peer describes a session, or returns the zero value if it has ended.
-func (p *Places) peer(id replica.SessionID) replica.Peer {
+func (p *Book) peer(id replica.SessionID) replica.Peer {
 	peers := p.Replica.Peers()
 	i := slices.IndexFunc(peers, func(s replica.Peer) bool { return s.Session == id })
 	if i < 0 {
@@ -234,12 +234,12 @@ func (p *Places) peer(id replica.SessionID) replica.Peer {
 
 // forgetRemoved stops dialling devices that were removed. Otherwise they would keep learning where
 // members are.
-func (p *Places) forgetRemoved() {
+func (p *Book) forgetRemoved() {
 	now := p.Replica.Coop().Changed()
 	if now == p.forgotAt {
 		return
 	}
-	gone, err := p.Home.ForgetPeers(p.Replica.IsOut)
+	gone, err := p.DataDir.ForgetPeers(p.Replica.IsOut)
 	if err != nil {
 		p.Log.Warn("addresses of who was put out are not forgotten", "error", err)
 		return // the next check retries
@@ -250,7 +250,7 @@ func (p *Places) forgetRemoved() {
 
 // Closed is called after this node has ended a session. If the peer's device was removed, the
 // network forgets the peer, even one that never published an address.
-func (p *Places) Closed(id replica.SessionID, device record.Key) {
+func (p *Book) Closed(id replica.SessionID, device record.Key) {
 	if p.network != nil && p.Replica.IsOut(device) {
 		p.forgetRemoved()
 		p.network.Forget([]string{p.network.Addr(id)})

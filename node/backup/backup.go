@@ -41,7 +41,7 @@ const BankMemory = "bank-memory"
 
 // Kinds of part.
 const (
-	partHome    = "home"
+	partHeader  = "home"
 	partSetting = "setting"
 	partRecords = "records"
 	partPhoto   = "photo"
@@ -55,8 +55,8 @@ const (
 	maxBatchRecords = 1024      // records in one part
 )
 
-// Home is the first part of a backup.
-type Home struct {
+// Header is the first part of a backup.
+type Header struct {
 	_ struct{} `cbor:",toarray"`
 
 	Coop     record.ID
@@ -67,11 +67,11 @@ type Home struct {
 	Time     int64      // in Unix milliseconds
 	Records  uint64     // the number of records in the backup
 
-	Network   [32]byte    // the co-op's network secret
-	Anchors   []record.ID // see keys.Kept
-	Reseat    []byte      // see keys.Kept
-	Peers     []keys.Met  // where other devices were last seen
-	Addresses [][]byte    // see keys.Home.Addresses
+	Network      [32]byte    // the co-op's network secret
+	Anchors      []record.ID // see keys.Kept
+	ForcedChange []byte      // see keys.Kept
+	Peers        []keys.Met  // where other devices were last seen
+	Addresses    [][]byte    // see keys.Home.Addresses
 }
 
 // A part is the unit that follows each length prefix.

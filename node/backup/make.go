@@ -26,18 +26,18 @@ import (
 // and call [Maker.Read] first. Its methods are safe for concurrent use unless
 // they say otherwise.
 type Maker struct {
-	Home     *keys.Home
-	Store    *store.Store
-	Album    *photostore.Album
-	Files    *photostore.Album // the blobs of attached files, or nil
-	Settings []string          // the names of the small values to include
+	DataDir    *keys.DataDir
+	Store      *store.Store
+	PhotoStore *photostore.Store
+	Files      *photostore.Store // the blobs of attached files, or nil
+	Settings   []string          // the names of the small values to include
 
 	// Trim has a function for each setting of which only a part belongs in a backup.
 	Trim map[string]func(value []byte) []byte
 
 	// Look runs a query in the node's event loop, and Do runs a write there.
 	// Both fail once Stopped is closed.
-	Look    func(context.Context, func(*desk.Desk)) error
+	Look    func(context.Context, func(*desk.View)) error
 	Do      func(context.Context, func() error) error
 	Stopped <-chan struct{}
 
@@ -151,8 +151,8 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 	var root record.Key
 	var settings [][]byte
 	var unknown, unread error
-	err = m.Look(ctx, func(d *desk.Desk) {
-		made.Home, root, unknown = m.home(d)
+	err = m.Look(ctx, func(v *desk.View) {
+		made.Header, root, unknown = m.home(v)
 		settings, unread = m.settings()
 	})
 	if err = errors.Join(err, unknown, unread); err != nil {
@@ -160,7 +160,7 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 	}
 	w, err := newWriter(to, root)
 	if err == nil {
-		err = w.part(partHome, record.Marshal(made.Home))
+		err = w.part(partHeader, record.Marshal(made.Header))
 	}
 	for i := 0; i < len(settings) && err == nil; i++ {
 		err = w.part(partSetting, settings[i])
@@ -169,45 +169,45 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 		err = m.records(ctx, w, int(made.Records))
 	}
 	if err == nil {
-		made.Photos, err = writeAlbum(ctx, w, partPhoto, m.Album)
+		made.Photos, err = writePhotoStore(ctx, w, partPhoto, m.PhotoStore)
 	}
 	if err == nil && m.Files != nil {
-		_, err = writeAlbum(ctx, w, partFile, m.Files)
+		_, err = writePhotoStore(ctx, w, partFile, m.Files)
 	}
 	if err == nil {
-		err = w.end(m.Home.Device())
+		err = w.end(m.DataDir.Device())
 	}
 	return made, err
 }
 
 // home returns the first part and the user's root key.
-func (m *Maker) home(d *desk.Desk) (h Home, root record.Key, err error) {
-	if d.State == nil || !d.Known {
-		return h, root, d.NotIn
+func (m *Maker) home(v *desk.View) (h Header, root record.Key, err error) {
+	if v.State == nil || !v.Known {
+		return h, root, v.NotIn
 	}
-	people := d.State.People
-	device, _ := people.Devices.Get(d.Device)
+	people := v.State.People
+	device, _ := people.Devices.Get(v.Device)
 	me, ok := people.Members.Get(device.Member)
-	if !ok && d.Coop.Incomplete() != nil { // a bug keeps this device's admission out of the state
-		me.Root, ok = introducedRoot(d)
+	if !ok && v.Coop.Incomplete() != nil { // a bug keeps this device's admission out of the state
+		me.Root, ok = introducedRoot(v)
 	}
 	if !ok {
-		return h, root, d.NotIn
+		return h, root, v.NotIn
 	}
-	secrets := m.Home.Secrets()
-	return Home{
-		Coop: people.Coop, CoopName: people.Name, Person: me.Name, Computer: device.Name, Device: d.Device,
-		Time: d.Now.UnixMilli(), Records: uint64(m.Store.Count()),
-		Network: secrets.Network, Anchors: secrets.Kept.Anchors, Reseat: secrets.Kept.Reseat,
-		Peers: m.Home.Peers(), Addresses: m.Home.Addresses(),
+	secrets := m.DataDir.Secrets()
+	return Header{
+		Coop: people.Coop, CoopName: people.Name, Person: me.Name, Computer: device.Name, Device: v.Device,
+		Time: v.Now.UnixMilli(), Records: uint64(m.Store.Count()),
+		Network: secrets.Network, Anchors: secrets.Kept.Anchors, ForcedChange: secrets.Kept.ForcedChange,
+		Peers: m.DataDir.Peers(), Addresses: m.DataDir.Addresses(),
 	}, me.Root, nil
 }
 
 // introducedRoot returns the root key in the record that introduced this device.
-func introducedRoot(d *desk.Desk) (root record.Key, ok bool) {
-	if ref, held := d.Coop.History().IntroducedBy(d.Device); held {
-		for _, in := range coop.Introduces(d.Load(ref)) {
-			if in.Device == d.Device {
+func introducedRoot(v *desk.View) (root record.Key, ok bool) {
+	if ref, held := v.Coop.History().IntroducedBy(v.Device); held {
+		for _, in := range coop.Introduces(v.Load(ref)) {
+			if in.Device == v.Device {
 				return cmp.Or(in.Root, in.SignedBy), true
 			}
 		}
@@ -285,8 +285,8 @@ func (m *Maker) batch(from, count int) (batch [][]byte, err error) {
 	return batch, err
 }
 
-// writeAlbum writes a part for each blob, and skips any that are deleted meanwhile.
-func writeAlbum(ctx context.Context, w *writer, kind string, from *photostore.Album) (count int, err error) {
+// writePhotoStore writes a part for each blob, and skips any that are deleted meanwhile.
+func writePhotoStore(ctx context.Context, w *writer, kind string, from *photostore.Store) (count int, err error) {
 	all := from.All()
 	slices.SortFunc(all, func(a, b photostore.Photo) int { return a.ID.Compare(b.ID) })
 	for _, p := range all {

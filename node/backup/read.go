@@ -33,7 +33,7 @@ type Into struct {
 
 // Held summarizes the contents of a backup.
 type Held struct {
-	Home
+	Header
 	Photos int
 }
 
@@ -46,7 +46,7 @@ func Read(from io.Reader, root *record.Private, into Into) (held Held, err error
 		return held, err
 	}
 	p, err := r.next()
-	if err != nil || p.Kind != partHome || record.Unmarshal(p.Value, &held.Home) != nil {
+	if err != nil || p.Kind != partHeader || record.Unmarshal(p.Value, &held.Header) != nil {
 		return held, reason.New(Damaged)
 	}
 	records, theirs := uint64(0), false
@@ -75,7 +75,7 @@ func Read(from io.Reader, root *record.Private, into Into) (held Held, err error
 		case partFile:
 			err = readBlob(p.Value, into.File)
 		case partEnd:
-			return held, r.verifyEnd(p, held.Home, records, theirs)
+			return held, r.verifyEnd(p, held.Header, records, theirs)
 		default:
 			err = reason.New(Damaged)
 		}
@@ -135,7 +135,7 @@ func (r *reader) line() (string, error) {
 
 // verifyEnd checks the record count, the absence of trailing data, and the
 // signature.
-func (r *reader) verifyEnd(end part, home Home, records uint64, theirs bool) error {
+func (r *reader) verifyEnd(end part, home Header, records uint64, theirs bool) error {
 	if len(end.Value) != len(record.Sig{}) || records != home.Records {
 		return reason.New(Damaged)
 	}

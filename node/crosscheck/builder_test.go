@@ -18,11 +18,11 @@ func TestExportsOfEveryLengthNeedNoBuffer(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	id, _ := ana.Offers("Apples")
 	var steps document.Steps
-	if err := ana.Read(t.Context(), func(d *desk.Desk) { steps, _ = d.Coop.Library().Steps(id) }); err != nil {
+	if err := ana.Read(t.Context(), func(v *desk.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
 		t.Fatal(err)
 	}
 	for padding := range 2100 {
-		if _, err := ana.Oracle.Export(t.Context(), steps); err != nil {
+		if _, err := ana.Checker.Export(t.Context(), steps); err != nil {
 			t.Fatalf("with %d more bytes: %v", padding, err)
 		}
 		steps.Schema.Name += "x"

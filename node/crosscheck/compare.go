@@ -11,9 +11,9 @@ import (
 	"coop/node/desk"
 )
 
-// A check is one run of [Oracle.Look].
+// A check is one run of [Checker.Look].
 type check struct {
-	*Oracle
+	*Checker
 	builder
 	state progress
 	seen  map[record.ID]bool // the documents compared so far
@@ -31,9 +31,9 @@ func (l *check) run(ctx context.Context) error {
 	for more := true; more && l.countFindings(true) < maxFindings; {
 		var docs []record.ID
 		var upto int
-		err := l.cfg.Read(ctx, func(d *desk.Desk) {
-			docs, upto, more = changedDocuments(d, l.state.Upto)
-			l.setProgress(min(l.state.Upto, upto), d.Coop.History().Len())
+		err := l.cfg.Read(ctx, func(v *desk.View) {
+			docs, upto, more = changedDocuments(v, l.state.Upto)
+			l.setProgress(min(l.state.Upto, upto), v.Coop.History().Len())
 		})
 		for _, doc := range docs {
 			if err == nil && !l.seen[doc] {
@@ -55,8 +55,8 @@ func (l *check) run(ctx context.Context) error {
 // changedDocuments scans the next records, starting at position from. It returns
 // the documents that they create or edit, the position reached, and whether more
 // records follow.
-func changedDocuments(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
-	h := d.Coop.History()
+func changedDocuments(v *desk.View, from int) (docs []record.ID, upto int, more bool) {
+	h := v.Coop.History()
 	if from > h.Len() { // the store was refilled in another order
 		from = 0
 	}
@@ -67,7 +67,7 @@ func changedDocuments(d *desk.Desk, from int) (docs []record.ID, upto int, more 
 		case document.KindCreate, document.KindCreateText:
 			docs = append(docs, at.ID)
 		case document.KindEdit, document.KindEditText:
-			if e, err := document.DecodeEdit(d.Load(ref).Body); err == nil {
+			if e, err := document.DecodeEdit(v.Load(ref).Body); err == nil {
 				docs = append(docs, e.Doc)
 			}
 		}
@@ -80,7 +80,7 @@ func changedDocuments(d *desk.Desk, from int) (docs []record.ID, upto int, more 
 func (l *check) compare(ctx context.Context, doc record.ID) error {
 	var steps document.Steps
 	var none error
-	if err := l.cfg.Read(ctx, func(d *desk.Desk) { steps, none = d.Coop.Library().Steps(doc) }); err != nil {
+	if err := l.cfg.Read(ctx, func(v *desk.View) { steps, none = v.Coop.Library().Steps(doc) }); err != nil {
 		return err
 	}
 	if none != nil { // the record created no valid document
@@ -119,16 +119,16 @@ func (l *check) countFindings(differ bool) (n int) {
 func (l *check) saveProgress(ctx context.Context) (err error) {
 	k := l.state
 	k.Found = slices.Clone(k.Found)
-	asked := l.cfg.Read(ctx, func(*desk.Desk) {
+	asked := l.cfg.Read(ctx, func(*desk.View) {
 		if err = l.cfg.Store.SetSmall(progressName, record.Marshal(k)); err != nil {
 			return
 		}
 		l.mu.Lock()
-		news := len(l.Oracle.saved.Found) != len(k.Found)
-		l.Oracle.saved = k
+		changed := len(l.Checker.saved.Found) != len(k.Found)
+		l.Checker.saved = k
 		l.mu.Unlock()
-		if news {
-			l.cfg.News()
+		if changed {
+			l.cfg.Changed()
 		}
 	})
 	if asked != nil {

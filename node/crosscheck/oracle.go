@@ -4,7 +4,7 @@
 //
 // Automerge aborts the process on unexpected input, so it runs in a child
 // process with low priority and limited time and memory. The node uses an
-// [Oracle], and the child runs [Main].
+// [Checker], and the child runs [Main].
 package crosscheck
 
 import (
@@ -42,19 +42,19 @@ const (
 	maxFindings = 16
 )
 
-// Config holds the dependencies of an [Oracle].
+// Config holds the dependencies of an [Checker].
 type Config struct {
 	Program Program // starts the child process; nil if Automerge is unavailable
 	Store   *store.Store
-	Read    func(context.Context, func(*desk.Desk)) error // runs a query in the event loop
-	News    func()                                        // called in the loop when findings change
+	Read    func(context.Context, func(*desk.View)) error // runs a query in the event loop
+	Changed func()                                        // called in the loop when findings change
 	Now     func() time.Time
 	Log     *slog.Logger
 }
 
-// An Oracle cross-checks the documents of one node. It is safe for concurrent
+// A Checker cross-checks the documents of one node. It is safe for concurrent
 // use.
-type Oracle struct {
+type Checker struct {
 	cfg      Config
 	life     context.Context // cancelled by Close
 	end      func()
@@ -62,7 +62,7 @@ type Oracle struct {
 
 	mu               sync.Mutex
 	saved            progress // guarded by mu; its slices are replaced, never modified
-	scanned, records int      // guarded by mu; see [Oracle.Progress]
+	scanned, records int      // guarded by mu; see [Checker.Progress]
 
 	spare spare // the child process of the last export
 }
@@ -79,11 +79,11 @@ const progressName = "oracle"
 
 // Open loads the results of earlier checks. The node's loop need not be running
 // yet.
-func Open(cfg Config) (*Oracle, error) {
+func Open(cfg Config) (*Checker, error) {
 	if !document.HasAutomerge {
 		cfg.Program = nil
 	}
-	o := &Oracle{cfg: cfg}
+	o := &Checker{cfg: cfg}
 	o.life, o.end = context.WithCancel(context.Background())
 	b, err := cfg.Store.Small(progressName)
 	if b != nil && err == nil {
@@ -93,7 +93,7 @@ func Open(cfg Config) (*Oracle, error) {
 }
 
 // Close cancels a running check and waits for it to end.
-func (o *Oracle) Close() {
+func (o *Checker) Close() {
 	o.end()
 	o.spare.close()
 	o.checking.Lock() // a running check may still write to the store
@@ -102,7 +102,7 @@ func (o *Oracle) Close() {
 
 // Found returns the documents that differ or could not be built. The caller must
 // not modify the result.
-func (o *Oracle) Found() []desk.Differing {
+func (o *Checker) Found() []desk.Differing {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.saved.Found
@@ -110,20 +110,20 @@ func (o *Oracle) Found() []desk.Differing {
 
 // Progress returns how many of the co-op's records the running check has
 // scanned. Both numbers are zero if no check is running.
-func (o *Oracle) Progress() (scanned, records int) {
+func (o *Checker) Progress() (scanned, records int) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.scanned, o.records
 }
 
-func (o *Oracle) setProgress(scanned, records int) {
+func (o *Checker) setProgress(scanned, records int) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.scanned, o.records = scanned, records
 }
 
-// Start runs a check once a day until [Oracle.Close].
-func (o *Oracle) Start() {
+// Start runs a check once a day until [Checker.Close].
+func (o *Checker) Start() {
 	if o.cfg.Program == nil {
 		return
 	}
@@ -139,7 +139,7 @@ func (o *Oracle) Start() {
 	}()
 }
 
-func (o *Oracle) checkDaily() {
+func (o *Checker) checkDaily() {
 	o.mu.Lock()
 	since := o.cfg.Now().Sub(time.UnixMilli(o.saved.Time))
 	o.mu.Unlock()
@@ -153,7 +153,7 @@ func (o *Oracle) checkDaily() {
 
 // Look checks the documents that changed since the last check, and those that it
 // found at fault. It returns the number of documents compared.
-func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
+func (o *Checker) Look(ctx context.Context) (compared int, err error) {
 	if o.cfg.Program == nil {
 		return 0, reason.New("oracle/none")
 	}
@@ -162,7 +162,7 @@ func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(o.life, cancel)()
-	l := check{Oracle: o, builder: builder{start: o.cfg.Program}, state: o.saved, seen: map[record.ID]bool{}}
+	l := check{Checker: o, builder: builder{start: o.cfg.Program}, state: o.saved, seen: map[record.ID]bool{}}
 	defer l.stop()
 	defer o.setProgress(0, 0)
 	err = l.run(ctx)
@@ -171,7 +171,7 @@ func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 
 // Export returns a document as an Automerge file. It fails if that file's
 // content would differ from the node's.
-func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
+func (o *Checker) Export(ctx context.Context, s document.Steps) ([]byte, error) {
 	built, err := o.buildOnce(ctx, task{Steps: &s})
 	if err == nil && s.Mismatches(built) != nil {
 		return nil, reason.New("document/other-in-automerge", s.Doc)
@@ -180,13 +180,13 @@ func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
 }
 
 // ExportPage returns a page as an Automerge file.
-func (o *Oracle) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
+func (o *Checker) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
 	built, err := o.buildOnce(ctx, task{Page: p})
 	return built.File, err
 }
 
 // buildOnce runs t in a child process that does nothing else meanwhile.
-func (o *Oracle) buildOnce(ctx context.Context, t task) (document.Built, error) {
+func (o *Checker) buildOnce(ctx context.Context, t task) (document.Built, error) {
 	if o.cfg.Program == nil {
 		return document.Built{}, reason.New("document/no-automerge", t.about())
 	}

@@ -84,7 +84,7 @@ func child(t *testing.T, kind string) crosscheck.Program {
 
 func runCheck(t *testing.T, h *nodetest.House, want int) {
 	t.Helper()
-	if n, err := h.Oracle.Look(t.Context()); n != want || err != nil {
+	if n, err := h.Checker.Look(t.Context()); n != want || err != nil {
 		t.Errorf("compared %d documents, not %d: %v", n, want, err)
 	}
 }
@@ -92,7 +92,7 @@ func runCheck(t *testing.T, h *nodetest.House, want int) {
 // mismatchReports returns a node's reports of documents that differ in Automerge.
 func mismatchReports(t *testing.T, h *nodetest.House) (found []desk.Trouble) {
 	t.Helper()
-	if err := h.Read(t.Context(), func(d *desk.Desk) { found, _ = d.Troubles() }); err != nil {
+	if err := h.Read(t.Context(), func(v *desk.View) { found, _ = v.Troubles() }); err != nil {
 		t.Fatal(err)
 	}
 	return slices.DeleteFunc(found, func(t desk.Trouble) bool { return t.Kind != desk.TroubleAutomerge })
@@ -125,7 +125,7 @@ func TestCheckReportsMismatchAndSurvivesCrash(t *testing.T) {
 		if f := found[0].Fields; len(f) != 1 || f[0] != want {
 			t.Errorf("it says %+v", f)
 		}
-		if n := len(ana.Oracle.Found()); n != 3 {
+		if n := len(ana.Checker.Found()); n != 3 {
 			t.Errorf("%d documents differ or were not built", n)
 		}
 	}
@@ -177,9 +177,9 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 	var upTo []int // for each step, the number of records that include its new document
 	for range steps {
 		ana.Offers("Apples")
-		upTo = append(upTo, nodetest.Ask(ana, func(d *desk.Desk) int {
-			for len(records) < d.Coop.History().Len() {
-				records = append(records, d.Load(history.Ref(len(records))))
+		upTo = append(upTo, nodetest.Ask(ana, func(v *desk.View) int {
+			for len(records) < v.Coop.History().Len() {
+				records = append(records, v.Load(history.Ref(len(records))))
 			}
 			return len(records)
 		}))
@@ -191,10 +191,10 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 		}
 		defer s.Close()
 		load := func(ref history.Ref) *record.Record { return records[ref] }
-		d, now, starts := &desk.Desk{Coop: coop.New(load), Load: load}, time.Now(), 0
+		v, now, starts := &desk.View{Coop: coop.New(load), Load: load}, time.Now(), 0
 		o, err := crosscheck.Open(crosscheck.Config{
 			Program: func() (io.ReadWriteCloser, error) { starts++; return ana.Automerge() },
-			Read:    func(_ context.Context, query func(*desk.Desk)) error { query(d); return nil },
+			Read:    func(_ context.Context, query func(*desk.View)) error { query(v); return nil },
 			Now:     func() time.Time { return now },
 			Store:   s, Log: slog.Default(),
 		})
@@ -206,12 +206,12 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 		for i, after := range steps {
 			synctest.Wait()
 			now = now.Add(after.sleep)
-			for _, r := range records[d.Coop.History().Len():upTo[i]] {
-				if _, _, err := d.Coop.Add(r); err != nil {
+			for _, r := range records[v.Coop.History().Len():upTo[i]] {
+				if _, _, err := v.Coop.Add(r); err != nil {
 					t.Fatal(err)
 				}
 			}
-			d.State = d.Coop.State()
+			v.State = v.Coop.State()
 			time.Sleep(15 * time.Minute) // the timer fires meanwhile
 			if synctest.Wait(); starts != after.looks {
 				t.Errorf("after %v there were %d looks, not %d", after.sleep, starts, after.looks)
@@ -227,7 +227,7 @@ func TestFailedChildStartSkipsNoDocument(t *testing.T) {
 	honest := ana.Automerge
 	apples, _ := ana.Offers("Apples")
 	steps := func() (s document.Steps) {
-		if err := ana.Read(context.Background(), func(d *desk.Desk) { s, _ = d.Coop.Library().Steps(apples) }); err != nil {
+		if err := ana.Read(context.Background(), func(v *desk.View) { s, _ = v.Coop.Library().Steps(apples) }); err != nil {
 			t.Fatal(err)
 		}
 		return s
@@ -241,10 +241,10 @@ func TestFailedChildStartSkipsNoDocument(t *testing.T) {
 			ana.Automerge = crosscheck.Run(program)
 		}
 		ana.Reopen()
-		if _, err := ana.Oracle.Look(t.Context()); !reason.Is(err, codes[0]) {
+		if _, err := ana.Checker.Look(t.Context()); !reason.Is(err, codes[0]) {
 			t.Errorf("with the program %q: %v", program, err)
 		}
-		if _, err := ana.Oracle.Export(t.Context(), steps()); !reason.Is(err, codes[1]) {
+		if _, err := ana.Checker.Export(t.Context(), steps()); !reason.Is(err, codes[1]) {
 			t.Errorf("with the program %q a document is exported: %v", program, err)
 		}
 	}
@@ -265,10 +265,10 @@ func TestExportIsCompleteAndMatchesDisplay(t *testing.T) {
 	} {
 		id, _ := ana.Offers(title)
 		var steps document.Steps
-		if err := ana.Read(t.Context(), func(d *desk.Desk) { steps, _ = d.Coop.Library().Steps(id) }); err != nil {
+		if err := ana.Read(t.Context(), func(v *desk.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
 			t.Fatal(err)
 		}
-		file, err := ana.Oracle.Export(t.Context(), steps)
+		file, err := ana.Checker.Export(t.Context(), steps)
 		if code == "" && (err != nil || len(file) == 0) || code != "" && (!reason.Is(err, code) || file != nil) {
 			t.Errorf("%s: a file of %d bytes, %v", title, len(file), err)
 		}

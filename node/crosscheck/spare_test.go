@@ -25,13 +25,13 @@ func TestExportsShareOneProcess(t *testing.T) {
 	ana.Reopen()
 	id, _ := ana.Offers("Apples")
 	var steps document.Steps
-	if err := ana.Read(t.Context(), func(d *desk.Desk) { steps, _ = d.Coop.Library().Steps(id) }); err != nil {
+	if err := ana.Read(t.Context(), func(v *desk.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
 		t.Fatal(err)
 	}
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	for range exports {
-		if _, err := ana.Oracle.Export(t.Context(), steps); err != nil {
+		if _, err := ana.Checker.Export(t.Context(), steps); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -46,7 +46,7 @@ func TestProgressCountsRecordsLeft(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var left []int
 	note := func() {
-		scanned, records := ana.Oracle.Progress()
+		scanned, records := ana.Checker.Progress()
 		left = append(left, records-scanned)
 	}
 	honest := ana.Automerge

@@ -182,7 +182,7 @@ func (b *Book) NextLetter(s *coop.State) *Letter {
 		}
 		l := &Letter{r.ID, r.Reply.Declined, r.Customer.Contact, r.Reply.Subject, r.Reply.Body, r.Reply.Stage}
 		x, sold := s.Sales.BySource(r.ID)
-		switch _, committed := s.Minuted.Sales.BySource(r.ID); {
+		switch _, committed := s.Committed.Sales.BySource(r.ID); {
 		case !l.Declined && !committed:
 			continue
 		case sold && (l.Declined || x.Amount != r.Reply.Amount || x.Status == sale.Cancelled):

@@ -42,8 +42,8 @@ func (e Envelope) waitsFor(device record.Key) bool {
 }
 
 // Seal splits an order into one request for each payee, unit and day, and encrypts each to its sellers' devices.
-func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
-	products := desk.PublicProductsFor(d.State, d.Now, order.Items)
+func Seal(v *desk.View, order desk.Request) (all []Envelope, err error) {
+	products := desk.PublicProductsFor(v.State, v.Now, order.Items)
 	var lines []desk.QuoteLine
 	for _, item := range order.Items {
 		p, offered := products[item.Product]
@@ -52,8 +52,8 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 		}
 		lines = append(lines, desk.QuoteLine{Product: p, Item: item})
 	}
-	for _, part := range desk.SplitCart(d.State, lines) {
-		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
+	for _, part := range desk.SplitCart(v.State, lines) {
+		r := desk.Request{Received: v.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
 		first, wanted := part[0].Product, map[string]int64{}
 		for _, l := range part {
 			r.Items = append(r.Items, l.Product.Show(l.Item))
@@ -62,7 +62,7 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 			}
 		}
 		rand.Read(r.ID[:])
-		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: d.SellersDevices(first.Seller), Received: d.Now}
+		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: v.SellersDevices(first.Seller), Received: v.Now}
 		if err := e.seal(r); err != nil {
 			return nil, err
 		}

@@ -75,7 +75,7 @@ func anonymous(r desk.Request) desk.Request {
 
 // Share takes in the new copies, writes those that other sellers need, and erases the user's outdated ones. It reports
 // whether the book has changed. read runs a function on the node's event loop, and sign executes a command.
-func (b *Book) Share(read func(func(*desk.Desk)) error, sign func(wish.Wish) error) (changed bool, err error) {
+func (b *Book) Share(read func(func(*desk.View)) error, sign func(wish.Command) error) (changed bool, err error) {
 	b.sharing.Lock()
 	defer b.sharing.Unlock()
 	for range maxPasses {
@@ -86,8 +86,8 @@ func (b *Book) Share(read func(func(*desk.Desk)) error, sign func(wish.Wish) err
 			return changed, err
 		}
 		if len(s.opened) == 0 {
-			for _, w := range s.due {
-				err = errors.Join(err, sign(w))
+			for _, cmd := range s.due {
+				err = errors.Join(err, sign(cmd))
 			}
 		} else {
 			changed, err = true, s.store()
@@ -104,17 +104,17 @@ type sharing struct {
 	book    *Book
 	entries map[record.ID]entry
 	opened  map[record.ID]sharedRequest // by document
-	due     []wish.Wish                 // valid only if nothing was opened
+	due     []wish.Command              // valid only if nothing was opened
 
 	blind bool // whether this device cannot open a copy that it wrote, and so would write it again
 }
 
 // read opens the new copies or, if there are none, decides which to write and erase. It waits for no file.
-func (s *sharing) read(d *desk.Desk) {
-	if d.State == nil || !d.State.People.Has(member.SealedTexts) {
+func (s *sharing) read(v *desk.View) {
+	if v.State == nil || !v.State.People.Has(member.SealedTexts) {
 		return
 	}
-	people := d.State.People
+	people := v.State.People
 	requestOf := map[record.ID]record.ID{}
 	shared := map[record.ID]int64{}
 	for id, e := range s.entries {
@@ -122,11 +122,11 @@ func (s *sharing) read(d *desk.Desk) {
 			requestOf[c.Doc] = id
 		}
 	}
-	for t := range d.State.SealedAbout(copyPurpose, people.Coop) {
+	for t := range v.State.SealedAbout(copyPurpose, people.Coop) {
 		author, _ := people.Person(t.Owner)
 		id, known := requestOf[t.ID]
 		if !known {
-			s.open(d, t, author)
+			s.open(v, t, author)
 			continue
 		}
 		e := s.entries[id]
@@ -134,49 +134,49 @@ func (s *sharing) read(d *desk.Desk) {
 		if before, ok := shared[id]; !ok || before < c.Revision {
 			shared[id] = c.Revision
 		}
-		if author.ID == d.Me.ID && (c.Revision < e.Revision || (c.Named && e.Customer == desk.Customer{}) ||
-			isExpired(d.State, e.Request, d.Now)) {
+		if author.ID == v.Me.ID && (c.Revision < e.Revision || (c.Named && e.Customer == desk.Customer{}) ||
+			isExpired(v.State, e.Request, v.Now)) {
 			s.due = append(s.due, wish.EraseRequest(t.ID))
 		}
 	}
 	if len(s.opened) > 0 || len(s.entries) == 0 || s.blind {
 		return
 	}
-	sellers, own := d.SellersDevices(record.ID{}), d.SellersDevices(d.Me.ID)
+	sellers, own := v.SellersDevices(record.ID{}), v.SellersDevices(v.Me.ID)
 	for id, e := range s.entries {
 		if revision, ok := shared[id]; ok && revision >= e.Revision {
 			continue
 		}
 		to, devices := sealed.Address{Purpose: copyPurpose, About: people.Coop}, own
-		if x, sold := d.State.Sales.BySource(id); e.IsPooled() || (sold && !x.Own) {
+		if x, sold := v.State.Sales.BySource(id); e.IsPooled() || (sold && !x.Own) {
 			to.Roles, devices = []sealed.Role{{Name: sale.Sellers}}, sellers
 		}
-		if len(s.due) < maxOpened && e.isNeededBy(d, devices) {
+		if len(s.due) < maxOpened && e.isNeededBy(v, devices) {
 			s.due = append(s.due, wish.CopyRequest(to, e.pack()))
 		}
 	}
 }
 
 // open decrypts a copy that the book does not know, if the user has its key.
-func (s *sharing) open(d *desk.Desk, t sealed.Text, author member.Member) {
-	if _, useless := s.book.useless.Load(t.ID); useless || len(s.opened) == maxOpened || !d.Reads(t) {
+func (s *sharing) open(v *desk.View, t sealed.Text, author member.Member) {
+	if _, useless := s.book.useless.Load(t.ID); useless || len(s.opened) == maxOpened || !v.Reads(t) {
 		return
 	}
-	text, err := d.Unseal(t.ID)
+	text, err := v.Unseal(t.ID)
 	if err != nil {
-		s.blind = s.blind || t.Device == d.Device
+		s.blind = s.blind || t.Device == v.Device
 		return
 	}
 	c, err := unpack(text)
-	if c.Received.After(d.Now) {
-		c.Received = d.Now
+	if c.Received.After(v.Now) {
+		c.Received = v.Now
 	}
-	mine, people := author.ID == d.Me.ID, d.State.People
-	x, sold := d.State.Sales.BySource(c.ID)
+	mine, people := author.ID == v.Me.ID, v.State.People
+	x, sold := v.State.Sales.BySource(c.ID)
 	if !mine && (!people.MayBuy(author) || x.Own) {
 		c.Revision = unvouched
 	}
-	nameless, stale := c.Customer == desk.Customer{}, err != nil || isExpired(d.State, c.Request, d.Now)
+	nameless, stale := c.Customer == desk.Customer{}, err != nil || isExpired(v.State, c.Request, v.Now)
 	switch {
 	case stale && mine:
 		s.due = append(s.due, wish.EraseRequest(t.ID))
@@ -190,21 +190,21 @@ func (s *sharing) open(d *desk.Desk, t sealed.Text, author member.Member) {
 
 // isNeededBy reports whether one of the sellers' devices may lack the present revision of e. The host offers a request
 // to its readers until someone answers it, so that unwanted orders normally reach no record.
-func (e entry) isNeededBy(d *desk.Desk, devices []record.Key) bool {
-	x, sold := d.State.Sales.BySource(e.ID)
+func (e entry) isNeededBy(v *desk.View, devices []record.Key) bool {
+	x, sold := v.State.Sales.BySource(e.ID)
 	switch {
-	case isExpired(d.State, e.Request, d.Now):
+	case isExpired(v.State, e.Request, v.Now):
 		return false
 	case e.Reply.Declined && len(e.Copies) > 0:
 		return !slices.ContainsFunc(e.Copies, func(c knownCopy) bool { return c.Revision >= e.Revision })
 	case e.Reply.Declined && !e.Purged:
 		return false
 	case len(e.Copies) == 0 && !e.Purged && x.Closed != 0 && x.Due() == 0 &&
-		d.Now.Sub(time.UnixMilli(x.Closed)) > keptUnsold: // no new seller has to deal with it
+		v.Now.Sub(time.UnixMilli(x.Closed)) > keptUnsold: // no new seller has to deal with it
 		return false
 	}
 	return slices.ContainsFunc(devices, func(key record.Key) bool {
-		return key != d.Device && (e.Revision > 0 || (sold && x.By == d.Me.ID) || !slices.Contains(e.Readers, key))
+		return key != v.Device && (e.Revision > 0 || (sold && x.By == v.Me.ID) || !slices.Contains(e.Readers, key))
 	})
 }
 

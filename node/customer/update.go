@@ -30,7 +30,7 @@ func (m *Mailbox) WordUpdatesWith(word func(Update) (Letter, bool)) { m.word = w
 
 // nextUpdate returns a change of a committed sale of which its customer has not been told, or nil.
 func (b *Book) nextUpdate(s *coop.State) *Update {
-	outlook := desk.NewOutlook(s.Minuted)
+	outlook := desk.NewOutlook(s.Committed)
 	for _, r := range b.All() {
 		if r.Reply.State != desk.ReplyEmailed || r.Reply.Stage == "" {
 			continue
@@ -49,7 +49,7 @@ func (b *Book) rewording(s *coop.State, l *Letter) *Update {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	r, stage := b.entries[l.ID], desk.NewOutlook(s.Minuted).Stage(l.ID)
+	r, stage := b.entries[l.ID], desk.NewOutlook(s.Committed).Stage(l.ID)
 	if stage == "" || r.Reply.Declined || r.Customer.Contact == "" {
 		return nil
 	}

@@ -14,9 +14,9 @@ const maxScannedAcks = 1000
 
 // LatestChange returns a record of this device whose holders have all the changes that the user made here. It reports
 // false if the user has made none.
-func (d *Desk) LatestChange() (history.Ref, bool) {
-	h := d.Coop.History()
-	tips := h.TipsOf(d.Device)
+func (v *View) LatestChange() (history.Ref, bool) {
+	h := v.Coop.History()
+	tips := h.TipsOf(v.Device)
 	if len(tips) != 1 {
 		return 0, false
 	}
@@ -30,16 +30,16 @@ func (d *Desk) LatestChange() (history.Ref, bool) {
 }
 
 // HeldAsOf returns when this device wrote the latest record that one of the given devices is known to hold, or zero.
-func (d *Desk) HeldAsOf(devices []record.Key) time.Time {
-	h := d.Coop.History()
-	tips := h.TipsOf(d.Device)
+func (v *View) HeldAsOf(devices []record.Key) time.Time {
+	h := v.Coop.History()
+	tips := h.TipsOf(v.Device)
 	if len(tips) != 1 {
 		return time.Time{}
 	}
 	written := int(h.At(tips[0]).Seq)
 	back := sort.Search(written, func(back int) bool {
 		ref := h.Back(tips[0], uint64(back))
-		return slices.ContainsFunc(devices, func(key record.Key) bool { return d.Holds(key, ref) })
+		return slices.ContainsFunc(devices, func(key record.Key) bool { return v.Holds(key, ref) })
 	})
 	if back == written {
 		return time.Time{}

@@ -17,7 +17,7 @@ import (
 
 const day = 24 * time.Hour
 
-func advice(h *nodetest.House) *reason.Reason { return nodetest.Ask(h, (*desk.Desk).Advice) }
+func advice(h *nodetest.House) *reason.Reason { return nodetest.Ask(h, (*desk.View).Advice) }
 
 // advised checks that a node gives advice with a code and that it names these people, with "|" between its lists.
 func advised(t *testing.T, h *nodetest.House, code, people string) *reason.Reason {
@@ -109,7 +109,7 @@ func TestAdviceToAddTellersWorks(t *testing.T) {
 	}
 
 	// Dora is not a teller. She sees all three as lost once an operation has waited a month.
-	dora.Await("what waits", func(d *desk.Desk) bool { return slices.Equal(d.State.Pending, []record.ID{paid}) })
+	dora.Await("what waits", func(v *desk.View) bool { return slices.Equal(v.State.Pending, []record.ID{paid}) })
 	ana.Close()
 	dora.Sleep(32 * day)
 	if got := advice(dora); got == nil || dora.Whose(got.Args[0]) != "Bo Chi" {
@@ -155,7 +155,7 @@ func inOrder(h *nodetest.House, names ...string) string {
 // payAndCommit makes a payment and waits until it is committed.
 func payAndCommit(h *nodetest.House, who string) {
 	paid := h.Does(wish.Pay{Who: who, Amount: "1"})
-	h.Await("in the minutes", func(d *desk.Desk) bool { return d.State.InMinutes(paid) })
+	h.Await("in the minutes", func(v *desk.View) bool { return v.State.InLog(paid) })
 }
 
 // TestAdviceToForceTellerChangeWorks checks the advice for a forced change of tellers, and that following it works.
@@ -176,13 +176,13 @@ func TestAdviceToForceTellerChangeWorks(t *testing.T) {
 
 	// A connected teller counts as present, even if they have not written for a long time.
 	street.Meet(ana, chi)
-	ana.Await("Chi", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	ana.Await("Chi", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	got = advised(t, ana, "minutes/stand-still", "Bo|Ana Chi")
 	sign := nodetest.Within(got, "reseat/sign-others")
 	if sign == nil || sign.Args[0].Number() != 2 || sign.Args[1].Number() != 3 {
 		t.Fatalf("one of two tellers is gone: %v", got)
 	}
-	r, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: typed(ana, got, "reseat/sign-others", 2)})
+	r, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: typed(ana, got, "reseat/sign-others", 2)})
 	if err != nil || len(r.Signed) != 1 || len(r.Missing) != 2 || r.Needs != 2 {
 		t.Errorf("what it said to type: signed by %d of %d, %d have not; %v", len(r.Signed), r.Needs, len(r.Missing), err)
 	}
@@ -201,7 +201,7 @@ func TestReachableDevicesAreSuggestedFirst(t *testing.T) {
 	chi.Close()
 	suggested := func(code, want string) {
 		t.Helper()
-		ana.Await(code+" about "+want, func(*desk.Desk) bool {
+		ana.Await(code+" about "+want, func(*desk.View) bool {
 			got := advice(ana)
 			return got != nil && got.Code == code && lists(ana, got.Args) == want
 		})
@@ -211,7 +211,7 @@ func TestReachableDevicesAreSuggestedFirst(t *testing.T) {
 	// Eli reports having lost everything, and Dora goes offline. Eli's last record is still newer than hers.
 	table := nodetest.Join(t, street, ana.RecoveryCode("Eli"), "Eli's desk")
 	street.Meet(ana, table)
-	ana.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
+	ana.Await("a card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
 	street.Part(dora)
 	suggested("tellers/few", "Ana Bo|Ana Bo Dora")
 
@@ -248,7 +248,7 @@ func TestIndirectlyReachableDeviceIsPreferred(t *testing.T) {
 	chi.Does(offers("Pears"))
 	nodetest.AwaitSame(ana, bo, chi)
 	for _, h := range []*nodetest.House{ana, bo} {
-		h.Await("advice", func(*desk.Desk) bool {
+		h.Await("advice", func(*desk.View) bool {
 			got := advice(h)
 			return got != nil && lists(h, got.Args) == "Ana|Ana Chi Bo"
 		})
@@ -263,7 +263,7 @@ func TestUnreachableTellersAreReportedAfterALongWeekend(t *testing.T) {
 	bo, chi, houses := others[0], others[1], append([]*nodetest.House{ana}, others...)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, houses[:4]...)
 	nodetest.AwaitSame(houses...)
-	stuck := func() *reason.Reason { return nodetest.Ask(ana, (*desk.Desk).Stuck) }
+	stuck := func() *reason.Reason { return nodetest.Ask(ana, (*desk.View).Stuck) }
 	silent := func(when string) {
 		t.Helper()
 		if got := stuck(); got != nil {
@@ -292,18 +292,18 @@ func TestUnreachableTellersAreReportedAfterALongWeekend(t *testing.T) {
 		t.Errorf("after four days the advice is %v", got)
 	}
 	seats := typed(ana, got, "reseat/sign-others", 2)
-	if r, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: seats}); err != nil || len(r.Tellers) != 3 {
+	if r, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: seats}); err != nil || len(r.Tellers) != 3 {
 		t.Errorf("what it said to type, %v: %v", seats, err)
 	}
 	street.Meet(ana, bo)
-	ana.Await("nothing to tell", func(*desk.Desk) bool { return stuck() == nil && advice(ana) == nil })
+	ana.Await("nothing to tell", func(*desk.View) bool { return stuck() == nil && advice(ana) == nil })
 
 	// Ana and Chi are a quorum and operations are pending only briefly, so there is no advice.
 	street.Part(bo)
 	street.Part(ana)
 	ana.Does(wish.Pay{Who: "Dora", Amount: "1"})
 	street.Meet(ana, chi)
-	ana.Await("Chi", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	ana.Await("Chi", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	silent("Chi is there")
 }
 
@@ -317,14 +317,14 @@ func TestAlarmAllowsForTheUsualWait(t *testing.T) {
 	ana.Sleep(6 * day)
 	bo.Sleep(6 * day)
 	street.Meet(ana, bo)
-	bo.Await("the confirmation", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	bo.Await("the confirmation", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
 	street.Part(ana)
-	bo.Await("no peers", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	bo.Does(wish.Pay{Who: "Ana", Amount: "2"})
 	for wait, want := range map[time.Duration]bool{6 * day: false, 17 * day: false, 19 * day: true} {
-		got := nodetest.Ask(bo, func(d *desk.Desk) *reason.Reason {
-			d.Now = d.Now.Add(wait)
-			return d.Advice()
+		got := nodetest.Ask(bo, func(v *desk.View) *reason.Reason {
+			v.Now = v.Now.Add(wait)
+			return v.Advice()
 		})
 		if nodetest.Says(got, "minutes/out-of-reach") != want {
 			t.Errorf("after %v the advice is %v", wait, got)
@@ -349,12 +349,12 @@ func TestBackdatedActsDoNotSilenceTheAlarm(t *testing.T) {
 	street.Meet(ana, bo, chi)
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
-	bo.Await("only Chi", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	bo.Await("only Chi", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	bo.Does(wish.Pay{Who: "Ana", Amount: "1"})
 	for wait, want := range map[time.Duration]bool{29 * day: false, 31 * day: true} {
-		got := nodetest.Ask(bo, func(d *desk.Desk) *reason.Reason {
-			d.Now = d.Now.Add(wait)
-			return d.Stuck()
+		got := nodetest.Ask(bo, func(v *desk.View) *reason.Reason {
+			v.Now = v.Now.Add(wait)
+			return v.Stuck()
 		})
 		if (got != nil) != want {
 			t.Errorf("after %v the advice is %v", wait, got)
@@ -406,8 +406,8 @@ func TestRecoveryIsNotAdvisedForSoleTeller(t *testing.T) {
 		bo := others[0]
 		tablet := nodetest.Join(t, street, bo.RecoveryCode("Ana"), "Ana's tablet")
 		street.Meet(bo, tablet)
-		bo.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 && len(d.Peers) == len(others) })
-		wants := nodetest.Ask(bo, func(d *desk.Desk) *reason.Reason { return d.Wants(d.AtDoor()[0]) })
+		bo.Await("a card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 && len(v.Peers) == len(others) })
+		wants := nodetest.Ask(bo, func(v *desk.View) *reason.Reason { return v.Wants(v.PendingJoins()[0]) })
 		first := nodetest.Within(wants, "recover/tellers-first")
 		if first == nil || !nodetest.Says(first, tt.want) || nodetest.Says(wants, "propose") {
 			t.Errorf("with %v the card asks %v", tt.others, wants)
@@ -427,13 +427,13 @@ func TestUncommittedDeviceCannotBecomeTeller(t *testing.T) {
 	street.Meet(bo, table)
 	table.Await("in", nodetest.Joined)
 	gone := table.Does(wish.RevokeDevice{Device: "laptop"})
-	bo.Await("the revocation", func(*desk.Desk) bool {
-		return nodetest.Ask(bo, func(d *desk.Desk) bool { _, err := d.FindRecord(gone.String()); return err == nil })
+	bo.Await("the revocation", func(*desk.View) bool {
+		return nodetest.Ask(bo, func(v *desk.View) bool { _, err := v.FindRecord(gone.String()); return err == nil })
 	})
-	_, err := bo.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo", "Chi"}})
+	_, err := bo.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo", "Chi"}})
 	nodetest.Refuse(t, err, "reseat/device-not-minuted", table.See().Device.Short())
 	bo.Sleep(time.Minute)
-	seats := typed(bo, nodetest.Ask(bo, (*desk.Desk).Stuck), "reseat/sign-others", 2)
+	seats := typed(bo, nodetest.Ask(bo, (*desk.View).Stuck), "reseat/sign-others", 2)
 	if slices.Sort(seats); !slices.Equal(seats, []string{"Bo", "Dora"}) {
 		t.Errorf("Bo is told to type %v", seats)
 	}
@@ -448,20 +448,20 @@ func TestProposalUndoingForcedChangeIsFlagged(t *testing.T) {
 	id := bo.Does(older)
 	nodetest.AwaitSame(ana, bo, chi) // otherwise only Bo may have Ana's minutes, and Chi must sync before signing
 	ana.Close()
-	r, err := bo.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}})
+	r, err := bo.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}})
 	if err == nil {
-		_, err = chi.Reseat(t.Context(), wish.SignReseat{File: r.File})
+		_, err = chi.ForceChange(t.Context(), wish.SignForcedChange{File: r.File})
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	bo.Await("the minutes go on", func(d *desk.Desk) bool {
-		return d.State.Reseated != record.ID{} && len(d.State.Pending) == 0
+	bo.Await("the minutes go on", func(v *desk.View) bool {
+		return v.State.ForcedBy != record.ID{} && len(v.State.Pending) == 0
 	})
 	for id, want := range map[record.ID][]record.ID{id: {bo.See().Me.ID}, bo.Does(older): nil} {
-		got := nodetest.Ask(bo, func(d *desk.Desk) []record.ID {
-			p, _ := d.State.Proposals.Proposals.Get(id)
-			return d.Unseats(p)
+		got := nodetest.Ask(bo, func(v *desk.View) []record.ID {
+			p, _ := v.State.Proposals.Proposals.Get(id)
+			return v.Unseats(p)
 		})
 		if !slices.Equal(got, want) {
 			t.Errorf("it would put out %v, want %v", got, want)

@@ -38,49 +38,49 @@ func FindCost(s *coop.State, typed string) (allowance.Cost, error) {
 }
 
 // CostsToReview returns the costs with a status that the user may approve, newest first.
-func (d *Desk) CostsToReview(status allowance.Status) []allowance.Cost {
-	all := slices.Collect(d.State.Allowances.Unreviewed())
+func (v *View) CostsToReview(status allowance.Status) []allowance.Cost {
+	all := slices.Collect(v.State.Allowances.Unreviewed())
 	if len(all) == 0 {
 		return nil
 	}
-	reviewers := allowance.ReviewersOf(d.State.People)
+	reviewers := allowance.ReviewersOf(v.State.People)
 	return slices.DeleteFunc(all, func(c allowance.Cost) bool {
-		return c.Status != status || !reviewers.MayApprove(c, d.Me.ID)
+		return c.Status != status || !reviewers.MayApprove(c, v.Me.ID)
 	})
 }
 
 // CostPurpose says what a cost is for.
-func (d *Desk) CostPurpose(c allowance.Cost) *reason.Reason {
-	thing, _ := Identify(d.State, c.Cause)
-	if thing.Kind == "invoice" && c.To == (record.ID{}) {
-		return reason.New("billing/tax-shift", d.describeInvoice(c.Cause))
+func (v *View) CostPurpose(c allowance.Cost) *reason.Reason {
+	item, _ := Identify(v.State, c.Cause)
+	if item.Kind == "invoice" && c.To == (record.ID{}) {
+		return reason.New("billing/tax-shift", v.describeInvoice(c.Cause))
 	}
-	if thing.Kind == "invoice" {
-		return d.describeInvoiceCost(c)
+	if item.Kind == "invoice" {
+		return v.describeInvoiceCost(c)
 	}
-	if thing.Kind == "sale" {
-		return reason.New("sale/for-cost", thing.Title)
+	if item.Kind == "sale" {
+		return reason.New("sale/for-cost", item.Title)
 	}
-	if d.State.Ledger.KindOf(c.Fund) == ledger.OwnerSupplier {
-		return reason.New("allowance/credit", c.Fund, thing.Title)
+	if v.State.Ledger.KindOf(c.Fund) == ledger.OwnerSupplier {
+		return reason.New("allowance/credit", c.Fund, item.Title)
 	}
 	if c.Label == order.LabelSupplier || c.Label == order.LabelInvoice {
-		return reason.New("allowance/invoice", c.To, thing.Title)
+		return reason.New("allowance/invoice", c.To, item.Title)
 	}
-	return reason.New("allowance/refund", c.To, thing.Title)
+	return reason.New("allowance/refund", c.To, item.Title)
 }
 
 func costAmount(c allowance.Cost) reason.Amount { return reason.Amount{N: c.Amount, Unit: c.Unit} }
 
 // UnpaidCost says that the latest cost of an order or a shelf booking that is still unpaid is waiting or was
 // declined. It returns nil if there is none that concerns the user.
-func (d *Desk) UnpaidCost(cause record.ID) *reason.Reason {
+func (v *View) UnpaidCost(cause record.ID) *reason.Reason {
 	if cause == (record.ID{}) { // a booking that is not signed yet
 		return nil
 	}
-	for c := range d.State.Allowances.Of(cause) {
+	for c := range v.State.Allowances.Of(cause) {
 		switch {
-		case c.To != d.Me.ID && !d.State.People.MayBuy(d.Me):
+		case c.To != v.Me.ID && !v.State.People.MayBuy(v.Me):
 		case c.Status == allowance.Waiting:
 			return reason.New("allowance/is-waiting", costAmount(c), c.To)
 		case c.Status == allowance.Declined:
@@ -92,8 +92,8 @@ func (d *Desk) UnpaidCost(cause record.ID) *reason.Reason {
 
 // AllowanceWarning says that a cost of amount minor units, signed by the user now, would wait for approval. It
 // returns nil if it would not.
-func (d *Desk) AllowanceWarning(unit string, amount int64) *reason.Reason {
-	left := d.State.Allowances.Left(d.State.People, ledger.AccountKey{Unit: unit, Owner: d.Me.ID})
+func (v *View) AllowanceWarning(unit string, amount int64) *reason.Reason {
+	left := v.State.Allowances.Left(v.State.People, ledger.AccountKey{Unit: unit, Owner: v.Me.ID})
 	if amount <= left {
 		return nil
 	}
@@ -101,32 +101,32 @@ func (d *Desk) AllowanceWarning(unit string, amount int64) *reason.Reason {
 }
 
 func (allowanceSubject) taskSources() []taskSource {
-	return []taskSource{{TaskApproveCost, (*Desk).approveCostTasks}, {TaskReviewCosts, (*Desk).reviewCostsTasks}}
+	return []taskSource{{TaskApproveCost, (*View).approveCostTasks}, {TaskReviewCosts, (*View).reviewCostsTasks}}
 }
 
-func (d *Desk) approveCostTasks() (list TaskList) {
-	for _, c := range slices.Backward(d.CostsToReview(allowance.Waiting)) {
-		what := reason.New("task/approve-cost", costAmount(c), d.CostPurpose(c), c.By, c.ID)
+func (v *View) approveCostTasks() (list TaskList) {
+	for _, c := range slices.Backward(v.CostsToReview(allowance.Waiting)) {
+		what := reason.New("task/approve-cost", costAmount(c), v.CostPurpose(c), c.By, c.ID)
 		list.add(Task{What: what, About: c.Cause})
 	}
 	return list
 }
 
 // reviewCostsTasks asks for a review once half of an allowance is used, so that small refunds trouble nobody.
-func (d *Desk) reviewCostsTasks() (list TaskList) {
+func (v *View) reviewCostsTasks() (list TaskList) {
 	seen := map[ledger.AccountKey]bool{}
 	takenBack := map[ledger.AccountKey]int64{}
-	costs := d.CostsToReview(allowance.Spent)
+	costs := v.CostsToReview(allowance.Spent)
 	for _, c := range costs {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
-		if 2*d.State.Allowances.Used(k) >= d.State.People.SpendingAllowance(c.Unit) { // every page computes the tasks
-			takenBack[k] += TakenBack(d.State, c)
+		if 2*v.State.Allowances.Used(k) >= v.State.People.SpendingAllowance(c.Unit) { // every page computes the tasks
+			takenBack[k] += TakenBack(v.State, c)
 		}
 	}
 	for _, c := range costs {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
-		used := d.State.Allowances.Used(k) - takenBack[k]
-		if !seen[k] && used > 0 && 2*used >= d.State.People.SpendingAllowance(c.Unit) {
+		used := v.State.Allowances.Used(k) - takenBack[k]
+		if !seen[k] && used > 0 && 2*used >= v.State.People.SpendingAllowance(c.Unit) {
 			list.add(Task{
 				What:    reason.New("task/review-costs", c.By, reason.Amount{N: used, Unit: c.Unit}),
 				Dismiss: dismissKey(TaskReviewCosts, c.ID),
@@ -137,7 +137,7 @@ func (d *Desk) reviewCostsTasks() (list TaskList) {
 	return list
 }
 
-func (allowanceSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (allowanceSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch b, ok := decodeFields[allowance.ReviewBody](r); {
 	case !ok || r.Kind != allowance.KindReview:
 		return nil
@@ -149,8 +149,8 @@ func (allowanceSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason
 }
 
 // costOf returns the cost that a record caused in an order or a shelf booking, if any.
-func (d *Desk) costOf(cause record.ID, n News) (allowance.Cost, bool) {
-	for c := range d.State.Allowances.Of(cause) {
+func (v *View) costOf(cause record.ID, n Notification) (allowance.Cost, bool) {
+	for c := range v.State.Allowances.Of(cause) {
 		if c.By == n.by && c.Time == n.Time.UnixMilli() {
 			return c, true
 		}
@@ -158,16 +158,16 @@ func (d *Desk) costOf(cause record.ID, n News) (allowance.Cost, bool) {
 	return allowance.Cost{}, false
 }
 
-// refundNews returns the message about a refund to the user: paid, unless the refund was held back.
-func (d *Desk) refundNews(cause record.ID, n News, paid *reason.Reason) *reason.Reason {
-	if c, ok := d.costOf(cause, n); ok && (c.Status == allowance.Waiting || c.Status == allowance.Declined) {
+// describeRefund returns the message about a refund to the user: paid, unless the refund was held back.
+func (v *View) describeRefund(cause record.ID, n Notification, paid *reason.Reason) *reason.Reason {
+	if c, ok := v.costOf(cause, n); ok && (c.Status == allowance.Waiting || c.Status == allowance.Declined) {
 		return reason.New("news/refund-held", n.by, costAmount(c))
 	}
 	return paid
 }
 
-// readNews tells treasurers of each cost, and a cost's author and payee of its review.
-func (allowanceSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells treasurers of each cost, and a cost's author and payee of its review.
+func (allowanceSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if r.State.Allowances.Costs.Len() == 0 || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}
@@ -189,7 +189,7 @@ func (allowanceSubject) readNews(r *newsReader, n News, kind string, ref history
 	}
 }
 
-func (r *newsReader) readReview(n News, rec *record.Record) {
+func (r *notifier) readReview(n Notification, rec *record.Record) {
 	b, _ := decodeFields[allowance.ReviewBody](rec)
 	for _, id := range b.Costs {
 		c, _ := r.State.Allowances.Costs.Get(id)

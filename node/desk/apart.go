@@ -32,11 +32,11 @@ const (
 type apartSubject struct{ noSubject }
 
 func (apartSubject) taskSources() []taskSource {
-	return []taskSource{{TaskEnteredApart, func(d *Desk) TaskList {
-		all := slices.Concat(d.slipCopyTasks(), d.lostRefundTasks(), d.lineCopyTasks(), d.mergedBasketTasks(),
-			d.stocktakeTasks())
+	return []taskSource{{TaskEnteredApart, func(v *View) TaskList {
+		all := slices.Concat(v.slipCopyTasks(), v.lostRefundTasks(), v.lineCopyTasks(), v.mergedBasketTasks(),
+			v.stocktakeTasks())
 		return TaskList{Tasks: all}
-	}}, {TaskEnterAgain, (*Desk).enterAgainTasks}}
+	}}, {TaskEnterAgain, (*View).enterAgainTasks}}
 }
 
 // slipCopy is a payment or request, with the record that started it.
@@ -48,9 +48,9 @@ type slipCopy struct {
 
 // slipCopies returns the groups of concurrent payments that have the same day, people and amount, the latest first.
 // Equal slips from one device are in different groups. The caller must not modify the result.
-func (d *Desk) slipCopies() [][]slipCopy {
-	l, h := d.State.Ledger, d.Coop.History()
-	return Derive(d, "slip copies", l.Payments.Identity(), func() (groups [][]slipCopy) {
+func (v *View) slipCopies() [][]slipCopy {
+	l, h := v.State.Ledger, v.Coop.History()
+	return Derive(v, "slip copies", l.Payments.Identity(), func() (groups [][]slipCopy) {
 		alike := map[ledger.DatedBody][]int{}
 		for p := range firstOf(l.Latest(math.MaxUint64), maxApartPayments) {
 			ref, signed := h.Find(p.ID)
@@ -78,14 +78,14 @@ func (d *Desk) slipCopies() [][]slipCopy {
 }
 
 // slipCopyTasks asks those who entered the copies of a slip, its two people and their helpers, until one is left.
-func (d *Desk) slipCopyTasks() (tasks []Task) {
-	l := d.State.Ledger
-	for _, copies := range d.slipCopies() {
+func (v *View) slipCopyTasks() (tasks []Task) {
+	l := v.State.Ledger
+	for _, copies := range v.slipCopies() {
 		first := copies[0]
 		var standing []record.ID
-		day, mine := first.day, d.PaysFor(first.From) || d.PaysFor(first.To)
+		day, mine := first.day, v.PaysFor(first.From) || v.PaysFor(first.To)
 		for _, c := range copies {
-			day, mine = max(day, c.day), mine || c.By == d.Me.ID
+			day, mine = max(day, c.day), mine || c.By == v.Me.ID
 			switch p, _ := l.Payments.Get(cmp.Or(c.Request, c.ID)); {
 			case p.Status == ledger.StatusPending: // it is easier to undo
 				standing = slices.Insert(standing, 0, p.ID)
@@ -93,7 +93,7 @@ func (d *Desk) slipCopyTasks() (tasks []Task) {
 				standing = append(standing, p.ID)
 			}
 		}
-		if len(standing) > 1 && (mine || (l.IsFund(d.State.People, first.To) && d.Me.Holds(member.Treasurer))) {
+		if len(standing) > 1 && (mine || (l.IsFund(v.State.People, first.To) && v.Me.Holds(member.Treasurer))) {
 			sum := reason.Amount{N: first.Amount, Unit: first.Unit}
 			what := reason.New("task/slip-apart", first.From, first.To, sum, bank.Day(day).String())
 			if first.Reverses != (record.ID{}) {
@@ -142,15 +142,15 @@ func typedTwice(s *coop.State, l bank.Line) bool {
 }
 
 // lineCopyTasks asks treasurers about equal lines that are both posted. A waiting line has a warning instead.
-func (d *Desk) lineCopyTasks() (tasks []Task) {
-	if !d.Me.Holds(member.Treasurer) {
+func (v *View) lineCopyTasks() (tasks []Task) {
+	if !v.Me.Holds(member.Treasurer) {
 		return nil
 	}
-	for _, a := range BankAccounts(d.State) {
+	for _, a := range BankAccounts(v.State) {
 		previous := map[typedLine]bank.Key{}
-		for l := range firstOf(d.State.Bank.PostedLines(a.ID), maxTaskScan) {
-			t, typed := asTyped(d.State, l)
-			if !typed || isChanging(d.State, l.Key) {
+		for l := range firstOf(v.State.Bank.PostedLines(a.ID), maxTaskScan) {
+			t, typed := asTyped(v.State, l)
+			if !typed || isChanging(v.State, l.Key) {
 				continue
 			}
 			if k, seen := previous[t]; seen && numberedApart(k, l.Key) {
@@ -173,17 +173,17 @@ type basketSave struct {
 }
 
 // latestSaves returns, for the baskets of the user and of those they help, the saves that no other save has seen.
-func (d *Desk) latestSaves() map[order.Key][]basketSave {
-	h, owners := d.Coop.History(), map[record.ID]bool{d.Me.ID: true}
-	for owner := range d.State.People.Helped.All() {
-		if slices.Contains(d.State.HelpersOf(owner), d.Me.ID) {
+func (v *View) latestSaves() map[order.Key][]basketSave {
+	h, owners := v.Coop.History(), map[record.ID]bool{v.Me.ID: true}
+	for owner := range v.State.People.Helped.All() {
+		if slices.Contains(v.State.HelpersOf(owner), v.Me.ID) {
 			owners[owner] = true
 		}
 	}
 	signers := map[record.Key]record.ID{}
 	for owner := range owners {
-		for _, id := range append([]record.ID{owner}, d.State.HelpersOf(owner)...) {
-			m, _ := d.State.People.Members.Get(id)
+		for _, id := range append([]record.ID{owner}, v.State.HelpersOf(owner)...) {
+			m, _ := v.State.People.Members.Get(id)
 			for _, device := range m.Devices {
 				signers[device] = id
 			}
@@ -197,14 +197,14 @@ func (d *Desk) latestSaves() map[order.Key][]basketSave {
 	for device := range signers {
 		wrote := slices.DeleteFunc(h.Wrote(device, from, history.Ref(h.Len())), func(ref history.Ref) bool {
 			at := h.At(ref)
-			return (!savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || d.State.Acts.Problems.Has(at.ID)
+			return (!savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || v.State.Acts.Problems.Has(at.ID)
 		})
 		refs = append(refs, wrote[max(0, len(wrote)-maxApartSaves):]...)
 	}
 	slices.Sort(refs)
 	latest := map[order.Key][]basketSave{}
 	for _, ref := range refs {
-		act, owner := coop.Unwrap(d.Load(ref))
+		act, owner := coop.Unwrap(v.Load(ref))
 		if owner = cmp.Or(owner, signers[act.Device]); owners[owner] && savesBasket(act.Kind) {
 			id, _ := order.NamedBy(act)
 			key := order.Key{In: id, Of: owner}
@@ -218,13 +218,13 @@ func (d *Desk) latestSaves() map[order.Key][]basketSave {
 func savesBasket(kind string) bool { return kind == order.KindLines || kind == order.KindBasket }
 
 // mergedBasketTasks asks about baskets with concurrent saves, until they are saved again or their order is settled.
-func (d *Desk) mergedBasketTasks() (tasks []Task) {
-	s := d.State
-	version := [...]any{s.Orders.Baskets.Identity(), s.People.Helped.Identity(), s.People.Members.Identity(), d.Me.ID}
-	latest := Derive(d, "latest saves", version, d.latestSaves)
+func (v *View) mergedBasketTasks() (tasks []Task) {
+	s := v.State
+	version := [...]any{s.Orders.Baskets.Identity(), s.People.Helped.Identity(), s.People.Members.Identity(), v.Me.ID}
+	latest := Derive(v, "latest saves", version, v.latestSaves)
 	for _, key := range slices.SortedFunc(maps.Keys(latest), order.Key.Compare) {
 		saves := latest[key]
-		if o, known := d.State.Orders.Orders.Get(key.In); len(saves) > 1 && known && !o.Status.Final() {
+		if o, known := v.State.Orders.Orders.Get(key.In); len(saves) > 1 && known && !o.Status.Final() {
 			tasks = append(tasks, Task{
 				What:  reason.New("task/basket-apart", key.Of, o.Title),
 				About: o.ID, Dismiss: dismissKey(TaskEnteredApart, saves[len(saves)-1].ID),

@@ -32,29 +32,29 @@ var overtakenCodes = []string{"helper/none", "bank/not-treasurer", "invoice/not-
 	"shelf/not-buyer", "shelf/other-measure", "shelf/measure-changed", "shelf/no-item"}
 
 // overtakenRecords returns the latest records that were rejected with one of [overtakenCodes], in order.
-func (d *Desk) overtakenRecords() (all []*record.Record) {
+func (v *View) overtakenRecords() (all []*record.Record) {
 	var refs []history.Ref
-	for id, p := range d.State.Acts.Problems.All() {
-		if ref, held := d.Coop.History().Find(id); held && slices.Contains(overtakenCodes, p.Reason.Code) {
+	for id, p := range v.State.Acts.Problems.All() {
+		if ref, held := v.Coop.History().Find(id); held && slices.Contains(overtakenCodes, p.Reason.Code) {
 			refs = append(refs, ref)
 		}
 	}
 	slices.Sort(refs)
 	for _, ref := range refs[max(0, len(refs)-maxOvertaken):] {
-		all = append(all, d.Load(ref))
+		all = append(all, v.Load(ref))
 	}
 	return all
 }
 
-func (d *Desk) enterAgainTasks() (list TaskList) {
-	for _, r := range Derive(d, "overtaken records", d.State.Acts.Problems.Identity(), d.overtakenRecords) {
-		author := d.State.People.Slots(r.Device).Member
-		if (author != d.Me.ID && !d.Me.Holds(member.Treasurer)) || d.Now.Sub(time.UnixMilli(r.Time)) > maxOvertakenAge {
+func (v *View) enterAgainTasks() (list TaskList) {
+	for _, r := range Derive(v, "overtaken records", v.State.Acts.Problems.Identity(), v.overtakenRecords) {
+		author := v.State.People.Slots(r.Device).Member
+		if (author != v.Me.ID && !v.Me.Holds(member.Treasurer)) || v.Now.Sub(time.UnixMilli(r.Time)) > maxOvertakenAge {
 			continue
 		}
-		problem, _ := d.State.Problem(r.ID)
+		problem, _ := v.State.Problem(r.ID)
 		act, owner := coop.Unwrap(r)
-		for i, what := range d.itemize(act, cmp.Or(owner, author)) {
+		for i, what := range v.itemize(act, cmp.Or(owner, author)) {
 			if what != nil {
 				list.addUpTo(maxOvertaken, Task{What: reason.New("task/enter-again", author, what, problem.Reason),
 					Dismiss: dismissKey(TaskEnterAgain, r.ID, i)})
@@ -65,14 +65,14 @@ func (d *Desk) enterAgainTasks() (list TaskList) {
 }
 
 // itemize describes each line of a record well enough to enter it again. A bank line that the books have is nil.
-func (d *Desk) itemize(r *record.Record, owner record.ID) (all []*reason.Reason) {
+func (v *View) itemize(r *record.Record, owner record.ID) (all []*reason.Reason) {
 	switch r.Kind {
 	case bank.KindBook:
 		b, _ := decodeFields[bank.BookBody](r)
-		account, known := d.State.Ledger.Owners.Get(b.Account)
+		account, known := v.State.Ledger.Owners.Get(b.Account)
 		for _, l := range b.Lines {
 			same := func(o bank.Line) bool { return len(o.Versions) > 0 && o.Versions[0].Other == l.Other }
-			alike := d.State.Bank.Alike(bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount})
+			alike := v.State.Bank.Alike(bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount})
 			if known && l.Other != (record.ID{}) && !slices.ContainsFunc(alike, same) {
 				sum := reason.Amount{N: l.Amount, Unit: account.Unit}
 				all = append(all, reason.New("again/entry", sum, b.Account, l.Other, l.Day.String()))
@@ -84,7 +84,7 @@ func (d *Desk) itemize(r *record.Record, owner record.ID) (all []*reason.Reason)
 		b, _ := decodeFields[invoice.EnterBody](r)
 		name := text.Line(b.Name)
 		if name == "" {
-			name = NameOf(d.State, b.Supplier)
+			name = NameOf(v.State, b.Supplier)
 		}
 		what := reason.New("again/invoice", excerpt(b.Number), excerpt(name), b.Day.String())
 		if b.Direct.Total != 0 {

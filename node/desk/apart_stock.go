@@ -19,12 +19,12 @@ const (
 
 // stocktakeTasks asks buyers to count an item again if its stock changed concurrently with its last count. Only the
 // shelf can show whether the count included that change.
-func (d *Desk) stocktakeTasks() []Task {
-	if !d.State.People.MayBuy(d.Me) {
+func (v *View) stocktakeTasks() []Task {
+	if !v.State.People.MayBuy(v.Me) {
 		return nil
 	}
-	return Derive(d, "doubtful stocktakes", d.State.Shop.Items.Identity(), func() (tasks []Task) {
-		h, counted := d.Coop.History(), map[record.ID]bool{}
+	return Derive(v, "doubtful stocktakes", v.State.Shop.Items.Identity(), func() (tasks []Task) {
+		h, counted := v.Coop.History(), map[record.ID]bool{}
 		var stocks, changes []history.Ref
 		left := maxApartRecords
 		for n := h.Len() - 1; n >= max(0, h.Len()-maxScannedRecords) && left > 0; n-- {
@@ -40,38 +40,38 @@ func (d *Desk) stocktakeTasks() []Task {
 		}
 		stocks = stocks[:min(len(stocks), maxApartStocks)]
 		for _, ref := range stocks {
-			b, _ := decodeFields[shelf.StockBody](d.Load(ref))
+			b, _ := decodeFields[shelf.StockBody](v.Load(ref))
 			lines := slices.DeleteFunc(b.Lines, func(l shelf.StockLine) bool { return !l.Counted })
-			if len(lines) == 0 || d.State.Acts.Problems.Has(h.At(ref).ID) {
+			if len(lines) == 0 || v.State.Acts.Problems.Has(h.At(ref).ID) {
 				continue
 			}
-			moved := d.movedApart(ref, changes)
+			moved := v.movedApart(ref, changes)
 			for _, l := range lines {
 				id := shelf.ItemID(l.Code)
-				if item, ok := d.State.Shop.Items.Get(id); ok && moved[id] && !counted[id] {
+				if item, ok := v.State.Shop.Items.Get(id); ok && moved[id] && !counted[id] {
 					tasks = append(tasks, Task{What: reason.New("task/stock-apart", item.Name),
 						Dismiss: dismissKey(TaskEnteredApart, h.At(ref).ID, id)})
 				}
 				counted[id] = true
 			}
 		}
-		return append(tasks, d.stockConflictTasks(stocks)...)
+		return append(tasks, v.stockConflictTasks(stocks)...)
 	})
 }
 
 // movedApart returns the items that some records bought or delivered concurrently with a count.
-func (d *Desk) movedApart(count history.Ref, changes []history.Ref) map[record.ID]bool {
-	h, moved := d.Coop.History(), map[record.ID]bool{}
+func (v *View) movedApart(count history.Ref, changes []history.Ref) map[record.ID]bool {
+	h, moved := v.Coop.History(), map[record.ID]bool{}
 	for _, ref := range changes {
 		if ref == count || h.InPast(min(ref, count), max(ref, count)) {
 			continue
 		}
-		bought, _ := d.State.Shop.Bookings.Get(h.At(ref).ID)
+		bought, _ := v.State.Shop.Bookings.Get(h.At(ref).ID)
 		for _, l := range bought.Lines {
 			moved[shelf.ItemID(l.Code)] = true
 		}
 		if h.At(ref).Kind == shelf.KindStock {
-			b, _ := decodeFields[shelf.StockBody](d.Load(ref))
+			b, _ := decodeFields[shelf.StockBody](v.Load(ref))
 			for _, l := range b.Lines {
 				moved[shelf.ItemID(l.Code)] = moved[shelf.ItemID(l.Code)] || (!l.Counted && l.Change > 0)
 			}
@@ -89,13 +89,13 @@ type stockChange struct {
 
 // stockConflictTasks reports concurrent changes of an item of which only one took effect, until a buyer who has seen
 // both edits or counts it. The records are given newest first.
-func (d *Desk) stockConflictTasks(stocks []history.Ref) (tasks []Task) {
-	h, later := d.Coop.History(), map[record.ID][]stockChange{}
+func (v *View) stockConflictTasks(stocks []history.Ref) (tasks []Task) {
+	h, later := v.Coop.History(), map[record.ID][]stockChange{}
 	for _, ref := range stocks {
-		if d.State.Acts.Problems.Has(h.ID(ref)) {
+		if v.State.Acts.Problems.Has(h.ID(ref)) {
 			continue
 		}
-		b, _ := decodeFields[shelf.StockBody](d.Load(ref))
+		b, _ := decodeFields[shelf.StockBody](v.Load(ref))
 		for _, l := range b.Lines {
 			id, c := shelf.ItemID(l.Code), stockChange{l, b.Unit, ref}
 			if n := len(later[id]); n > 0 && later[id][n-1].ref == ref {

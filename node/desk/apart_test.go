@@ -12,12 +12,12 @@ import (
 )
 
 // twoDevices returns a co-op of Ana and Bo, and a function that runs a command on each of Ana's devices concurrently.
-func twoDevices(t *testing.T) (ana, bo *nodetest.House, apart func(here, there wish.Wish)) {
+func twoDevices(t *testing.T) (ana, bo *nodetest.House, apart func(here, there wish.Command)) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	laptop := nodetest.Join(t, street, ana.DeviceCode(time.Hour), "second")
 	street.Meet(ana, laptop)
 	laptop.Await("joined", nodetest.Joined)
-	return ana, others[0], func(here, there wish.Wish) {
+	return ana, others[0], func(here, there wish.Command) {
 		nodetest.AwaitSame(ana, others[0], laptop)
 		street.Part(laptop)
 		laptop.Does(there)
@@ -32,9 +32,9 @@ func TestSlipEnteredApartIsATask(t *testing.T) {
 	slip := wish.Slip{Day: ana.Now().AddDate(0, 0, -2).Format(time.DateOnly), From: "Bo", To: "Ana", Amount: "1"}
 	apart(wish.EnterSlips{Slips: []wish.Slip{slip, slip}}, wish.EnterSlips{Slips: []wish.Slip{slip}})
 	wantTaskCount(t, ana, desk.TaskEnteredApart, 1)
-	doubted := nodetest.Ask(bo, func(d *desk.Desk) (n int) {
-		for _, p := range d.WaitingSlips() {
-			if d.SlipDoubt(p) != nil {
+	doubted := nodetest.Ask(bo, func(v *desk.View) (n int) {
+		for _, p := range v.WaitingSlips() {
+			if v.SlipDoubt(p) != nil {
 				n++
 			}
 		}
@@ -53,12 +53,12 @@ func TestCashEnteredApartStaysSeparate(t *testing.T) {
 	ana.Votes(till, proposal.Yes)
 	nodetest.AwaitSame(ana, bo)
 	bo.Votes(till, proposal.Yes)
-	ana.Await("the till", func(d *desk.Desk) bool { return d.State.Bank.Accounts.Len() == 1 })
+	ana.Await("the till", func(v *desk.View) bool { return v.State.Bank.Accounts.Len() == 1 })
 	receipt := wish.EnterBankLine{Amount: "5", Other: "treasury"}
 	apart(receipt, receipt)
-	warned := nodetest.Ask(bo, func(d *desk.Desk) (ids []string) {
-		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
-			if new(desk.OwedCache).CountsTwice(d.State, s.Key, s.Other, d.SignedPurpose(s)) != nil {
+	warned := nodetest.Ask(bo, func(v *desk.View) (ids []string) {
+		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
+			if new(desk.OwedCache).CountsTwice(v.State, s.Key, s.Other, v.SignedPurpose(s)) != nil {
 				ids = append(ids, s.ID.String())
 			}
 		}
@@ -76,13 +76,13 @@ func TestBasketsEnteredApartMergeByArticle(t *testing.T) {
 	ana, bo, apart := twoDevices(t)
 	list := wish.SupplierFile{File: []byte("supplier,code,name,price\nMill,rice,Rice,1.00 euro\nMill,salt,Salt,1.00 euro\n")}
 	id := ana.Does(wish.OpenOrder{SupplierFile: list})
-	only := func(code string) wish.Wish {
+	only := func(code string) wish.Command {
 		return wish.FillBasket{Order: id.String(), Lines: []wish.BasketLine{{Code: code, Count: "1"}}}
 	}
 	want := func(lines, tasks int) {
 		t.Helper()
-		d := ana.See()
-		if b, _ := d.State.Orders.Baskets.Get(order.Key{In: id, Of: d.Me.ID}); len(b.Lines) != lines {
+		v := ana.See()
+		if b, _ := v.State.Orders.Baskets.Get(order.Key{In: id, Of: v.Me.ID}); len(b.Lines) != lines {
 			t.Errorf("got %+v, want %d lines", b.Lines, lines)
 		}
 		wantTaskCount(t, ana, desk.TaskEnteredApart, tasks)
@@ -109,7 +109,7 @@ func TestEqualSlipsEnteredApartCountOnce(t *testing.T) {
 
 func TestPrivateSlipsEnteredApartBothCount(t *testing.T) {
 	ana, _, apart := twoDevices(t)
-	sheet := func(note string) wish.Wish {
+	sheet := func(note string) wish.Command {
 		day := ana.Now().AddDate(0, 0, -2).Format(time.DateOnly)
 		slip := wish.Slip{Day: day, From: "Ana", To: "treasury", Amount: "1", Note: note}
 		return wish.EnterSlips{Slips: []wish.Slip{slip}, PrivateNotes: true}
@@ -124,8 +124,8 @@ func TestRefundedSlipLeavesRoomForItsCopy(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	slip := wish.Slip{Day: ana.Now().AddDate(0, 0, -2).Format(time.DateOnly), From: "Ana", To: "Bo", Amount: "1 hour"}
 	sheet := wish.EnterSlips{Slips: []wish.Slip{slip}}
-	concurrent := nodetest.Ask(ana, func(d *desk.Desk) wish.SlipPlan {
-		plan, _ := sheet.Plan(d)
+	concurrent := nodetest.Ask(ana, func(v *desk.View) wish.SlipPlan {
+		plan, _ := sheet.Plan(v)
 		return plan
 	}).Slips[0].DatedBody
 	concurrent.Copy = 1
@@ -149,7 +149,7 @@ func TestRefundEnteredApartIsATask(t *testing.T) {
 
 func TestStocktakeBesideADeliveryAsksForAnother(t *testing.T) {
 	ana, _, apart := twoDevices(t)
-	soap := func(add, counted string) wish.Wish {
+	soap := func(add, counted string) wish.Command {
 		return wish.StockShelf{Items: []wish.ShelfItem{{Name: "Soap", Price: "2", Add: add, Counted: counted}}}
 	}
 	ana.Does(soap("10", ""))
@@ -173,7 +173,7 @@ func TestRefundOfARejectedCopyIsATask(t *testing.T) {
 	street.Part(bo)
 	slips := wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Cy", To: "Di", Amount: "1"}}}
 	kept := ana.Does(slips)
-	ana.Await("confirmed", func(d *desk.Desk) bool { return d.State.Minuted.Ledger.Payments.Has(kept) })
+	ana.Await("confirmed", func(v *desk.View) bool { return v.State.Committed.Ledger.Payments.Has(kept) })
 	bo.Does(wish.OnBehalfOf("Di", wish.Reverse{Payment: bo.Does(slips).String()}))
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
@@ -198,7 +198,7 @@ func TestOutgoingTreasurersLastEntriesAreTasks(t *testing.T) {
 
 func TestTwoProductsWithOneCodeAreATask(t *testing.T) {
 	ana, _, apart := twoDevices(t)
-	beans := func(name string) wish.Wish {
+	beans := func(name string) wish.Command {
 		return wish.StockShelf{Items: []wish.ShelfItem{{Code: "beans", Name: name, Price: "2", Add: "10"}}}
 	}
 	apart(beans("Red beans"), beans("Black beans"))
@@ -209,7 +209,7 @@ func TestTwoProductsWithOneCodeAreATask(t *testing.T) {
 
 func TestContradictoryStockChangesAreATask(t *testing.T) {
 	ana, _, apart := twoDevices(t)
-	soap := func(item wish.ShelfItem) wish.Wish {
+	soap := func(item wish.ShelfItem) wish.Command {
 		item.Name = "Soap"
 		return wish.StockShelf{Items: []wish.ShelfItem{item}}
 	}

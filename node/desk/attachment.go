@@ -50,12 +50,12 @@ func attachedBy(s *coop.State, typed string) (docs []record.ID) {
 }
 
 // FindAttachable returns the ID and the title of the proposal or meeting that has an ID prefix.
-func FindAttachable(s *coop.State, typed string) (Thing, error) {
+func FindAttachable(s *coop.State, typed string) (Item, error) {
 	if p, err := FindProposal(s, typed); err == nil {
-		return Thing{Kind: "proposal", ID: p.ID, Title: p.Title}, nil
+		return Item{Kind: "proposal", ID: p.ID, Title: p.Title}, nil
 	}
 	m, err := findRow(s.Meetings.Meetings, typed, reason.New("attachment/no-subject", typed))
-	return Thing{Kind: "meeting", ID: m.ID, Title: m.Title}, err
+	return Item{Kind: "meeting", ID: m.ID, Title: m.Title}, err
 }
 
 // SharingFiles returns the other documents that have one of the files of doc, and so preserve it if doc is erased.
@@ -75,7 +75,7 @@ func SharingFiles(s *coop.State, doc record.ID) (others []record.ID) {
 	return others
 }
 
-func (attachmentSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (attachmentSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind == attachment.KindAdd {
 		if b, ok := decodeFields[attachment.AddBody](r); ok {
 			return reason.New("attachment/says-add", b.To)
@@ -84,9 +84,9 @@ func (attachmentSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reaso
 	return nil
 }
 
-// readNews tells everyone of a meeting's new files, those who have voted of a proposal's, and an author of files that
-// came too late.
-func (attachmentSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells everyone of a meeting's new files, those who have voted of a proposal's, and an author of
+// files that came too late.
+func (attachmentSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != attachment.KindAdd {
 		return
 	}

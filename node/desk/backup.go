@@ -25,21 +25,21 @@ type Backup struct {
 }
 
 // BackupDue returns a reminder to make a backup, or nil. It reminds only if the last backup is old and lacks a record
-// of the user's that no other device is known to hold. The argument is the result of [Desk.Kept].
-func (d *Desk) BackupDue(kept []record.ID) *reason.Reason {
-	last := time.UnixMilli(d.Backup.Time)
-	if since := d.Now.Sub(last); 0 <= since && since < backupInterval { // a backup dated in the future does not count
+// of the user's that no other device is known to hold. The argument is the result of [View.Kept].
+func (v *View) BackupDue(kept []record.ID) *reason.Reason {
+	last := time.UnixMilli(v.Backup.Time)
+	if since := v.Now.Sub(last); 0 <= since && since < backupInterval { // a backup dated in the future does not count
 		return nil
 	}
-	h := d.Coop.History()
+	h := v.Coop.History()
 	lost := slices.ContainsFunc(kept, func(id record.ID) bool {
 		ref, _ := h.Find(id)
-		return uint64(ref) >= d.Backup.Records && d.Now.Sub(time.UnixMilli(h.At(ref).Time)) >= maxUnsharedAge
+		return uint64(ref) >= v.Backup.Records && v.Now.Sub(time.UnixMilli(h.At(ref).Time)) >= maxUnsharedAge
 	})
 	switch {
 	case !lost:
 		return nil
-	case d.Backup == (Backup{}):
+	case v.Backup == (Backup{}):
 		return reason.New("backup/never")
 	}
 	return reason.New("backup/old", last)

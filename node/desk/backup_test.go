@@ -15,7 +15,7 @@ func TestBackupIsDueOnlyForRecordsAtRisk(t *testing.T) {
 	bo := others[0]
 	due := func(h *nodetest.House, want string) {
 		t.Helper()
-		got := nodetest.Ask(h, func(d *desk.Desk) *reason.Reason { return d.BackupDue(d.Kept()) })
+		got := nodetest.Ask(h, func(v *desk.View) *reason.Reason { return v.BackupDue(v.Kept()) })
 		if got == nil {
 			got = &reason.Reason{}
 		}

@@ -31,23 +31,23 @@ type bankSubject struct{ noSubject }
 
 func (bankSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskConfirmBank, (*Desk).confirmBankTasks},
-		{TaskPayOut, (*Desk).payOutTasks},
-		{TaskPaySupplier, (*Desk).paySupplierTasks},
-		{TaskAssignBank, (*Desk).assignBankTasks},
+		{TaskConfirmBank, (*View).confirmBankTasks},
+		{TaskPayOut, (*View).payOutTasks},
+		{TaskPaySupplier, (*View).paySupplierTasks},
+		{TaskAssignBank, (*View).assignBankTasks},
 	}
 }
 
 // confirmBankTasks can be dismissed by members who are not treasurers, since any one of them will do.
-func (d *Desk) confirmBankTasks() (list TaskList) {
-	for id, account := range d.State.Bank.Accounts.All() {
-		if account.Waiting == 0 && len(account.Closings) == 0 && d.State.Bank.Reassigning.Len() == 0 {
+func (v *View) confirmBankTasks() (list TaskList) {
+	for id, account := range v.State.Bank.Accounts.All() {
+		if account.Waiting == 0 && len(account.Closings) == 0 && v.State.Bank.Reassigning.Len() == 0 {
 			continue
 		}
-		for s := range firstOf(d.BankSignatures(account), maxTaskScan) {
+		for s := range firstOf(v.BankSignatures(account), maxTaskScan) {
 			if s.Confirmable {
 				task := Task{What: reason.New("task/confirm-bank", id), About: id}
-				if !d.Me.Holds(member.Treasurer) {
+				if !v.Me.Holds(member.Treasurer) {
 					task.Dismiss = dismissKey(TaskConfirmBank, s.ID)
 				}
 				list.add(task)
@@ -58,24 +58,24 @@ func (d *Desk) confirmBankTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) payOutTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) {
+func (v *View) payOutTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
-	for id, p := range d.State.Bank.Payouts.All() {
+	for id, p := range v.State.Bank.Payouts.All() {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		list.add(Task{
 			What: reason.New("task/pay-out", p.Member, sum), Dismiss: dismissKey(TaskPayOut, id),
-			About: d.firstBankAccount(p.Unit), People: []record.ID{p.Member}, Amounts: []reason.Amount{sum},
+			About: v.firstBankAccount(p.Unit), People: []record.ID{p.Member}, Amounts: []reason.Amount{sum},
 		})
 	}
 	return list
 }
 
 // askToPay names the approved debt, and what the supplier is owed in addition once that is reviewed.
-func (d *Desk) askToPay(debt SupplierDebt) *reason.Reason {
+func (v *View) askToPay(debt SupplierDebt) *reason.Reason {
 	held := reason.Amount{Unit: debt.Amount.Unit}
-	for c := range d.State.Allowances.Unreviewed() {
+	for c := range v.State.Allowances.Unreviewed() {
 		if c.Status == allowance.Waiting && c.To == debt.Supplier && c.Unit == held.Unit {
 			held.N += c.Amount
 		}
@@ -86,15 +86,15 @@ func (d *Desk) askToPay(debt SupplierDebt) *reason.Reason {
 	return reason.New("task/pay-supplier", debt.Supplier, debt.Amount)
 }
 
-func (d *Desk) paySupplierTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) || d.State.Bank.Accounts.Len() == 0 {
+func (v *View) paySupplierTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) || v.State.Bank.Accounts.Len() == 0 {
 		return list
 	}
-	d.addRecoveryTasks(&list)
-	for _, debt := range d.SuppliersToPay() {
-		if account := d.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
+	v.addRecoveryTasks(&list)
+	for _, debt := range v.SuppliersToPay() {
+		if account := v.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
 			list.add(Task{
-				What: d.askToPay(debt), About: account,
+				What: v.askToPay(debt), About: account,
 				Dismiss: dismissKey(TaskPaySupplier, debt.Supplier, debt.Amount.N),
 				Amounts: []reason.Amount{debt.Amount},
 			})
@@ -105,22 +105,22 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 
 // assignBankTasks has a task for each account with an unidentified line among its latest, and for each that lacks its
 // side of a transfer.
-func (d *Desk) assignBankTasks() (list TaskList) {
-	inSuspense := func(a BankAccount) bool { return unidentifiedMoney(d.State, a.Unit) != 0 }
-	if !d.Me.Holds(member.Treasurer) || !slices.ContainsFunc(BankAccounts(d.State), inSuspense) {
+func (v *View) assignBankTasks() (list TaskList) {
+	inSuspense := func(a BankAccount) bool { return unidentifiedMoney(v.State, a.Unit) != 0 }
+	if !v.Me.Holds(member.Treasurer) || !slices.ContainsFunc(BankAccounts(v.State), inSuspense) {
 		return list
 	}
 	asked := map[record.ID]bool{}
-	for _, l := range slices.Backward(looseLines(d.State, maxTaskScan)) {
-		account, _ := d.State.Ledger.Owners.Get(l.Account)
+	for _, l := range slices.Backward(looseLines(v.State, maxTaskScan)) {
+		account, _ := v.State.Ledger.Owners.Get(l.Account)
 		task := Task{What: reason.New("task/assign-bank", l.Account), About: l.Account,
-			Dismiss: dismissKey(TaskAssignBank, l.Account, unidentifiedMoney(d.State, account.Unit))}
+			Dismiss: dismissKey(TaskAssignBank, l.Account, unidentifiedMoney(v.State, account.Unit))}
 		if l.isTransfer() {
 			sum := reason.Amount{N: l.Magnitude(), Unit: account.Unit}
 			task.What, task.About = reason.New("task/other-side", l.to, sum, l.Day.String()), l.to
 			task.Dismiss = dismissKey(TaskAssignBank, l.Payment())
 		}
-		if l.Posted && !asked[task.About] && !isChanging(d.State, l.Key) {
+		if l.Posted && !asked[task.About] && !isChanging(v.State, l.Key) {
 			asked[task.About] = true
 			list.add(task)
 		}
@@ -129,8 +129,8 @@ func (d *Desk) assignBankTasks() (list TaskList) {
 }
 
 // firstBankAccount returns a bank or cash account in a unit, or zero if there is none.
-func (d *Desk) firstBankAccount(unit string) record.ID {
-	for _, a := range BankAccounts(d.State) {
+func (v *View) firstBankAccount(unit string) record.ID {
+	for _, a := range BankAccounts(v.State) {
 		if a.Unit == unit {
 			return a.ID
 		}
@@ -138,26 +138,26 @@ func (d *Desk) firstBankAccount(unit string) record.ID {
 	return record.ID{}
 }
 
-func (bankSubject) identify(s *coop.State, id record.ID) Thing {
+func (bankSubject) identify(s *coop.State, id record.ID) Item {
 	if !s.Bank.Accounts.Has(id) {
-		return Thing{}
+		return Item{}
 	}
 	owner, _ := s.Ledger.Owners.Get(id)
-	return Thing{Kind: "bank", ID: id, Title: owner.Name}
+	return Item{Kind: "bank", ID: id, Title: owner.Name}
 }
 
-func (bankSubject) kinds() []thingKind { return []thingKind{{"bank", menu.Bank, reminder.Money}} }
+func (bankSubject) kinds() []itemKind { return []itemKind{{"bank", menu.Bank, reminder.Money}} }
 
-func (bankSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	return p == menu.Bank && slices.ContainsFunc(d.TopUpUnits(), d.hasEntries)
+func (bankSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	return p == menu.Bank && slices.ContainsFunc(v.TopUpUnits(), v.hasEntries)
 }
 
 // hasEntries reports whether the user's statement in a unit has an entry.
-func (d *Desk) hasEntries(unit string) bool {
-	return d.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}).Entries > 0
+func (v *View) hasEntries(unit string) bool {
+	return v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: v.Me.ID}).Entries > 0
 }
 
-func (bankSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (bankSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case bank.KindBook:
 		if b, ok := decodeFields[bank.BookBody](r); ok && len(b.Lines) == 0 {
@@ -177,7 +177,7 @@ func (bankSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (bankSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (bankSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	switch {
 	case label == bank.LabelOpening:
 		return reason.New("bank/for-opening")
@@ -187,13 +187,13 @@ func (bankSubject) describePayment(d *Desk, p ledger.Payment, label string) *rea
 		return reason.New("bank/for-payout-declined")
 	case label != bank.LabelLine && label != bank.LabelReassigned:
 		return nil
-	case d.State.People.Members.Has(p.To):
+	case v.State.People.Members.Has(p.To):
 		return reason.New("bank/for-top-up")
-	case d.State.People.Members.Has(p.From) && paysOut(d.State, p.ID):
+	case v.State.People.Members.Has(p.From) && paysOut(v.State, p.ID):
 		return reason.New("bank/for-payout")
-	case d.State.People.Members.Has(p.From):
+	case v.State.People.Members.Has(p.From):
 		return reason.New("bank/for-return")
-	case d.State.Ledger.KindOf(p.For) == ledger.OwnerCash:
+	case v.State.Ledger.KindOf(p.For) == ledger.OwnerCash:
 		return reason.New("bank/for-cash")
 	}
 	return reason.New("bank/for-transfer")
@@ -206,8 +206,9 @@ func paysOut(s *coop.State, payment record.ID) bool {
 	return !booked.Cancelled() && purpose.Returns == record.ID{} && !purpose.ForSale()
 }
 
-// readNews tells the user of a payout, a top-up or its return at the record that posted it, and of a declined payout.
-func (bankSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells the user of a payout, a top-up or its return at the record that posted it, and of a declined
+// payout.
+func (bankSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case bank.KindBook:
 		b, _ := decodeFields[bank.BookBody](r.Load(ref))
@@ -231,12 +232,12 @@ func (bankSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // postedBy returns a payment if the record of n posted it, and is not the user's own.
-func (r *newsReader) postedBy(n News, id record.ID) (ledger.Payment, bool) {
+func (r *notifier) postedBy(n Notification, id record.ID) (ledger.Payment, bool) {
 	p, ok := r.State.Ledger.Payments.Get(id)
 	return p, ok && p.By == n.by && p.Time == n.Time.UnixMilli() && n.by != r.Me.ID
 }
 
-func (r *newsReader) readBankLine(n News, k bank.Key) {
+func (r *notifier) readBankLine(n Notification, k bank.Key) {
 	if x, ok := r.State.Sales.Sales.Get(r.State.Bank.PurposeOf(k).Sale); ok {
 		r.readSaleLine(n, k, x)
 		return

@@ -61,15 +61,15 @@ type BankDetails struct{ Holder, IBAN, BIC string }
 
 // BankDetails returns a document of [bank.DetailsSchema] as it was created. It returns the zero value if the document
 // is missing or erased.
-func (d *Desk) BankDetails(doc record.ID) BankDetails {
-	if !d.State.Documents.Has(doc) {
+func (v *View) BankDetails(doc record.ID) BankDetails {
+	if !v.State.Documents.Has(doc) {
 		return BankDetails{}
 	}
-	v, err := d.Coop.Library().ValueAt(doc, []record.ID{doc})
-	if err != nil || v.Schema != bank.DetailsSchemaName {
+	value, err := v.Coop.Library().ValueAt(doc, []record.ID{doc})
+	if err != nil || value.Schema != bank.DetailsSchemaName {
 		return BankDetails{}
 	}
-	return BankDetails{Holder: v.Text("holder"), IBAN: v.Text("iban"), BIC: v.Text("bic")}
+	return BankDetails{Holder: value.Text("holder"), IBAN: value.Text("iban"), BIC: value.Text("bic")}
 }
 
 // BankSignature is one person's signature of a line or a closing balance that is still open.
@@ -95,13 +95,13 @@ func (s BankSignature) Sign(v bank.Version) bank.LineBody {
 
 // BankSignatures iterates over the open signatures of an account: those of reassignments and of new lines, each by
 // day, and then those of balances.
-func (d *Desk) BankSignatures(a bank.Account) iter.Seq[BankSignature] {
+func (v *View) BankSignatures(a bank.Account) iter.Seq[BankSignature] {
 	return func(yield func(BankSignature) bool) {
-		signers := bank.SignersOf(d.State.People)
-		for _, lines := range []iter.Seq[bank.Line]{d.State.Bank.Reassignments(a.ID), d.State.Bank.WaitingLines(a.ID)} {
+		signers := bank.SignersOf(v.State.People)
+		for _, lines := range []iter.Seq[bank.Line]{v.State.Bank.Reassignments(a.ID), v.State.Bank.WaitingLines(a.ID)} {
 			for l := range lines {
-				for _, v := range l.Versions {
-					if !yield(d.lineSignature(signers, a, l, v)) {
+				for _, version := range l.Versions {
+					if !yield(v.lineSignature(signers, a, l, version)) {
 						return
 					}
 				}
@@ -110,7 +110,7 @@ func (d *Desk) BankSignatures(a bank.Account) iter.Seq[BankSignature] {
 		for _, c := range a.Closings {
 			s := BankSignature{ID: sha256.Sum256(record.Marshal([]any{a.ID, c})), Closing: true,
 				Key: bank.Key{Account: a.ID, Day: c.Day, Amount: c.Balance}, Version: bank.Version{By: c.By}}
-			s.Confirmable = signers.Pair(c.By, d.Me.ID)
+			s.Confirmable = signers.Pair(c.By, v.Me.ID)
 			for _, o := range a.Closings {
 				if o.Day == c.Day && o.Balance != c.Balance {
 					s.Disputed = true
@@ -125,38 +125,39 @@ func (d *Desk) BankSignatures(a bank.Account) iter.Seq[BankSignature] {
 	}
 }
 
-func (d *Desk) lineSignature(signers bank.Signers, a bank.Account, l bank.Line, v bank.Version) BankSignature {
-	s, purpose := BankSignature{Reassign: l.Posted, Key: l.Key, Version: v}, d.State.Bank.SignedPurpose(l.Key, v.By)
-	signed := []any{l.Key, v, l.Posted}
+func (v *View) lineSignature(signers bank.Signers, a bank.Account, l bank.Line, version bank.Version) BankSignature {
+	s, purpose := BankSignature{Reassign: l.Posted, Key: l.Key, Version: version},
+		v.State.Bank.SignedPurpose(l.Key, version.By)
+	signed := []any{l.Key, version, l.Posted}
 	if !purpose.Equal(bank.Purpose{}) {
 		signed = append(signed, purpose)
 	}
 	s.ID = sha256.Sum256(record.Marshal(signed))
-	signers = signers.ForAccount(d.State.Ledger, v.Other)
+	signers = signers.ForAccount(v.State.Ledger, version.Other)
 	if !l.Posted {
-		signers = signers.ForLine(d.State.Ledger, l.Key, v.Other, purpose)
+		signers = signers.ForLine(v.State.Ledger, l.Key, version.Other, purpose)
 	}
-	s.Confirmable = signers.Pair(v.By, d.Me.ID) && (l.Posted || d.State.Bank.Admits(d.State.People, a, l.Key))
+	s.Confirmable = signers.Pair(version.By, v.Me.ID) && (l.Posted || v.State.Bank.Admits(v.State.People, a, l.Key))
 	s.Disputed = slices.ContainsFunc(l.Versions, func(o bank.Version) bool {
-		return o.Other != v.Other || o.Payout != v.Payout ||
-			!d.State.Bank.SignedPurpose(l.Key, o.By).Agrees(d.State.People, purpose)
+		return o.Other != version.Other || o.Payout != version.Payout ||
+			!v.State.Bank.SignedPurpose(l.Key, o.By).Agrees(v.State.People, purpose)
 	})
 	return s
 }
 
-// SignedPurpose returns the purpose that goes with a signature, or with a result of [Desk.FindAssignableLine].
-func (d *Desk) SignedPurpose(s BankSignature) bank.Purpose {
-	if s.Reassign && s.ID == d.State.Bank.PaymentOf(s.Key) {
-		return d.State.Bank.PurposeOf(s.Key)
+// SignedPurpose returns the purpose that goes with a signature, or with a result of [View.FindAssignableLine].
+func (v *View) SignedPurpose(s BankSignature) bank.Purpose {
+	if s.Reassign && s.ID == v.State.Bank.PaymentOf(s.Key) {
+		return v.State.Bank.PurposeOf(s.Key)
 	}
-	return d.State.Bank.SignedPurpose(s.Key, s.By)
+	return v.State.Bank.SignedPurpose(s.Key, s.By)
 }
 
 // FindBankSignatures returns the open signature for each ID or ID prefix.
-func (d *Desk) FindBankSignatures(typed []string) (found []BankSignature, err error) {
+func (v *View) FindBankSignatures(typed []string) (found []BankSignature, err error) {
 	byPrefix := map[string][]BankSignature{}
-	for _, a := range d.State.Bank.Accounts.All() {
-		for s := range d.BankSignatures(a) {
+	for _, a := range v.State.Bank.Accounts.All() {
+		for s := range v.BankSignatures(a) {
 			prefix := s.ID.String()[:parse.MinPrefix]
 			byPrefix[prefix] = append(byPrefix[prefix], s)
 		}
@@ -181,22 +182,22 @@ func (d *Desk) FindBankSignatures(typed []string) (found []BankSignature, err er
 
 // FindAssignableLine returns what a new counter-account can be signed for: the open signature with an ID prefix, or
 // else the unidentified line whose payment has it. For such a line, the result has the posted version.
-func (d *Desk) FindAssignableLine(typed string) (found BankSignature, err error) {
-	open, err := d.FindBankSignatures([]string{typed})
+func (v *View) FindAssignableLine(typed string) (found BankSignature, err error) {
+	open, err := v.FindBankSignatures([]string{typed})
 	if err == nil {
 		return open[0], nil
 	}
 	if !reason.Is(err, "bank/unknown-entry") {
 		return found, err
 	}
-	p, unknown := FindPayment(d.State, typed)
+	p, unknown := FindPayment(v.State, typed)
 	if unknown != nil {
 		return found, err
 	}
-	for l := range d.State.Bank.PostedLines(p.For) {
+	for l := range v.State.Bank.PostedLines(p.For) {
 		switch {
-		case l.Magnitude() != p.Amount || d.State.Bank.PaymentOf(l.Key) != p.ID:
-		case l.Unidentified(bank.SuspenseID(d.State.People.Coop)):
+		case l.Magnitude() != p.Amount || v.State.Bank.PaymentOf(l.Key) != p.ID:
+		case l.Unidentified(bank.SuspenseID(v.State.People.Coop)):
 			return BankSignature{ID: p.ID, Reassign: true, Key: l.Key, Version: l.Versions[0]}, nil
 		default:
 			return found, reason.New("bank/booked", p.ID)

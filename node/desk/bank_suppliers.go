@@ -102,15 +102,15 @@ func writtenOff(s *coop.State, k ledger.AccountKey) (sum int64) {
 }
 
 // addRecoveryTasks asks to withdraw the write-offs of customers who have paid after all.
-func (d *Desk) addRecoveryTasks(list *TaskList) {
-	for k, credit := range tradeBalances(d.State) {
-		account := d.firstBankAccount(k.Unit)
+func (v *View) addRecoveryTasks(list *TaskList) {
+	for k, credit := range tradeBalances(v.State) {
+		account := v.firstBankAccount(k.Unit)
 		if credit < 0 || account == (record.ID{}) {
 			continue
 		}
-		paid := reason.Amount{N: writtenOff(d.State, k), Unit: k.Unit}
+		paid := reason.Amount{N: writtenOff(v.State, k), Unit: k.Unit}
 		if paid.N > 0 {
-			paid.N = min(paid.N, credit-unpaidPurchases(d.State, k))
+			paid.N = min(paid.N, credit-unpaidPurchases(v.State, k))
 		}
 		if paid.N > 0 {
 			list.add(Task{
@@ -126,10 +126,10 @@ func (d *Desk) addRecoveryTasks(list *TaskList) {
 const invoiceWait = 35 * day
 
 // SuppliersToPay is [SupplierDebts]. On pages, it leaves out the estimates for recent orders that have no invoice yet.
-func (d *Desk) SuppliersToPay() (all []SupplierDebt) {
-	for _, debt := range SupplierDebts(d.State) {
-		if d.onPages {
-			debt.Amount.N -= d.awaitingInvoice(debt)
+func (v *View) SuppliersToPay() (all []SupplierDebt) {
+	for _, debt := range SupplierDebts(v.State) {
+		if v.onPages {
+			debt.Amount.N -= v.awaitingInvoice(debt)
 		}
 		if debt.Amount.N > 0 {
 			all = append(all, debt)
@@ -138,9 +138,9 @@ func (d *Desk) SuppliersToPay() (all []SupplierDebt) {
 	return all
 }
 
-func (d *Desk) awaitingInvoice(debt SupplierDebt) (sum int64) {
-	orders, since := &d.State.Orders, d.Now.Add(-invoiceWait).UnixMilli()
-	for o := range d.RecentOrders() {
+func (v *View) awaitingInvoice(debt SupplierDebt) (sum int64) {
+	orders, since := &v.State.Orders, v.Now.Add(-invoiceWait).UnixMilli()
+	for o := range v.RecentOrders() {
 		if o.Supplier != debt.Supplier || o.Status != order.Settled || !orders.KeepsSettled(o) {
 			continue
 		}

@@ -31,24 +31,24 @@ const maxOverdueTasks = 5
 type billingSubject struct{ noSubject }
 
 // InvoiceDetails returns the texts of a bill. They are zero if a decision erased them, or if they have not arrived.
-func (d *Desk) InvoiceDetails(b invoice.Bill) invoice.Details {
-	if !d.State.Documents.Has(b.Details) {
+func (v *View) InvoiceDetails(b invoice.Bill) invoice.Details {
+	if !v.State.Documents.Has(b.Details) {
 		return invoice.Details{}
 	}
-	v, _ := d.Coop.Library().ValueAt(b.Details, []record.ID{b.Details}) // a document always has its first version
-	return invoice.DetailsFrom(v)
+	value, _ := v.Coop.Library().ValueAt(b.Details, []record.ID{b.Details}) // a document always has its first version
+	return invoice.DetailsFrom(value)
 }
 
 // InvoiceParties returns the texts that an invoice to a client would have today.
-func (d *Desk) InvoiceParties(c client.Client) invoice.Details {
-	setup, to := d.State.Invoices.Setup(), d.ClientDetails(c)
-	terms, _ := d.State.Invoices.Terms.Get(c.ID)
-	name := cmp.Or(setup.Name, d.State.People.Name)
+func (v *View) InvoiceParties(c client.Client) invoice.Details {
+	setup, to := v.State.Invoices.Setup(), v.ClientDetails(c)
+	terms, _ := v.State.Invoices.Terms.Get(c.ID)
+	name := cmp.Or(setup.Name, v.State.People.Name)
 	return invoice.Details{
 		Seller:    invoice.Party{Name: name, Address: setup.Address, TaxNumber: setup.TaxNumber},
 		Buyer:     invoice.Party{Name: cmp.Or(to.Name, c.Name), Address: to.Address, TaxNumber: to.TaxNumber},
 		Reference: to.Reference, Exemption: cmp.Or(terms.Exemption, setup.Exemption), Footer: setup.Footer,
-		Language: c.Language, TaxName: d.State.Invoices.Tax().Name,
+		Language: c.Language, TaxName: v.State.Invoices.Tax().Name,
 	}
 }
 
@@ -56,15 +56,15 @@ func (d *Desk) InvoiceParties(c client.Client) invoice.Details {
 // another treasurer's invoice may still take it.
 func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
 	if s.Invoices.Bills.Has(v.ID) {
-		v, _ = s.Minuted.Invoices.Invoices.Get(v.ID)
+		v, _ = s.Committed.Invoices.Invoices.Get(v.ID)
 	}
 	return v.Number
 }
 
 // InvoiceAccount returns the first bank account in a unit whose details are published, or zero.
-func (d *Desk) InvoiceAccount(unit string) BankAccount {
-	for _, a := range BankAccounts(d.State) {
-		if a.Unit == unit && d.BankDetails(a.Details).IBAN != "" {
+func (v *View) InvoiceAccount(unit string) BankAccount {
+	for _, a := range BankAccounts(v.State) {
+		if a.Unit == unit && v.BankDetails(a.Details).IBAN != "" {
 			return a
 		}
 	}
@@ -73,21 +73,21 @@ func (d *Desk) InvoiceAccount(unit string) BankAccount {
 
 func (billingSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskRenumberedInvoice, (*Desk).renumberedInvoiceTasks}, {TaskOverdueInvoice, (*Desk).overdueInvoiceTasks},
-		{TaskBillClients, (*Desk).billClientsTasks},
+		{TaskRenumberedInvoice, (*View).renumberedInvoiceTasks}, {TaskOverdueInvoice, (*View).overdueInvoiceTasks},
+		{TaskBillClients, (*View).billClientsTasks},
 	}
 }
 
-func (d *Desk) billsClients() bool { return d.Me.Holds(member.Treasurer) && d.UsesClients() }
+func (v *View) billsClients() bool { return v.Me.Holds(member.Treasurer) && v.UsesClients() }
 
 // billClientsTasks drafts only until it finds work, because every page computes the tasks.
-func (d *Desk) billClientsTasks() (list TaskList) {
-	if !d.billsClients() {
+func (v *View) billClientsTasks() (list TaskList) {
+	if !v.billsClients() {
 		return list
 	}
-	month, _ := MonthAround(d.Today())
-	for _, c := range d.State.Clients.Clients.All() {
-		if d.needsBilling(c, month-1) {
+	month, _ := MonthAround(v.Today())
+	for _, c := range v.State.Clients.Clients.All() {
+		if v.needsBilling(c, month-1) {
 			what := reason.New("task/bill-clients", (month - 1).String())
 			list.add(Task{What: what, Dismiss: dismissKey(TaskBillClients, month)})
 			break
@@ -98,29 +98,29 @@ func (d *Desk) billClientsTasks() (list TaskList) {
 
 // needsBilling reports whether a client has anything to bill up to a day. Their first unbilled month usually decides
 // that, unless a correction may cancel its hours.
-func (d *Desk) needsBilling(c client.Client, through bank.Day) bool {
-	items := slices.Collect(d.State.Hours.Unbilled.Between(c.ID, 1, through))
+func (v *View) needsBilling(c client.Client, through bank.Day) bool {
+	items := slices.Collect(v.State.Hours.Unbilled.Between(c.ID, 1, through))
 	if len(items) > 0 && !slices.ContainsFunc(items, func(item hours.Item) bool { return item.Minutes < 0 }) {
-		if _, last := MonthAround(items[0].Day); last < through && len(d.DraftInvoice(c, last).Lines) > 0 {
+		if _, last := MonthAround(items[0].Day); last < through && len(v.DraftInvoice(c, last).Lines) > 0 {
 			return true
 		}
 	}
-	x := d.DraftInvoice(c, through)
-	return d.isDue(x) && !d.isIdle(x)
+	x := v.DraftInvoice(c, through)
+	return v.isDue(x) && !v.isIdle(x)
 }
 
 // overdueInvoiceTasks has a task for each invoice. A dismissed one returns every two weeks.
-func (d *Desk) overdueInvoiceTasks() (list TaskList) {
-	if !d.billsClients() {
+func (v *View) overdueInvoiceTasks() (list TaskList) {
+	if !v.billsClients() {
 		return list
 	}
-	for _, o := range d.OverdueInvoices() {
+	for _, o := range v.OverdueInvoices() {
 		left := reason.Amount{N: o.Left, Unit: o.Unit}
 		t := Task{
-			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, int(d.Today()-o.Due)),
-			About: o.ID, Dismiss: dismissKey(TaskOverdueInvoice, o.ID, (d.Today()-o.Due)/14),
+			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, int(v.Today()-o.Due)),
+			About: o.ID, Dismiss: dismissKey(TaskOverdueInvoice, o.ID, (v.Today()-o.Due)/14),
 		}
-		if len(d.withoutDismissed([]Task{t})) > 0 {
+		if len(v.withoutDismissed([]Task{t})) > 0 {
 			list.addUpTo(maxOverdueTasks, t)
 		}
 	}
@@ -135,21 +135,22 @@ type RevertedInvoice struct {
 }
 
 // revertedInvoices returns the invoices whose numbers are no longer committed.
-func (d *Desk) revertedInvoices(lost *coop.Reversal) (all []RevertedInvoice) {
-	for v := range lost.Before.Invoices.From(record.ID{}) {
-		now, _ := d.State.Minuted.Invoices.Invoices.Get(v.ID)
-		if v.Number != "" && now.Number != v.Number && lost.Before.Invoices.Bills.Has(v.ID) && len(all) < maxReverted {
-			all = append(all, RevertedInvoice{ID: v.ID, Client: v.Supplier, Number: v.Number})
+func (v *View) revertedInvoices(lost *coop.Reversal) (all []RevertedInvoice) {
+	for inv := range lost.Before.Invoices.From(record.ID{}) {
+		now, _ := v.State.Committed.Invoices.Invoices.Get(inv.ID)
+		if inv.Number != "" && now.Number != inv.Number && lost.Before.Invoices.Bills.Has(inv.ID) &&
+			len(all) < maxReverted {
+			all = append(all, RevertedInvoice{ID: inv.ID, Client: inv.Supplier, Number: inv.Number})
 		}
 	}
 	return all
 }
 
-func (d *Desk) renumberedInvoiceTasks() (list TaskList) {
-	for _, r := range d.recentReversals() {
+func (v *View) renumberedInvoiceTasks() (list TaskList) {
+	for _, r := range v.recentReversals() {
 		for _, was := range r.Invoices {
-			now, _ := d.State.Minuted.Invoices.Invoices.Get(was.ID)
-			if !d.Me.Holds(member.Treasurer) || now.Number == was.Number || !d.isReordered(r, was.ID) {
+			now, _ := v.State.Committed.Invoices.Invoices.Get(was.ID)
+			if !v.Me.Holds(member.Treasurer) || now.Number == was.Number || !v.isReordered(r, was.ID) {
 				continue
 			}
 			what := reason.New("task/renumbered-invoice", was.Number, was.Client, now.Number)
@@ -164,23 +165,23 @@ func (d *Desk) renumberedInvoiceTasks() (list TaskList) {
 
 // unbilledGaps lists the clients whose work up to the last day of a year is not billed, and counts the visits of
 // its last month that lack hours.
-func (d *Desk) unbilledGaps(last bank.Day) (gaps []Gap) {
-	for _, x := range d.InvoiceDrafts(min(last, d.Today())) {
+func (v *View) unbilledGaps(last bank.Day) (gaps []Gap) {
+	for _, x := range v.InvoiceDrafts(min(last, v.Today())) {
 		if len(x.Lines)+len(x.Hours) > 0 {
 			what := reason.New("gap/unbilled", x.Client.ID)
 			gaps = append(gaps, Gap{Kind: GapUnbilled, What: what, About: x.Client.ID})
 		}
 	}
 	month, _ := MonthAround(last)
-	if last < d.Today() && d.UsesClients() {
-		if n := len(d.WithoutHours(d.Visits(record.ID{}, month, last))); n > 0 {
+	if last < v.Today() && v.UsesClients() {
+		if n := len(v.WithoutHours(v.Visits(record.ID{}, month, last))); n > 0 {
 			gaps = append(gaps, Gap{Kind: GapUnbilled, What: reason.New("gap/visits", n)})
 		}
 	}
 	return gaps
 }
 
-func (billingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (billingSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case invoice.KindIssue:
 		b, _ := decodeFields[invoice.IssueBody](r)
@@ -201,8 +202,9 @@ func (billingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// readNews tells the other treasurers of each invoice and change of settings, and an author of a rejected invoice.
-func (billingSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells the other treasurers of each invoice and change of settings, and an author of a rejected
+// invoice.
+func (billingSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != invoice.KindIssue && kind != invoice.KindTerms && kind != invoice.KindSetup && kind != invoice.KindTax {
 		return
 	}

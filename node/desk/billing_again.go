@@ -17,8 +17,8 @@ const maxSinceCancelled = 40
 
 // draftCancelled adds the typed lines of invoices that were cancelled to be billed again. The rules return only their
 // hours and months.
-func (d *Desk) draftCancelled(x *InvoiceDraft) {
-	all := &d.State.Invoices
+func (v *View) draftCancelled(x *InvoiceDraft) {
+	all := &v.State.Invoices
 	recent := slices.Collect(firstOf(all.From(x.Client.ID), maxSinceCancelled))
 	for i, note := range slices.Backward(recent) {
 		if note.Direct.Total > 0 || note.Number == "" {
@@ -27,7 +27,7 @@ func (d *Desk) draftCancelled(x *InvoiceDraft) {
 		credit, _ := all.Bills.Get(note.ID)
 		b, _ := all.Bills.Get(credit.Corrects)
 		items := all.HoursOf(credit.Corrects)
-		replaces := func(later invoice.Invoice) bool { return d.billsAgain(later, credit.Corrects) }
+		replaces := func(later invoice.Invoice) bool { return v.billsAgain(later, credit.Corrects) }
 		if !credit.Frees || b.First > x.Through || slices.ContainsFunc(recent[:i], replaces) {
 			continue
 		}
@@ -37,28 +37,28 @@ func (d *Desk) draftCancelled(x *InvoiceDraft) {
 			x.returned[item.Entry] = true
 		}
 		cancelled, _ := all.Invoices.Get(credit.Corrects)
-		d.keepRetyped(x, cancelled, b, items)
-		if !slices.ContainsFunc(items, func(o hours.Item) bool { return isCounted(d.billedRate(cancelled, o)) }) {
+		v.keepRetyped(x, cancelled, b, items)
+		if !slices.ContainsFunc(items, func(o hours.Item) bool { return isCounted(v.billedRate(cancelled, o)) }) {
 			x.keepRemoved(b, items)
 		}
-		d.draftTyped(x, credit.Corrects)
+		v.draftTyped(x, credit.Corrects)
 		for earlier := range all.CreditsOf(credit.Corrects) { // one for corrected hours can also charge something
 			if earlier.ID != note.ID && earlier.Number != "" {
-				d.draftTyped(x, earlier.ID)
+				v.draftTyped(x, earlier.ID)
 			}
 		}
 	}
 }
 
 // draftTyped adds the typed lines of an invoice or a credit note, apart from a plain reduction.
-func (d *Desk) draftTyped(x *InvoiceDraft, id record.ID) {
-	all := &d.State.Invoices
+func (v *View) draftTyped(x *InvoiceDraft, id record.ID) {
+	all := &v.State.Invoices
 	b, _ := all.Bills.Get(id)
 	for _, l := range typedLines(b, all.HoursOf(id)) {
 		if l.Text == "" && !l.Time {
 			continue
 		}
-		usual := d.UsualLine(*x, l.Text, cmp.Or(l.Last, b.Last))
+		usual := v.UsualLine(*x, l.Text, cmp.Or(l.Last, b.Last))
 		if l.UsualRate || (l.Rate != 0 && !slices.Contains(all.Tax().Rates, l.Rate)) {
 			l.Rate = usual.Rate
 		}
@@ -71,7 +71,7 @@ func (d *Desk) draftTyped(x *InvoiceDraft, id record.ID) {
 
 // keepRetyped carries over what the treasurer changed in the time lines of a cancelled bill. Time that they moved to a
 // typed line would otherwise be charged twice. Hours that were corrected since change the drafted line.
-func (d *Desk) keepRetyped(x *InvoiceDraft, v invoice.Invoice, b invoice.Bill, items []hours.Item) {
+func (v *View) keepRetyped(x *InvoiceDraft, inv invoice.Invoice, b invoice.Bill, items []hours.Item) {
 	for i, l := range x.Lines {
 		if !l.Time || l.Quantity <= 0 {
 			continue
@@ -91,8 +91,8 @@ func (d *Desk) keepRetyped(x *InvoiceDraft, v invoice.Invoice, b invoice.Bill, i
 		}
 		change := was[0].Quantity
 		for _, item := range items {
-			if item.Minutes > 0 && coversDay(was[0], item.Day) && x.rateOf(d.lineOf(v, b, item)) == rate &&
-				!isCounted(d.billedRate(v, item)) {
+			if item.Minutes > 0 && coversDay(was[0], item.Day) && x.rateOf(v.lineOf(inv, b, item)) == rate &&
+				!isCounted(v.billedRate(inv, item)) {
 				change -= item.Minutes
 			}
 		}
@@ -149,8 +149,8 @@ func typedLines(b invoice.Bill, items []hours.Item) []invoice.Line {
 
 // billsAgain reports whether a later invoice or waiver takes the place of a cancelled one. It says so, or has taken
 // some of its hours or months.
-func (d *Desk) billsAgain(later invoice.Invoice, cancelled record.ID) bool {
-	all := &d.State.Invoices
+func (v *View) billsAgain(later invoice.Invoice, cancelled record.ID) bool {
+	all := &v.State.Invoices
 	b, ok := all.Bills.Get(later.ID)
 	if !ok || later.Withdrawn || b.Frees {
 		return false
@@ -164,20 +164,20 @@ func (d *Desk) billsAgain(later invoice.Invoice, cancelled record.ID) bool {
 
 // RepeatedBy returns the cancelled invoice of x that an extra invoice takes the place of, because it has all its
 // descriptions and quantities, and its total or period. That is a guess, so the warning says what becomes of it.
-func (d *Desk) RepeatedBy(x InvoiceDraft, extra invoice.Bill) (ids []record.ID, warning *reason.Reason) {
+func (v *View) RepeatedBy(x InvoiceDraft, extra invoice.Bill) (ids []record.ID, warning *reason.Reason) {
 	isMissing := func(l invoice.Line) bool {
 		same := func(o invoice.Line) bool { return text.Same(o.Text, l.Text) && o.Quantity == l.Quantity }
 		return !slices.ContainsFunc(extra.Lines, same)
 	}
 	for i, id := range x.Replaces {
-		v, _ := d.State.Invoices.Invoices.Get(id)
+		inv, _ := v.State.Invoices.Invoices.Get(id)
 		was := x.Cancelled[i]
 		alike := was.Total() == extra.Total() || (was.First <= extra.Last && extra.First <= was.Last)
-		onlyTyped := len(was.Months)+len(d.State.Invoices.HoursOf(id)) == 0 // an extra invoice takes neither
+		onlyTyped := len(was.Months)+len(v.State.Invoices.HoursOf(id)) == 0 // an extra invoice takes neither
 		if alike && onlyTyped && !slices.ContainsFunc(was.Lines, isMissing) {
-			return []record.ID{id}, reason.New("billing/takes-place", v.Number)
+			return []record.ID{id}, reason.New("billing/takes-place", inv.Number)
 		}
-		warning = reason.New("billing/still-drafted", v.Number)
+		warning = reason.New("billing/still-drafted", inv.Number)
 	}
 	return nil, warning
 }

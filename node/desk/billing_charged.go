@@ -23,21 +23,21 @@ type ChargedTime struct {
 
 // TakenBack divides the time that an item takes back among the invoices that still have it, the latest first.
 // An entry is on several if it was lengthened after it was billed.
-func (d *Desk) TakenBack(client record.ID, item hours.Item) (parts []ChargedTime) {
+func (v *View) TakenBack(client record.ID, item hours.Item) (parts []ChargedTime) {
 	if item.Minutes >= 0 {
 		return nil
 	}
-	all := &d.State.Invoices
+	all := &v.State.Invoices
 	var credited int64 // by the invoices so far, and not yet found on an earlier one
 	left := -item.Minutes
-	for v := range d.invoicesSince(client, item.Day) {
-		b, _ := all.Bills.Get(v.ID)
-		for _, o := range all.HoursOf(v.ID) {
+	for inv := range v.invoicesSince(client, item.Day) {
+		b, _ := all.Bills.Get(inv.ID)
+		for _, o := range all.HoursOf(inv.ID) {
 			if o.Entry != item.Entry || o.Day != item.Day || b.Freed {
 				continue
 			}
 			if n := min(left, o.Minutes-credited); n > 0 {
-				parts, left = append(parts, ChargedTime{v, d.lineOf(v, b, o), n}), left-n
+				parts, left = append(parts, ChargedTime{inv, v.lineOf(inv, b, o), n}), left-n
 			}
 			credited = max(0, credited-o.Minutes)
 		}
@@ -49,10 +49,10 @@ func (d *Desk) TakenBack(client record.ID, item hours.Item) (parts []ChargedTime
 }
 
 // invoicesSince iterates over a client's invoices that can have the work of a day, the latest first.
-func (d *Desk) invoicesSince(client record.ID, day bank.Day) iter.Seq[invoice.Invoice] {
+func (v *View) invoicesSince(client record.ID, day bank.Day) iter.Seq[invoice.Invoice] {
 	const maxDelay = 366 // days from signing an invoice until it has its place in the log
 	return func(yield func(invoice.Invoice) bool) {
-		for v := range d.State.Invoices.From(client) {
+		for v := range v.State.Invoices.From(client) {
 			if max(v.Day, bank.Day(ledger.DayAt(v.Time))) < day-maxDelay || !yield(v) {
 				return
 			}
@@ -63,11 +63,11 @@ func (d *Desk) invoicesSince(client record.ID, day bank.Day) iter.Seq[invoice.In
 // creditOf reports whether an item returned from a cancelled invoice. If another invoice has taken back some of that
 // time, it also returns how much, and at which rates. Charging that part at those rates makes the two cancel out.
 // Among several lines, it prefers the one with a name.
-func (d *Desk) creditOf(client record.ID, item hours.Item, name string) (credit invoice.Line, returned bool) {
-	all, billed := &d.State.Invoices, int64(0)
-	for v := range d.invoicesSince(client, item.Day) {
-		b, _ := all.Bills.Get(v.ID)
-		for _, o := range all.HoursOf(v.ID) {
+func (v *View) creditOf(client record.ID, item hours.Item, name string) (credit invoice.Line, returned bool) {
+	all, billed := &v.State.Invoices, int64(0)
+	for inv := range v.invoicesSince(client, item.Day) {
+		b, _ := all.Bills.Get(inv.ID)
+		for _, o := range all.HoursOf(inv.ID) {
 			switch {
 			case o.Entry != item.Entry || o.Day != item.Day:
 			case b.Freed:
@@ -77,7 +77,7 @@ func (d *Desk) creditOf(client record.ID, item hours.Item, name string) (credit 
 				for _, l := range b.Lines {
 					takes := l.Time && o.Minutes < 0 && l.Quantity <= o.Minutes && coversDay(l, o.Day)
 					if takes && (!credit.Time || l.Text == name) {
-						credit = d.inCurrentTerms(v, l)
+						credit = v.inCurrentTerms(inv, l)
 					}
 				}
 			}
@@ -91,42 +91,42 @@ func (d *Desk) creditOf(client record.ID, item hours.Item, name string) (credit 
 
 // chargeOf returns the latest invoice that billed the entry and day of an item, and its line for them. The line is zero
 // if that time was not charged by the hour.
-func (d *Desk) chargeOf(client record.ID, item hours.Item) (invoice.Invoice, invoice.Line) {
-	all := &d.State.Invoices
+func (v *View) chargeOf(client record.ID, item hours.Item) (invoice.Invoice, invoice.Line) {
+	all := &v.State.Invoices
 	same := func(o hours.Item) bool { return o.Entry == item.Entry && o.Day == item.Day && o.Minutes > 0 }
-	for v := range d.invoicesSince(client, item.Day) {
-		b, _ := all.Bills.Get(v.ID)
-		if i := slices.IndexFunc(all.HoursOf(v.ID), same); i >= 0 && !b.Freed {
-			return v, d.lineOf(v, b, all.HoursOf(v.ID)[i])
+	for inv := range v.invoicesSince(client, item.Day) {
+		b, _ := all.Bills.Get(inv.ID)
+		if i := slices.IndexFunc(all.HoursOf(inv.ID), same); i >= 0 && !b.Freed {
+			return inv, v.lineOf(inv, b, all.HoursOf(inv.ID)[i])
 		}
 	}
 	return invoice.Invoice{}, invoice.Line{}
 }
 
-// billedRate is [Desk.furtherRate] for an entry as an invoice took it.
-func (d *Desk) billedRate(v invoice.Invoice, item hours.Item) invoice.Price {
-	e, _ := d.State.Hours.Entries.Get(item.Entry)
-	for was := range d.State.Hours.History(e) {
-		if e = was; e.Status == hours.Confirmed && e.Time <= v.Time {
+// billedRate is [View.furtherRate] for an entry as an invoice took it.
+func (v *View) billedRate(inv invoice.Invoice, item hours.Item) invoice.Price {
+	e, _ := v.State.Hours.Entries.Get(item.Entry)
+	for was := range v.State.Hours.History(e) {
+		if e = was; e.Status == hours.Confirmed && e.Time <= inv.Time {
 			break
 		}
 	}
-	terms, _ := d.State.Invoices.Terms.Get(v.Supplier)
-	return d.furtherRate(terms, e)
+	terms, _ := v.State.Invoices.Terms.Get(inv.Supplier)
+	return v.furtherRate(terms, e)
 }
 
 // lineOf returns the line of an invoice that charged one of its items, or zero. Among several for that day, it
 // prefers the one with the text or the price of the entry's rate, and above all a typed one with exactly its time.
-func (d *Desk) lineOf(v invoice.Invoice, b invoice.Bill, item hours.Item) (found invoice.Line) {
-	terms, _ := d.State.Invoices.Terms.Get(v.Supplier)
-	c, _ := d.State.Clients.Clients.Get(v.Supplier)
-	rate, best := d.billedRate(v, item), 0
+func (v *View) lineOf(inv invoice.Invoice, b invoice.Bill, item hours.Item) (found invoice.Line) {
+	terms, _ := v.State.Invoices.Terms.Get(inv.Supplier)
+	c, _ := v.State.Clients.Clients.Get(inv.Supplier)
+	rate, best := v.billedRate(inv, item), 0
 	for _, l := range b.Lines {
 		fit := 1
 		switch {
 		case !l.Time || l.Quantity <= 0 || !coversDay(l, item.Day) || isCounted(rate):
 			continue
-		case l.First == 0 && l.Quantity == item.Minutes && !d.addsUp(v, b):
+		case l.First == 0 && l.Quantity == item.Minutes && !v.addsUp(inv, b):
 			fit = 4
 		case text.Same(l.Text, cmp.Or(rate.Text, terms.Service)):
 			fit = 3
@@ -143,9 +143,9 @@ func (d *Desk) lineOf(v invoice.Invoice, b invoice.Bill, item hours.Item) (found
 }
 
 // addsUp reports whether the dated lines of an invoice charge at least the time that it took.
-func (d *Desk) addsUp(v invoice.Invoice, b invoice.Bill) bool {
+func (v *View) addsUp(inv invoice.Invoice, b invoice.Bill) bool {
 	var rest int64
-	for _, item := range d.State.Invoices.HoursOf(v.ID) {
+	for _, item := range v.State.Invoices.HoursOf(inv.ID) {
 		rest += item.Minutes
 	}
 	for _, l := range b.Lines {
@@ -157,10 +157,10 @@ func (d *Desk) addsUp(v invoice.Invoice, b invoice.Bill) bool {
 }
 
 // recordedFor returns the time that was recorded for a line of an invoice.
-func (d *Desk) recordedFor(v invoice.Invoice, l invoice.Line) (minutes int64) {
-	b, _ := d.State.Invoices.Bills.Get(v.ID)
-	for _, item := range d.State.Invoices.HoursOf(v.ID) {
-		if item.Minutes > 0 && coversDay(l, item.Day) && d.lineOf(v, b, item) == l {
+func (v *View) recordedFor(inv invoice.Invoice, l invoice.Line) (minutes int64) {
+	b, _ := v.State.Invoices.Bills.Get(inv.ID)
+	for _, item := range v.State.Invoices.HoursOf(inv.ID) {
+		if item.Minutes > 0 && coversDay(l, item.Day) && v.lineOf(inv, b, item) == l {
 			minutes += item.Minutes
 		}
 	}
@@ -168,9 +168,9 @@ func (d *Desk) recordedFor(v invoice.Invoice, l invoice.Line) (minutes int64) {
 }
 
 // inCurrentTerms returns a line of an invoice with a price that includes tax if the client's prices do so now.
-func (d *Desk) inCurrentTerms(v invoice.Invoice, l invoice.Line) invoice.Line {
-	b, _ := d.State.Invoices.Bills.Get(v.ID)
-	if terms, _ := d.State.Invoices.Terms.Get(v.Supplier); terms.Inclusive == b.Inclusive || l.Price <= 0 {
+func (v *View) inCurrentTerms(inv invoice.Invoice, l invoice.Line) invoice.Line {
+	b, _ := v.State.Invoices.Bills.Get(inv.ID)
+	if terms, _ := v.State.Invoices.Terms.Get(inv.Supplier); terms.Inclusive == b.Inclusive || l.Price <= 0 {
 		return l
 	}
 	if !l.Fine {

@@ -25,8 +25,8 @@ func (x *InvoiceDraft) doubt(all ...*reason.Reason) {
 
 // doubtRetainer returns a reason if a month would be charged both by the hour and by a fee that covers its hours,
 // because that fee was added or removed after an invoice.
-func (d *Desk) doubtRetainer(x InvoiceDraft) *reason.Reason {
-	all := &d.State.Invoices
+func (v *View) doubtRetainer(x InvoiceDraft) *reason.Reason {
+	all := &v.State.Invoices
 	isHourly := func(l invoice.Line) bool { return l.Time && l.Quantity > 0 && x.rateOf(l) == "" }
 	isRemovedFee := func(l invoice.Line) bool {
 		same := func(p invoice.Price) bool { return text.Same(p.Text, l.Text) }
@@ -59,31 +59,31 @@ func (d *Desk) doubtRetainer(x InvoiceDraft) *reason.Reason {
 
 // doubtCorrection returns a reason if an item corrects time whose line was split, rounded, removed or retyped. The
 // invoice then does not say what that entry has cost.
-func (d *Desk) doubtCorrection(x InvoiceDraft, item hours.Item) *reason.Reason {
-	if e, _ := d.State.Hours.Entries.Get(item.Entry); e.Version == 0 && item.Minutes > 0 {
+func (v *View) doubtCorrection(x InvoiceDraft, item hours.Item) *reason.Reason {
+	if e, _ := v.State.Hours.Entries.Get(item.Entry); e.Version == 0 && item.Minutes > 0 {
 		return nil
 	}
-	for _, part := range d.TakenBack(x.Client.ID, item) {
-		if why := d.doubtCharge(x, item, part.Invoice, part.Line); why != nil {
+	for _, part := range v.TakenBack(x.Client.ID, item) {
+		if why := v.doubtCharge(x, item, part.Invoice, part.Line); why != nil {
 			return why
 		}
 	}
-	v, l := d.chargeOf(x.Client.ID, item)
-	return d.doubtCharge(x, item, v, l)
+	inv, l := v.chargeOf(x.Client.ID, item)
+	return v.doubtCharge(x, item, inv, l)
 }
 
 // doubtRemovedCount returns a reason if an entry that was billed by quantity is no longer work for the client. Only
 // whoever typed the quantity knows how much of it that was.
-func (d *Desk) doubtRemovedCount(x InvoiceDraft, item hours.Item) *reason.Reason {
+func (v *View) doubtRemovedCount(x InvoiceDraft, item hours.Item) *reason.Reason {
 	if item.Minutes >= 0 {
 		return nil
 	}
-	e, _ := d.State.Hours.Entries.Get(item.Entry)
-	if e.Status.Active() && d.State.Hours.PurposeOf(e).Client == x.Client.ID {
+	e, _ := v.State.Hours.Entries.Get(item.Entry)
+	if e.Status.Active() && v.State.Hours.PurposeOf(e).Client == x.Client.ID {
 		return nil
 	}
-	for _, part := range d.TakenBack(x.Client.ID, item) {
-		if rate := d.billedRate(part.Invoice, item); isCounted(rate) && part.Invoice.Number != "" {
+	for _, part := range v.TakenBack(x.Client.ID, item) {
+		if rate := v.billedRate(part.Invoice, item); isCounted(rate) && part.Invoice.Number != "" {
 			return reason.New(codeRemovedCount, item.Day.String(), rate.Text, part.Invoice.Number)
 		}
 	}
@@ -92,28 +92,28 @@ func (d *Desk) doubtRemovedCount(x InvoiceDraft, item hours.Item) *reason.Reason
 
 const codeRemovedCount = "billing/removed-count"
 
-// doubtCharge is [Desk.doubtCorrection] for one line of an invoice.
-func (d *Desk) doubtCharge(x InvoiceDraft, item hours.Item, v invoice.Invoice, l invoice.Line) *reason.Reason {
-	if item.Minutes < 0 && l.Time && d.wasReduced(v) {
-		return reason.New("billing/reduced-before", item.Day.String(), v.Number)
+// doubtCharge is [View.doubtCorrection] for one line of an invoice.
+func (v *View) doubtCharge(x InvoiceDraft, item hours.Item, inv invoice.Invoice, l invoice.Line) *reason.Reason {
+	if item.Minutes < 0 && l.Time && v.wasReduced(inv) {
+		return reason.New("billing/reduced-before", item.Day.String(), inv.Number)
 	}
-	removed := !l.Time && v.Number != "" && item.Minutes > 0 && !x.hasRetainer(item.Day) &&
+	removed := !l.Time && inv.Number != "" && item.Minutes > 0 && !x.hasRetainer(item.Day) &&
 		x.Client.RateOn(item.Day) > 0 && !isCounted(x.rates[item.Entry])
-	if !removed && (!l.Time || l.Quantity == d.recordedFor(v, l)) {
+	if !removed && (!l.Time || l.Quantity == v.recordedFor(inv, l)) {
 		return nil
 	}
-	return reason.New("billing/retyped", item.Day.String(), v.Number)
+	return reason.New("billing/retyped", item.Day.String(), inv.Number)
 }
 
 // wasReduced reports whether an invoice has a deduction or a credit note that does not say which hours it is for.
-func (d *Desk) wasReduced(v invoice.Invoice) bool {
-	all := &d.State.Invoices
-	for credit := range all.CreditsOf(v.ID) {
+func (v *View) wasReduced(inv invoice.Invoice) bool {
+	all := &v.State.Invoices
+	for credit := range all.CreditsOf(inv.ID) {
 		if credit.Number != "" && len(all.HoursOf(credit.ID)) == 0 {
 			return true
 		}
 	}
-	b, _ := all.Bills.Get(v.ID)
+	b, _ := all.Bills.Get(inv.ID)
 	return slices.ContainsFunc(b.Lines, isDeduction)
 }
 
@@ -131,41 +131,41 @@ func deducted(lines []invoice.Line, inclusive bool) int64 {
 
 // doubtDeposit returns a reason if work of a draft was invoiced in advance, and less has been deducted since. The work
 // may have moved or gone on, so the doubt about an untouched deposit lasts until that of a later month is billed.
-func (d *Desk) doubtDeposit(x InvoiceDraft) *reason.Reason {
+func (v *View) doubtDeposit(x InvoiceDraft) *reason.Reason {
 	const maxSinceDeposit, maxMovedDays = 24, 31
 	var billed bank.Day // the last day of the work on later invoices
-	all, used := &d.State.Invoices, deducted(x.Typed, x.Terms.Inclusive)
+	all, used := &v.State.Invoices, deducted(x.Typed, x.Terms.Inclusive)
 	first, last, _ := x.WorkedMonths()
-	for v := range firstOf(all.From(x.Client.ID), maxSinceDeposit) {
-		b, _ := all.Bills.Get(v.ID)
+	for inv := range firstOf(all.From(x.Client.ID), maxSinceDeposit) {
+		b, _ := all.Bills.Get(inv.ID)
 		if !b.Creditable() || b.Freed {
 			continue
 		}
 		hasDeduction := slices.ContainsFunc(b.Lines, isDeduction)
-		if hasDeduction || len(b.Months)+len(all.HoursOf(v.ID)) > 0 {
+		if hasDeduction || len(b.Months)+len(all.HoursOf(inv.ID)) > 0 {
 			billed, used = max(billed, b.Last), used+deducted(b.Lines, b.Inclusive)
 			continue
 		}
-		if (v.Day >= b.First && !slices.ContainsFunc(b.Lines, isCalledDeposit)) || b.First > last+maxMovedDays {
+		if (inv.Day >= b.First && !slices.ContainsFunc(b.Lines, isCalledDeposit)) || b.First > last+maxMovedDays {
 			continue
 		}
-		deposit := OwedAfterCredits(d.State, v)
+		deposit := OwedAfterCredits(v.State, inv)
 		switch left := max(deposit, -deposit) - used; {
 		case left <= 0:
 			used = -left
 		case used > 0:
-			return reason.New("billing/deposit-left", v.Number, reason.Amount{N: left, Unit: v.Unit})
+			return reason.New("billing/deposit-left", inv.Number, reason.Amount{N: left, Unit: inv.Unit})
 		case first <= b.Last || billed < b.Last+maxMovedDays:
-			return reason.New("billing/deposit", v.Number)
+			return reason.New("billing/deposit", inv.Number)
 		}
 	}
 	return nil
 }
 
 // doubtTax returns a reason if a draft charges a tax rate that the co-op no longer has.
-func (d *Desk) doubtTax(x InvoiceDraft) *reason.Reason {
+func (v *View) doubtTax(x InvoiceDraft) *reason.Reason {
 	for _, l := range x.Lines {
-		if l.Quantity > 0 && l.Rate != 0 && !slices.Contains(d.State.Invoices.Tax().Rates, l.Rate) {
+		if l.Quantity > 0 && l.Rate != 0 && !slices.Contains(v.State.Invoices.Tax().Rates, l.Rate) {
 			return reason.New("billing/former-rate", ledger.Levy{Rate: l.Rate}.Percent())
 		}
 	}
@@ -200,11 +200,11 @@ func (x InvoiceDraft) Uncharged(b invoice.Bill) *reason.Reason {
 }
 
 // FeeWarning names the first month whose fee archiving a client drops, or restoring them bills. It may be nil.
-func (d *Desk) FeeWarning(client record.ID) *reason.Reason {
-	c, _ := d.State.Clients.Clients.Get(client)
+func (v *View) FeeWarning(client record.ID) *reason.Reason {
+	c, _ := v.State.Clients.Clients.Get(client)
 	archived := c.Archived
 	c.Archived = false
-	switch months := d.DraftInvoice(c, d.Today()).Months; {
+	switch months := v.DraftInvoice(c, v.Today()).Months; {
 	case len(months) == 0:
 		return nil
 	case archived:
@@ -215,15 +215,16 @@ func (d *Desk) FeeWarning(client record.ID) *reason.Reason {
 }
 
 // RepricingWarning returns a reason if an entry of hours has another rate than the one at which it was billed.
-func (d *Desk) RepricingWarning(entry record.ID) *reason.Reason {
-	e, _ := d.State.Hours.Entries.Get(entry)
-	client, item := d.State.Hours.PurposeOf(e).Client, hours.Item{Entry: e.ID, Day: e.Day}
-	terms, _ := d.State.Invoices.Terms.Get(client)
+func (v *View) RepricingWarning(entry record.ID) *reason.Reason {
+	e, _ := v.State.Hours.Entries.Get(entry)
+	client, item := v.State.Hours.PurposeOf(e).Client, hours.Item{Entry: e.ID, Day: e.Day}
+	terms, _ := v.State.Invoices.Terms.Get(client)
 	if len(terms.Prices) == 0 {
 		return nil
 	}
-	if v, _ := d.chargeOf(client, item); v.Number != "" && d.billedRate(v, item).Text != d.furtherRate(terms, e).Text {
-		return reason.New("billing/rate-stays", v.Number)
+	inv, _ := v.chargeOf(client, item)
+	if inv.Number != "" && v.billedRate(inv, item).Text != v.furtherRate(terms, e).Text {
+		return reason.New("billing/rate-stays", inv.Number)
 	}
 	return nil
 }

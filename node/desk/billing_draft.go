@@ -37,8 +37,8 @@ type InvoiceDraft struct {
 
 	cancelledTotal int64
 	countedThrough bank.Day                    // the last day that earlier invoices cover, with prices by quantity
-	pricedOn       bank.Day                    // see [Desk.PriceDraft]
-	rates          map[record.ID]invoice.Price // by entry; see [Desk.furtherRate]
+	pricedOn       bank.Day                    // see [View.PriceDraft]
+	rates          map[record.ID]invoice.Price // by entry; see [View.furtherRate]
 	returned       map[record.ID]bool          // the entries that the cancelled invoices had
 }
 
@@ -52,17 +52,17 @@ func MonthAround(day bank.Day) (first, last bank.Day) { return daysOf(year.Month
 
 // UsualBillingDay returns the last day of the month that is billed by default: the previous one, and from the 25th on
 // the current one.
-func (d *Desk) UsualBillingDay() bank.Day {
-	first, last := MonthAround(d.Today())
-	if d.Today() < first+24 {
+func (v *View) UsualBillingDay() bank.Day {
+	first, last := MonthAround(v.Today())
+	if v.Today() < first+24 {
 		return first - 1
 	}
 	return last
 }
 
 // TaxRateOn returns the rate for work on a day. choice is that of a price or a client, or "" for the usual rate.
-func (d *Desk) TaxRateOn(day bank.Day, choice category.Code) int64 {
-	tax := d.State.Invoices.Tax()
+func (v *View) TaxRateOn(day bank.Day, choice category.Code) int64 {
+	tax := v.State.Invoices.Tax()
 	if len(tax.Rates) == 0 || day < tax.From {
 		return 0
 	}
@@ -84,39 +84,39 @@ func pricesOn(t invoice.Terms, day bank.Day) (all []invoice.Price) {
 }
 
 // DraftInvoice drafts a client's invoice for the work up to a day. The entries in later wait for another invoice.
-func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.ID) InvoiceDraft {
-	x := InvoiceDraft{Client: c, Through: through, After: d.State.Invoices.LatestBill(c.ID)}
-	x.Terms, _ = d.State.Invoices.Terms.Get(c.ID)
+func (v *View) DraftInvoice(c client.Client, through bank.Day, later ...record.ID) InvoiceDraft {
+	x := InvoiceDraft{Client: c, Through: through, After: v.State.Invoices.LatestBill(c.ID)}
+	x.Terms, _ = v.State.Invoices.Terms.Get(c.ID)
 	x.rates, x.returned = map[record.ID]invoice.Price{}, map[record.ID]bool{}
-	for _, item := range answeredItems(&d.State.Hours, d.State.Hours.Unbilled.Between(c.ID, 1, through)) {
+	for _, item := range answeredItems(&v.State.Hours, v.State.Hours.Unbilled.Between(c.ID, 1, through)) {
 		if !slices.Contains(later, item.Entry) {
 			x.Hours = append(x.Hours, item)
 			if len(x.Terms.Prices) > 0 {
-				e, _ := d.State.Hours.Entries.Get(item.Entry)
-				x.rates[e.ID] = d.furtherRate(x.Terms, e)
+				e, _ := v.State.Hours.Entries.Get(item.Entry)
+				x.rates[e.ID] = v.furtherRate(x.Terms, e)
 			}
-			x.doubt(d.doubtCorrection(x, item), d.doubtRemovedCount(x, item))
+			x.doubt(v.doubtCorrection(x, item), v.doubtRemovedCount(x, item))
 		}
 	}
-	settled := d.settledTime(x)
+	settled := v.settledTime(x)
 	for _, item := range x.Hours {
 		moved := min(max(item.Minutes, 0), settled[item.Entry])
 		if moved > 0 {
 			settled[item.Entry] -= moved
 		}
 		if item.Minutes -= moved; item.Minutes != 0 {
-			d.draftTime(&x, item)
+			v.draftTime(&x, item)
 		}
 	}
-	d.draftCancelled(&x)
-	d.draftFees(&x)
+	v.draftCancelled(&x)
+	v.draftFees(&x)
 	x.Lines = append(x.Lines, x.Typed...)
-	x.doubt(d.doubtTax(x), d.doubtDeposit(x), d.doubtRetainer(x))
-	if x = d.PriceDraft(x, through); len(x.Counted) > 0 && len(x.Cancelled) == 0 {
-		x.countedThrough = d.countedThrough(x)
+	x.doubt(v.doubtTax(x), v.doubtDeposit(x), v.doubtRetainer(x))
+	if x = v.PriceDraft(x, through); len(x.Counted) > 0 && len(x.Cancelled) == 0 {
+		x.countedThrough = v.countedThrough(x)
 	}
 	if first, last, ok := x.WorkedMonths(); ok && len(x.Counted) > 0 {
-		if x = d.PriceDraft(x, last); !slices.Equal(x.Counted, d.PriceDraft(x, first).Counted) {
+		if x = v.PriceDraft(x, last); !slices.Equal(x.Counted, v.PriceDraft(x, first).Counted) {
 			x.doubt(reason.New("billing/price-changed"))
 		}
 	}
@@ -145,12 +145,12 @@ func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
 }
 
 // PriceDraft returns x with the prices by quantity and the further hourly rates of a day.
-func (d *Desk) PriceDraft(x InvoiceDraft, day bank.Day) InvoiceDraft {
+func (v *View) PriceDraft(x InvoiceDraft, day bank.Day) InvoiceDraft {
 	x.pricedOn = day
 	x.Hourly = nil
 	x.Counted = nil
 	for _, p := range pricesOn(x.Terms, x.Through) {
-		l := d.UsualLine(x, p.Text, day)
+		l := v.UsualLine(x, p.Text, day)
 		if p.Hourly {
 			x.Hourly = append(x.Hourly, l)
 		} else if !p.Monthly && (!x.Client.Archived || len(x.Hours) > 0) {
@@ -162,19 +162,19 @@ func (d *Desk) PriceDraft(x InvoiceDraft, day bank.Day) InvoiceDraft {
 
 // UsualLine returns a line without a quantity that has the client's tax on a day, and their price with that
 // description if there is one. A price that was first entered later also applies.
-func (d *Desk) UsualLine(x InvoiceDraft, description string, day bank.Day) invoice.Line {
+func (v *View) UsualLine(x InvoiceDraft, description string, day bank.Day) invoice.Line {
 	for _, p := range slices.Concat(pricesOn(x.Terms, day), pricesOn(x.Terms, x.Through)) {
 		if !p.Monthly && text.Same(p.Text, description) {
-			rate := d.TaxRateOn(day, cmp.Or(p.Tax, x.Terms.Tax))
+			rate := v.TaxRateOn(day, cmp.Or(p.Tax, x.Terms.Tax))
 			return invoice.Line{Text: p.Text, Price: p.Amount, Fine: p.Fine, Rate: rate}
 		}
 	}
-	return invoice.Line{Text: description, Rate: d.TaxRateOn(day, x.Terms.Tax)}
+	return invoice.Line{Text: description, Rate: v.TaxRateOn(day, x.Terms.Tax)}
 }
 
 // draftFees adds the fixed fees of the months that have begun and are not billed. An archived client has only
 // those of cancelled invoices.
-func (d *Desk) draftFees(x *InvoiceDraft) {
+func (v *View) draftFees(x *InvoiceDraft) {
 	next := x.Through + 1
 	for _, p := range x.Terms.Prices {
 		if p.Monthly && (!x.Client.Archived || len(x.Cancelled) > 0) {
@@ -185,7 +185,7 @@ func (d *Desk) draftFees(x *InvoiceDraft) {
 		first, last := MonthAround(next)
 		had := slices.ContainsFunc(x.Cancelled, func(b invoice.Bill) bool { return slices.Contains(b.Months, first) })
 		next = last + 1
-		if d.State.Invoices.HasBilled(x.Client.ID, first) || (x.Client.Archived && !had) {
+		if v.State.Invoices.HasBilled(x.Client.ID, first) || (x.Client.Archived && !had) {
 			continue
 		}
 		for _, p := range pricesOn(x.Terms, first) {
@@ -193,7 +193,7 @@ func (d *Desk) draftFees(x *InvoiceDraft) {
 				x.Months = slices.Compact(append(x.Months, first))
 				x.Lines = append(x.Lines, invoice.Line{
 					Text: p.Text, Quantity: invoice.One, Price: p.Amount, Fine: p.Fine, First: first, Last: last,
-					Rate: d.TaxRateOn(last, cmp.Or(p.Tax, x.Terms.Tax)),
+					Rate: v.TaxRateOn(last, cmp.Or(p.Tax, x.Terms.Tax)),
 				})
 			}
 		}
@@ -201,9 +201,9 @@ func (d *Desk) draftFees(x *InvoiceDraft) {
 }
 
 // InvoiceDrafts returns the drafts that have anything to bill, by the client's name.
-func (d *Desk) InvoiceDrafts(through bank.Day) (all []InvoiceDraft) {
-	for _, c := range d.Clients() {
-		if x := d.DraftInvoice(c, through); d.isDue(x) {
+func (v *View) InvoiceDrafts(through bank.Day) (all []InvoiceDraft) {
+	for _, c := range v.Clients() {
+		if x := v.DraftInvoice(c, through); v.isDue(x) {
 			all = append(all, x)
 		}
 	}
@@ -212,21 +212,21 @@ func (d *Desk) InvoiceDrafts(through bank.Day) (all []InvoiceDraft) {
 
 // isDue reports whether a draft may have anything to bill. A client who pays by quantity may even without hours, until
 // an invoice covers the draft's month.
-func (d *Desk) isDue(x InvoiceDraft) bool {
+func (v *View) isDue(x InvoiceDraft) bool {
 	if x.hasWork() || len(x.Counted) == 0 {
 		return x.hasWork()
 	}
 	month, _ := MonthAround(x.Through)
-	last, _ := d.billedThrough(x)
+	last, _ := v.billedThrough(x)
 	return last < month
 }
 
 // isIdle reports whether a draft has no work, although the client's work is usually recorded in hours.
-func (d *Desk) isIdle(x InvoiceDraft) bool {
+func (v *View) isIdle(x InvoiceDraft) bool {
 	if x.hasWork() {
 		return false
 	}
-	_, hadHours := d.billedThrough(x)
+	_, hadHours := v.billedThrough(x)
 	return hadHours
 }
 
@@ -264,14 +264,14 @@ func (x InvoiceDraft) Counts(b invoice.Bill) bool {
 
 // billedThrough returns the last day of the client's work that an invoice covers, and whether that one took hours.
 // Invoices for deposits and expenses cover no work.
-func (d *Desk) billedThrough(x InvoiceDraft) (last bank.Day, hadHours bool) {
-	all := &d.State.Invoices
-	for v := range firstOf(all.From(x.Client.ID), maxOwedInvoices) {
-		b, _ := all.Bills.Get(v.ID)
-		if b.Last <= last || b.Freed || v.Direct.Total < 0 || isCredit(d.State, v.ID) {
+func (v *View) billedThrough(x InvoiceDraft) (last bank.Day, hadHours bool) {
+	all := &v.State.Invoices
+	for inv := range firstOf(all.From(x.Client.ID), maxOwedInvoices) {
+		b, _ := all.Bills.Get(inv.ID)
+		if b.Last <= last || b.Freed || inv.Direct.Total < 0 || isCredit(v.State, inv.ID) {
 			continue
 		}
-		if took := len(all.HoursOf(v.ID)) > 0; took || len(b.Months) > 0 || (b.First < b.Last && x.Counts(b)) {
+		if took := len(all.HoursOf(inv.ID)) > 0; took || len(b.Months) > 0 || (b.First < b.Last && x.Counts(b)) {
 			last, hadHours = b.Last, took
 		}
 	}
@@ -279,8 +279,8 @@ func (d *Desk) billedThrough(x InvoiceDraft) (last bank.Day, hadHours bool) {
 }
 
 // countedThrough returns the last day of the latest invoice with hours that charged one of x's prices by quantity.
-func (d *Desk) countedThrough(x InvoiceDraft) bank.Day {
-	all := &d.State.Invoices
+func (v *View) countedThrough(x InvoiceDraft) bank.Day {
+	all := &v.State.Invoices
 	for v := range firstOf(all.From(x.Client.ID), maxOwedInvoices) {
 		if b, _ := all.Bills.Get(v.ID); b.Creditable() && !b.Freed && len(all.HoursOf(v.ID)) > 0 && x.Counts(b) {
 			return b.Last
@@ -291,10 +291,10 @@ func (d *Desk) countedThrough(x InvoiceDraft) bank.Day {
 
 // YearProblem returns a reason if a bill has work of two financial years, and the first can still change. Work
 // that is billed again should also count in the same way as its cancellation.
-func (d *Desk) YearProblem(b invoice.Bill) *reason.Reason {
-	end := d.State.YearEnv().Of(max(b.First, d.State.Years.FinalThrough()+1)).LastDay()
+func (v *View) YearProblem(b invoice.Bill) *reason.Reason {
+	end := v.State.YearEnv().Of(max(b.First, v.State.Years.FinalThrough()+1)).LastDay()
 	if len(b.Replaces) > 0 {
-		end = d.State.YearEnv().Of(b.First).LastDay()
+		end = v.State.YearEnv().Of(b.First).LastDay()
 	}
 	if b.Last <= end {
 		return nil

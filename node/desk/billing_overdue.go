@@ -24,11 +24,11 @@ type OverdueInvoice struct {
 }
 
 // OverdueInvoices returns the overdue invoices, the earliest due first.
-func (d *Desk) OverdueInvoices() []OverdueInvoice { return d.InvoicesDueBefore(d.Today()) }
+func (v *View) OverdueInvoices() []OverdueInvoice { return v.InvoicesDueBefore(v.Today()) }
 
 // InvoicesDueBefore returns the invoices that will be overdue on a day unless they are paid, the earliest due first.
-func (d *Desk) InvoicesDueBefore(day bank.Day) (all []OverdueInvoice) {
-	s := d.State
+func (v *View) InvoicesDueBefore(day bank.Day) (all []OverdueInvoice) {
+	s := v.State
 	for id, party := range s.Ledger.Owners.All() {
 		k := ledger.AccountKey{Unit: party.Unit, Owner: id}
 		if party.Kind != ledger.OwnerSupplier || !mayOwe(s, k) {

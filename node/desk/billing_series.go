@@ -19,8 +19,8 @@ var (
 
 // InvoiceSeries returns the first number of the series for an invoice date. A series with a year beside its serial
 // starts again at 1 in each later year.
-func (d *Desk) InvoiceSeries(day bank.Day) string {
-	return seriesOn(d.State.Invoices.Setup().Series, day)
+func (v *View) InvoiceSeries(day bank.Day) string {
+	return seriesOn(v.State.Invoices.Setup().Series, day)
 }
 
 func seriesOn(first string, day bank.Day) string {
@@ -42,12 +42,12 @@ func seriesOn(first string, day bank.Day) string {
 	return series.Number(series.First)
 }
 
-// CreditSeries is like [Desk.InvoiceSeries] for a credit note. It continues the series of the latest one if that has
+// CreditSeries is like [View.InvoiceSeries] for a credit note. It continues the series of the latest one if that has
 // other letters than any invoice's, and otherwise shares the invoices' series.
 //
 // A number that the user typed starts such a series. The number of the next invoice returns to the shared one.
-func (d *Desk) CreditSeries(day bank.Day, typed string) (string, error) {
-	all, shared := &d.State.Invoices, d.InvoiceSeries(day)
+func (v *View) CreditSeries(day bank.Day, typed string) (string, error) {
+	all, shared := &v.State.Invoices, v.InvoiceSeries(day)
 	ofInvoices, latest := map[string]bool{lettersOf(shared): true}, ""
 	for v := range all.From(record.ID{}) {
 		switch b, _ := all.Bills.Get(v.ID); {

@@ -13,8 +13,8 @@ import (
 )
 
 // PriceForHours returns a client's price with a name on a day, by the hour or by quantity, or zero.
-func (d *Desk) PriceForHours(client record.ID, name string, day bank.Day) invoice.Price {
-	t, _ := d.State.Invoices.Terms.Get(client)
+func (v *View) PriceForHours(client record.ID, name string, day bank.Day) invoice.Price {
+	t, _ := v.State.Invoices.Terms.Get(client)
 	for _, p := range pricesOn(t, day) {
 		if !p.Monthly && text.Same(p.Text, name) {
 			return p
@@ -24,9 +24,9 @@ func (d *Desk) PriceForHours(client record.ID, name string, day bank.Day) invoic
 }
 
 // furtherRate returns the price that an entry names, or else its worker's own rate, or zero.
-func (d *Desk) furtherRate(t invoice.Terms, e hours.Entry) (found invoice.Price) {
-	if name := d.State.Hours.PurposeOf(e).Price; name != "" {
-		return d.PriceForHours(t.Client, name, e.Day)
+func (v *View) furtherRate(t invoice.Terms, e hours.Entry) (found invoice.Price) {
+	if name := v.State.Hours.PurposeOf(e).Price; name != "" {
+		return v.PriceForHours(t.Client, name, e.Day)
 	}
 	for _, p := range pricesOn(t, e.Day) {
 		if slices.Contains(p.Workers, e.Worker) && p.From >= found.From {
@@ -38,13 +38,13 @@ func (d *Desk) furtherRate(t invoice.Terms, e hours.Entry) (found invoice.Price)
 
 // settledTime returns, by entry, the time that x takes back although it was waived or billed at an agreed price. If it
 // has only moved to another day, it is not billed again.
-func (d *Desk) settledTime(x InvoiceDraft) map[record.ID]int64 {
+func (v *View) settledTime(x InvoiceDraft) map[record.ID]int64 {
 	settled := map[record.ID]int64{}
 	for _, item := range x.Hours {
 		if item.Minutes >= 0 || x.hasRetainer(item.Day) {
 			continue
 		}
-		for _, part := range d.TakenBack(x.Client.ID, item) {
+		for _, part := range v.TakenBack(x.Client.ID, item) {
 			if part.Line.Price == 0 {
 				settled[item.Entry] += part.Minutes
 			}
@@ -55,10 +55,10 @@ func (d *Desk) settledTime(x InvoiceDraft) map[record.ID]int64 {
 
 // draftTime adds an item to the line for its month and rates, unless another price pays for it. Reductions of time that
 // was billed get lines of their own, at the rates that were charged.
-func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
-	e, _ := d.State.Hours.Entries.Get(item.Entry)
+func (v *View) draftTime(x *InvoiceDraft, item hours.Item) {
+	e, _ := v.State.Hours.Entries.Get(item.Entry)
 	rate := x.rates[e.ID]
-	if name := d.State.Hours.PurposeOf(e).Price; name != "" && rate.Text == "" && item.Minutes > 0 {
+	if name := v.State.Hours.PurposeOf(e).Price; name != "" && rate.Text == "" && item.Minutes > 0 {
 		x.doubt(reason.New("hours/no-price", name, item.Day.String()))
 	}
 	if isCounted(rate) {
@@ -67,19 +67,19 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 	l := invoice.Line{
 		Text: cmp.Or(rate.Text, x.Terms.Service), Time: true, Quantity: item.Minutes, First: item.Day, Last: item.Day,
 		Price: cmp.Or(rate.Amount, x.Client.RateOn(item.Day)), Fine: rate.Fine,
-		Rate: d.TaxRateOn(item.Day, cmp.Or(rate.Tax, x.Terms.Tax)),
+		Rate: v.TaxRateOn(item.Day, cmp.Or(rate.Tax, x.Terms.Tax)),
 	}
 	if item.Minutes < 0 {
-		d.draftReduction(x, item, l)
+		v.draftReduction(x, item, l)
 		return
 	}
 	var charged invoice.Line
 	if e.Version > 0 {
-		charged = d.inCurrentTerms(d.chargeOf(x.Client.ID, item))
+		charged = v.inCurrentTerms(v.chargeOf(x.Client.ID, item))
 		if charged.Price == 0 {
-			charged = d.agreedOnFormerDay(*x, item)
+			charged = v.agreedOnFormerDay(*x, item)
 		}
-		credit, returned := d.creditOf(x.Client.ID, item, l.Text)
+		credit, returned := v.creditOf(x.Client.ID, item, l.Text)
 		again := l
 		if credit.Quantity < 0 {
 			again.Quantity = min(l.Quantity, -credit.Quantity)
@@ -110,14 +110,14 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 
 // agreedOnFormerDay returns the line that charged an entry before its date was corrected, unless that had the usual
 // rate of its day.
-func (d *Desk) agreedOnFormerDay(x InvoiceDraft, item hours.Item) invoice.Line {
+func (v *View) agreedOnFormerDay(x InvoiceDraft, item hours.Item) invoice.Line {
 	for _, o := range x.Hours {
 		if o.Entry != item.Entry {
 			continue
 		}
-		for _, part := range d.TakenBack(x.Client.ID, o) {
-			if part.Line.Price != cmp.Or(d.billedRate(part.Invoice, o).Amount, x.Client.RateOn(o.Day)) {
-				return d.inCurrentTerms(part.Invoice, part.Line)
+		for _, part := range v.TakenBack(x.Client.ID, o) {
+			if part.Line.Price != cmp.Or(v.billedRate(part.Invoice, o).Amount, x.Client.RateOn(o.Day)) {
+				return v.inCurrentTerms(part.Invoice, part.Line)
 			}
 		}
 	}
@@ -125,9 +125,9 @@ func (d *Desk) agreedOnFormerDay(x InvoiceDraft, item hours.Item) invoice.Line {
 }
 
 // draftReduction adds lines like l for the time that an item takes back, as far as it was charged.
-func (d *Desk) draftReduction(x *InvoiceDraft, item hours.Item, l invoice.Line) {
-	for _, part := range d.TakenBack(x.Client.ID, item) {
-		if was := d.inCurrentTerms(part.Invoice, part.Line); was.Price != 0 {
+func (v *View) draftReduction(x *InvoiceDraft, item hours.Item, l invoice.Line) {
+	for _, part := range v.TakenBack(x.Client.ID, item) {
+		if was := v.inCurrentTerms(part.Invoice, part.Line); was.Price != 0 {
 			l.Quantity = -min(part.Minutes, was.Quantity)
 			l.Price = was.Price
 			l.Fine = was.Fine
@@ -153,7 +153,7 @@ func (x *InvoiceDraft) addTime(l invoice.Line) {
 	x.Lines = append(x.Lines, l)
 }
 
-// isCounted reports whether a result of [Desk.furtherRate] is a price by quantity, such as a day rate.
+// isCounted reports whether a result of [View.furtherRate] is a price by quantity, such as a day rate.
 func isCounted(p invoice.Price) bool { return p.Text != "" && !p.Hourly }
 
 func isRateOf(p invoice.Price, l invoice.Line) bool { return p.Hourly && text.Same(p.Text, l.Text) }

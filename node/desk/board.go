@@ -25,8 +25,8 @@ const (
 type boardSubject struct{ noSubject }
 
 // Boards returns the boards and committees, sorted by name.
-func (d *Desk) Boards() (all []member.Board) {
-	for _, b := range d.State.People.Boards.All() {
+func (v *View) Boards() (all []member.Board) {
+	for _, b := range v.State.People.Boards.All() {
 		all = append(all, b)
 	}
 	slices.SortFunc(all, func(a, b member.Board) int { return alphabet.Compare(a.Name, b.Name) })
@@ -34,8 +34,8 @@ func (d *Desk) Boards() (all []member.Board) {
 }
 
 // SeatRoles returns the roles that stand for seats on boards.
-func (d *Desk) SeatRoles() (roles []string) {
-	for _, b := range d.State.People.Boards.All() {
+func (v *View) SeatRoles() (roles []string) {
+	for _, b := range v.State.People.Boards.All() {
 		for _, g := range b.Seats {
 			roles = append(roles, g.Role)
 		}
@@ -44,36 +44,36 @@ func (d *Desk) SeatRoles() (roles []string) {
 }
 
 // CanDecide reports whether enough members of b can vote for it to decide anything.
-func (d *Desk) CanDecide(b member.Board) bool { return d.hasMajority(b, d.State.People.Voters()) }
+func (v *View) CanDecide(b member.Board) bool { return v.hasMajority(b, v.State.People.Voters()) }
 
-// CanMeet is like [Desk.CanDecide] for a meeting, where members without a device vote too. A board that has just been
+// CanMeet is like [View.CanDecide] for a meeting, where members without a device vote too. A board that has just been
 // elected can meet to fill its posts.
-func (d *Desk) CanMeet(b member.Board) bool {
-	incoming, _ := d.State.Proposals.IncomingDirectors(d.State.People, b.Name)
-	return d.CanDecide(b) || d.hasMajority(b, d.State.People.RoomVoters()) || len(incoming) >= b.Majority()
+func (v *View) CanMeet(b member.Board) bool {
+	incoming, _ := v.State.Proposals.IncomingDirectors(v.State.People, b.Name)
+	return v.CanDecide(b) || v.hasMajority(b, v.State.People.RoomVoters()) || len(incoming) >= b.Majority()
 }
 
-func (d *Desk) hasMajority(b member.Board, voters []record.ID) bool {
+func (v *View) hasMajority(b member.Board, voters []record.ID) bool {
 	effects := []proposal.Effect{proposal.NewEffect(proposal.EffectByBoard, proposal.Delegation{Board: b.Name})}
-	return len(proposal.Entitled(d.State.People, effects, voters)) >= b.Majority()
+	return len(proposal.Entitled(v.State.People, effects, voters)) >= b.Majority()
 }
 
 // CheckEntitled returns why the user has no vote on p, if the reason is a board or a class.
-func (d *Desk) CheckEntitled(p proposal.Proposal) error {
-	people := d.State.People
+func (v *View) CheckEntitled(p proposal.Proposal) error {
+	people := v.State.People
 	delegation, delegated := proposal.DelegationOf(p.Effects)
 	board, _ := people.Board(delegation.Board)
 	switch class, ofClass := proposal.ElectingClass(people, p.Effects); {
-	case people.Voteless(d.Me.ID):
+	case people.Voteless(v.Me.ID):
 		return reason.New("class/no-vote")
-	case people.Links.Has(d.Me.ID):
-		return people.CheckLinkConfirmed(d.Me.ID)
-	case slices.Contains(p.Voters, d.Me.ID):
-	case delegated && !d.Me.SitsOn(board):
+	case people.Links.Has(v.Me.ID):
+		return people.CheckLinkConfirmed(v.Me.ID)
+	case slices.Contains(p.Voters, v.Me.ID):
+	case delegated && !v.Me.SitsOn(board):
 		return reason.New("board/not-member", delegation.Board)
-	case delegated && delegation.Recuses(people, d.Me.ID):
+	case delegated && delegation.Recuses(people, v.Me.ID):
 		return reason.New("board/recused")
-	case ofClass && people.ClassOf(d.Me.ID).Name != class.Name:
+	case ofClass && people.ClassOf(v.Me.ID).Name != class.Name:
 		return reason.New("board/class-elects", class.Name)
 	}
 	return nil
@@ -81,21 +81,21 @@ func (d *Desk) CheckEntitled(p proposal.Proposal) error {
 
 func (boardSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskElectBoard, (*Desk).electBoardTasks}, {TaskRenewBoard, (*Desk).renewBoardTasks},
-		{TaskFillPosts, (*Desk).fillPostTasks}, {TaskEndBudget, (*Desk).endBudgetTasks},
+		{TaskElectBoard, (*View).electBoardTasks}, {TaskRenewBoard, (*View).renewBoardTasks},
+		{TaskFillPosts, (*View).fillPostTasks}, {TaskEndBudget, (*View).endBudgetTasks},
 	}
 }
 
 // electBoardTasks waits until the co-op has more voters than the board has seats, since it needs no board before.
-func (d *Desk) electBoardTasks() (list TaskList) {
-	voters := d.State.People.Voters()
-	underWay := func(g member.SeatGroup) bool { return d.UnderElection(g.Role) != nil || d.Nominations(g.Role) != nil }
-	for _, b := range d.Boards() {
-		if len(voters) <= b.Size() || !slices.Contains(voters, d.Me.ID) {
+func (v *View) electBoardTasks() (list TaskList) {
+	voters := v.State.People.Voters()
+	underWay := func(g member.SeatGroup) bool { return v.UnderElection(g.Role) != nil || v.Nominations(g.Role) != nil }
+	for _, b := range v.Boards() {
+		if len(voters) <= b.Size() || !slices.Contains(voters, v.Me.ID) {
 			continue
 		}
-		if !d.CanMeet(b) && !slices.ContainsFunc(b.Seats, underWay) {
-			term, _ := d.State.Proposals.Terms.Get(proposal.RoleName(b.Seats[0].Role))
+		if !v.CanMeet(b) && !slices.ContainsFunc(b.Seats, underWay) {
+			term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(b.Seats[0].Role))
 			list.add(Task{
 				What:    reason.New("task/elect-board", b.Name),
 				Dismiss: dismissKey(TaskElectBoard, b.Name+term.Election.String()),
@@ -106,12 +106,12 @@ func (d *Desk) electBoardTasks() (list TaskList) {
 }
 
 // renewBoardTasks tells a board's members when less than a tenth of its total is left.
-func (d *Desk) renewBoardTasks() (list TaskList) {
-	for _, b := range d.Boards() {
+func (v *View) renewBoardTasks() (list TaskList) {
+	for _, b := range v.Boards() {
 		renews := func(e proposal.Effect) bool {
 			return e.Kind == proposal.EffectBoardRenew && text.Same(e.Name, b.Name)
 		}
-		if d.Me.SitsOn(b) && 10*b.Left() < b.Total && !d.underVote(renews) {
+		if v.Me.SitsOn(b) && 10*b.Left() < b.Total && !v.underVote(renews) {
 			list.add(Task{
 				What:    reason.New("task/renew-board", b.Name, reason.Amount{N: b.Left(), Unit: b.Unit}),
 				Dismiss: dismissKey(TaskRenewBoard, b.Name+b.Renewed.String()),
@@ -121,17 +121,17 @@ func (d *Desk) renewBoardTasks() (list TaskList) {
 	return list
 }
 
-func (boardSubject) identify(s *coop.State, id record.ID) Thing {
+func (boardSubject) identify(s *coop.State, id record.ID) Item {
 	if b, ok := s.People.Boards.Get(id); ok {
-		return Thing{Kind: "board", ID: id, Title: b.Name}
+		return Item{Kind: "board", ID: id, Title: b.Name}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (boardSubject) kinds() []thingKind { return []thingKind{{"board", "", reminder.Other}} }
+func (boardSubject) kinds() []itemKind { return []itemKind{{"board", "", reminder.Other}} }
 
-func (boardSubject) searchable(d *Desk) (ids []record.ID) {
-	for id := range d.State.People.Boards.All() {
+func (boardSubject) searchable(v *View) (ids []record.ID) {
+	for id := range v.State.People.Boards.All() {
 		ids = append(ids, id)
 	}
 	return ids

@@ -19,18 +19,18 @@ import (
 const purchaseDays = 45
 
 // fillPostTasks asks a board's directors to hold the election of its officers, unless it has a meeting open.
-func (d *Desk) fillPostTasks() (list TaskList) {
-	for _, b := range d.Boards() {
-		directors, elections := d.State.Proposals.IncomingDirectors(d.State.People, b.Name)
+func (v *View) fillPostTasks() (list TaskList) {
+	for _, b := range v.Boards() {
+		directors, elections := v.State.Proposals.IncomingDirectors(v.State.People, b.Name)
 		sits := func(id record.ID) bool {
-			m, _ := d.State.People.Members.Get(id)
+			m, _ := v.State.People.Members.Get(id)
 			return slices.Contains(directors, id) || (directors == nil && m.SitsOn(b))
 		}
-		if !sits(d.Me.ID) || d.hasOpenMeeting(b) {
+		if !sits(v.Me.ID) || v.hasOpenMeeting(b) {
 			continue
 		}
 		id := member.NameID(b.Name)
-		posts := d.postsOf(b)
+		posts := v.postsOf(b)
 		filledSince := func(p post) bool { return slices.Equal(p.poll.Board.Elections, elections) }
 		if elections != nil && !slices.ContainsFunc(posts, filledSince) {
 			key := dismissKey(TaskFillPosts, id, elections)
@@ -47,9 +47,9 @@ func (d *Desk) fillPostTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) hasOpenMeeting(b member.Board) bool {
-	for m := range d.State.Meetings.AllOpen() {
-		if d.State.Proposals.BoardOfMeeting(m.ID) == b.Name && m.Start > d.Now.Add(-day).UnixMilli() {
+func (v *View) hasOpenMeeting(b member.Board) bool {
+	for m := range v.State.Meetings.AllOpen() {
+		if v.State.Proposals.BoardOfMeeting(m.ID) == b.Name && m.Start > v.Now.Add(-day).UnixMilli() {
 			return true
 		}
 	}
@@ -64,9 +64,9 @@ type post struct {
 	wasDirector bool          // whether the holder had a vote in it
 }
 
-func (d *Desk) postsOf(b member.Board) (all []post) {
-	s := d.State.Proposals
-	people := d.State.People
+func (v *View) postsOf(b member.Board) (all []post) {
+	s := v.State.Proposals
+	people := v.State.People
 	for name := range s.Terms.All() {
 		role := string(name)
 		for _, holder := range people.Appointed(role) {
@@ -81,30 +81,30 @@ func (d *Desk) postsOf(b member.Board) (all []post) {
 
 // endBudgetTasks asks a treasurer to have a board's budget without a payee ended. A payment through the bank names no
 // budget, so the same money could otherwise be spent again.
-func (d *Desk) endBudgetTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) {
+func (v *View) endBudgetTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
-	for key, b := range d.State.Ledger.Budgets.All() {
-		if b.Left() == 0 || b.Paid > 0 || b.Line.Payee != d.State.People.Coop {
+	for key, b := range v.State.Ledger.Budgets.All() {
+		if b.Left() == 0 || b.Paid > 0 || b.Line.Payee != v.State.People.Coop {
 			continue
 		}
-		p, _ := d.State.Proposals.Proposals.Get(key.Proposal)
+		p, _ := v.State.Proposals.Proposals.Get(key.Proposal)
 		by, _ := proposal.DelegationOf(p.Effects)
-		board, err := d.State.People.Board(by.Board)
+		board, err := v.State.People.Board(by.Board)
 		ends := func(e proposal.Effect) bool {
 			return e.Kind == proposal.EffectBudgetEnd && e.Proposal == key.Proposal && e.Line == key.Line
 		}
-		if err != nil || d.underVote(ends) {
+		if err != nil || v.underVote(ends) {
 			continue
 		}
 		task := Task{About: member.NameID(board.Name), Dismiss: dismissKey(TaskEndBudget, key)}
 		opened := time.UnixMilli(p.Opened)
-		if paid, found := d.findBankPayment(b.Line, bank.DayOf(opened)); found {
+		if paid, found := v.findBankPayment(b.Line, bank.DayOf(opened)); found {
 			amount := reason.Amount{N: b.Line.Total, Unit: b.Line.Unit}
-			task.What = reason.New("task/end-budget", d.BudgetPurpose(key), amount, paid.String())
-		} else if d.Now.After(opened.AddDate(0, 0, purchaseDays)) {
-			task.What = reason.New("task/end-old-budget", d.BudgetPurpose(key))
+			task.What = reason.New("task/end-budget", v.BudgetPurpose(key), amount, paid.String())
+		} else if v.Now.After(opened.AddDate(0, 0, purchaseDays)) {
+			task.What = reason.New("task/end-old-budget", v.BudgetPurpose(key))
 		} else {
 			continue
 		}
@@ -114,12 +114,12 @@ func (d *Desk) endBudgetTasks() (list TaskList) {
 }
 
 // findBankPayment returns the day of a posted line that pays exactly a budget's total, within [purchaseDays] of a day.
-func (d *Desk) findBankPayment(budget ledger.BudgetLine, from bank.Day) (bank.Day, bool) {
-	for account := range d.State.Bank.Accounts.All() {
-		if owner, _ := d.State.Ledger.Owners.Get(account); owner.Unit != budget.Unit {
+func (v *View) findBankPayment(budget ledger.BudgetLine, from bank.Day) (bank.Day, bool) {
+	for account := range v.State.Bank.Accounts.All() {
+		if owner, _ := v.State.Ledger.Owners.Get(account); owner.Unit != budget.Unit {
 			continue
 		}
-		for line := range d.State.Bank.Posted.From(bank.Key{Account: account, Day: from, Amount: math.MinInt64}) {
+		for line := range v.State.Bank.Posted.From(bank.Key{Account: account, Day: from, Amount: math.MinInt64}) {
 			if line.Account != account || line.Day > from+purchaseDays {
 				break
 			}

@@ -10,12 +10,12 @@ import (
 )
 
 // ConfirmsForBoard reports whether a director's late vote on p is a signature under the board's decision.
-func (d *Desk) ConfirmsForBoard(p proposal.Proposal, director record.ID, late proposal.Vote) bool {
-	s := d.State.Proposals
+func (v *View) ConfirmsForBoard(p proposal.Proposal, director record.ID, late proposal.Vote) bool {
+	s := v.State.Proposals
 	poll := s.PollOf(p.ID)
 	if !poll.BoardItem(p) || !poll.Type.Motion() || poll.Type.Stance(s.MarkingOf(late).Marks) != tally.InFavour {
 		return false
 	}
-	return !d.State.People.Has(member.SeenSignatures) ||
-		slices.Contains(s.Supporters(d.State.People, p), director)
+	return !v.State.People.Has(member.SeenSignatures) ||
+		slices.Contains(s.Supporters(v.State.People, p), director)
 }

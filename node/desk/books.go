@@ -30,26 +30,26 @@ const (
 
 func (booksSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskAudit, (*Desk).auditTasks}, {TaskLimit, (*Desk).limitTasks}, {TaskWitnessPeriod, (*Desk).witnessTasks},
-		{TaskConfirmShares, (*Desk).instructionTasks},
+		{TaskAudit, (*View).auditTasks}, {TaskLimit, (*View).limitTasks}, {TaskWitnessPeriod, (*View).witnessTasks},
+		{TaskConfirmShares, (*View).instructionTasks},
 	}
 }
 
 // MayClosePeriod reports whether this computer should be offered to end the open period: as a teller, or as the
 // witness for whom a sole teller is waiting.
-func (d *Desk) MayClosePeriod(open period.Period) bool {
-	people := d.State.People
-	_, err := d.State.BooksEnv().ClosersWith(open, d.Device)
-	return err == nil && !d.Coop.MonthStart(open.First).After(d.Now) &&
-		(slices.Contains(people.Tellers, d.Device) || d.State.Books.Closers(open).Majority(people))
+func (v *View) MayClosePeriod(open period.Period) bool {
+	people := v.State.People
+	_, err := v.State.BooksEnv().ClosersWith(open, v.Device)
+	return err == nil && !v.Coop.MonthStart(open.First).After(v.Now) &&
+		(slices.Contains(people.Tellers, v.Device) || v.State.Books.Closers(open).Majority(people))
 }
 
 // witnessTasks reports a period that the sole teller has ended early. One that is over closes without a task.
-func (d *Desk) witnessTasks() (list TaskList) {
-	people := d.State.People
-	open, ok := d.State.Books.Open(people)
-	if ok && d.State.Books.Closers(open).Majority(people) && d.Coop.MonthStart(open.Until).After(d.Now) &&
-		d.MayClosePeriod(open) {
+func (v *View) witnessTasks() (list TaskList) {
+	people := v.State.People
+	open, ok := v.State.Books.Open(people)
+	if ok && v.State.Books.Closers(open).Majority(people) && v.Coop.MonthStart(open.Until).After(v.Now) &&
+		v.MayClosePeriod(open) {
 		list.add(Task{
 			What: reason.New("task/witness-period", uint32(open.Number)), About: open.ID,
 			Dismiss: dismissKey(TaskWitnessPeriod, open.ID),
@@ -58,9 +58,9 @@ func (d *Desk) witnessTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) auditTasks() (list TaskList) {
-	b, audited := &d.State.Books, d.State.BooksEnv().LastAudited()
-	if p, _ := b.Periods.Get(b.Closed()); audited < p.Number && b.MaySign(d.Me, p.Number) == nil {
+func (v *View) auditTasks() (list TaskList) {
+	b, audited := &v.State.Books, v.State.BooksEnv().LastAudited()
+	if p, _ := b.Periods.Get(b.Closed()); audited < p.Number && b.MaySign(v.Me, p.Number) == nil {
 		list.add(Task{
 			What: reason.New("task/audit", uint32(p.Number)), About: p.ID, Dismiss: dismissKey(TaskAudit, p.ID),
 		})
@@ -69,42 +69,42 @@ func (d *Desk) auditTasks() (list TaskList) {
 }
 
 // limitTasks warns of each of the user's accounts. A dismissed warning returns in the next period.
-func (d *Desk) limitTasks() (list TaskList) {
-	for _, u := range d.State.People.Units {
-		k := ledger.AccountKey{Unit: u.Code, Owner: d.Me.ID}
-		if warning := d.LimitWarning(k, 0); warning != nil {
+func (v *View) limitTasks() (list TaskList) {
+	for _, u := range v.State.People.Units {
+		k := ledger.AccountKey{Unit: u.Code, Owner: v.Me.ID}
+		if warning := v.LimitWarning(k, 0); warning != nil {
 			list.add(Task{
-				What: warning, Amounts: []reason.Amount{{N: d.State.Ledger.Account(k).Balance, Unit: u.Code}},
-				Dismiss: dismissKey(TaskLimit, k, warning.Code, d.State.Books.Closed()),
+				What: warning, Amounts: []reason.Amount{{N: v.State.Ledger.Account(k).Balance, Unit: u.Code}},
+				Dismiss: dismissKey(TaskLimit, k, warning.Code, v.State.Books.Closed()),
 			})
 		}
 	}
 	return list
 }
 
-func (booksSubject) identify(s *coop.State, id record.ID) Thing {
+func (booksSubject) identify(s *coop.State, id record.ID) Item {
 	if open, ok := s.Books.Open(s.People); ok && open.ID == id {
-		return Thing{Kind: "period", ID: id, Title: strconv.Itoa(int(open.Number))}
+		return Item{Kind: "period", ID: id, Title: strconv.Itoa(int(open.Number))}
 	}
 	for n, p := range s.Books.Periods.Down(math.MaxUint32) {
 		if p.ID == id {
-			return Thing{Kind: "period", ID: id, Title: strconv.Itoa(int(n))}
+			return Item{Kind: "period", ID: id, Title: strconv.Itoa(int(n))}
 		}
 	}
 	for n, dividend := range s.Books.Dividends.All() {
 		if dividend.ID == id {
-			return Thing{Kind: "dividend", ID: id, Title: strconv.Itoa(int(n) + 1)}
+			return Item{Kind: "dividend", ID: id, Title: strconv.Itoa(int(n) + 1)}
 		}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (booksSubject) kinds() []thingKind {
-	return []thingKind{{"period", "", reminder.Money}, {"dividend", menu.Dividends, reminder.Money}}
+func (booksSubject) kinds() []itemKind {
+	return []itemKind{{"period", "", reminder.Money}, {"dividend", menu.Dividends, reminder.Money}}
 }
 
-func (booksSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	s, me := d.State, d.Me.ID
+func (booksSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	s, me := v.State, v.Me.ID
 	switch p {
 	case menu.Dues:
 		return s.Ledger.Levies.Len() > 0
@@ -153,7 +153,7 @@ func FindShareClass(s *coop.State, typed string) (found period.ShareClass, err e
 	return found, reason.New("share/which", codes)
 }
 
-func (booksSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (booksSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case period.KindEnd:
 		if b, ok := decodeFields[period.EndBody](r); ok {
@@ -185,14 +185,14 @@ func (booksSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (t booksSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (t booksSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case ledger.LabelTradeLevy:
 		return reason.New("cause/trade-levy", p.For)
 	case ledger.LabelLevyRefund:
 		return reason.New("cause/levy-refund")
 	case period.LabelAdjustment:
-		if wrong, ok := d.State.Books.Corrections.Get(p.ID); ok {
+		if wrong, ok := v.State.Books.Corrections.Get(p.ID); ok {
 			return reason.New("cause/correction-of", wrong)
 		}
 		return reason.New("cause/correction")
@@ -214,12 +214,12 @@ func (t booksSubject) describePayment(d *Desk, p ledger.Payment, label string) *
 		return reason.New("cause/estate")
 	}
 	if strings.HasPrefix(label, "levy/") {
-		return reason.New("cause/levy", t.identify(d.State, p.For).Title)
+		return reason.New("cause/levy", t.identify(v.State, p.For).Title)
 	}
 	return nil
 }
 
-func (booksSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (booksSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	for _, decision := range r.decided[n.ID] {
 		r.readDividends(n, decision)
 	}
@@ -242,7 +242,7 @@ func (booksSubject) readNews(r *newsReader, n News, kind string, ref history.Ref
 }
 
 // readClosing reports the levies that closing a period took from the user.
-func (r *newsReader) readClosing(n News, p period.Period) {
+func (r *notifier) readClosing(n Notification, p period.Period) {
 	var charged []reason.Amount
 	for _, u := range r.State.People.Units {
 		if sum := r.State.BooksEnv().Levied(p, ledger.AccountKey{Unit: u.Code, Owner: r.Me.ID}); sum > 0 {
@@ -255,7 +255,7 @@ func (r *newsReader) readClosing(n News, p period.Period) {
 }
 
 // readDividends reports the user's part of the dividends that a decision paid.
-func (r *newsReader) readDividends(n News, decision record.ID) {
+func (r *notifier) readDividends(n Notification, decision record.ID) {
 	for _, d := range r.State.Books.Dividends.All() {
 		if d.Decision != decision {
 			continue

@@ -9,8 +9,8 @@ import (
 
 // LimitWarning says whether a person's account would be near or beyond one of its limits after a change in minor
 // units. Reserved amounts count as spent. It returns nil if there is nothing to warn of, and under rules version 1.
-func (d *Desk) LimitWarning(k ledger.AccountKey, change int64) *reason.Reason {
-	people, accounts := d.State.People, d.State.Ledger
+func (v *View) LimitWarning(k ledger.AccountKey, change int64) *reason.Reason {
+	people, accounts := v.State.People, v.State.Ledger
 	if m, ok := people.Members.Get(k.Owner); !people.Has(member.Bookkeeping) || !ok || m.Gone() {
 		return nil
 	}

@@ -22,9 +22,9 @@ func DescribeInstruction(i period.Instruction) *reason.Reason {
 	return reason.New("share/returns", i.Holder, i.Count, string(i.Code))
 }
 
-func (d *Desk) instructionTasks() (list TaskList) {
-	for _, i := range d.State.Books.Instructions.All() {
-		if d.State.BooksEnv().MayConfirm(d.Me, i) {
+func (v *View) instructionTasks() (list TaskList) {
+	for _, i := range v.State.Books.Instructions.All() {
+		if v.State.BooksEnv().MayConfirm(v.Me, i) {
 			what := reason.New("task/confirm-shares", DescribeInstruction(i))
 			list.add(Task{What: what, People: []record.ID{i.Holder}})
 		}
@@ -33,7 +33,7 @@ func (d *Desk) instructionTasks() (list TaskList) {
 }
 
 // readTransfer reports shares that the user received by a record. An officer's first signature moves none.
-func (r *newsReader) readTransfer(n News, b period.TransferBody) {
+func (r *notifier) readTransfer(n Notification, b period.TransferBody) {
 	for m := range r.State.Books.MovementsOf(period.HoldingKey{Code: b.Code, Holder: r.Me.ID}) {
 		if m.Act == n.ID && m.Change > 0 {
 			r.notify(n, WhyAccount, m.Other, reason.New("news/shares", m.Other, m.Change))

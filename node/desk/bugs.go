@@ -7,14 +7,14 @@ import (
 )
 
 // Section calls build, which computes one part of a view. If that panics, the rest of the view
-// can still be shown: Section adds a warning to [Here.Bugs].
-func (d *Desk) Section(build func()) {
-	if d.Panics == nil {
+// can still be shown: Section adds a warning to [Local.Bugs].
+func (v *View) Section(build func()) {
+	if v.Panics == nil {
 		build()
-	} else if d.Panics(build) {
+	} else if v.Panics(build) {
 		warning := reason.New("bug/section")
-		if !slices.ContainsFunc(d.Bugs, func(w *reason.Reason) bool { return w.Code == warning.Code }) {
-			d.Bugs = append(d.Bugs, warning)
+		if !slices.ContainsFunc(v.Bugs, func(w *reason.Reason) bool { return w.Code == warning.Code }) {
+			v.Bugs = append(v.Bugs, warning)
 		}
 	}
 }

@@ -15,9 +15,9 @@ import (
 	"coop/sync/replica"
 )
 
-// Card is a signed join or recovery request that a device has presented to this node.
-type Card struct {
-	Card    member.Card
+// PendingJoin is a signed join or recovery request that a device has presented to this node.
+type PendingJoin struct {
+	Request member.JoinRequest
 	Bytes   []byte    // the request as it was signed
 	Seen    time.Time // when it was first presented
 	Session replica.SessionID
@@ -27,43 +27,43 @@ type Card struct {
 }
 
 // Recovers reports whether c asks to recover the account of a member who lost their keys.
-func (c Card) Recovers() bool { return c.Card.Recovers != (record.ID{}) }
+func (c PendingJoin) Recovers() bool { return c.Request.Recovers != (record.ID{}) }
 
 // Earlier orders requests by arrival.
-func (c Card) Earlier(o Card) int {
-	return cmp.Or(c.Seen.Compare(o.Seen), cmp.Compare(c.Session, o.Session), c.Card.Device.Compare(o.Card.Device))
+func (c PendingJoin) Earlier(o PendingJoin) int {
+	return cmp.Or(c.Seen.Compare(o.Seen), cmp.Compare(c.Session, o.Session), c.Request.Device.Compare(o.Request.Device))
 }
 
-// maxJoinCards is how many join requests a node remembers.
-const maxJoinCards = 64
+// maxPendingJoins is how many join requests a node remembers.
+const maxPendingJoins = 64
 
-// DropCards bounds the requests that a node remembers. It drops recovery requests whose session has ended, because
+// DropJoins bounds the requests that a node remembers. It drops recovery requests whose session has ended, because
 // anyone can present one without an invitation. The function in reports whether a device has been admitted.
 //
 // If there are too many join requests, it drops one from the invitation with the most requests, so that a public
 // invitation cannot crowd out the holders of others. Among those it prefers the oldest that is no longer waiting, and
 // otherwise the newest. Recovery requests from sync files have no session, and count as those of one invitation.
-func DropCards(cards map[record.Key]Card, peers []replica.Peer, in func(record.Key) bool) {
+func DropJoins(requests map[record.Key]PendingJoin, peers []replica.Peer, in func(record.Key) bool) {
 	open, with := map[replica.SessionID]bool{}, map[record.Key]int{}
 	for _, p := range peers {
 		open[p.Session] = true
 	}
-	var joins []Card
-	for device, card := range cards {
+	var joins []PendingJoin
+	for device, request := range requests {
 		switch {
-		case !card.Recovers() || card.InFile:
-			joins = append(joins, card)
-			with[card.Card.Invite]++
-		case !open[card.Session]:
-			delete(cards, device)
+		case !request.Recovers() || request.InFile:
+			joins = append(joins, request)
+			with[request.Request.Invite]++
+		case !open[request.Session]:
+			delete(requests, device)
 		}
 	}
-	if len(joins) <= maxJoinCards {
+	if len(joins) <= maxPendingJoins {
 		return
 	}
-	waits := func(card Card) bool { return open[card.Session] && !in(card.Card.Device) }
-	first := slices.MinFunc(joins, func(a, b Card) int {
-		switch most := cmp.Compare(with[b.Card.Invite], with[a.Card.Invite]); {
+	waits := func(request PendingJoin) bool { return open[request.Session] && !in(request.Request.Device) }
+	first := slices.MinFunc(joins, func(a, b PendingJoin) int {
+		switch most := cmp.Compare(with[b.Request.Invite], with[a.Request.Invite]); {
 		case most != 0:
 			return most
 		case waits(a) && waits(b):
@@ -75,40 +75,40 @@ func DropCards(cards map[record.Key]Card, peers []replica.Peer, in func(record.K
 		}
 		return a.Earlier(b)
 	})
-	delete(cards, first.Card.Device)
+	delete(requests, first.Request.Device)
 }
 
 // WordsOf returns the four-word verification code of an encoded join or recovery request, which people compare by
 // voice. It returns "" for other input, and takes about 10 ms.
-func WordsOf(card []byte) string {
-	c, err := member.ParseCard(card)
+func WordsOf(request []byte) string {
+	c, err := member.ParseJoinRequest(request)
 	if err != nil {
 		return ""
 	}
-	return keys.CardWords(c.Root, c.Device)
+	return keys.VerificationCode(c.Root, c.Device)
 }
 
-// AtDoor returns the pending join and recovery requests, oldest first. It leaves out devices that were admitted, and
-// recoveries of members whose root key has changed since.
-func (d *Desk) AtDoor() []Card {
-	cards := slices.DeleteFunc(slices.Clone(d.Cards), func(c Card) bool {
-		m, _ := d.State.People.Members.Get(c.Card.Recovers)
-		return d.State.People.Devices.Has(c.Card.Device) || m.Root != c.Root
+// PendingJoins returns the pending join and recovery requests, oldest first. It leaves out devices that were admitted,
+// and recoveries of members whose root key has changed since.
+func (v *View) PendingJoins() []PendingJoin {
+	requests := slices.DeleteFunc(slices.Clone(v.Joins), func(c PendingJoin) bool {
+		m, _ := v.State.People.Members.Get(c.Request.Recovers)
+		return v.State.People.Devices.Has(c.Request.Device) || m.Root != c.Root
 	})
-	slices.SortFunc(cards, Card.Earlier)
-	return cards
+	slices.SortFunc(requests, PendingJoin.Earlier)
+	return requests
 }
 
 // maxRecoveriesShown is how many recovery requests for one member are shown.
 const maxRecoveriesShown = 4
 
 // Shown limits the recovery requests per member, and returns how many it left out. An expelled person can present any
-// number of them in any member's name, so the real one may be among those left out. [Desk.FindCard] still finds it by
-// its verification code.
-func Shown(all []Card) (shown []Card, hidden int) {
+// number of them in any member's name, so the real one may be among those left out. [View.FindPendingJoin] still finds
+// it by its verification code.
+func Shown(all []PendingJoin) (shown []PendingJoin, hidden int) {
 	of := map[record.ID]int{}
 	for _, c := range all {
-		who := c.Card.Recovers
+		who := c.Request.Recovers
 		if c.Recovers() {
 			of[who]++
 			if of[who] > maxRecoveriesShown {
@@ -122,58 +122,58 @@ func Shown(all []Card) (shown []Card, hidden int) {
 }
 
 // Wants describes a join or recovery request and how to answer it.
-func (d *Desk) Wants(c Card) *reason.Reason {
+func (v *View) Wants(c PendingJoin) *reason.Reason {
 	if !c.Recovers() {
-		if doubts := Doubts(d.State, c.Card); doubts != nil {
-			return reason.New("newcomer/joins-doubted", c.Card.Name, c.Card.Device, doubts)
+		if doubts := Doubts(v.State, c.Request); doubts != nil {
+			return reason.New("newcomer/joins-doubted", c.Request.Name, c.Request.Device, doubts)
 		}
-		return reason.New("newcomer/joins", c.Card.Name, c.Card.Device)
+		return reason.New("newcomer/joins", c.Request.Name, c.Request.Device)
 	}
-	return reason.New("newcomer/recovers", c.Card.Recovers, d.NewKeys(c.Card))
+	return reason.New("newcomer/recovers", c.Request.Recovers, v.NewKeys(c.Request))
 }
 
 // NewKeys says how to propose the recovery that c requests. If the member is a teller, the same proposal must name
 // other tellers.
-func (d *Desk) NewKeys(c member.Card) *reason.Reason {
-	people := d.State.People
+func (v *View) NewKeys(c member.JoinRequest) *reason.Reason {
+	people := v.State.People
 	if !people.IsTeller(c.Recovers) {
 		return reason.New("recover/propose", c.Recovers, c.Device)
 	}
 	var away []record.Key
-	for _, key := range d.State.Minuted.People.Tellers {
-		if device, _ := people.Devices.Get(key); device.Member == c.Recovers && !d.Reached(key) {
+	for _, key := range v.State.Committed.People.Tellers {
+		if device, _ := people.Devices.Get(key); device.Member == c.Recovers && !v.Reached(key) {
 			away = append(away, key)
 		}
 	}
-	if len(d.State.Minuted.People.Tellers)-len(away) < d.Needs() {
-		return reason.New("recover/tellers-first", c.Recovers, d.replaceTellers(away))
+	if len(v.State.Committed.People.Tellers)-len(away) < v.Needs() {
+		return reason.New("recover/tellers-first", c.Recovers, v.replaceTellers(away))
 	}
-	seats := d.Suggest(But(c.Recovers))
+	seats := v.Suggest(But(c.Recovers))
 	if seats == nil {
 		return reason.New("tellers/nobody-else")
 	}
 	return reason.New("recover/propose-seat", c.Recovers, c.Device, seats)
 }
 
-// FindCard returns the pending request that has a verification code, a name or an ID prefix.
-func (d *Desk) FindCard(typed string) (Card, error) {
-	all := d.AtDoor()
-	if words, ok := keys.ParseCardWords(typed); ok {
-		if i := slices.IndexFunc(all, func(c Card) bool { return c.Words() == words }); i >= 0 {
+// FindPendingJoin returns the pending request that has a verification code, a name or an ID prefix.
+func (v *View) FindPendingJoin(typed string) (PendingJoin, error) {
+	all := v.PendingJoins()
+	if words, ok := keys.ParseVerificationCode(typed); ok {
+		if i := slices.IndexFunc(all, func(c PendingJoin) bool { return c.Words() == words }); i >= 0 {
 			return all[i], nil
 		}
-		return Card{}, reason.New("card/no-such-words", words)
+		return PendingJoin{}, reason.New("card/no-such-words", words)
 	}
-	return OneCard(typed, all, func(c Card) member.Card { return c.Card })
+	return FindJoinRequest(typed, all, func(c PendingJoin) member.JoinRequest { return c.Request })
 }
 
-// OneCard returns the only element of cards whose request has a name or an ID prefix. If several match, the error
-// lists their IDs.
-func OneCard[T any](typed string, cards []T, card func(T) member.Card) (found T, err error) {
+// FindJoinRequest returns the only element of cards whose request has a name or an ID prefix. If several match, the
+// error lists their IDs.
+func FindJoinRequest[T any](typed string, requests []T, request func(T) member.JoinRequest) (found T, err error) {
 	typed = strings.TrimSpace(typed)
 	var keys []record.Key
-	for _, t := range cards {
-		c := card(t)
+	for _, t := range requests {
+		c := request(t)
 		if text.Same(c.Name, typed) || parse.MatchesID(c.Device, typed) {
 			found = t
 			keys = append(keys, c.Device)

@@ -15,15 +15,15 @@ import (
 func TestPublicInvitationCrowdsOutNoRequests(t *testing.T) {
 	key := func(kind, n int) record.Key { return record.Key{byte(kind), byte(n)} }
 	wall, own, in := key(1, 1), key(1, 2), key(2, 3)
-	cards, peers := map[record.Key]desk.Card{}, []replica.Peer(nil)
+	requests, peers := map[record.Key]desk.PendingJoin{}, []replica.Peer(nil)
 	comes := func(n int, code record.Key, stays bool) record.Key {
-		c := desk.Card{Session: replica.SessionID(n), Seen: time.Unix(int64(n), 0)}
-		c.Card = member.Card{CardTerms: member.CardTerms{Invite: code, Device: key(2, n)}}
-		if cards[c.Card.Device] = c; stays {
+		c := desk.PendingJoin{Session: replica.SessionID(n), Seen: time.Unix(int64(n), 0)}
+		c.Request = member.JoinRequest{JoinRequestTerms: member.JoinRequestTerms{Invite: code, Device: key(2, n)}}
+		if requests[c.Request.Device] = c; stays {
 			peers = append(peers, replica.Peer{Session: c.Session})
 		}
-		desk.DropCards(cards, peers, func(device record.Key) bool { return device == in })
-		return c.Card.Device
+		desk.DropJoins(requests, peers, func(device record.Key) bool { return device == in })
+		return c.Request.Device
 	}
 	left, waits := comes(1, own, false), comes(2, wall, true)
 	comes(3, wall, true)
@@ -34,11 +34,11 @@ func TestPublicInvitationCrowdsOutNoRequests(t *testing.T) {
 		comes(100+n, wall, true)
 	}
 	for who, device := range map[string]record.Key{"who left a card with another code": left, "who waits": waits} {
-		if _, ok := cards[device]; !ok {
+		if _, ok := requests[device]; !ok {
 			t.Errorf("%s is forgotten", who)
 		}
 	}
-	if _, ok := cards[in]; ok || len(cards) != 64 {
-		t.Errorf("%d cards are kept, that of who is in: %t", len(cards), ok)
+	if _, ok := requests[in]; ok || len(requests) != 64 {
+		t.Errorf("%d cards are kept, that of who is in: %t", len(requests), ok)
 	}
 }

@@ -25,7 +25,7 @@ type categorySubject struct{ noSubject }
 
 func (categorySubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskAnswerCorrection, (*Desk).answerCorrectionTasks}, {TaskConfirmEntry, (*Desk).confirmEntryTasks},
+		{TaskAnswerCorrection, (*View).answerCorrectionTasks}, {TaskConfirmEntry, (*View).confirmEntryTasks},
 	}
 }
 
@@ -56,27 +56,27 @@ func askDebtor(s *coop.State, c bank.Correction) *reason.Reason {
 }
 
 // MayConfirmCorrection reports whether the user can give the second signature for c.
-func (d *Desk) MayConfirmCorrection(c bank.Correction) bool {
-	gain := d.State.Bank.WhoGains(d.State.People, d.State.Ledger, c)
-	if d.State.YearEnv().IsFinal(c.Change.Target) && !c.IsPayout() {
+func (v *View) MayConfirmCorrection(c bank.Correction) bool {
+	gain := v.State.Bank.WhoGains(v.State.People, v.State.Ledger, c)
+	if v.State.YearEnv().IsFinal(c.Change.Target) && !c.IsPayout() {
 		return false
 	}
-	return c.Status == bank.StatusWaiting && bank.SignersOf(d.State.People).MayCorrect(c.By, d.Me.ID, gain)
+	return c.Status == bank.StatusWaiting && bank.SignersOf(v.State.People).MayCorrect(c.By, v.Me.ID, gain)
 }
 
 // MayConfirmEntry reports whether the user can give the second signature for e.
-func (d *Desk) MayConfirmEntry(e bank.Entry) bool {
-	return e.Status == bank.StatusWaiting && bank.SignersOf(d.State.People).Pair(e.By, d.Me.ID)
+func (v *View) MayConfirmEntry(e bank.Entry) bool {
+	return e.Status == bank.StatusWaiting && bank.SignersOf(v.State.People).Pair(e.By, v.Me.ID)
 }
 
-func (d *Desk) answerCorrectionTasks() (list TaskList) {
-	for c := range d.State.Bank.OpenCorrections() {
-		if c.Status != bank.StatusAsking || !c.MayAnswer(d.State.People, d.Me.ID) {
+func (v *View) answerCorrectionTasks() (list TaskList) {
+	for c := range v.State.Bank.OpenCorrections() {
+		if c.Status != bank.StatusAsking || !c.MayAnswer(v.State.People, v.Me.ID) {
 			continue
 		}
-		sum := CorrectedAmount(d.State, c)
+		sum := CorrectedAmount(v.State, c)
 		task := Task{What: reason.New("task/answer-correction", sum), About: c.ID, Amounts: []reason.Amount{sum}}
-		if c.Debtor != d.Me.ID { // any one member will do
+		if c.Debtor != v.Me.ID { // any one member will do
 			task.What = reason.New("task/check-for", c.Debtor, sum)
 			if c.IsPayout() {
 				task.What = reason.New("task/third-signer", c.Debtor, sum)
@@ -91,41 +91,41 @@ func (d *Desk) answerCorrectionTasks() (list TaskList) {
 }
 
 // confirmEntryTasks can be dismissed by members who are not treasurers, since any one of them will do.
-func (d *Desk) confirmEntryTasks() (list TaskList) {
+func (v *View) confirmEntryTasks() (list TaskList) {
 	add := func(id record.ID, what *reason.Reason) {
 		task := Task{What: what, About: id}
-		if !d.Me.Holds(member.Treasurer) {
+		if !v.Me.Holds(member.Treasurer) {
 			task.Dismiss = dismissKey(TaskConfirmEntry, id)
 		}
 		list.add(task)
 	}
-	for c := range d.State.Bank.OpenCorrections() {
-		switch x, undoes := d.State.Bank.TargetImport(d.State.Ledger, c.Change.Target); {
-		case !d.MayConfirmCorrection(c):
+	for c := range v.State.Bank.OpenCorrections() {
+		switch x, undoes := v.State.Bank.TargetImport(v.State.Ledger, c.Change.Target); {
+		case !v.MayConfirmCorrection(c):
 		case undoes:
 			add(c.ID, reason.New("task/confirm-undo", c.By, x.Account))
 		default:
-			add(c.ID, reason.New("task/confirm-correction", c.By, CorrectedAmount(d.State, c)))
+			add(c.ID, reason.New("task/confirm-correction", c.By, CorrectedAmount(v.State, c)))
 		}
 	}
-	for e := range d.State.Bank.OpenEntries() {
-		if d.MayConfirmEntry(e) {
+	for e := range v.State.Bank.OpenEntries() {
+		if v.MayConfirmEntry(e) {
 			add(e.ID, reason.New("task/confirm-entry", e.By, reason.Amount{N: e.Amount, Unit: e.Unit}))
 		}
 	}
 	return list
 }
 
-func (categorySubject) identify(s *coop.State, id record.ID) Thing {
+func (categorySubject) identify(s *coop.State, id record.ID) Item {
 	if !s.Bank.Entries.Has(id) && !s.Bank.Corrections.Has(id) {
-		return Thing{}
+		return Item{}
 	}
-	return Thing{Kind: "entry", ID: id, Title: id.Short()}
+	return Item{Kind: "entry", ID: id, Title: id.Short()}
 }
 
-func (categorySubject) kinds() []thingKind { return []thingKind{{"entry", menu.Books, reminder.Money}} }
+func (categorySubject) kinds() []itemKind { return []itemKind{{"entry", menu.Books, reminder.Money}} }
 
-func (categorySubject) describePayment(_ *Desk, _ ledger.Payment, label string) *reason.Reason {
+func (categorySubject) describePayment(_ *View, _ ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case bank.LabelReversal, period.LabelShareReversal:
 		return reason.New("entry/for-reversal")
@@ -137,7 +137,7 @@ func (categorySubject) describePayment(_ *Desk, _ ledger.Payment, label string) 
 	return nil
 }
 
-func (categorySubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (categorySubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case category.KindPut:
 		c, _ := decodeFields[category.Category](r)
@@ -160,8 +160,8 @@ func (categorySubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason 
 	return nil
 }
 
-// readNews tells the signers, the auditors and the people whose balances change of each step of a correction.
-func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells the signers, the auditors and the people whose balances change of each step of a correction.
+func (categorySubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != bank.KindReview && kind != bank.KindConsent && kind != bank.KindLapse {
 		return
 	}
@@ -192,7 +192,7 @@ func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.
 }
 
 // readUndoneImport tells the signers and the auditors how c ended, and each person what it would take back from them.
-func (r *newsReader) readUndoneImport(n News, c bank.Correction) {
+func (r *notifier) readUndoneImport(n Notification, c bank.Correction) {
 	x, _ := r.State.Bank.Imports.Get(c.Change.Target)
 	signed := r.Me.ID == c.By || r.Me.ID == c.Second
 	if c.Status != bank.StatusBooked && signed {

@@ -69,17 +69,17 @@ func FindEntry(s *coop.State, typed string) (record.ID, error) {
 }
 
 // FindEntry is like the function [FindEntry], and also takes the record that entered a single line, once it is booked.
-func (d *Desk) FindEntry(typed string) (record.ID, error) {
-	id, err := FindEntry(d.State, typed)
+func (v *View) FindEntry(typed string) (record.ID, error) {
+	id, err := FindEntry(v.State, typed)
 	if !reason.Is(err, "entry/none") {
 		return id, err
 	}
-	act, _ := d.FindRecord(typed)
-	if ref, ok := d.Coop.History().Find(act); ok && d.Coop.History().At(ref).Kind == bank.KindBook {
-		if b, _ := decodeFields[bank.BookBody](d.Load(ref)); len(b.Lines) == 1 {
+	act, _ := v.FindRecord(typed)
+	if ref, ok := v.Coop.History().Find(act); ok && v.Coop.History().At(ref).Kind == bank.KindBook {
+		if b, _ := decodeFields[bank.BookBody](v.Load(ref)); len(b.Lines) == 1 {
 			l := b.Lines[0]
-			if k := (bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N}); d.State.Bank.Posted.Has(k) {
-				return d.State.Bank.LastPaymentOf(k), nil
+			if k := (bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N}); v.State.Bank.Posted.Has(k) {
+				return v.State.Bank.LastPaymentOf(k), nil
 			}
 		}
 	}

@@ -26,26 +26,26 @@ type Step struct {
 // Checklist holds the first steps in a new co-op. It is zero when there is nothing to show.
 type Checklist struct {
 	Steps   []Step
-	Dismiss record.ID // the key with which the user can hide it, see [Desk.WithDismissed]
+	Dismiss record.ID // the key with which the user can hide it, see [View.WithDismissed]
 }
 
 // Checklist returns the user's first steps until all are done or the user dismisses them. They follow the co-op's main
 // job and the user's roles. Archives get none, and neither do the accounts that the user helps with.
-func (d *Desk) Checklist() Checklist {
+func (v *View) Checklist() Checklist {
 	key := dismissKey("checklist")
-	if d.Me.ID == (record.ID{}) || d.Me.Status == member.StatusArchive || slices.Contains(d.Dismissed, key) {
+	if v.Me.ID == (record.ID{}) || v.Me.Status == member.StatusArchive || slices.Contains(v.Dismissed, key) {
 		return Checklist{}
 	}
-	if d.own != nil || d.MustUpgrade() {
+	if v.own != nil || v.MustUpgrade() {
 		return Checklist{}
 	}
-	steps, last := d.jobSteps()
-	if d.Me.Holds(member.Sponsor) {
-		steps = append(steps, d.foundingSteps()...)
+	steps, last := v.jobSteps()
+	if v.Me.Holds(member.Sponsor) {
+		steps = append(steps, v.foundingSteps()...)
 	}
-	isLaterDevice := slices.Index(d.Me.Devices, d.Device) > 0 // which cannot know what was done on the first
-	if !d.HasTypedPhrase() && (d.Words || !isLaterDevice) {   // a typed phrase needs no writing down
-		steps = append(steps, Step{Name: StepPhrase, Done: !d.Words})
+	isLaterDevice := slices.Index(v.Me.Devices, v.Device) > 0 // which cannot know what was done on the first
+	if !v.HasTypedPhrase() && (v.Words || !isLaterDevice) {   // a typed phrase needs no writing down
+		steps = append(steps, Step{Name: StepPhrase, Done: !v.Words})
 	}
 	steps = append(steps, last...)
 	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done && s.Name != StepBoard }) {
@@ -56,10 +56,10 @@ func (d *Desk) Checklist() Checklist {
 
 // foundingSteps returns the steps that turn one person's co-op into a group's. It counts only people who are
 // or should become members with a device.
-func (d *Desk) foundingSteps() []Step {
+func (v *View) foundingSteps() []Step {
 	people, members := 0, 0
-	for _, m := range d.State.People.Members.All() {
-		if m.WithoutDevice() || d.needsNoMembership(m) {
+	for _, m := range v.State.People.Members.All() {
+		if m.WithoutDevice() || v.needsNoMembership(m) {
 			continue
 		}
 		if !m.Gone() && m.Status != member.StatusArchive {
@@ -72,13 +72,13 @@ func (d *Desk) foundingSteps() []Step {
 			break
 		}
 	}
-	enoughTellers := len(d.State.People.Tellers) >= tellersWanted
+	enoughTellers := len(v.State.People.Tellers) >= tellersWanted
 	steps := []Step{
 		{Name: StepInvite, Done: people > 1},
 		{Name: StepMembers, Done: members > 1, Blocked: people <= 1},
 		{Name: StepTellers, Done: enoughTellers, Blocked: !enoughTellers && members < tellersWanted},
 	}
-	if !enoughTellers && len(d.State.People.Voters()) >= tellersWanted && d.tooFewComputers() {
+	if !enoughTellers && len(v.State.People.Voters()) >= tellersWanted && v.tooFewComputers() {
 		return steps[:len(steps)-1]
 	}
 	return steps

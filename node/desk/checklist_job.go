@@ -30,79 +30,79 @@ const (
 
 // jobSteps returns the steps that lead the user to the co-op's main job. Those in before come ahead of inviting
 // people, since they give newcomers something to do.
-func (d *Desk) jobSteps() (before, after []Step) {
-	s, choice := d.State, d.State.Menus.Choice()
+func (v *View) jobSteps() (before, after []Step) {
+	s, choice := v.State, v.State.Menus.Choice()
 	if choice.Main == "" {
 		return nil, []Step{{Name: StepPost, Done: s.Listings.Len() > 0}}
 	}
 	switch job := choice.Job(); {
 	case job == menu.Orders:
-		before = append(d.bankSteps(choice), d.orderSteps()...)
+		before = append(v.bankSteps(choice), v.orderSteps()...)
 	case job == menu.Shop:
-		before = d.bankSteps(choice)
-		if s.People.MayBuy(d.Me) {
+		before = v.bankSteps(choice)
+		if s.People.MayBuy(v.Me) {
 			before = append(before, Step{Name: StepShelf, Done: s.Shop.Items.Len() > 0})
 		}
 	case job == menu.Offers:
-		done := d.usualAccount().hasExchanged()
-		return []Step{{Name: StepPost, Done: d.hasListing()}},
+		done := v.usualAccount().hasExchanged()
+		return []Step{{Name: StepPost, Done: v.hasListing()}},
 			[]Step{{Name: StepExchange, Done: done, Blocked: !done && s.People.Members.Len() < 2}}
-	case job == menu.Shifts && d.Me.Holds(member.Sponsor):
+	case job == menu.Shifts && v.Me.Holds(member.Sponsor):
 		before = []Step{{Name: StepShift, Done: s.Shifts.Shifts.Len() > 0}}
-	case job == menu.Hours && d.Me.Full():
+	case job == menu.Hours && v.Me.Full():
 		after = []Step{
 			{Name: StepDecision, Done: mayHave(s.Proposals.Proposals.All(), isEverydayProposal)},
-			{Name: StepHours, Done: notEmpty(s.Hours.Of(d.Me.ID))},
+			{Name: StepHours, Done: notEmpty(s.Hours.Of(v.Me.ID))},
 		}
 	}
-	if d.Me.Holds(member.Sponsor) {
+	if v.Me.Holds(member.Sponsor) {
 		after = append(after, Step{Name: StepBoard, Done: s.People.Boards.Len() > 0})
 	}
 	return before, after
 }
 
 // usualAccount returns the view of the household's account for a partner, and d for everyone else.
-func (d *Desk) usualAccount() *Desk {
-	if id, ok := HouseholdOf(d.State.People, d.Me); ok {
-		owner, _ := d.State.People.Members.Get(id)
-		return d.as(owner)
+func (v *View) usualAccount() *View {
+	if id, ok := HouseholdOf(v.State.People, v.Me); ok {
+		owner, _ := v.State.People.Members.Get(id)
+		return v.as(owner)
 	}
-	return d
+	return v
 }
 
 // hasPaidIn reports whether the user has ever paid money in or had credit, or is well past their first steps.
-func (d *Desk) hasPaidIn(unit string) bool {
+func (v *View) hasPaidIn(unit string) bool {
 	const maxEntries = 50
-	l, read := d.State.Ledger, 0
-	for e, p := range l.Statement(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}, 0) {
+	l, read := v.State.Ledger, 0
+	for e, p := range l.Statement(ledger.AccountKey{Unit: unit, Owner: v.Me.ID}, 0) {
 		read++
-		if read > maxEntries || e.Balance > 0 || d.State.Bank.Accounts.Has(p.From) {
+		if read > maxEntries || e.Balance > 0 || v.State.Bank.Accounts.Has(p.From) {
 			return true
 		}
 	}
 	return false
 }
 
-func (d *Desk) bankSteps(choice menu.Choice) []Step {
-	switch units := d.TopUpUnits(); {
+func (v *View) bankSteps(choice menu.Choice) []Step {
+	switch units := v.TopUpUnits(); {
 	case !choice.Uses(menu.Bank):
-	case d.Me.Holds(member.Treasurer):
+	case v.Me.Holds(member.Treasurer):
 		return []Step{{Name: StepBank, Done: units != nil}}
 	case units != nil:
-		done := d.usualAccount().hasEntries
-		if d.onPages {
-			done = d.usualAccount().hasPaidIn
+		done := v.usualAccount().hasEntries
+		if v.onPages {
+			done = v.usualAccount().hasPaidIn
 		}
 		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, done)}}
 	}
 	return nil
 }
 
-func (d *Desk) orderSteps() []Step {
-	orders := &d.State.Orders
+func (v *View) orderSteps() []Step {
+	orders := &v.State.Orders
 	opened := orders.Orders.Len() > 0
-	if !d.State.People.MayBuy(d.Me) {
-		return []Step{{Name: StepBasket, Done: d.usualAccount().hasEverOrdered(), Blocked: !opened}}
+	if !v.State.People.MayBuy(v.Me) {
+		return []Step{{Name: StepBasket, Done: v.usualAccount().hasEverOrdered(), Blocked: !opened}}
 	}
 	stocked := opened || mayHave(orders.Suppliers.All(), func(id record.ID, _ order.Supplier) bool {
 		return notEmpty(orders.Catalogue(id))
@@ -110,14 +110,14 @@ func (d *Desk) orderSteps() []Step {
 	return []Step{{Name: StepSupplier, Done: stocked}, {Name: StepOrder, Done: opened, Blocked: !stocked}}
 }
 
-func (d *Desk) hasExchanged() bool {
-	s := d.State
-	for p := range s.Ledger.LatestOf(d.Me.ID, math.MaxUint64) {
+func (v *View) hasExchanged() bool {
+	s := v.State
+	for p := range s.Ledger.LatestOf(v.Me.ID, math.MaxUint64) {
 		if label, _ := s.Ledger.Labels.Get(p.ID); p.Status == ledger.StatusAccepted && label != period.LabelOpening {
 			return true
 		}
 	}
-	return notEmpty(s.Deals.OfParty(d.Me.ID, s.Deals.Next()))
+	return notEmpty(s.Deals.OfParty(v.Me.ID, s.Deals.Next()))
 }
 
 func isEverydayProposal(_ record.ID, p proposal.Proposal) bool {

@@ -15,15 +15,15 @@ import (
 type classSubject struct{ noSubject }
 
 // Classes returns the classes of member, sorted by name.
-func (d *Desk) Classes() (all []member.Class) {
-	for _, c := range d.State.People.Classes.All() {
+func (v *View) Classes() (all []member.Class) {
+	for _, c := range v.State.People.Classes.All() {
 		all = append(all, c)
 	}
 	slices.SortFunc(all, func(a, b member.Class) int { return alphabet.Compare(a.Name, b.Name) })
 	return all
 }
 
-func (classSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (classSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch b, ok := decodeFields[member.ClassConsentBody](r); {
 	case !ok || r.Kind != member.KindClassConsent:
 		return nil
@@ -34,17 +34,17 @@ func (classSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}
 }
 
-func (classSubject) identify(s *coop.State, id record.ID) Thing {
+func (classSubject) identify(s *coop.State, id record.ID) Item {
 	if c, ok := s.People.Classes.Get(id); ok {
-		return Thing{Kind: "class", ID: id, Title: c.Name}
+		return Item{Kind: "class", ID: id, Title: c.Name}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (classSubject) kinds() []thingKind { return []thingKind{{"class", "", reminder.Other}} }
+func (classSubject) kinds() []itemKind { return []itemKind{{"class", "", reminder.Other}} }
 
-func (classSubject) searchable(d *Desk) (ids []record.ID) {
-	for id := range d.State.People.Classes.All() {
+func (classSubject) searchable(v *View) (ids []record.ID) {
+	for id := range v.State.People.Classes.All() {
 		ids = append(ids, id)
 	}
 	return ids

@@ -20,23 +20,23 @@ type clientSubject struct{ noSubject }
 
 // UsesClients reports whether the co-op works for clients: it has turned that part on, or has a client or an
 // offer of its own.
-func (d *Desk) UsesClients() bool {
-	return d.State.Menus.Choice().Uses(menu.Clients) || d.State.Clients.Services.Len() > 0 ||
-		mayHave(d.State.Clients.Clients.All(), func(_ record.ID, c client.Client) bool { return !c.Archived })
+func (v *View) UsesClients() bool {
+	return v.State.Menus.Choice().Uses(menu.Clients) || v.State.Clients.Services.Len() > 0 ||
+		mayHave(v.State.Clients.Clients.All(), func(_ record.ID, c client.Client) bool { return !c.Archived })
 }
 
 // Parts returns the parts that the co-op's rules have, in display order.
-func (d *Desk) Parts() []menu.Part {
-	if d.State.People.Has(member.ClientWork) {
+func (v *View) Parts() []menu.Part {
+	if v.State.People.Has(member.ClientWork) {
 		return append(menu.Parts(), menu.Clients)
 	}
 	return menu.Parts()
 }
 
 // OfferedOffices returns the built-in roles for which the co-op has a use.
-func (d *Desk) OfferedOffices() []string {
-	return slices.DeleteFunc(member.OfficesIn(d.State.People.Rules), func(role string) bool {
-		return role == member.Planner && !d.UsesClients()
+func (v *View) OfferedOffices() []string {
+	return slices.DeleteFunc(member.OfficesIn(v.State.People.Rules), func(role string) bool {
+		return role == member.Planner && !v.UsesClients()
 	})
 }
 
@@ -65,12 +65,12 @@ func FindClient(s *coop.State, typed string) (client.Client, error) {
 }
 
 // FindClient is like the function [FindClient], and also accepts the ID of the record that added the client.
-func (d *Desk) FindClient(typed string) (client.Client, error) {
-	c, err := FindClient(d.State, typed)
+func (v *View) FindClient(typed string) (client.Client, error) {
+	c, err := FindClient(v.State, typed)
 	if err == nil {
 		return c, nil
 	}
-	if added, ok := d.State.Clients.Clients.Get(d.partyAddedBy(typed)); ok {
+	if added, ok := v.State.Clients.Clients.Get(v.partyAddedBy(typed)); ok {
 		return added, nil
 	}
 	return c, err
@@ -78,26 +78,26 @@ func (d *Desk) FindClient(typed string) (client.Client, error) {
 
 // partyAddedBy returns the client or supplier that the record with a typed ID has added, or zero. A command answers
 // with the ID of its record, but these two are identified by their names.
-func (d *Desk) partyAddedBy(typed string) record.ID {
-	id, err := d.FindRecord(typed)
-	if err != nil || d.Load == nil {
+func (v *View) partyAddedBy(typed string) record.ID {
+	id, err := v.FindRecord(typed)
+	if err != nil || v.Load == nil {
 		return record.ID{}
 	}
-	ref, _ := d.Coop.History().Find(id)
-	switch r := d.Load(ref); r.Kind {
+	ref, _ := v.Coop.History().Find(id)
+	switch r := v.Load(ref); r.Kind {
 	case client.KindAdd:
 		b, _ := decodeFields[client.AddBody](r)
-		return order.SupplierID(d.State.People.Coop, b.Name)
+		return order.SupplierID(v.State.People.Coop, b.Name)
 	case order.KindSupplier:
 		b, _ := decodeFields[order.SupplierBody](r)
-		return order.SupplierID(d.State.People.Coop, b.Name)
+		return order.SupplierID(v.State.People.Coop, b.Name)
 	}
 	return record.ID{}
 }
 
 // Clients returns all clients, including archived ones, by name.
-func (d *Desk) Clients() (all []client.Client) {
-	for _, c := range d.State.Clients.Clients.All() {
+func (v *View) Clients() (all []client.Client) {
+	for _, c := range v.State.Clients.Clients.All() {
 		all = append(all, c)
 	}
 	slices.SortStableFunc(all, func(a, b client.Client) int { return alphabet.Compare(a.Name, b.Name) })
@@ -105,33 +105,33 @@ func (d *Desk) Clients() (all []client.Client) {
 }
 
 // ClientDetails returns a client's billing details. They are empty if there are none, or they were erased.
-func (d *Desk) ClientDetails(c client.Client) client.Details {
-	if !d.State.Documents.Has(c.Details) || d.State.Erasures.Has(c.Details) {
+func (v *View) ClientDetails(c client.Client) client.Details {
+	if !v.State.Documents.Has(c.Details) || v.State.Erasures.Has(c.Details) {
 		return client.Details{}
 	}
-	first, _ := d.Coop.Library().ValueAt(c.Details, []record.ID{c.Details}) // a document has its first version
+	first, _ := v.Coop.Library().ValueAt(c.Details, []record.ID{c.Details}) // a document has its first version
 	return client.DetailsFrom(first)
 }
 
-func (clientSubject) identify(s *coop.State, id record.ID) Thing {
+func (clientSubject) identify(s *coop.State, id record.ID) Item {
 	if c, ok := s.Clients.Clients.Get(id); ok {
-		return Thing{Kind: "client", ID: id, Title: c.Name}
+		return Item{Kind: "client", ID: id, Title: c.Name}
 	}
 	if j, ok := s.Clients.Jobs.Get(id); ok {
-		return Thing{Kind: "job", ID: id, Title: JobTitle(s, j)}
+		return Item{Kind: "job", ID: id, Title: JobTitle(s, j)}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (clientSubject) kinds() []thingKind {
-	return []thingKind{{"client", menu.Clients, reminder.Shifts}, {"job", menu.Clients, reminder.Shifts}}
+func (clientSubject) kinds() []itemKind {
+	return []itemKind{{"client", menu.Clients, reminder.Shifts}, {"job", menu.Clients, reminder.Shifts}}
 }
 
-func (clientSubject) searchable(d *Desk) (ids []record.ID) {
-	for _, c := range d.Clients() {
+func (clientSubject) searchable(v *View) (ids []record.ID) {
+	for _, c := range v.Clients() {
 		ids = append(ids, c.ID)
 	}
-	for j := range d.State.Clients.JobsOf(record.ID{}, d.Today()) {
+	for j := range v.State.Clients.JobsOf(record.ID{}, v.Today()) {
 		if j.Title != "" {
 			ids = append(ids, j.ID)
 		}
@@ -139,7 +139,7 @@ func (clientSubject) searchable(d *Desk) (ids []record.ID) {
 	return ids
 }
 
-func (clientSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (clientSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case client.KindAdd:
 		return reason.New("client/says-add")

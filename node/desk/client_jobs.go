@@ -27,13 +27,13 @@ const (
 )
 
 // FindJob returns the job whose ID starts with typed, or the only current job of the client with that name.
-func (d *Desk) FindJob(typed string) (client.Job, error) {
-	j, err := findRow(d.State.Clients.Jobs, typed, reason.New("job/none", typed))
+func (v *View) FindJob(typed string) (client.Job, error) {
+	j, err := findRow(v.State.Clients.Jobs, typed, reason.New("job/none", typed))
 	if err == nil {
 		return j, nil
 	}
-	if c, unknown := d.FindClient(typed); unknown == nil {
-		jobs := slices.Collect(d.State.Clients.JobsOf(c.ID, d.Today()-visitDaysBack))
+	if c, unknown := v.FindClient(typed); unknown == nil {
+		jobs := slices.Collect(v.State.Clients.JobsOf(c.ID, v.Today()-visitDaysBack))
 		if len(jobs) == 1 {
 			return jobs[0], nil
 		}
@@ -60,20 +60,20 @@ func VisitTimes(v client.Visit) (from, until time.Time) {
 
 // Visits is like [client.State.Visits]. It also follows cancelled bookings, and counts people who have left as having
 // declined the visits that lie ahead.
-func (d *Desk) Visits(worker record.ID, first, last bank.Day) []client.Visit {
-	all := d.State.Clients.Visits(worker, first, last)
-	for i, v := range all {
-		all[i] = d.current(v)
+func (v *View) Visits(worker record.ID, first, last bank.Day) []client.Visit {
+	all := v.State.Clients.Visits(worker, first, last)
+	for i, visit := range all {
+		all[i] = v.current(visit)
 	}
 	return all
 }
 
 // Visit returns a job's visit with a [client.Visit.Date], or else the one that was moved to that day.
-func (d *Desk) Visit(j client.Job, date bank.Day) (client.Visit, error) {
-	if v, ok := d.State.Clients.VisitOf(j, date); ok {
-		return d.current(v), nil
+func (v *View) Visit(j client.Job, date bank.Day) (client.Visit, error) {
+	if visit, ok := v.State.Clients.VisitOf(j, date); ok {
+		return v.current(visit), nil
 	}
-	for _, v := range d.Visits(record.ID{}, date, date) {
+	for _, v := range v.Visits(record.ID{}, date, date) {
 		if v.Job.ID == j.ID {
 			return v, nil
 		}
@@ -81,41 +81,41 @@ func (d *Desk) Visit(j client.Job, date bank.Day) (client.Visit, error) {
 	return client.Visit{}, reason.New("job/no-visit")
 }
 
-func (d *Desk) current(v client.Visit) client.Visit {
-	if v.Job.Booking != (client.Booking{}) && v.Date == v.Job.Plans[0].First {
-		x, _ := d.State.Sales.Sales.Get(v.Job.Booking.Sale)
-		v.Cancelled = v.Cancelled || x.Status == sale.Cancelled
+func (v *View) current(visit client.Visit) client.Visit {
+	if visit.Job.Booking != (client.Booking{}) && visit.Date == visit.Job.Plans[0].First {
+		x, _ := v.State.Sales.Sales.Get(visit.Job.Booking.Sale)
+		visit.Cancelled = visit.Cancelled || x.Status == sale.Cancelled
 	}
-	if v.Day > d.Today() {
-		v.Workers = slices.DeleteFunc(v.Workers, func(id record.ID) bool {
-			m, _ := d.State.People.Members.Get(id)
+	if visit.Day > v.Today() {
+		visit.Workers = slices.DeleteFunc(visit.Workers, func(id record.ID) bool {
+			m, _ := v.State.People.Members.Get(id)
 			if m.Gone() {
-				v.Declined = append(v.Declined, id)
+				visit.Declined = append(visit.Declined, id)
 			}
 			return m.Gone()
 		})
 	}
-	return v
+	return visit
 }
 
 // Clashes says, for each of some visits, which of its workers have another of them at the same time or are away. The
 // visits must be sorted by their start.
-func (d *Desk) Clashes(visits []client.Visit) [][]*reason.Reason {
+func (v *View) Clashes(visits []client.Visit) [][]*reason.Reason {
 	all, earlier := make([][]*reason.Reason, len(visits)), map[record.ID][]int{}
-	for i, v := range visits {
-		if v.Cancelled {
+	for i, visit := range visits {
+		if visit.Cancelled {
 			continue
 		}
-		from, _ := v.Span()
+		from, _ := visit.Span()
 		over := func(k int) bool { _, until := visits[k].Span(); return until <= from }
-		for _, who := range v.Workers {
+		for _, who := range visit.Workers {
 			running := slices.DeleteFunc(earlier[who], over)
 			for _, k := range running {
 				all[i] = append(all[i], reason.New("job/clash", who, visits[k].Job.Client))
-				all[k] = append(all[k], reason.New("job/clash", who, v.Job.Client))
+				all[k] = append(all[k], reason.New("job/clash", who, visit.Job.Client))
 			}
 			earlier[who] = append(running, i)
-			if d.isAway(who, v.Day) {
+			if v.isAway(who, visit.Day) {
 				all[i] = append(all[i], reason.New("job/away", who))
 			}
 		}
@@ -123,12 +123,12 @@ func (d *Desk) Clashes(visits []client.Visit) [][]*reason.Reason {
 	return all
 }
 
-func (d *Desk) isAway(who record.ID, day bank.Day) bool { return d.daysAway(who, day, day) != nil }
+func (v *View) isAway(who record.ID, day bank.Day) bool { return v.daysAway(who, day, day) != nil }
 
 // daysAway returns the days in a range on which a worker has leave or is sick.
-func (d *Desk) daysAway(who record.ID, first, last bank.Day) (days []bank.Day) {
-	for e := range d.State.Hours.Between(who, first, last) {
-		if d.State.Hours.PurposeOf(e).Kind.Absent() {
+func (v *View) daysAway(who record.ID, first, last bank.Day) (days []bank.Day) {
+	for e := range v.State.Hours.Between(who, first, last) {
+		if v.State.Hours.PurposeOf(e).Kind.Absent() {
 			days = append(days, e.Day)
 		}
 	}
@@ -137,27 +137,27 @@ func (d *Desk) daysAway(who record.ID, first, last bank.Day) (days []bank.Day) {
 
 // WithoutHours returns those of some visits that have begun and lack hours, each with only the workers concerned. Hours
 // that were typed for the same client and day stand for one visit.
-func (d *Desk) WithoutHours(visits []client.Visit) (open []client.Visit) {
-	sheet, used, stays := &d.State.Hours, map[record.ID]bool{}, sync.OnceValue(d.stays)
-	for _, v := range visits {
-		if from, _ := VisitTimes(v); v.Cancelled || from.After(d.Now) {
+func (v *View) WithoutHours(visits []client.Visit) (open []client.Visit) {
+	sheet, used, stays := &v.State.Hours, map[record.ID]bool{}, sync.OnceValue(v.stays)
+	for _, visit := range visits {
+		if from, _ := VisitTimes(visit); visit.Cancelled || from.After(v.Now) {
 			continue
 		}
-		v.Workers = slices.DeleteFunc(slices.Clone(v.Workers), func(who record.ID) bool {
-			if _, ok := sheet.OfVisit(who, v.Job.ID, v.Date); ok || leftBefore(d.State, stays, who, v.Day) {
+		visit.Workers = slices.DeleteFunc(slices.Clone(visit.Workers), func(who record.ID) bool {
+			if _, ok := sheet.OfVisit(who, visit.Job.ID, visit.Date); ok || leftBefore(v.State, stays, who, visit.Day) {
 				return true
 			}
-			for e := range sheet.Between(who, v.Day, v.Day) {
+			for e := range sheet.Between(who, visit.Day, visit.Day) {
 				p := sheet.PurposeOf(e)
-				if isTyped(e) && !used[e.ID] && p.Client == v.Job.Client && p.Kind == hours.Work {
+				if isTyped(e) && !used[e.ID] && p.Client == visit.Job.Client && p.Kind == hours.Work {
 					used[e.ID] = true
 					return true
 				}
 			}
 			return false
 		})
-		if len(v.Workers) > 0 {
-			open = append(open, v)
+		if len(visit.Workers) > 0 {
+			open = append(open, visit)
 		}
 	}
 	return open
@@ -165,23 +165,25 @@ func (d *Desk) WithoutHours(visits []client.Visit) (open []client.Visit) {
 
 // VisitsToRecord returns the user's recent visits that lack their hours, earliest first. It leaves out the days on
 // which they were away.
-func (d *Desk) VisitsToRecord() []client.Visit {
-	if !d.Me.Full() {
+func (v *View) VisitsToRecord() []client.Visit {
+	if !v.Me.Full() {
 		return nil
 	}
-	return slices.DeleteFunc(d.WithoutHours(d.Visits(d.Me.ID, d.Today()-visitDaysBack, d.Today())),
-		func(v client.Visit) bool { return !slices.Contains(v.Workers, d.Me.ID) || d.isAway(d.Me.ID, v.Day) })
+	return slices.DeleteFunc(v.WithoutHours(v.Visits(v.Me.ID, v.Today()-visitDaysBack, v.Today())),
+		func(visit client.Visit) bool {
+			return !slices.Contains(visit.Workers, v.Me.ID) || v.isAway(v.Me.ID, visit.Day)
+		})
 }
 
 // UnplannedBookings returns the lines of the open sales of the co-op's own offers that have no job, newest sale first.
-func (d *Desk) UnplannedBookings() (all []client.Booking) {
-	if !d.UsesClients() {
+func (v *View) UnplannedBookings() (all []client.Booking) {
+	if !v.UsesClients() {
 		return nil
 	}
-	for x := range d.State.Sales.Unfinished() {
+	for x := range v.State.Sales.Unfinished() {
 		for i, l := range x.Lines {
 			b := client.Booking{Sale: x.ID, Line: uint32(i)}
-			if x.Status == sale.Open && !x.Own && l.Goods.IsListing() && !d.State.Clients.Booked.Has(b.ID()) {
+			if x.Status == sale.Open && !x.Own && l.Goods.IsListing() && !v.State.Clients.Booked.Has(b.ID()) {
 				all = append(all, b)
 			}
 		}
@@ -189,13 +191,13 @@ func (d *Desk) UnplannedBookings() (all []client.Booking) {
 	return all
 }
 
-func (clientSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	if !d.Me.Full() {
+func (clientSubject) comingDates(v *View) (all []UpcomingDate) {
+	if !v.Me.Full() {
 		return nil
 	}
-	for _, v := range d.Visits(d.Me.ID, d.Today(), d.Today()+visitDaysAhead) {
-		if from, until := VisitTimes(v); !v.Cancelled && until.After(d.Now) {
-			all = append(all, UpcomingDate{"shift", from, Thing{"job", v.Job.ID, JobTitle(d.State, v.Job)}})
+	for _, visit := range v.Visits(v.Me.ID, v.Today(), v.Today()+visitDaysAhead) {
+		if from, until := VisitTimes(visit); !visit.Cancelled && until.After(v.Now) {
+			all = append(all, UpcomingDate{"shift", from, Item{"job", visit.Job.ID, JobTitle(v.State, visit.Job)}})
 		}
 	}
 	return all
@@ -203,15 +205,15 @@ func (clientSubject) comingDates(d *Desk) (all []UpcomingDate) {
 
 func (clientSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskRecordVisit, (*Desk).recordVisitTasks}, {TaskStaffVisit, (*Desk).staffVisitTasks},
-		{TaskPlanBooking, (*Desk).planBookingTasks},
+		{TaskRecordVisit, (*View).recordVisitTasks}, {TaskStaffVisit, (*View).staffVisitTasks},
+		{TaskPlanBooking, (*View).planBookingTasks},
 	}
 }
 
-func (d *Desk) recordVisitTasks() (list TaskList) {
-	over := slices.DeleteFunc(d.VisitsToRecord(), func(v client.Visit) bool {
-		_, until := VisitTimes(v)
-		return until.After(d.Now)
+func (v *View) recordVisitTasks() (list TaskList) {
+	over := slices.DeleteFunc(v.VisitsToRecord(), func(visit client.Visit) bool {
+		_, until := VisitTimes(visit)
+		return until.After(v.Now)
 	})
 	if n := len(over); n > 0 {
 		key := dismissKey(TaskRecordVisit, over[n-1].Job.ID, over[n-1].Date)
@@ -221,40 +223,42 @@ func (d *Desk) recordVisitTasks() (list TaskList) {
 }
 
 // staffVisitTasks has the next visit of each job that has fewer people than planned, or none.
-func (d *Desk) staffVisitTasks() (list TaskList) {
-	if !client.MayPlan(d.State.People, d.Me) {
+func (v *View) staffVisitTasks() (list TaskList) {
+	if !client.MayPlan(v.State.People, v.Me) {
 		return list
 	}
-	first, last := d.Today(), d.Today()+visitDaysAhead
+	first, last := v.Today(), v.Today()+visitDaysAhead
 	listed, absent := map[record.ID]bool{}, map[record.ID][]bank.Day{}
-	for _, v := range d.Visits(record.ID{}, first, last) {
+	for _, visit := range v.Visits(record.ID{}, first, last) {
 		away := func(who record.ID) bool {
 			if _, known := absent[who]; !known {
-				absent[who] = d.daysAway(who, first, last)
+				absent[who] = v.daysAway(who, first, last)
 			}
-			return slices.Contains(absent[who], v.Day)
+			return slices.Contains(absent[who], visit.Day)
 		}
-		if v.Cancelled || listed[v.Job.ID] ||
-			(len(v.Workers) > 0 && len(v.Declined) == 0 && !slices.ContainsFunc(v.Workers, away)) {
+		if visit.Cancelled || listed[visit.Job.ID] ||
+			(len(visit.Workers) > 0 && len(visit.Declined) == 0 && !slices.ContainsFunc(visit.Workers, away)) {
 			continue
 		}
-		key := dismissKey(TaskStaffVisit, v.Job.ID, v.Date, v.Declined)
-		if from, until := VisitTimes(v); until.After(d.Now) && !slices.Contains(d.Dismissed, key) {
-			listed[v.Job.ID] = true
-			list.add(Task{What: reason.New("task/staff-visit", v.Job.Client, from), About: v.Job.ID, Dismiss: key})
+		key := dismissKey(TaskStaffVisit, visit.Job.ID, visit.Date, visit.Declined)
+		if from, until := VisitTimes(visit); until.After(v.Now) && !slices.Contains(v.Dismissed, key) {
+			listed[visit.Job.ID] = true
+			list.add(Task{
+				What: reason.New("task/staff-visit", visit.Job.Client, from), About: visit.Job.ID, Dismiss: key,
+			})
 		}
 	}
 	return list
 }
 
-func (d *Desk) planBookingTasks() (list TaskList) {
-	if !client.MayPlan(d.State.People, d.Me) {
+func (v *View) planBookingTasks() (list TaskList) {
+	if !client.MayPlan(v.State.People, v.Me) {
 		return list
 	}
-	for _, b := range d.UnplannedBookings() {
-		x, _ := d.State.Sales.Sales.Get(b.Sale)
+	for _, b := range v.UnplannedBookings() {
+		x, _ := v.State.Sales.Sales.Get(b.Sale)
 		list.add(Task{
-			What:  reason.New("task/plan-booking", SaleLineTitle(d.State, x.Lines[b.Line]), SaleReference(x.Source)),
+			What:  reason.New("task/plan-booking", SaleLineTitle(v.State, x.Lines[b.Line]), SaleReference(x.Source)),
 			About: x.ID, Dismiss: dismissKey(TaskPlanBooking, b.ID()),
 		})
 	}

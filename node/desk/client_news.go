@@ -12,9 +12,9 @@ import (
 	"coop/crdt/rules/sale"
 )
 
-// readNews tells workers of changes to their jobs, planners of new rates and of refusals, and an author of a change
-// that was rejected.
-func (clientSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells workers of changes to their jobs, planners of new rates and of refusals, and an author of a
+// change that was rejected.
+func (clientSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind == sale.KindClose && r.State.Clients.Booked.Len() > 0 && n.by != r.Me.ID {
 		r.readCancelledBooking(n, r.Load(ref))
 	}
@@ -43,7 +43,7 @@ func (clientSubject) readNews(r *newsReader, n News, kind string, ref history.Re
 	}
 }
 
-func (r *newsReader) readJobPlan(n News, act *record.Record) {
+func (r *notifier) readJobPlan(n Notification, act *record.Record) {
 	b, _ := decodeFields[client.JobBody](act)
 	j, _ := r.State.Clients.Jobs.Get(cmp.Or(b.Job, act.ID))
 	switch had, has := slices.Contains(b.Told, r.Me.ID), slices.Contains(b.Plan.Workers, r.Me.ID); {
@@ -56,7 +56,7 @@ func (r *newsReader) readJobPlan(n News, act *record.Record) {
 	}
 }
 
-func (r *newsReader) readVisitChange(n News, act *record.Record) {
+func (r *notifier) readVisitChange(n Notification, act *record.Record) {
 	b, _ := decodeFields[client.VisitBody](act)
 	j, _ := r.State.Clients.Jobs.Get(b.Job)
 	v, planned := r.State.Clients.VisitOf(j, b.Date)
@@ -72,7 +72,7 @@ func (r *newsReader) readVisitChange(n News, act *record.Record) {
 	}
 }
 
-func (r *newsReader) readCancelledBooking(n News, act *record.Record) {
+func (r *notifier) readCancelledBooking(n Notification, act *record.Record) {
 	b, _ := decodeFields[sale.CloseBody](act)
 	if _, rejected := r.State.Problem(n.ID); rejected || !b.Cancelled {
 		return

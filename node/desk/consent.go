@@ -15,24 +15,24 @@ const TaskSignAgain TaskKind = "sign-again"
 type consentSubject struct{ noSubject }
 
 func (consentSubject) taskSources() []taskSource {
-	return []taskSource{{TaskSignAgain, (*Desk).signAgainTasks}}
+	return []taskSource{{TaskSignAgain, (*View).signAgainTasks}}
 }
 
-func (d *Desk) signAgainTasks() (list TaskList) {
-	troubles, _ := d.Coop.Troubles()
+func (v *View) signAgainTasks() (list TaskList) {
+	troubles, _ := v.Coop.Troubles()
 	i := slices.IndexFunc(troubles, func(t coop.Trouble) bool {
-		return t.Kind == coop.TroubleVoid && t.Person == d.Me.ID
+		return t.Kind == coop.TroubleVoid && t.Person == v.Me.ID
 	})
 	if i < 0 {
 		return list
 	}
 	for _, id := range append([]record.ID{troubles[i].ID}, troubles[i].Others...) {
-		problem, _ := d.State.Problem(id)
+		problem, _ := v.State.Problem(id)
 		about, voided := problem.VoidedConsent()
 		if !voided || slices.ContainsFunc(list.Tasks, func(t Task) bool { return t.About == about }) {
 			continue
 		}
-		if d.awaitsConsent(id, about) {
+		if v.awaitsConsent(id, about) {
 			what := reason.New("task/sign-again", problem.Reason)
 			list.add(Task{What: what, About: about, Dismiss: dismissKey(TaskSignAgain, id)})
 		}
@@ -41,15 +41,15 @@ func (d *Desk) signAgainTasks() (list TaskList) {
 }
 
 // awaitsConsent reports whether the user could still give the consent that was void, and has not done so.
-func (d *Desk) awaitsConsent(void, about record.ID) bool {
-	ref, _ := d.Coop.History().Find(void)
-	r := d.Load(ref)
-	if !d.State.Proposals.Proposals.Has(about) {
-		kind, body := d.Coop.Bind(r.Kind, r.Body)
-		return d.Coop.Try(d.Device, kind, body) == nil
+func (v *View) awaitsConsent(void, about record.ID) bool {
+	ref, _ := v.Coop.History().Find(void)
+	r := v.Load(ref)
+	if !v.State.Proposals.Proposals.Has(about) {
+		kind, body := v.Coop.Bind(r.Kind, r.Body)
+		return v.Coop.Try(v.Device, kind, body) == nil
 	}
-	if v, voted := d.State.Proposals.Voted(about, d.Me.ID); voted && v.Time > r.Time {
+	if v, voted := v.State.Proposals.Voted(about, v.Me.ID); voted && v.Time > r.Time {
 		return false
 	}
-	return d.State.Proposals.Unclosed(about)
+	return v.State.Proposals.Unclosed(about)
 }

@@ -16,42 +16,42 @@ import (
 // dealSubject is the [subject] of deals.
 type dealSubject struct{ noSubject }
 
-func (dealSubject) identify(s *coop.State, id record.ID) Thing {
+func (dealSubject) identify(s *coop.State, id record.ID) Item {
 	if x, ok := s.Deals.Deals.Get(id); ok {
-		return Thing{Kind: "deal", ID: id, Title: dealTitle(s, x)}
+		return Item{Kind: "deal", ID: id, Title: dealTitle(s, x)}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (dealSubject) kinds() []thingKind { return []thingKind{{"deal", menu.Offers, reminder.Deals}} }
+func (dealSubject) kinds() []itemKind { return []itemKind{{"deal", menu.Offers, reminder.Deals}} }
 
-func (dealSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	for x := range d.State.Deals.OpenOf(d.Me.ID, d.State.Deals.Next()) {
-		if x.Status == deal.Accepted && x.Until > d.Now.UnixMilli() {
-			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, dealTitle(d.State, x)}))
+func (dealSubject) comingDates(v *View) (all []UpcomingDate) {
+	for x := range v.State.Deals.OpenOf(v.Me.ID, v.State.Deals.Next()) {
+		if x.Status == deal.Accepted && x.Until > v.Now.UnixMilli() {
+			all = append(all, dateOf("booking", x.From, Item{"deal", x.ID, dealTitle(v.State, x)}))
 		}
 	}
 	return all
 }
 
-func (dealSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	return p == menu.Offers && (notEmpty(d.State.Deals.OfParty(d.Me.ID, math.MaxInt64)) || d.hasListing())
+func (dealSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	return p == menu.Offers && (notEmpty(v.State.Deals.OfParty(v.Me.ID, math.MaxInt64)) || v.hasListing())
 }
 
-func (d *Desk) hasListing() bool {
-	return mayHave(d.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == d.Me.ID })
+func (v *View) hasListing() bool {
+	return mayHave(v.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == v.Me.ID })
 }
 
-func (dealSubject) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
+func (dealSubject) describePayment(_ *View, p ledger.Payment, label string) *reason.Reason {
 	if label != deal.PaymentLabel {
 		return nil
 	}
 	return reason.New("deal/payment", p.For)
 }
 
-func (dealSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (dealSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[deal.RequestBody](r); ok && r.Kind == deal.KindRequest {
-		return reason.New("record/deal-request", b.With, d.RequestedTitle(b.Deal(record.ID{})))
+		return reason.New("record/deal-request", b.With, v.RequestedTitle(b.Deal(record.ID{})))
 	}
 	if b, ok := decodeFields[deal.StockBody](r); ok && r.Kind == deal.KindStock {
 		return reason.New("record/stock", b.Listing)
@@ -95,8 +95,8 @@ func DealNamedBy(r *record.Record) (record.ID, bool) {
 }
 
 // DealActions returns the record kinds that the user can sign next in a deal.
-func (d *Desk) DealActions(x deal.Deal) (kinds []string) {
-	me, underway := d.Me.ID, x.Is(deal.Accepted, deal.Delivered)
+func (v *View) DealActions(x deal.Deal) (kinds []string) {
+	me, underway := v.Me.ID, x.Is(deal.Accepted, deal.Delivered)
 	_, reviewed := x.Commitment(me)
 	for _, action := range []struct {
 		kind    string

@@ -22,11 +22,11 @@ type mediatorRanks [][]record.ID
 
 // rankMediators returns the moderators, the treasurers, and then one by one the three members who joined first, of
 // whom at least one is not a party. All are in good standing, so that they can propose a settlement.
-func (d *Desk) rankMediators() mediatorRanks {
+func (v *View) rankMediators() mediatorRanks {
 	var moderators, treasurers []record.ID
 	var oldest []member.Member
-	for id, m := range d.State.People.Members.All() {
-		if !d.State.People.InGoodStanding(m) {
+	for id, m := range v.State.People.Members.All() {
+		if !v.State.People.InGoodStanding(m) {
 			continue
 		}
 		if m.Holds(member.Moderator) {
@@ -58,26 +58,26 @@ func (ranks mediatorRanks) of(x deal.Deal) []record.ID {
 
 // Mediators returns who is asked to help settle a deal, or nil if it is not disputed or there is no third member.
 // They have no special power: like any member, they can ask the members to decide.
-func (d *Desk) Mediators(x deal.Deal) []record.ID {
+func (v *View) Mediators(x deal.Deal) []record.ID {
 	if x.Status != deal.Disputed {
 		return nil
 	}
-	return d.rankMediators().of(x)
+	return v.rankMediators().of(x)
 }
 
-func (d *Desk) mediateTasks() (list TaskList) {
-	if d.State.Deals.Next() == 0 {
+func (v *View) mediateTasks() (list TaskList) {
+	if v.State.Deals.Next() == 0 {
 		return list
 	}
-	ranks := d.rankMediators()
-	if !slices.Contains(slices.Concat(ranks...), d.Me.ID) {
+	ranks := v.rankMediators()
+	if !slices.Contains(slices.Concat(ranks...), v.Me.ID) {
 		return list
 	}
 	var disputes []deal.Deal
-	underVote := d.settlementsUnderVote()
-	for x := range d.State.Deals.AllOpen() {
-		if x.Status == deal.Disputed && !underVote[x.ID] && slices.Contains(ranks.of(x), d.Me.ID) &&
-			!slices.Contains(d.Dismissed, dismissKey(TaskMediate, x.ID)) {
+	underVote := v.settlementsUnderVote()
+	for x := range v.State.Deals.AllOpen() {
+		if x.Status == deal.Disputed && !underVote[x.ID] && slices.Contains(ranks.of(x), v.Me.ID) &&
+			!slices.Contains(v.Dismissed, dismissKey(TaskMediate, x.ID)) {
 			disputes = append(disputes, x)
 		}
 	}
@@ -93,9 +93,9 @@ func (d *Desk) mediateTasks() (list TaskList) {
 }
 
 // settlementsUnderVote returns the deals that an open proposal would settle.
-func (d *Desk) settlementsUnderVote() map[record.ID]bool {
+func (v *View) settlementsUnderVote() map[record.ID]bool {
 	deals := map[record.ID]bool{}
-	for _, p := range d.Open() {
+	for _, p := range v.Open() {
 		for _, e := range p.Effects {
 			if e.Kind == proposal.EffectSettle {
 				deals[proposal.BodyOf[proposal.SettleBody](e).Deal] = true
@@ -107,7 +107,7 @@ func (d *Desk) settlementsUnderVote() map[record.ID]bool {
 
 // readDispute tells both parties of a dispute who was asked to help, and tells those people too. It reports whether n
 // is the record that opened a dispute with a mediator.
-func (r *newsReader) readDispute(n News, x deal.Deal) bool {
+func (r *notifier) readDispute(n Notification, x deal.Deal) bool {
 	if step, ok := x.Step(deal.Event(deal.Disputed)); !ok || step.Act != n.ID {
 		return false
 	}

@@ -32,14 +32,14 @@ type Match struct {
 
 // Matches returns the user's open listings that have matches, newest first. Unless only is zero, it considers only
 // that listing. A shared category, tag or title word counts for more the fewer listings have it.
-func (d *Desk) Matches(only record.ID) (found []Match) {
+func (v *View) Matches(only record.ID) (found []Match) {
 	var mine, others []listing.Listing
-	for l := range d.State.Shelf(listing.ByTime) {
-		owner, _ := d.State.People.Person(l.Owner)
-		_, isCopy := outside.AddressIn(d.State, &l)
+	for l := range v.State.Shelf(listing.ByTime) {
+		owner, _ := v.State.People.Person(l.Owner)
+		_, isCopy := outside.AddressIn(v.State, &l)
 		switch {
-		case ListingOver(d.State, &l, d.Now), d.State.Hidden.Has(l.ID), slices.Contains(d.Hidden, l.ID), owner.Gone():
-		case owner.ID != d.Me.ID || isCopy:
+		case ListingOver(v.State, &l, v.Now), v.State.Hidden.Has(l.ID), slices.Contains(v.Hidden, l.ID), owner.Gone():
+		case owner.ID != v.Me.ID || isCopy:
 			others = append(others, l)
 		case len(mine) < maxMatched && (only == record.ID{} || only == l.ID):
 			mine = append(mine, l)

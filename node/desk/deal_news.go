@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/deal"
 )
 
-func (dealSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (dealSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if strings.HasPrefix(kind, "deal/") {
 		id, _ := DealNamedBy(r.Load(ref))
 		if x, ok := r.State.Deals.Deals.Get(id); ok {
@@ -23,7 +23,7 @@ func (dealSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // readDeal reports a record that starts a deal or acts on it.
-func (r *newsReader) readDeal(n News, x deal.Deal) {
+func (r *notifier) readDeal(n Notification, x deal.Deal) {
 	if n.ID == x.ID {
 		r.readClash(n, x)
 	}
@@ -45,7 +45,7 @@ func (r *newsReader) readDeal(n News, x deal.Deal) {
 }
 
 // readClash tells both requesters and the owner that a request lost the last item to a concurrent one.
-func (r *newsReader) readClash(n News, x deal.Deal) {
+func (r *notifier) readClash(n Notification, x deal.Deal) {
 	switch rival, ok := r.Rival(x); {
 	case ok && x.HasParty(r.Me.ID):
 		r.notify(n, WhyAccount, x.ID, r.clashBetween(rival, x))
@@ -56,7 +56,7 @@ func (r *newsReader) readClash(n News, x deal.Deal) {
 
 // readAutomaticSteps reports what someone else's record did to the user's deals without naming them, such as a
 // cancellation that moved the queue.
-func (r *newsReader) readAutomaticSteps(n News) {
+func (r *notifier) readAutomaticSteps(n Notification) {
 	if r.automaticSteps == nil {
 		r.automaticSteps = r.findAutomaticSteps()
 	}
@@ -66,18 +66,18 @@ func (r *newsReader) readAutomaticSteps(n News) {
 }
 
 // findAutomaticSteps returns the automatic steps of the user's latest deals, by the record that caused them.
-func (d *Desk) findAutomaticSteps() map[record.ID][]News {
-	found := map[record.ID][]News{}
-	for x := range firstOf(d.State.Deals.OfParty(d.Me.ID, d.State.Deals.Next()), maxNews) {
+func (v *View) findAutomaticSteps() map[record.ID][]Notification {
+	found := map[record.ID][]Notification{}
+	for x := range firstOf(v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()), maxNotifications) {
 		for _, s := range x.Steps {
 			if s.Cause == "" || s.Act == x.ID {
 				continue
 			}
-			if p, decided := d.State.Proposals.Proposals.Get(s.Act); decided {
+			if p, decided := v.State.Proposals.Proposals.Get(s.Act); decided {
 				s.Act = p.Decided
 			}
 			what := reason.New("news/deal", x.ID, DescribeStep(x, s))
-			found[s.Act] = append(found[s.Act], News{About: x.ID, What: what})
+			found[s.Act] = append(found[s.Act], Notification{About: x.ID, What: what})
 		}
 	}
 	return found

@@ -33,50 +33,50 @@ type Review struct {
 }
 
 // ReviewOf returns the review that a party of a deal committed to.
-func (d *Desk) ReviewOf(x deal.Deal, c deal.Commitment) Review {
+func (v *View) ReviewOf(x deal.Deal, c deal.Commitment) Review {
 	r := Review{Commitment: c, Deal: x, State: ReviewSealed}
 	if other, ok := x.Commitment(x.Other(c.By)); ok {
-		r.Late = slices.ContainsFunc(d.Coop.Library().Version(other.Doc), func(edit record.ID) bool {
-			return edit != other.Doc && d.inPast(edit, c.Act)
+		r.Late = slices.ContainsFunc(v.Coop.Library().Version(other.Doc), func(edit record.ID) bool {
+			return edit != other.Doc && v.inPast(edit, c.Act)
 		}) || time.UnixMilli(c.Time).After(time.UnixMilli(other.Time).Add(deal.ReviewWait))
 	}
-	v, held := d.Coop.Library().Value(c.Doc)
-	switch published, matches := c.Published(x.ID, v); {
-	case d.State.Erasures.Has(c.Doc):
+	value, held := v.Coop.Library().Value(c.Doc)
+	switch published, matches := c.Published(x.ID, value); {
+	case v.State.Erasures.Has(c.Doc):
 		r.State = ReviewErased
-	case d.State.Hidden.Has(c.Doc), slices.Contains(d.Hidden, c.Doc):
+	case v.State.Hidden.Has(c.Doc), slices.Contains(v.Hidden, c.Doc):
 		r.State = ReviewHidden
 	case held && matches:
 		r.State, r.Review = ReviewPublished, published
-	case d.reviewDue(x, c):
+	case v.reviewDue(x, c):
 		r.State = ReviewWithheld
 	}
 	return r
 }
 
 // reviewDue reports whether a review should be public: both commitments are confirmed, or its wait is over.
-func (d *Desk) reviewDue(x deal.Deal, c deal.Commitment) bool {
-	confirmed, _ := d.State.Minuted.Deals.Deals.Get(x.ID)
-	return len(confirmed.Reviews) == 2 || !d.Now.Before(time.UnixMilli(c.Time).Add(deal.ReviewWait))
+func (v *View) reviewDue(x deal.Deal, c deal.Commitment) bool {
+	confirmed, _ := v.State.Committed.Deals.Deals.Get(x.ID)
+	return len(confirmed.Reviews) == 2 || !v.Now.Before(time.UnixMilli(c.Time).Add(deal.ReviewWait))
 }
 
 // ReviewsAbout returns the latest [MaxReviews] reviews of a person by their counterparts, newest first.
-func (d *Desk) ReviewsAbout(who record.ID) (all []Review) {
-	for x := range firstOf(d.State.Deals.Reviewing(who), MaxReviews) {
+func (v *View) ReviewsAbout(who record.ID) (all []Review) {
+	for x := range firstOf(v.State.Deals.Reviewing(who), MaxReviews) {
 		c, _ := x.Commitment(x.Other(who))
-		all = append(all, d.ReviewOf(x, c))
+		all = append(all, v.ReviewOf(x, c))
 	}
 	return all
 }
 
 // ReviewsToPublish returns the commitments to the reviews that this device sealed and must publish now.
-func (d *Desk) ReviewsToPublish() (due []deal.Commitment) {
-	h := d.Coop.History()
-	for x := range firstOf(d.State.Deals.ReviewedBy(d.Me.ID), MaxReviews) {
-		c, _ := x.Commitment(d.Me.ID)
+func (v *View) ReviewsToPublish() (due []deal.Commitment) {
+	h := v.Coop.History()
+	for x := range firstOf(v.State.Deals.ReviewedBy(v.Me.ID), MaxReviews) {
+		c, _ := x.Commitment(v.Me.ID)
 		created, held := h.Find(c.Doc)
-		unedited := slices.Equal(d.Coop.Library().Version(c.Doc), []record.ID{c.Doc})
-		if held && unedited && h.At(created).Device == d.Device && !d.State.Erasures.Has(c.Doc) && d.reviewDue(x, c) {
+		unedited := slices.Equal(v.Coop.Library().Version(c.Doc), []record.ID{c.Doc})
+		if held && unedited && h.At(created).Device == v.Device && !v.State.Erasures.Has(c.Doc) && v.reviewDue(x, c) {
 			due = append(due, c)
 		}
 	}

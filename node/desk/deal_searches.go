@@ -32,11 +32,11 @@ func (s Search) isFor(words string) bool {
 	return listing.Fold(s.Words) == listing.Fold(text.Line(words))
 }
 
-// WithSearch returns [Desk.Searches] with a new search, which replaces any for the same words. The caller stores the
+// WithSearch returns [View.Searches] with a new search, which replaces any for the same words. The caller stores the
 // result.
-func (d *Desk) WithSearch(words string, kind listing.Kind) ([]Search, error) {
+func (v *View) WithSearch(words string, kind listing.Kind) ([]Search, error) {
 	words = text.Line(words)
-	rest := slices.DeleteFunc(slices.Clone(d.Searches), func(s Search) bool { return s.isFor(words) })
+	rest := slices.DeleteFunc(slices.Clone(v.Searches), func(s Search) bool { return s.isFor(words) })
 	switch {
 	case listing.NewQuery(words, "").Finds(): // a query without words finds everything
 		return nil, reason.New("saved-search/empty")
@@ -50,18 +50,18 @@ func (d *Desk) WithSearch(words string, kind listing.Kind) ([]Search, error) {
 	return append(rest, Search{Words: words, Kind: kind}), nil
 }
 
-// WithoutSearch is like [Desk.WithSearch], but removes the search for words.
-func (d *Desk) WithoutSearch(words string) ([]Search, error) {
-	rest := slices.DeleteFunc(slices.Clone(d.Searches), func(s Search) bool { return s.isFor(words) })
-	if len(rest) == len(d.Searches) {
+// WithoutSearch is like [View.WithSearch], but removes the search for words.
+func (v *View) WithoutSearch(words string) ([]Search, error) {
+	rest := slices.DeleteFunc(slices.Clone(v.Searches), func(s Search) bool { return s.isFor(words) })
+	if len(rest) == len(v.Searches) {
 		return nil, reason.New("saved-search/none", words)
 	}
 	return rest, nil
 }
 
 // searchFor returns the first saved search that matches a listing.
-func (d *Desk) searchFor(l listing.Listing) (Search, bool) {
-	for _, s := range d.Searches {
+func (v *View) searchFor(l listing.Listing) (Search, bool) {
+	for _, s := range v.Searches {
 		if s.Finds(l) {
 			return s, true
 		}

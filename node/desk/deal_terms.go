@@ -32,14 +32,14 @@ func dealTitle(s *coop.State, x deal.Deal) string {
 }
 
 // RequestedTitle is like [dealTitle], but reads the version of the listing that the requester saw.
-func (d *Desk) RequestedTitle(x deal.Deal) string {
-	library := d.Coop.Library()
-	if x.Title == "" && d.State.Listings.Has(x.Listing) && !slices.Equal(x.Version, library.Version(x.Listing)) {
+func (v *View) RequestedTitle(x deal.Deal) string {
+	library := v.Coop.Library()
+	if x.Title == "" && v.State.Listings.Has(x.Listing) && !slices.Equal(x.Version, library.Version(x.Listing)) {
 		if v, err := library.ValueAt(x.Listing, x.Version); err == nil { // no rule checks the version
 			x.Title = listing.FromValue(x.Listing, v).Title
 		}
 	}
-	return dealTitle(d.State, x)
+	return dealTitle(v.State, x)
 }
 
 // ItemPrice returns the price of one item of a listing, which is zero for a gift or a swap. It returns false if the
@@ -63,54 +63,54 @@ func OwnerOf(s *coop.State, l listing.Listing) record.ID {
 }
 
 // StillNeeded returns how much the recipient of a deal must have available beyond what it has reserved.
-func (d *Desk) StillNeeded(x deal.Deal) int64 {
-	return max(0, x.Amount+x.LeviesOn(d.State.People, d.State.Ledger, x.Amount).Total()-x.Held())
+func (v *View) StillNeeded(x deal.Deal) int64 {
+	return max(0, x.Amount+x.LeviesOn(v.State.People, v.State.Ledger, x.Amount).Total()-x.Held())
 }
 
 // DealWarnings lists what the parties of an unfinished deal should know before they act.
-func (d *Desk) DealWarnings(x deal.Deal) (all []*reason.Reason) {
-	if clash := d.Clash(x); clash != nil {
+func (v *View) DealWarnings(x deal.Deal) (all []*reason.Reason) {
+	if clash := v.Clash(x); clash != nil {
 		all = append(all, clash)
 	}
-	if slip := d.slipFor(x); slip != nil {
+	if slip := v.slipFor(x); slip != nil {
 		all = append(all, slip)
 	}
-	needed := d.StillNeeded(x)
-	if short := d.Shortfall(x.Account(), needed); needed > 0 && short != nil && x.Is(deal.Requested, deal.Delivered) {
+	needed := v.StillNeeded(x)
+	if short := v.Shortfall(x.Account(), needed); needed > 0 && short != nil && x.Is(deal.Requested, deal.Delivered) {
 		all = append(all, short)
 	}
 	if x.Status != deal.Requested {
 		return all
 	}
-	if _, err := d.State.Deals.Available(x); err != nil && !x.InQueue {
+	if _, err := v.State.Deals.Available(x); err != nil && !x.InQueue {
 		all = append(all, reason.Of(err))
 	}
-	return append(all, d.differences(x)...)
+	return append(all, v.differences(x)...)
 }
 
 // differences lists the ways in which a request departs from its listing as that is now. The requester copied the
 // terms, and no rule compares them.
-func (d *Desk) differences(x deal.Deal) (all []*reason.Reason) {
-	l, ok := d.State.Listings.Get(x.Listing)
+func (v *View) differences(x deal.Deal) (all []*reason.Reason) {
+	l, ok := v.State.Listings.Get(x.Listing)
 	if !ok {
 		return []*reason.Reason{reason.New("differs/listing")}
 	}
-	if l.Title != d.RequestedTitle(x) {
+	if l.Title != v.RequestedTitle(x) {
 		all = append(all, reason.New("differs/title", l.Title))
 	}
 	if x.Provides != (l.Kind == listing.Need) {
 		all = append(all, reason.New("differs/payer", x.Recipient(), x.Provider()))
 	}
-	if stock, _ := d.State.Deals.Stocks.Get(l.ID); stock.Loan && !x.Loan {
+	if stock, _ := v.State.Deals.Stocks.Get(l.ID); stock.Loan && !x.Loan {
 		all = append(all, reason.New("differs/loan"))
 	}
-	switch listed, err := ListedTotal(d.State, l, x); {
+	switch listed, err := ListedTotal(v.State, l, x); {
 	case err != nil || (listed.N == 0 && x.Estimate == 0):
 	case listed == x.Sum(x.Estimate):
-		if doubt := PeriodDoubt(d.State, l, x); doubt != nil {
+		if doubt := PeriodDoubt(v.State, l, x); doubt != nil {
 			all = append(all, doubt)
 		}
-	case !BookingRate(d.State, l).Known(): // the requester was asked for the total
+	case !BookingRate(v.State, l).Known(): // the requester was asked for the total
 		all = append(all, reason.New("booking/stated-total", l.Price.String()))
 	case listed.N == 0:
 		all = append(all, reason.New("differs/free"))
@@ -121,10 +121,10 @@ func (d *Desk) differences(x deal.Deal) (all []*reason.Reason) {
 }
 
 // Shortfall says that an account's owner cannot cover an amount, or returns nil if they can.
-func (d *Desk) Shortfall(k ledger.AccountKey, amount int64) *reason.Reason {
+func (v *View) Shortfall(k ledger.AccountKey, amount int64) *reason.Reason {
 	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: k.Unit} }
-	available := max(0, d.State.Ledger.Available(d.State.People, k))
-	switch m, _ := d.State.People.Members.Get(k.Owner); {
+	available := max(0, v.State.Ledger.Available(v.State.People, k))
+	switch m, _ := v.State.People.Members.Get(k.Owner); {
 	case amount <= available:
 		return nil
 	case m.Status == member.StatusAssociate:
@@ -135,10 +135,10 @@ func (d *Desk) Shortfall(k ledger.AccountKey, amount int64) *reason.Reason {
 
 // Rival returns the deal that took the items for which x had to queue, if neither requester had seen the other's
 // request. Each of them was then shown an acceptance until their computers met.
-func (d *Desk) Rival(x deal.Deal) (deal.Deal, bool) {
+func (v *View) Rival(x deal.Deal) (deal.Deal, bool) {
 	if _, queued := x.Step(deal.Queued); queued {
-		for earlier := range firstOf(d.State.Deals.OfListing(x.Listing, x.Number), maxRivalScan) {
-			if d.raced(earlier, x) {
+		for earlier := range firstOf(v.State.Deals.OfListing(x.Listing, x.Number), maxRivalScan) {
+			if v.raced(earlier, x) {
 				return earlier, true
 			}
 		}
@@ -147,24 +147,24 @@ func (d *Desk) Rival(x deal.Deal) (deal.Deal, bool) {
 }
 
 // raced reports whether winner was accepted at once, and the later request loser was made without knowledge of it.
-func (d *Desk) raced(winner, loser deal.Deal) bool {
+func (v *View) raced(winner, loser deal.Deal) bool {
 	step, _ := winner.Step(deal.Event(deal.Accepted))
-	return step.Act == winner.ID && winner.Number < loser.Number && !d.inPast(winner.ID, loser.ID)
+	return step.Act == winner.ID && winner.Number < loser.Number && !v.inPast(winner.ID, loser.ID)
 }
 
 // Clash tells the parties of a deal that two people took the last item while their computers were apart. It returns
 // nil once the one who came second has left the queue.
-func (d *Desk) Clash(x deal.Deal) *reason.Reason {
-	if rival, ok := d.Rival(x); ok && x.InQueue {
-		return d.clashBetween(rival, x)
+func (v *View) Clash(x deal.Deal) *reason.Reason {
+	if rival, ok := v.Rival(x); ok && x.InQueue {
+		return v.clashBetween(rival, x)
 	}
 	if x.Holds != deal.HoldsStock {
 		return nil
 	}
-	for queued := range d.State.Deals.Queue(x.Listing) {
-		if d.raced(x, queued) {
-			if rival, _ := d.Rival(queued); rival.ID == x.ID {
-				return d.clashBetween(x, queued)
+	for queued := range v.State.Deals.Queue(x.Listing) {
+		if v.raced(x, queued) {
+			if rival, _ := v.Rival(queued); rival.ID == x.ID {
+				return v.clashBetween(x, queued)
 			}
 			break
 		}
@@ -172,6 +172,6 @@ func (d *Desk) Clash(x deal.Deal) *reason.Reason {
 	return nil
 }
 
-func (d *Desk) clashBetween(winner, loser deal.Deal) *reason.Reason {
-	return reason.New("deal/clash", winner.Requester, loser.Requester, dealTitle(d.State, loser))
+func (v *View) clashBetween(winner, loser deal.Deal) *reason.Reason {
+	return reason.New("deal/clash", winner.Requester, loser.Requester, dealTitle(v.State, loser))
 }

@@ -26,45 +26,45 @@ const (
 
 // DeliveryOf returns the state of a record that one of the user's devices signed, and "" for any other. Only the
 // first call for each device takes time that is linear in the co-op's devices.
-func (d *Desk) DeliveryOf(ref history.Ref) Delivery {
-	d = d.Own()
-	at := d.Coop.History().At(ref)
-	if !slices.Contains(d.Me.Devices, at.Device) {
+func (v *View) DeliveryOf(ref history.Ref) Delivery {
+	v = v.Own()
+	at := v.Coop.History().At(ref)
+	if !slices.Contains(v.Me.Devices, at.Device) {
 		return ""
 	}
-	if d.heldByOthers == nil {
-		d.heldByOthers = map[record.Key]int{}
+	if v.heldByOthers == nil {
+		v.heldByOthers = map[record.Key]int{}
 	}
-	if _, known := d.heldByOthers[at.Device]; !known {
-		d.heldByOthers[at.Device] = d.countHeld(at.Device, d.Me.Devices)
+	if _, known := v.heldByOthers[at.Device]; !known {
+		v.heldByOthers[at.Device] = v.countHeld(at.Device, v.Me.Devices)
 	}
 	switch {
-	case int(at.Seq) <= d.heldByOthers[at.Device]:
+	case int(at.Seq) <= v.heldByOthers[at.Device]:
 		return DeliveryReached
-	case d.Solitary():
+	case v.Solitary():
 		return DeliverySaved
-	case slices.ContainsFunc(d.Peers, d.isOtherPerson):
+	case slices.ContainsFunc(v.Peers, v.isOtherPerson):
 		return DeliverySending
-	case at.Device != d.Device || int(ref) < d.Offered:
+	case at.Device != v.Device || int(ref) < v.Offered:
 		return DeliveryUnknown
 	}
 	return DeliveryUnsent
 }
 
-func (d *Desk) isOtherPerson(p replica.Peer) bool {
-	return p.Live && !slices.Contains(d.Me.Devices, p.Device)
+func (v *View) isOtherPerson(p replica.Peer) bool {
+	return p.Live && !slices.Contains(v.Me.Devices, p.Device)
 }
 
 // countHeld returns how many records of a device are known to be on some device that is not in except.
-func (d *Desk) countHeld(device record.Key, except []record.Key) (held int) {
-	h := d.Coop.History()
+func (v *View) countHeld(device record.Key, except []record.Key) (held int) {
+	h := v.Coop.History()
 	tips := h.TipsOf(device)
 	if len(tips) != 1 {
 		return 0
 	}
 	all := int(h.At(tips[0]).Seq)
-	for key := range d.State.People.Devices.All() {
-		lacks := func(i int) bool { return !d.Holds(key, h.Back(tips[0], uint64(all-1-i))) }
+	for key := range v.State.People.Devices.All() {
+		lacks := func(i int) bool { return !v.Holds(key, h.Back(tips[0], uint64(all-1-i))) }
 		if !slices.Contains(except, key) && !lacks(held) {
 			if held = sort.Search(all, lacks); held == all {
 				break
@@ -75,9 +75,9 @@ func (d *Desk) countHeld(device record.Key, except []record.Key) (held int) {
 }
 
 // Solitary reports whether nobody but the user has an authorized device.
-func (d *Desk) Solitary() bool {
-	people, me := d.State.People, d.Own().Me.ID
-	return Derive(d, "solitary", [...]any{d.Coop.Changed(), me}, func() bool {
+func (v *View) Solitary() bool {
+	people, me := v.State.People, v.Own().Me.ID
+	return Derive(v, "solitary", [...]any{v.Coop.Changed(), me}, func() bool {
 		for key, device := range people.Devices.All() {
 			if device.Member != me && people.Stands(key) {
 				return false
@@ -87,20 +87,20 @@ func (d *Desk) Solitary() bool {
 	})
 }
 
-// LastBasketSave returns the latest record with which this device changed the basket of [Desk.Me] in an order, or
+// LastBasketSave returns the latest record with which this device changed the basket of [View.Me] in an order, or
 // zero if there is none.
-func (d *Desk) LastBasketSave(id record.ID) record.ID {
-	h := d.Coop.History()
+func (v *View) LastBasketSave(id record.ID) record.ID {
+	h := v.Coop.History()
 	opened, _ := h.Find(id)
 	loaded := 0
-	for _, ref := range slices.Backward(h.Wrote(d.Device, max(opened, 0), history.Ref(h.Len()))) {
+	for _, ref := range slices.Backward(h.Wrote(v.Device, max(opened, 0), history.Ref(h.Len()))) {
 		at := h.At(ref)
-		if (!savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || d.State.Acts.Problems.Has(at.ID) {
+		if (!savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || v.State.Acts.Problems.Has(at.ID) {
 			continue
 		}
-		act, owner := coop.Unwrap(d.Load(ref))
+		act, owner := coop.Unwrap(v.Load(ref))
 		if named, _ := order.NamedBy(act); named == id && savesBasket(act.Kind) &&
-			cmp.Or(owner, d.Own().Me.ID) == d.Me.ID {
+			cmp.Or(owner, v.Own().Me.ID) == v.Me.ID {
 			return at.ID
 		}
 		loaded++

@@ -15,9 +15,9 @@ import (
 )
 
 func deliveryOf(h *nodetest.House, id record.ID) desk.Delivery {
-	return nodetest.Ask(h, func(d *desk.Desk) desk.Delivery {
-		ref, _ := d.Coop.History().Find(id)
-		return d.DeliveryOf(ref)
+	return nodetest.Ask(h, func(v *desk.View) desk.Delivery {
+		ref, _ := v.Coop.History().Find(id)
+		return v.DeliveryOf(ref)
 	})
 }
 
@@ -34,7 +34,7 @@ func TestDeliveryClaimsOnlyWhatIsKnown(t *testing.T) {
 	pears := bo.Does(offers("Pears"))
 	bo.Reopen()
 	is("offline", bo, pears, desk.DeliveryUnsent)
-	if err := bo.Courier().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {}); err != nil {
+	if err := bo.FileSyncer().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	bo.Reopen()
@@ -42,9 +42,9 @@ func TestDeliveryClaimsOnlyWhatIsKnown(t *testing.T) {
 	is("on a drive", bo, pears, desk.DeliveryUnknown)
 	is("written after the drive left", bo, plums, desk.DeliveryUnsent)
 	street.Meet(ana, bo)
-	bo.Await("delivery", func(*desk.Desk) bool { return deliveryOf(bo, plums) == desk.DeliveryReached })
+	bo.Await("delivery", func(*desk.View) bool { return deliveryOf(bo, plums) == desk.DeliveryReached })
 	is("someone else's", ana, plums, "")
-	ana.Await("the arrival", func(d *desk.Desk) bool { return d.Arrived[1]-d.Arrived[0] >= 2 })
+	ana.Await("the arrival", func(v *desk.View) bool { return v.Arrived[1]-v.Arrived[0] >= 2 })
 
 	figs := bo.Does(offers("Figs"))
 	street.Part(bo)
@@ -53,9 +53,9 @@ func TestDeliveryClaimsOnlyWhatIsKnown(t *testing.T) {
 	}
 	is("after a restart", bo, plums, desk.DeliveryReached)
 	ana.Probe()
-	ana.Await("the arrival has been told", func(d *desk.Desk) bool {
+	ana.Await("the arrival has been told", func(v *desk.View) bool {
 		ana.Sleep(time.Minute)
-		return d.Arrived == [2]int{}
+		return v.Arrived == [2]int{}
 	})
 }
 
@@ -82,9 +82,9 @@ func TestOwnDeviceIsNotSomeoneElse(t *testing.T) {
 func TestSilentSessionDoesNotLiftTheOfflineLimit(t *testing.T) {
 	_, _, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	nodetest.Refuse(t, nodetest.Ask(bo, func(d *desk.Desk) error {
-		d.AskedAt = d.Now.Add(time.Millisecond)
-		return d.Offline("hour", 1200)
+	nodetest.Refuse(t, nodetest.Ask(bo, func(v *desk.View) error {
+		v.AskedAt = v.Now.Add(time.Millisecond)
+		return v.Offline("hour", 1200)
 	}), "payment/offline")
 	time.Sleep(300 * time.Millisecond) // so that the teller has to answer first
 	bo.Does(wish.Pay{Who: "Ana", Amount: "12"})
@@ -94,8 +94,8 @@ func TestMoreTellersAreProposedOnlyIfComputersOftenMeet(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	all := append(others, ana)
-	asked := func(*desk.Desk) bool {
-		return slices.ContainsFunc(nodetest.Ask(ana, (*desk.Desk).Tasks),
+	asked := func(*desk.View) bool {
+		return slices.ContainsFunc(nodetest.Ask(ana, (*desk.View).Tasks),
 			func(l desk.TaskList) bool { return l.Kind == desk.TaskMoreTellers })
 	}
 	meetAfter := func(pause time.Duration) {
@@ -107,7 +107,7 @@ func TestMoreTellersAreProposedOnlyIfComputersOftenMeet(t *testing.T) {
 		ana.Reopen()
 		street.Meet(all...)
 		nodetest.AwaitSame(all...)
-		ana.Await("both", func(d *desk.Desk) bool { return len(d.Peers) == 2 && d.Peers[0].Equal && d.Peers[1].Equal })
+		ana.Await("both", func(v *desk.View) bool { return len(v.Peers) == 2 && v.Peers[0].Equal && v.Peers[1].Equal })
 	}
 	for range 3 {
 		if meetAfter(8 * day); asked(nil) {
@@ -120,12 +120,12 @@ func TestMoreTellersAreProposedOnlyIfComputersOftenMeet(t *testing.T) {
 
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, ana, others[0])
 	told := func(h *nodetest.House) bool {
-		return nodetest.Ask(h, func(d *desk.Desk) bool {
-			news, _ := d.News()
-			return slices.ContainsFunc(news, func(n desk.News) bool { return n.What.Code == "news/teller" })
+		return nodetest.Ask(h, func(v *desk.View) bool {
+			notifications, _ := v.Notifications()
+			return slices.ContainsFunc(notifications, func(n desk.Notification) bool { return n.What.Code == "news/teller" })
 		})
 	}
-	others[1].Await("the news that she is a teller", func(*desk.Desk) bool { return told(others[1]) })
+	others[1].Await("the news that she is a teller", func(*desk.View) bool { return told(others[1]) })
 	if asked(nil) || told(ana) {
 		t.Errorf("Ana is still asked (%t), or told that she is a new teller (%t)", asked(nil), told(ana))
 	}

@@ -6,17 +6,17 @@ type derived struct{ version, value any }
 // Derive returns the result of build, which successive desks share under a name until version changes. The version is
 // a comparable value that covers all that build reads, usually the Identity of a table. The caller must not modify the
 // result. Names must come from a fixed set, because results are only ever replaced.
-func Derive[T any](d *Desk, name string, version any, build func() T) T {
-	if d.Lately == nil {
+func Derive[T any](v *View, name string, version any, build func() T) T {
+	if v.Cache == nil {
 		return build()
 	}
-	if kept, ok := d.Lately.derived[name]; ok && kept.version == version {
+	if kept, ok := v.Cache.derived[name]; ok && kept.version == version {
 		return kept.value.(T)
 	}
 	value := build()
-	if d.Lately.derived == nil {
-		d.Lately.derived = map[string]derived{}
+	if v.Cache.derived == nil {
+		v.Cache.derived = map[string]derived{}
 	}
-	d.Lately.derived[name] = derived{version, value}
+	v.Cache.derived[name] = derived{version, value}
 	return value
 }

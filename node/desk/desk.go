@@ -15,13 +15,13 @@ import (
 	"coop/sync/replica"
 )
 
-// Desk is a snapshot of what a node knows. The node builds one in its event loop for each query or command. Coop
+// View is a snapshot of what a node knows. The node builds one in its event loop for each query or command. Coop
 // belongs to that loop and must not be retained; the other fields may be.
 //
 // A method belongs here if it derives facts that commands, tasks or several responses need, and returns them as values
 // or [reason.Reason] codes. One that builds a response or needs the reader's language belongs to the View of ui/api,
 // one that prepares records to node/wish, and a rule on which all nodes must agree to a package in crdt.
-type Desk struct {
+type View struct {
 	Coop   *coop.Coop
 	State  *coop.State   // the state of Coop at this moment; nil if the node holds no records
 	Me     member.Member // the user, or zero if this device may not act for anyone
@@ -33,79 +33,79 @@ type Desk struct {
 	Where  map[replica.SessionID]string // the network address of each session
 	Links  func() Links                 // asks the network about its connections; may be nil
 	Since  time.Time                    // when the node was attached to a network, or zero if it has none
-	Cards  []Card                       // the join and recovery requests made at this node, see [Desk.AtDoor]
+	Joins  []PendingJoin                // the join and recovery requests made at this node, see [View.PendingJoins]
 
 	Others
-	Here
+	Local
 	Searches []Search                         // the user's saved searches, oldest first
 	Requests []Request                        // the customers' requests on this device, oldest first
-	Lately   *Lately                          // the cache of [Desk.News], which the node keeps between desks
+	Cache    *NotificationCache               // the cache of [View.Notifications], which the node keeps between desks
 	Keyring  *seal.Keyring                    // opens sealed texts, or is nil; like Coop, it belongs to the loop
 	Load     func(history.Ref) *record.Record // reads a stored record with its body
-	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [Desk.Section]
+	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [View.Section]
 
-	open     []*proposal.Proposal // the cache of [Desk.Open]
-	awaited  *awaitedVotes        // the cache of [Desk.AwaitingVote]
-	helped   *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
-	products []Product            // the cache of [Desk.Quote]
-	usable   []record.ID          // the only accounts to show, or nil for all; see [Desk.ForPages]
-	discreet discretion           // what the bylaw privacy hides; see [Desk.ForPages]
-	onPages  bool                 // whether it is from [Desk.ForPages], which merges some tasks and defers others
-	own      *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
+	open     []*proposal.Proposal // the cache of [View.Open]
+	awaited  *awaitedVotes        // the cache of [View.AwaitingVote]
+	helped   *[]member.Member     // the cache of [View.HelpedWithoutDevice]
+	products []Product            // the cache of [View.Quote]
+	usable   []record.ID          // the only accounts to show, or nil for all; see [View.ForPages]
+	discreet discretion           // what the bylaw privacy hides; see [View.ForPages]
+	onPages  bool                 // whether it is from [View.ForPages], which merges some tasks and defers others
+	own      *View                // the user's own view, if this one is from [View.OnBehalfOf]
 }
 
 // Open returns the undecided proposals, sorted by ID. The result is cached and must not be modified.
-func (d *Desk) Open() []*proposal.Proposal {
-	if d.open == nil {
-		for id := range d.State.Proposals.Undecided.All() {
-			p, _ := d.State.Proposals.Proposals.Get(id)
-			d.open = append(d.open, &p)
+func (v *View) Open() []*proposal.Proposal {
+	if v.open == nil {
+		for id := range v.State.Proposals.Undecided.All() {
+			p, _ := v.State.Proposals.Proposals.Get(id)
+			v.open = append(v.open, &p)
 		}
 	}
-	return d.open
+	return v.open
 }
 
 // underVote reports whether an open proposal has an effect that matches.
-func (d *Desk) underVote(matches func(proposal.Effect) bool) bool {
-	return slices.ContainsFunc(d.Open(), func(p *proposal.Proposal) bool {
+func (v *View) underVote(matches func(proposal.Effect) bool) bool {
+	return slices.ContainsFunc(v.Open(), func(p *proposal.Proposal) bool {
 		return slices.ContainsFunc(p.Effects, matches)
 	})
 }
 
 // Owner returns the ID under which the history records this device's owner. It is the member ID, unless the device was
 // added by a recovery.
-func (d *Desk) Owner() record.ID {
-	h := d.Coop.History()
-	if tips := h.TipsOf(d.Device); len(tips) > 0 {
+func (v *View) Owner() record.ID {
+	h := v.Coop.History()
+	if tips := h.TipsOf(v.Device); len(tips) > 0 {
 		return h.At(tips[0]).Owner
 	}
-	return d.State.People.OwnerOf(d.Device)
+	return v.State.People.OwnerOf(v.Device)
 }
 
-// FormerMember returns the owner of this device if they have left the co-op or were expelled. [Desk.Me] is zero
+// FormerMember returns the owner of this device if they have left the co-op or were expelled. [View.Me] is zero
 // then, but they can still read their account.
-func (d *Desk) FormerMember() (member.Member, bool) {
-	device, _ := d.State.People.Devices.Get(d.Device)
-	m, ok := d.State.People.Members.Get(device.Member)
+func (v *View) FormerMember() (member.Member, bool) {
+	device, _ := v.State.People.Devices.Get(v.Device)
+	m, ok := v.State.People.Members.Get(device.Member)
 	return m, ok && m.Gone()
 }
 
 // Incomplete returns a warning if this node is known to lack records that are on their way, so that a search may
 // miss results. It returns nil otherwise.
-func (d *Desk) Incomplete() *reason.Reason {
-	receiving := slices.ContainsFunc(d.Peers, func(p replica.Peer) bool {
-		neverCaughtUp := len(d.Shared) == 0 && !p.Equal && d.Me.SponsoredBy != (record.ID{})
+func (v *View) Incomplete() *reason.Reason {
+	receiving := slices.ContainsFunc(v.Peers, func(p replica.Peer) bool {
+		neverCaughtUp := len(v.Shared) == 0 && !p.Equal && v.Me.SponsoredBy != (record.ID{})
 		return p.Live && (p.Left > 0 || neverCaughtUp)
 	})
-	if receiving || len(d.Delays) > 0 {
+	if receiving || len(v.Delays) > 0 {
 		return reason.New("search/incomplete")
 	}
 	return nil
 }
 
 // Wrote returns the timestamp of a device's latest record by the device's own clock, or zero if there is none.
-func (d *Desk) Wrote(device record.Key) (at time.Time) {
-	h := d.Coop.History()
+func (v *View) Wrote(device record.Key) (at time.Time) {
+	h := v.Coop.History()
 	for _, tip := range h.TipsOf(device) {
 		if t := time.UnixMilli(h.At(tip).Time); t.After(at) {
 			at = t
@@ -115,8 +115,8 @@ func (d *Desk) Wrote(device record.Key) (at time.Time) {
 }
 
 // inPast reports whether the record id is an ancestor of the record act. It is false if either is not stored.
-func (d *Desk) inPast(id, act record.ID) bool {
-	h := d.Coop.History()
+func (v *View) inPast(id, act record.ID) bool {
+	h := v.Coop.History()
 	a, has := h.Find(id)
 	b, held := h.Find(act)
 	return has && held && h.InPast(a, b)
@@ -140,4 +140,4 @@ func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
 
 // AddedItself reports whether this device was set up with the recovery phrase, alone or with a backup, instead of
 // being approved from another device.
-func (d *Desk) AddedItself() bool { return d.addedItself(d.Device) }
+func (v *View) AddedItself() bool { return v.addedItself(v.Device) }

@@ -31,19 +31,19 @@ func (p PrivateDetails) Tidy() PrivateDetails {
 }
 
 // ReadsDetailsOf reports whether the user is among the readers of a person's private details.
-func (d *Desk) ReadsDetailsOf(person record.ID) bool {
-	me := d.Own().Me
+func (v *View) ReadsDetailsOf(person record.ID) bool {
+	me := v.Own().Me
 	return me.ID == person || me.Holds(member.Sponsor) ||
-		slices.Contains(d.State.RoleHolders(sealed.Role{Name: sealed.Account, Of: person}), me.ID)
+		slices.Contains(v.State.RoleHolders(sealed.Role{Name: sealed.Account, Of: person}), me.ID)
 }
 
-// PrivateDetails opens a person's details, which are zero if they have none. See [Desk.Unseal].
-func (d *Desk) PrivateDetails(person record.ID) (p PrivateDetails, err error) {
-	doc, ok := d.State.DetailsOf(person)
+// PrivateDetails opens a person's details, which are zero if they have none. See [View.Unseal].
+func (v *View) PrivateDetails(person record.ID) (p PrivateDetails, err error) {
+	doc, ok := v.State.DetailsOf(person)
 	if !ok {
 		return p, nil
 	}
-	encoded, err := d.Unseal(doc)
+	encoded, err := v.Unseal(doc)
 	if err == nil && json.Unmarshal([]byte(encoded), &p) != nil {
 		return PrivateDetails{}, reason.New(seal.Damaged)
 	}
@@ -51,8 +51,8 @@ func (d *Desk) PrivateDetails(person record.ID) (p PrivateDetails, err error) {
 }
 
 // SoleAdmin warns the only membership admin that details could be lost with their keys. It is nil for anyone else.
-func (d *Desk) SoleAdmin() *reason.Reason {
-	if d.Own().Me.Holds(member.Sponsor) && len(d.State.People.Holders(member.Sponsor)) == 1 {
+func (v *View) SoleAdmin() *reason.Reason {
+	if v.Own().Me.Holds(member.Sponsor) && len(v.State.People.Holders(member.Sponsor)) == 1 {
 		return reason.New("details/sole-admin")
 	}
 	return nil
@@ -62,10 +62,10 @@ func (d *Desk) SoleAdmin() *reason.Reason {
 type sealedSubject struct{ noSubject }
 
 func (sealedSubject) taskSources() []taskSource {
-	return []taskSource{{TaskMessage, (*Desk).messageTasks}}
+	return []taskSource{{TaskMessage, (*View).messageTasks}}
 }
 
-func (sealedSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (sealedSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != coop.KindDetails {
 		return nil
 	}
@@ -75,8 +75,8 @@ func (sealedSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (sealedSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
-	if kind != coop.KindDetails || n.by == r.Me.ID || r.Own() != r.Desk {
+func (sealedSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+	if kind != coop.KindDetails || n.by == r.Me.ID || r.Own() != r.View {
 		return
 	}
 	b, _ := decodeFields[coop.DetailsBody](r.Load(ref))

@@ -22,62 +22,62 @@ type deviceSubject struct{ noSubject }
 
 func (deviceSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskMoveSeat, (*Desk).moveSeatTasks}, {TaskSignReplacement, (*Desk).signReplacementTasks},
-		{TaskDeletePhrase, (*Desk).deletePhraseTasks},
+		{TaskMoveSeat, (*View).moveSeatTasks}, {TaskSignReplacement, (*View).signReplacementTasks},
+		{TaskDeletePhrase, (*View).deletePhraseTasks},
 	}
 }
 
-// readNews tells the user that a device was added to their account.
-func (deviceSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells the user that a device was added to their account.
+func (deviceSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != member.KindDeviceAdd || r.own != nil || n.by != r.Me.ID {
 		return
 	}
-	card, err := member.ParseDeviceCard(r.Load(ref).Body)
+	grant, err := member.ParseDeviceGrant(r.Load(ref).Body)
 	if _, rejected := r.State.Problem(n.ID); err == nil && !rejected {
-		r.notify(n, WhyYours, r.Me.ID, reason.New("news/device-added", card.Name))
+		r.notify(n, WhyYours, r.Me.ID, reason.New("news/device-added", grant.Name))
 	}
 }
 
 // Restored reports whether this device was set up from the recovery phrase or a backup in place of another, which is
 // probably lost. It is false for a device that the user chose to add.
-func (d *Desk) Restored() bool { return d.AddedItself() && !d.Origin.Added }
+func (v *View) Restored() bool { return v.AddedItself() && !v.Origin.Added }
 
 // addedItself reports whether a device has signed the record that added it.
-func (d *Desk) addedItself(device record.Key) bool {
-	h := d.Coop.History()
+func (v *View) addedItself(device record.Key) bool {
+	h := v.Coop.History()
 	ref, held := h.IntroducedBy(device)
 	return held && h.At(ref).Kind == member.KindDeviceAdd && h.At(ref).Device == device
 }
 
 // HasTypedPhrase reports whether this device stores a recovery phrase that the user typed in, and so has elsewhere.
-func (d *Desk) HasTypedPhrase() bool { return d.Words && (d.Origin.PhraseOnLoan || d.AddedItself()) }
+func (v *View) HasTypedPhrase() bool { return v.Words && (v.Origin.PhraseOnLoan || v.AddedItself()) }
 
 // NeedsPhrase reports whether this device may still need the recovery phrase. Until it is confirmed, only the root key
 // can sign a replacement of the tellers. Records that are still arriving may be sealed to that key alone.
-func (d *Desk) NeedsPhrase() bool {
-	receiving := slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live && p.Left > 0 })
-	return d.State == nil || !d.State.Minuted.People.Devices.Has(d.Device) || receiving
+func (v *View) NeedsPhrase() bool {
+	receiving := slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live && p.Left > 0 })
+	return v.State == nil || !v.State.Committed.People.Devices.Has(v.Device) || receiving
 }
 
-func (d *Desk) deletePhraseTasks() (list TaskList) {
-	if d.HasTypedPhrase() && !d.Origin.PhraseOnLoan && !d.NeedsPhrase() {
-		list.add(Task{What: reason.New("task/delete-phrase"), Dismiss: dismissKey(TaskDeletePhrase, d.Device)})
+func (v *View) deletePhraseTasks() (list TaskList) {
+	if v.HasTypedPhrase() && !v.Origin.PhraseOnLoan && !v.NeedsPhrase() {
+		list.add(Task{What: reason.New("task/delete-phrase"), Dismiss: dismissKey(TaskDeletePhrase, v.Device)})
 	}
 	return list
 }
 
 // deviceName returns the name that a device's owner gave it.
-func (d *Desk) deviceName(key record.Key) string {
-	device, _ := d.State.People.Devices.Get(key)
+func (v *View) deviceName(key record.Key) string {
+	device, _ := v.State.People.Devices.Get(key)
 	return device.Name
 }
 
 // LastSeen says when a device was last heard from.
-func (d *Desk) LastSeen(device record.Key) *reason.Reason {
-	switch heard := d.HeardFrom(device); {
-	case device == d.Device:
+func (v *View) LastSeen(device record.Key) *reason.Reason {
+	switch heard := v.HeardFrom(device); {
+	case device == v.Device:
 		return reason.New("seen/here")
-	case d.Reached(device):
+	case v.Reached(device):
 		return reason.New("seen/now")
 	case heard.IsZero():
 		return reason.New("seen/never")

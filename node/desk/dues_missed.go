@@ -19,13 +19,13 @@ import (
 // GapDues is the kind of [Gap] for [MissedDues] and unpaid bills. It never prevents a signature.
 const GapDues = "dues"
 
-func (d *Desk) duesGaps(y year.Year) (gaps []Gap) {
-	for id, m := range d.State.People.Members.All() {
+func (v *View) duesGaps(y year.Year) (gaps []Gap) {
+	for id, m := range v.State.People.Members.All() {
 		if !m.Gone() {
 			continue
 		}
-		for _, unit := range Units(d.State) {
-			if n, last := MissedDues(d, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 && y.Contains(last) {
+		for _, unit := range Units(v.State) {
+			if n, last := MissedDues(v, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 && y.Contains(last) {
 				what := reason.New("gap/dues", id, reason.Amount{N: n, Unit: unit})
 				gaps = append(gaps, Gap{Kind: GapDues, What: what})
 			}
@@ -35,23 +35,23 @@ func (d *Desk) duesGaps(y year.Year) (gaps []Gap) {
 }
 
 // billGaps lists the co-op's bills of a year that are not fully answered. They count only when they are paid.
-func (d *Desk) billGaps(y year.Year) (gaps []Gap) {
-	for b := range d.State.Funds.AllBills() {
-		if !d.State.Ledger.IsFund(d.State.People, b.To) || !y.Contains(d.BillDay(b)) {
+func (v *View) billGaps(y year.Year) (gaps []Gap) {
+	for b := range v.State.Funds.AllBills() {
+		if !v.State.Ledger.IsFund(v.State.People, b.To) || !y.Contains(v.BillDay(b)) {
 			continue
 		}
 		open := reason.Amount{Unit: b.Unit}
 		for _, id := range b.Requests {
-			if p, _ := d.State.Ledger.Payments.Get(id); p.Status == ledger.StatusPending {
+			if p, _ := v.State.Ledger.Payments.Get(id); p.Status == ledger.StatusPending {
 				open.N += p.Amount
-			} else if d.isLeftUnpaid(p) {
+			} else if v.isLeftUnpaid(p) {
 				what := reason.New("gap/leavers-bill", p.From, reason.Amount{N: p.Amount, Unit: p.Unit}, b.Note)
 				gaps = append(gaps, Gap{Kind: GapDues, What: what, About: p.ID})
 			}
 		}
 		if open.N > 0 {
 			g := Gap{Kind: GapDues, What: reason.New("gap/bill", b.Note, open), About: b.ID}
-			if d.statedDayOf(b) != 0 { // an audit would put its payments into another year than it states
+			if v.statedDayOf(b) != 0 { // an audit would put its payments into another year than it states
 				g.Kind = gapBill
 			}
 			gaps = append(gaps, g)
@@ -61,40 +61,40 @@ func (d *Desk) billGaps(y year.Year) (gaps []Gap) {
 }
 
 // isLeftUnpaid reports whether the payer of a declined request has left, and no decision has paid it since.
-func (d *Desk) isLeftUnpaid(p ledger.Payment) bool {
-	if p.Status != ledger.StatusDeclined || notEmpty(d.State.Ledger.CorrectionsOf(p.ID)) {
+func (v *View) isLeftUnpaid(p ledger.Payment) bool {
+	if p.Status != ledger.StatusDeclined || notEmpty(v.State.Ledger.CorrectionsOf(p.ID)) {
 		return false
 	}
-	payer, _ := d.State.People.Members.Get(p.From)
+	payer, _ := v.State.People.Members.Get(p.From)
 	return payer.Gone()
 }
 
 // BillDay returns the day that a bill states, or else that on which it was sent.
-func (d *Desk) BillDay(b fund.Bill) bank.Day { return cmp.Or(d.statedDayOf(b), dayAt(b.Time)) }
+func (v *View) BillDay(b fund.Bill) bank.Day { return cmp.Or(v.statedDayOf(b), dayAt(b.Time)) }
 
-func (d *Desk) statedDayOf(b fund.Bill) bank.Day {
-	request, _ := d.State.Ledger.Payments.Get(b.Requests[0])
-	return bank.Day(d.State.Ledger.StatedDay(request))
+func (v *View) statedDayOf(b fund.Bill) bank.Day {
+	request, _ := v.State.Ledger.Payments.Get(b.Requests[0])
+	return bank.Day(v.State.Ledger.StatedDay(request))
 }
 
 // MissedDues returns a former member's dues for the periods that were mostly over when they left, and do not charge
 // them. It deducts the later corrections that fit their amount or day, and is zero once the account was
 // settled. last is the last day of those periods.
-func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
-	s, env := d.State, d.State.BooksEnv()
+func MissedDues(v *View, k ledger.AccountKey) (missed int64, last bank.Day) {
+	s, env := v.State, v.State.BooksEnv()
 	levies := slices.DeleteFunc(env.LeviesOf(k.Owner), func(l ledger.Levy) bool {
 		return l.Kind != ledger.LevyDues || l.Unit != k.Unit
 	})
 	if m, _ := s.People.Members.Get(k.Owner); len(levies) == 0 || !m.Gone() {
 		return 0, 0
 	}
-	joined, left := lastMembership(d, k.Owner)
+	joined, left := lastMembership(v, k.Owner)
 	if left == history.None {
 		return 0, 0
 	}
-	h := d.Coop.History()
+	h := v.Coop.History()
 	if p, ok := s.Books.Open(s.People); ok { // they may be paid out before it closes
-		end, at := d.Coop.MonthStart(p.Until).UnixMilli(), h.At(left).Time
+		end, at := v.Coop.MonthStart(p.Until).UnixMilli(), h.At(left).Time
 		if (p.First.Start().UnixMilli()+end)/2 <= at && at < end {
 			last = bank.DayOf(p.Until.Start()) - 1
 			for _, l := range levies {
@@ -110,7 +110,7 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 			env.Levied(p, k) == 0 {
 			last = max(last, bank.DayOf(p.Until.Start())-1)
 			for _, l := range levies {
-				missed += duesIn(d, p, l)
+				missed += duesIn(v, p, l)
 			}
 		}
 	}
@@ -131,12 +131,12 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 }
 
 // duesIn returns what dues came to in a closed period or, if nobody paid them then, in the one before it or now.
-func duesIn(d *Desk, p period.Period, l ledger.Levy) int64 {
-	before, _ := d.State.Books.Periods.Get(p.Number - 1)
+func duesIn(v *View, p period.Period, l ledger.Levy) int64 {
+	before, _ := v.State.Books.Periods.Get(p.Number - 1)
 	for _, period := range []record.ID{p.ID, before.ID} {
-		for who := range d.State.People.Members.All() {
+		for who := range v.State.People.Members.All() {
 			id := ledger.DerivedID(period, "levy/"+l.Kind, ledger.PartyOf(l.Name, who))
-			if charge, ok := d.State.Ledger.Payments.Get(id); ok {
+			if charge, ok := v.State.Ledger.Payments.Get(id); ok {
 				return charge.Amount
 			}
 		}
@@ -146,14 +146,14 @@ func duesIn(d *Desk, p period.Period, l ledger.Levy) int64 {
 
 // lastMembership returns the acts with which a person last became a full member, and then departed. left is
 // [history.None] if they did not.
-func lastMembership(d *Desk, who record.ID) (joined, left history.Ref) {
+func lastMembership(v *View, who record.ID) (joined, left history.Ref) {
 	joined, left = history.None, history.None
 	full := false
-	for _, c := range d.State.People.Register.All() {
+	for _, c := range v.State.People.Register.All() {
 		if c.Member != who {
 			continue
 		}
-		act, _ := d.Coop.History().Find(c.Act)
+		act, _ := v.Coop.History().Find(c.Act)
 		was := full
 		if full = (member.Member{ID: who, Status: c.Status}).Full(); full && !was {
 			joined, left = act, history.None

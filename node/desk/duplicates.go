@@ -24,26 +24,26 @@ const (
 // DuplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
 // that is either unanswered or was completed in the last 24 hours. Notes are ignored, because someone who repeats a
 // payment by mistake may word it differently.
-func (d *Desk) DuplicatePayment(p ledger.Payment) (found ledger.Payment, ok bool) {
-	return d.DuplicatePaymentOn(p, d.Today())
+func (v *View) DuplicatePayment(p ledger.Payment) (found ledger.Payment, ok bool) {
+	return v.DuplicatePaymentOn(p, v.Today())
 }
 
-// DuplicatePaymentOn is like [Desk.DuplicatePayment] for a payment of some day. One that states another day differs.
-func (d *Desk) DuplicatePaymentOn(p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
+// DuplicatePaymentOn is like [View.DuplicatePayment] for a payment of some day. One that states another day differs.
+func (v *View) DuplicatePaymentOn(p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
 	same := func(o ledger.Payment) bool {
 		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount &&
-			cmp.Or(bank.Day(d.State.Ledger.StatedDay(o)), day) == day
+			cmp.Or(bank.Day(v.State.Ledger.StatedDay(o)), day) == day
 	}
-	for _, o := range d.State.Ledger.Pending(initiator(p)) {
+	for _, o := range v.State.Ledger.Pending(initiator(p)) {
 		if same(o) && (!ok || o.Number > found.Number) {
 			found, ok = o, true
 		}
 	}
-	for o := range firstOf(d.State.Ledger.Latest(math.MaxUint64), maxDuplicateScan) {
+	for o := range firstOf(v.State.Ledger.Latest(math.MaxUint64), maxDuplicateScan) {
 		if ok && o.Number <= found.Number {
 			break
 		}
-		if same(o) && o.Status == ledger.StatusAccepted && d.Now.Sub(time.UnixMilli(o.Time)) < duplicateWindow {
+		if same(o) && o.Status == ledger.StatusAccepted && v.Now.Sub(time.UnixMilli(o.Time)) < duplicateWindow {
 			return o, true
 		}
 	}
@@ -52,9 +52,9 @@ func (d *Desk) DuplicatePaymentOn(p ledger.Payment, day bank.Day) (found ledger.
 
 // DuplicateProposal returns an open proposal with the same effects, or nil. Proposals without effects are compared
 // by title instead.
-func (d *Desk) DuplicateProposal(title string, effects []proposal.Effect) *proposal.Proposal {
+func (v *View) DuplicateProposal(title string, effects []proposal.Effect) *proposal.Proposal {
 	encoded := record.Marshal(effects)
-	for _, p := range d.Open() {
+	for _, p := range v.Open() {
 		switch {
 		case len(p.Effects) != len(effects):
 		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),

@@ -16,17 +16,17 @@ import (
 )
 
 // Explain describes a conflict or misbehaviour report: what happened, what it means, and what to do.
-func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
+func (v *View) Explain(t Trouble) (what, means, do *reason.Reason) {
 	kind := "trouble/" + string(t.Kind)
 	what, do = reason.New(kind, t.Person, t.Device), reason.New(kind+"-do", t.Person)
 	means = reason.New(kind+"-means", t.Person, t.Reason)
 	switch t.Kind {
 	case coop.TroubleTellers:
-		all := len(d.State.People.Tellers)
+		all := len(v.State.People.Tellers)
 		what = reason.New(kind, t.Tellers, len(t.Tellers), all)
 		means = reason.New(kind+"-means", all, (all-1)/3)
 	case coop.TroubleFork:
-		do = d.forkAdvice(t.Device)
+		do = v.forkAdvice(t.Device)
 	case TroubleAutomerge:
 		f := t.Fields[0]
 		what = reason.New(kind, t.ID, f.Field)
@@ -38,15 +38,15 @@ func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
 		what, do = reason.New("trouble/harmless", t.Person), reason.New("trouble/harmless-do")
 	}
 	counts := t.Kind == coop.TroubleFork || t.Kind == coop.TroubleSpent || t.Kind == coop.TroubleInvite
-	if counts && !t.Minuted {
+	if counts && !t.Committed {
 		means = reason.New("trouble/not-minuted", means)
 	}
 	return what, means, do
 }
 
 // forkAdvice says what to do about a device that was excluded for equivocation.
-func (d *Desk) forkAdvice(key record.Key) *reason.Reason {
-	device, ok := d.State.People.Devices.Get(key)
+func (v *View) forkAdvice(key record.Key) *reason.Reason {
+	device, ok := v.State.People.Devices.Get(key)
 	switch {
 	case !ok:
 		return reason.New("trouble/fork-of-nobody")
@@ -57,11 +57,11 @@ func (d *Desk) forkAdvice(key record.Key) *reason.Reason {
 }
 
 // Says describes what a record does or attempts to do.
-func (d *Desk) Says(r *record.Record) *reason.Reason {
-	if r.Hollow && d.State != nil && d.State.Erased.Has(r.ID) {
+func (v *View) Says(r *record.Record) *reason.Reason {
+	if r.HeaderOnly && v.State != nil && v.State.Erased.Has(r.ID) {
 		return reason.New("record/erased")
 	}
-	if r.Hollow {
+	if r.HeaderOnly {
 		return reason.New("record/hollow", r.Kind)
 	}
 	subject, _, _ := strings.Cut(r.Kind, "/")
@@ -77,7 +77,7 @@ func (d *Desk) Says(r *record.Record) *reason.Reason {
 		says = describeDocument(r)
 	}
 	for i := 0; says == nil && i < len(subjects); i++ {
-		says = subjects[i].describeRecord(d, r)
+		says = subjects[i].describeRecord(v, r)
 	}
 	if says == nil {
 		return reason.New("record/unreadable", r.Kind)
@@ -186,16 +186,16 @@ func describePeople(r *record.Record) *reason.Reason {
 	case member.KindSpare:
 		return reason.New("record/names-spare")
 	case member.KindRotate:
-		if card, err := member.ParseCard(r.Body); err == nil {
-			return reason.New("record/rotates", card.Recovers)
+		if request, err := member.ParseJoinRequest(r.Body); err == nil {
+			return reason.New("record/rotates", request.Recovers)
 		}
 	case member.KindIntroduce:
-		if card, err := member.ParseCard(r.Body); err == nil {
-			return reason.New("record/introduces", card.Name)
+		if request, err := member.ParseJoinRequest(r.Body); err == nil {
+			return reason.New("record/introduces", request.Name)
 		}
 	case member.KindAdmit:
 		if a, err := member.ParseAdmission(r); err == nil {
-			return reason.New("record/admits", a.Card.Name, a.Card.Member())
+			return reason.New("record/admits", a.Request.Name, a.Request.Member())
 		}
 	case member.KindInvite:
 		if i, err := member.ParseInvitation(r); err == nil {
@@ -231,8 +231,8 @@ func describeInvite(i member.Invitation) *reason.Reason {
 func describeDevices(r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case member.KindDeviceAdd:
-		if card, err := member.ParseDeviceCard(r.Body); err == nil {
-			return reason.New("record/adds-device", card.Name)
+		if grant, err := member.ParseDeviceGrant(r.Body); err == nil {
+			return reason.New("record/adds-device", grant.Name)
 		}
 	case member.KindRevoke:
 		if key, err := member.ParseRevoked(r); err == nil {
@@ -247,8 +247,8 @@ func describeDevices(r *record.Record) *reason.Reason {
 		default:
 			return reason.New("record/passes-seat", from, to)
 		}
-	case member.KindReseat:
-		if seats, err := member.ParseReseat(r.Body); err == nil {
+	case member.KindForcedChange:
+		if seats, err := member.ParseForcedChange(r.Body); err == nil {
 			return reason.New("record/reseats", seats.Tellers, len(seats.Sigs))
 		}
 	}

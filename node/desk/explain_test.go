@@ -38,7 +38,7 @@ func TestRecordDescriptionNamesSubject(t *testing.T) {
 		{member.KindRevoke, member.NewRevoke(a), reason.New("record/takes-device-out", a)},
 		{member.KindSeatPass, record.Marshal(pass{From: a, To: b}), reason.New("record/passes-seat", a, b)},
 		{member.KindSeatPass, record.Marshal(pass{From: a, To: b, Revoke: true}), reason.New("record/passes-seat-out", a, b)},
-		{member.KindReseat, member.Reseat{After: ana, Tellers: []record.Key{a, b}, Sigs: []member.Consent{}}.Encode(),
+		{member.KindForcedChange, member.ForcedChange{After: ana, Tellers: []record.Key{a, b}, Sigs: []member.Consent{}}.Encode(),
 			reason.New("record/reseats", []record.Key{a, b}, 0)},
 		{member.KindLeave, nil, reason.New("record/leaves")},
 		{ledger.KindRule, rule(), reason.New("record/rule-none")},
@@ -50,7 +50,7 @@ func TestRecordDescriptionNamesSubject(t *testing.T) {
 			})},
 		{member.KindInvite, []byte("spam"), reason.New("record/unreadable", member.KindInvite)},
 	} {
-		got := new(desk.Desk).Says(&record.Record{Header: record.Header{Kind: c.kind}, Body: c.body})
+		got := new(desk.View).Says(&record.Record{Header: record.Header{Kind: c.kind}, Body: c.body})
 		if !got.Equal(*c.want) {
 			t.Errorf("%s says %v, want %v", c.kind, got, c.want)
 		}

@@ -379,9 +379,9 @@ func FindDocument(s *coop.State, typed string) (record.ID, error) {
 
 // FindAct returns the record that has an ID prefix. For a proposal that has ended, it returns the record that ended
 // it.
-func (d *Desk) FindAct(typed string) (record.ID, error) {
-	id, err := d.FindRecord(typed)
-	if p, ok := d.State.Proposals.Proposals.Get(id); ok && p.Status != proposal.StatusOpen {
+func (v *View) FindAct(typed string) (record.ID, error) {
+	id, err := v.FindRecord(typed)
+	if p, ok := v.State.Proposals.Proposals.Get(id); ok && p.Status != proposal.StatusOpen {
 		return p.Decided, nil
 	}
 	return id, err
@@ -444,15 +444,15 @@ func FindInvite(s *coop.State, typed string) (member.Invitation, error) {
 
 // PeersCalled returns the sessions with a member's name or a network address. The empty string matches all, and so does
 // the name of a member who is reached through other computers.
-func (d *Desk) PeersCalled(typed string) (ids []replica.SessionID) {
-	for _, p := range d.Peers {
+func (v *View) PeersCalled(typed string) (ids []replica.SessionID) {
+	for _, p := range v.Peers {
 		owner := ""
-		if d.State != nil {
-			device, _ := d.State.People.Devices.Get(p.Device)
-			m, _ := d.State.People.Members.Get(device.Member)
+		if v.State != nil {
+			device, _ := v.State.People.Devices.Get(p.Device)
+			m, _ := v.State.People.Members.Get(device.Member)
 			owner = m.Name
 		}
-		if typed == "" || typed == d.Where[p.Session] || text.Same(typed, owner) || d.ownsCarried(typed) {
+		if typed == "" || typed == v.Where[p.Session] || text.Same(typed, owner) || v.ownsCarried(typed) {
 			ids = append(ids, p.Session)
 		}
 	}

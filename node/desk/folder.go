@@ -40,13 +40,13 @@ type FolderFile struct {
 }
 
 // FolderWaits reports whether the shared folder has yet to get something, so that its drive must stay plugged in.
-func (d *Desk) FolderWaits() bool { return d.Folder.Busy || d.Folder.Records < d.Coop.History().Len() }
+func (v *View) FolderWaits() bool { return v.Folder.Busy || v.Folder.Records < v.Coop.History().Len() }
 
 // FilesKeepFor is how long sync files keep what another device may lack. Without a limit, one absent member would make
 // them grow without bound.
 const FilesKeepFor = 180 * 24 * time.Hour
 
-// maxDistant bounds the result of [Desk.DistantDevices].
+// maxDistant bounds the result of [View.DistantDevices].
 const maxDistant = 32
 
 // Distant is a device that may depend on a drive, although it has no file there.
@@ -57,17 +57,17 @@ type Distant struct {
 
 // DistantDevices returns the computers that were active within [FilesKeepFor] and are no neighbours of this one, apart
 // from those for which hasFile is true. If there are very many, it returns those that are furthest behind.
-func (d *Desk) DistantDevices(hasFile func(record.Key) bool) (all []Distant) {
-	h := d.Coop.History()
-	recent := func(millis int64) bool { return d.Now.Sub(time.UnixMilli(millis)) < FilesKeepFor }
+func (v *View) DistantDevices(hasFile func(record.Key) bool) (all []Distant) {
+	h := v.Coop.History()
+	recent := func(millis int64) bool { return v.Now.Sub(time.UnixMilli(millis)) < FilesKeepFor }
 	holds := map[record.Key]history.Ref{}
 	admittedAt := map[int64]record.Key{} // devices that have written nothing, and so can be placed only by time
-	for key, device := range d.State.People.Devices.All() {
-		usesFiles := key != d.Device && d.State.People.Stands(key) && !d.Coop.IsPhone(key)
-		if !usesFiles || hasFile(key) || d.isNeighbour(key) {
+	for key, device := range v.State.People.Devices.All() {
+		usesFiles := key != v.Device && v.State.People.Stands(key) && !v.Coop.IsPhone(key)
+		if !usesFiles || hasFile(key) || v.isNeighbour(key) {
 			continue
 		}
-		owner, _ := d.State.People.Members.Get(device.Member)
+		owner, _ := v.State.People.Members.Get(device.Member)
 		switch tips := h.TipsOf(key); {
 		case len(tips) > 0 && recent(h.At(tips[0]).Time):
 			holds[key] = tips[0]

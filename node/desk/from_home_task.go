@@ -23,20 +23,20 @@ const (
 type fromHomeSubject struct{ noSubject }
 
 func (fromHomeSubject) taskSources() []taskSource {
-	return []taskSource{{TaskSyncFromHome, (*Desk).syncFromHomeTasks}}
+	return []taskSource{{TaskSyncFromHome, (*View).syncFromHomeTasks}}
 }
 
 // syncFromHomeTasks makes the offer until it is dismissed once.
-func (d *Desk) syncFromHomeTasks() (list TaskList) {
-	hasLooked := !d.Since.IsZero() && d.Now.Sub(d.Since) >= connectGrace
-	if !hasLooked || d.Sample || slices.ContainsFunc(d.Peers, d.isOtherPerson) || d.Solitary() {
+func (v *View) syncFromHomeTasks() (list TaskList) {
+	hasLooked := !v.Since.IsZero() && v.Now.Sub(v.Since) >= connectGrace
+	if !hasLooked || v.Sample || slices.ContainsFunc(v.Peers, v.isOtherPerson) || v.Solitary() {
 		return list
 	}
-	if !d.isUnsyncedFor(offerFromHomeAfter) {
+	if !v.isUnsyncedFor(offerFromHomeAfter) {
 		return list
 	}
-	s := d.FromHome()
-	mayHaveInternet := s.State == reach.Phone || slices.ContainsFunc(d.Addrs(), reach.IsRouted)
+	s := v.FromHome()
+	mayHaveInternet := s.State == reach.Phone || slices.ContainsFunc(v.Addrs(), reach.IsRouted)
 	if !s.On && mayHaveInternet {
 		list.add(Task{What: reason.New("task/sync-from-home"), Dismiss: dismissKey(TaskSyncFromHome)})
 	}
@@ -44,11 +44,11 @@ func (d *Desk) syncFromHomeTasks() (list TaskList) {
 }
 
 // isUnsyncedFor reports whether a change that no other device is known to hold is at least that old.
-func (d *Desk) isUnsyncedFor(age time.Duration) bool {
-	kept := d.Kept()
+func (v *View) isUnsyncedFor(age time.Duration) bool {
+	kept := v.Kept()
 	if len(kept) == 0 {
 		return false
 	}
-	oldest, _ := d.Coop.History().Find(kept[len(kept)-1])
-	return d.Now.Sub(time.UnixMilli(d.Load(oldest).Time)) >= age
+	oldest, _ := v.Coop.History().Find(kept[len(kept)-1])
+	return v.Now.Sub(time.UnixMilli(v.Load(oldest).Time)) >= age
 }

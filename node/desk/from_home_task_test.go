@@ -16,9 +16,9 @@ func TestSyncFromHomeIsOfferedAfterADayAlone(t *testing.T) {
 	const wifi, loopback = "/ip4/192.168.1.5/tcp/4001", "/ip4/127.0.0.1/tcp/4001"
 	wantOffer := func(when, address string, want bool) {
 		t.Helper()
-		got := nodetest.Ask(bo, func(d *desk.Desk) bool {
-			d.Addrs = func() []string { return []string{address} }
-			return slices.ContainsFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskSyncFromHome })
+		got := nodetest.Ask(bo, func(v *desk.View) bool {
+			v.Addrs = func() []string { return []string{address} }
+			return slices.ContainsFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskSyncFromHome })
 		})
 		if got != want {
 			t.Errorf("%s: the offer is made: %t", when, got)
@@ -31,7 +31,7 @@ func TestSyncFromHomeIsOfferedAfterADayAlone(t *testing.T) {
 		}
 	}
 	street.Part(bo)
-	bo.Await("no peer", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("no peer", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	bo.Does(offers("Pears"))
 	bo.Sleep(23 * time.Hour)
 	bo.Does(offers("Plums"))

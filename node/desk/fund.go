@@ -20,27 +20,27 @@ import (
 // fundSubject is the [subject] of funds, expense claims, budget rounds, bills and journal entries.
 type fundSubject struct{ noSubject }
 
-func (fundSubject) identify(s *coop.State, id record.ID) Thing {
+func (fundSubject) identify(s *coop.State, id record.ID) Item {
 	if c, ok := s.Funds.Claims.Get(id); ok {
-		return Thing{Kind: "expense", ID: id, Title: c.Text}
+		return Item{Kind: "expense", ID: id, Title: c.Text}
 	}
 	if r, ok := s.Funds.Rounds.Get(id); ok {
-		return Thing{Kind: "round", ID: id, Title: r.Title}
+		return Item{Kind: "round", ID: id, Title: r.Title}
 	}
 	if b, ok := s.Funds.Bills.Get(id); ok {
-		return Thing{Kind: "bill", ID: id, Title: b.Note}
+		return Item{Kind: "bill", ID: id, Title: b.Note}
 	}
 	if j, ok := s.Funds.Journals.Get(id); ok {
-		return Thing{Kind: "journal", ID: id, Title: j.Note}
+		return Item{Kind: "journal", ID: id, Title: j.Note}
 	}
 	if f, ok := s.Funds.Funds.Get(id); ok {
-		return Thing{Kind: "fund", ID: id, Title: f.Name}
+		return Item{Kind: "fund", ID: id, Title: f.Name}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (fundSubject) kinds() []thingKind {
-	return []thingKind{
+func (fundSubject) kinds() []itemKind {
+	return []itemKind{
 		{"expense", menu.Expenses, reminder.Money},
 		{"round", menu.Rounds, reminder.Decisions},
 		{"bill", menu.Bills, reminder.Money},
@@ -49,8 +49,8 @@ func (fundSubject) kinds() []thingKind {
 	}
 }
 
-func (fundSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	s, me := d.State, d.Me.ID
+func (fundSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	s, me := v.State, v.Me.ID
 	switch p {
 	case menu.Rounds:
 		return mayHave(s.Funds.Rounds.All(), func(id record.ID, _ fund.Round) bool {
@@ -133,8 +133,8 @@ func FindJournal(s *coop.State, typed string) (fund.Journal, error) {
 }
 
 // ClaimAwaits says what an open claim is waiting for.
-func (d *Desk) ClaimAwaits(c fund.Claim, t fund.Tally) error {
-	switch unpayable := d.State.FundsEnv().CheckPayable(c); {
+func (v *View) ClaimAwaits(c fund.Claim, t fund.Tally) error {
+	switch unpayable := v.State.FundsEnv().CheckPayable(c); {
 	case len(t.No) > 0:
 		return reason.New("expense/is-refused", t.No[0])
 	case t.Eligible == 0:
@@ -147,7 +147,7 @@ func (d *Desk) ClaimAwaits(c fund.Claim, t fund.Tally) error {
 	return reason.New("expense/is-payable")
 }
 
-func (fundSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (fundSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case fund.KindClaim:
 		b, _ := decodeFields[fund.ClaimBody](r)
@@ -186,7 +186,7 @@ func (fundSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (fundSubject) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
+func (fundSubject) describePayment(_ *View, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case fund.LabelGrant:
 		return reason.New("cause/fund-grant")
@@ -200,7 +200,7 @@ func (fundSubject) describePayment(_ *Desk, p ledger.Payment, label string) *rea
 	return nil
 }
 
-func (fundSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (fundSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	for _, decision := range r.decided[n.ID] {
 		for round := range r.State.Funds.OpenRounds() {
 			if round.Decision == decision {
@@ -235,7 +235,7 @@ func (fundSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // readClaimAnswer tells the claimant and the payee that a claim was paid or refused.
-func (r *newsReader) readClaimAnswer(n News, b fund.AnswerBody) {
+func (r *notifier) readClaimAnswer(n Notification, b fund.AnswerBody) {
 	c, _ := r.State.Funds.Claims.Get(b.ID)
 	if _, void := r.State.Problem(n.ID); void || (r.Me.ID != c.By && r.Me.ID != c.Payee) {
 		return
@@ -250,7 +250,7 @@ func (r *newsReader) readClaimAnswer(n News, b fund.AnswerBody) {
 }
 
 // readJournalEnd tells everyone involved in a journal entry that someone else has posted or ended it.
-func (r *newsReader) readJournalEnd(n News, id record.ID) {
+func (r *notifier) readJournalEnd(n Notification, id record.ID) {
 	switch j, _ := r.State.Funds.Journals.Get(id); {
 	case j.EndedBy != n.ID || n.by == r.Me.ID || !j.Involves(r.Me.ID):
 	case j.Status == fund.Paid:
@@ -261,7 +261,7 @@ func (r *newsReader) readJournalEnd(n News, id record.ID) {
 }
 
 // readBillCancellation tells the treasurers when someone else gives up money that the co-op has asked for.
-func (r *newsReader) readBillCancellation(n News, cancel *record.Record) {
+func (r *notifier) readBillCancellation(n Notification, cancel *record.Record) {
 	var b ledger.AnswerBody
 	if record.Unmarshal(cancel.Body, &b) != nil || n.by == r.Me.ID || !r.Me.Holds(member.Treasurer) {
 		return

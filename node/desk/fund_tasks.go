@@ -22,30 +22,30 @@ const maxFundTasks = 20
 
 func (fundSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskApproveExpense, (*Desk).approveExpenseTasks}, {TaskRefusedExpense, (*Desk).refusedExpenseTasks},
-		{TaskAcceptJournal, (*Desk).acceptJournalTasks}, {TaskPledge, (*Desk).pledgeTasks},
+		{TaskApproveExpense, (*View).approveExpenseTasks}, {TaskRefusedExpense, (*View).refusedExpenseTasks},
+		{TaskAcceptJournal, (*View).acceptJournalTasks}, {TaskPledge, (*View).pledgeTasks},
 	}
 }
 
 // fairTaskList lists tasks that are given newest first, each with its originator in People. It puts each
 // originator's oldest first, and leaves out those beyond the limit.
-func (d *Desk) fairTaskList(tasks []Task) TaskList {
-	tasks = d.withoutDismissed(tasks)
+func (v *View) fairTaskList(tasks []Task) TaskList {
+	tasks = v.withoutDismissed(tasks)
 	slices.Reverse(tasks)
 	tasks = Interleave(tasks, func(t Task) record.ID { return t.People[0] })
 	shown := min(len(tasks), maxFundTasks)
 	return TaskList{Tasks: tasks[:shown], Hidden: len(tasks) - shown}
 }
 
-func (d *Desk) approveExpenseTasks() TaskList {
-	claims, env := slices.Collect(d.State.Funds.OpenClaims()), d.State.FundsEnv()
+func (v *View) approveExpenseTasks() TaskList {
+	claims, env := slices.Collect(v.State.Funds.OpenClaims()), v.State.FundsEnv()
 	if claims == nil {
 		return TaskList{}
 	}
 	var tasks []Task
 	approvers := env.Approvers()
 	for _, c := range claims {
-		if approvers.Check(c, d.Me.ID) != nil {
+		if approvers.Check(c, v.Me.ID) != nil {
 			continue
 		}
 		tally, sum := approvers.Tally(c), reason.Amount{N: c.Amount, Unit: c.Unit}
@@ -53,7 +53,7 @@ func (d *Desk) approveExpenseTasks() TaskList {
 		switch {
 		case tally.Approved() && env.CheckPayable(c) == nil:
 			task.What = reason.New("task/expense-retry", c.By, sum, c.ID)
-		case tally.Approved() || len(tally.No) > 0 || slices.Contains(tally.Yes, d.Me.ID):
+		case tally.Approved() || len(tally.No) > 0 || slices.Contains(tally.Yes, v.Me.ID):
 			continue
 		default:
 			task.What = reason.New("task/expense-approve", c.By, sum, c.ID)
@@ -61,15 +61,15 @@ func (d *Desk) approveExpenseTasks() TaskList {
 		task.Dismiss = dismissKey(TaskApproveExpense, c.ID, task.What.Code)
 		tasks = append(tasks, task)
 	}
-	return d.fairTaskList(tasks)
+	return v.fairTaskList(tasks)
 }
 
-func (d *Desk) refusedExpenseTasks() (list TaskList) {
-	claims := slices.Collect(d.State.Funds.OpenClaims())
-	if claims = slices.DeleteFunc(claims, func(c fund.Claim) bool { return c.By != d.Me.ID }); len(claims) == 0 {
+func (v *View) refusedExpenseTasks() (list TaskList) {
+	claims := slices.Collect(v.State.Funds.OpenClaims())
+	if claims = slices.DeleteFunc(claims, func(c fund.Claim) bool { return c.By != v.Me.ID }); len(claims) == 0 {
 		return list
 	}
-	approvers := d.State.FundsEnv().Approvers()
+	approvers := v.State.FundsEnv().Approvers()
 	for _, c := range claims {
 		if no := approvers.Tally(c).No; no != nil {
 			list.add(Task{
@@ -82,41 +82,41 @@ func (d *Desk) refusedExpenseTasks() (list TaskList) {
 }
 
 // AsksToAccept reports whether an open journal entry is waiting for the user.
-func (d *Desk) AsksToAccept(signers bank.Signers, j fund.Journal) bool {
-	payers, lacksSigners := d.State.FundsEnv().Awaited(signers, j)
+func (v *View) AsksToAccept(signers bank.Signers, j fund.Journal) bool {
+	payers, lacksSigners := v.State.FundsEnv().Awaited(signers, j)
 	switch signers = signers.For(j.Payees()...); {
 	case payers == nil && !lacksSigners: // the signers have changed, so accepting again posts it
-		return slices.Contains(j.Accepted, d.Me.ID) && d.State.FundsEnv().MayAccept(signers, j, d.Me.ID)
-	case slices.Contains(j.Accepted, d.Me.ID):
+		return slices.Contains(j.Accepted, v.Me.ID) && v.State.FundsEnv().MayAccept(signers, j, v.Me.ID)
+	case slices.Contains(j.Accepted, v.Me.ID):
 		return false
-	case lacksSigners && !signers.IsTreasurer(d.Me.ID) && signers.May(d.Me.ID): // asked after the sole treasurer
-		return j.Pays(d.Me.ID) || slices.ContainsFunc(j.Accepted, signers.IsTreasurer)
+	case lacksSigners && !signers.IsTreasurer(v.Me.ID) && signers.May(v.Me.ID): // asked after the sole treasurer
+		return j.Pays(v.Me.ID) || slices.ContainsFunc(j.Accepted, signers.IsTreasurer)
 	}
-	return j.Pays(d.Me.ID) || (lacksSigners && signers.May(d.Me.ID))
+	return j.Pays(v.Me.ID) || (lacksSigners && signers.May(v.Me.ID))
 }
 
-func (d *Desk) acceptJournalTasks() TaskList {
-	entries := slices.Collect(d.State.Funds.OpenJournals())
+func (v *View) acceptJournalTasks() TaskList {
+	entries := slices.Collect(v.State.Funds.OpenJournals())
 	if entries == nil {
 		return TaskList{}
 	}
 	var tasks []Task
-	signers := bank.SignersOf(d.State.People)
+	signers := bank.SignersOf(v.State.People)
 	for _, j := range entries {
-		if d.AsksToAccept(signers, j) {
+		if v.AsksToAccept(signers, j) {
 			tasks = append(tasks, Task{
 				What: reason.New("task/journal", j.By, j.ID), About: j.ID, People: []record.ID{j.By},
 				Dismiss: dismissKey(TaskAcceptJournal, j.ID),
 			})
 		}
 	}
-	return d.fairTaskList(tasks)
+	return v.fairTaskList(tasks)
 }
 
-func (d *Desk) pledgeTasks() (list TaskList) {
-	for r := range d.State.Funds.OpenRounds() {
-		a, _ := d.State.Funds.Allowances.Get(fund.PersonKey{Of: r.ID, Person: d.Me.ID})
-		if d.Me.Full() && a.Amount > 0 && len(a.Pledges) == 0 {
+func (v *View) pledgeTasks() (list TaskList) {
+	for r := range v.State.Funds.OpenRounds() {
+		a, _ := v.State.Funds.Allowances.Get(fund.PersonKey{Of: r.ID, Person: v.Me.ID})
+		if v.Me.Full() && a.Amount > 0 && len(a.Pledges) == 0 {
 			list.add(Task{
 				What: reason.New("task/pledge", reason.Amount{N: a.Amount, Unit: r.Unit}, r.ID), About: r.ID,
 				Dismiss: dismissKey(TaskPledge, r.ID),

@@ -11,8 +11,8 @@ import (
 )
 
 // Expulsion returns an open proposal to expel a person, or nil.
-func (d *Desk) Expulsion(person record.ID) *proposal.Proposal {
-	for _, p := range d.Open() {
+func (v *View) Expulsion(person record.ID) *proposal.Proposal {
+	for _, p := range v.Open() {
 		if p.Expels(person) {
 			return p
 		}
@@ -20,9 +20,9 @@ func (d *Desk) Expulsion(person record.ID) *proposal.Proposal {
 	return nil
 }
 
-func (d *Desk) hearingTasks() (list TaskList) {
-	for _, p := range d.Open() {
-		if accused, ok := p.Accused(); !ok || accused != d.Me.ID {
+func (v *View) hearingTasks() (list TaskList) {
+	for _, p := range v.Open() {
+		if accused, ok := p.Accused(); !ok || accused != v.Me.ID {
 			continue
 		}
 		what := reason.New("task/hearing", p.Author, p.ID)
@@ -44,8 +44,8 @@ func (d *Desk) hearingTasks() (list TaskList) {
 //
 // It also reports whether something that they wrote during the hearing has been erased since. What an erased
 // document was about is no longer known.
-func (d *Desk) ResponseAtDecision(p proposal.Proposal) (response []listing.Comment, erased bool) {
-	h := d.Coop.History()
+func (v *View) ResponseAtDecision(p proposal.Proposal) (response []listing.Comment, erased bool) {
+	h := v.Coop.History()
 	opened, _ := h.Find(p.ID)
 	decided, ok := h.Find(p.Decided)
 	if !ok {
@@ -54,19 +54,19 @@ func (d *Desk) ResponseAtDecision(p proposal.Proposal) (response []listing.Comme
 	accused, _ := p.Accused()
 	wroteBefore := func(doc record.ID) (history.Ref, bool) {
 		ref, held := h.Find(doc)
-		author, _ := d.State.People.Person(h.At(ref).Owner)
+		author, _ := v.State.People.Person(h.At(ref).Owner)
 		return ref, held && author.ID == accused && h.InPast(ref, decided)
 	}
-	subjects := SubjectsOf(d.State, p.ID)
-	for id := range d.State.Comments.All() { // all of them, because an edit can move a comment to another subject
+	subjects := SubjectsOf(v.State, p.ID)
+	for id := range v.State.Comments.All() { // all of them, because an edit can move a comment to another subject
 		if _, theirs := wroteBefore(id); theirs {
-			if c := d.commentBefore(id, decided); c.Text != "" && slices.Contains(subjects, SubjectOf(d.State, c)) {
+			if c := v.commentBefore(id, decided); c.Text != "" && slices.Contains(subjects, SubjectOf(v.State, c)) {
 				response = append(response, c)
 			}
 		}
 	}
-	for doc, by := range d.State.Erased.All() {
-		if decision, ok := d.State.Proposals.Proposals.Get(by); ok {
+	for doc, by := range v.State.Erased.All() {
+		if decision, ok := v.State.Proposals.Proposals.Get(by); ok {
 			by = decision.Decided
 		}
 		ref, theirs := wroteBefore(doc)
@@ -77,8 +77,8 @@ func (d *Desk) ResponseAtDecision(p proposal.Proposal) (response []listing.Comme
 }
 
 // commentBefore returns a comment with only those edits that are ancestors of a record.
-func (d *Desk) commentBefore(id record.ID, at history.Ref) listing.Comment {
-	h, library := d.Coop.History(), d.Coop.Library()
+func (v *View) commentBefore(id record.ID, at history.Ref) listing.Comment {
+	h, library := v.Coop.History(), v.Coop.Library()
 	var version []record.ID
 	for _, edit := range library.History(id) {
 		if h.InPast(edit, at) {

@@ -16,56 +16,56 @@ import (
 
 // OnBehalfOf returns the view of someone whom the user helps, given by name or ID. Its Me is that person, without
 // their roles. It returns d itself if typed is empty or names the user.
-func (d *Desk) OnBehalfOf(typed string) (*Desk, error) {
-	if typed == "" || d.State == nil {
-		return d, nil
+func (v *View) OnBehalfOf(typed string) (*View, error) {
+	if typed == "" || v.State == nil {
+		return v, nil
 	}
-	owner, err := d.FindPerson(typed)
-	if err != nil || owner.ID == d.Me.ID {
-		return d, err
+	owner, err := v.FindPerson(typed)
+	if err != nil || owner.ID == v.Me.ID {
+		return v, err
 	}
-	if _, err := d.State.People.AuthorizationOf(d.Me, owner.ID); err != nil {
-		return d, err
+	if _, err := v.State.People.AuthorizationOf(v.Me, owner.ID); err != nil {
+		return v, err
 	}
-	return d.as(owner), nil
+	return v.as(owner), nil
 }
 
 // FindPerson is like [FindMember]. It returns the user if typed is empty, and finds a whole ID without a scan.
 // It prefers a member without a device to the guest who has joined under their name.
-func (d *Desk) FindPerson(typed string) (member.Member, error) {
+func (v *View) FindPerson(typed string) (member.Member, error) {
 	if typed == "" {
-		return d.Me, nil
+		return v.Me, nil
 	}
 	if id, err := record.ParseID(parse.Prefix(typed)); err == nil {
-		if m, ok := d.State.People.Members.Get(id); ok {
+		if m, ok := v.State.People.Members.Get(id); ok {
 			return m, nil
 		}
 	}
-	if m, ok := d.State.People.NamedWithoutDevice(strings.TrimSpace(typed)); ok && !m.Gone() {
+	if m, ok := v.State.People.NamedWithoutDevice(strings.TrimSpace(typed)); ok && !m.Gone() {
 		return m, nil
 	}
-	return FindMember(d.State, typed)
+	return FindMember(v.State, typed)
 }
 
-func (d *Desk) as(owner member.Member) *Desk {
-	theirs := *d
-	theirs.Me, theirs.own = owner, d
+func (v *View) as(owner member.Member) *View {
+	theirs := *v
+	theirs.Me, theirs.own = owner, v
 	theirs.Me.Offices = nil
 	return &theirs
 }
 
-// Own returns the user's own view, which is d unless it came from [Desk.OnBehalfOf].
-func (d *Desk) Own() *Desk {
-	if d.own != nil {
-		return d.own
+// Own returns the user's own view, which is d unless it came from [View.OnBehalfOf].
+func (v *View) Own() *View {
+	if v.own != nil {
+		return v.own
 	}
-	return d
+	return v
 }
 
 // Helped returns the people for whom the user may act, sorted by ID.
-func (d *Desk) Helped() (all []member.Member) {
-	for _, id := range d.State.People.HelpedBy(d.Own().Me) {
-		m, _ := d.State.People.Members.Get(id)
+func (v *View) Helped() (all []member.Member) {
+	for _, id := range v.State.People.HelpedBy(v.Own().Me) {
+		m, _ := v.State.People.Members.Get(id)
 		all = append(all, m)
 	}
 	return all
@@ -125,8 +125,8 @@ func ProposedWithoutDevice(s *coop.State) map[record.ID]Nominee {
 }
 
 // WithHelper adds to a message about a record, payment or sign-up which helper signed it, if one did.
-func (d *Desk) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
-	if helper, ok := d.State.People.Acted.Get(id); ok {
+func (v *View) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
+	if helper, ok := v.State.People.Acted.Get(id); ok {
 		return reason.New("helper/through", what, helper)
 	}
 	return what
@@ -135,11 +135,11 @@ func (d *Desk) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
 // helperSubject is the [subject] for acting for someone else, and for members without a device.
 type helperSubject struct{ noSubject }
 
-func (helperSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (helperSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case coop.KindOnBehalf:
 		if act, owner := coop.Unwrap(r); act != r {
-			return reason.New("helper/says-act", owner, d.Says(act))
+			return reason.New("helper/says-act", owner, v.Says(act))
 		}
 	case member.KindAuthorize:
 		if b, ok := decodeFields[member.AuthorizeBody](r); ok {

@@ -23,16 +23,16 @@ func LinkDue(people *member.State, l member.Link) time.Time {
 }
 
 func (linkSubject) taskSources() []taskSource {
-	return []taskSource{{TaskDecideLink, (*Desk).decideLinkTasks}}
+	return []taskSource{{TaskDecideLink, (*View).decideLinkTasks}}
 }
 
-func (d *Desk) decideLinkTasks() (list TaskList) {
-	for id, l := range d.State.People.Links.All() {
+func (v *View) decideLinkTasks() (list TaskList) {
+	for id, l := range v.State.People.Links.All() {
 		confirms := func(e proposal.Effect) bool {
 			return e.Kind == proposal.EffectLinks && slices.Contains(e.Members, id)
 		}
 		proposed := func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, confirms) }
-		if len(l.Objectors) > 0 && d.State.People.IsOfficer(d.Me) && !slices.ContainsFunc(d.Open(), proposed) {
+		if len(l.Objectors) > 0 && v.State.People.IsOfficer(v.Me) && !slices.ContainsFunc(v.Open(), proposed) {
 			list.add(Task{
 				What: reason.New("task/decide-link", id, l.Objectors), People: []record.ID{id},
 				Dismiss: dismissKey(TaskDecideLink, l.Act, l.Objectors),
@@ -42,7 +42,7 @@ func (d *Desk) decideLinkTasks() (list TaskList) {
 	return list
 }
 
-func (linkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (linkSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != member.KindLinkLapse && r.Kind != member.KindLinkObject {
 		return nil
 	}
@@ -58,19 +58,19 @@ func (linkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}
 }
 
-// readNews tells everyone of an objection, and the member when their time has run.
-func (linkSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells everyone of an objection, and the member when their time has run.
+func (linkSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if (kind != member.KindLinkLapse && kind != member.KindLinkObject) || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}
 	rec := r.Load(ref)
 	b, _ := decodeFields[member.LinkBody](rec)
 	confirmed := reason.New("link/news-confirmed")
-	switch told := func(earlier News) bool { return earlier.What.Code == confirmed.Code }; {
+	switch told := func(earlier Notification) bool { return earlier.What.Code == confirmed.Code }; {
 	case kind == member.KindLinkObject && n.by != r.Me.ID:
 		r.notify(n, WhyAll, b.Member, reason.New("link/news", n.by, r.Says(rec)))
 	case kind == member.KindLinkLapse && b.Member == r.Me.ID && !r.State.People.Links.Has(b.Member):
-		if !slices.ContainsFunc(r.news, told) { // several devices state that the time is over
+		if !slices.ContainsFunc(r.notifications, told) { // several devices state that the time is over
 			r.notify(n, WhyAccount, b.Member, confirmed)
 		}
 	}

@@ -9,13 +9,13 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// Load is [Desk.Load], except that it returns the act inside a helper's record.
-func (r *newsReader) Load(ref history.Ref) *record.Record {
-	act, _ := coop.Unwrap(r.Desk.Load(ref))
+// Load is [View.Load], except that it returns the act inside a helper's record.
+func (r *notifier) Load(ref history.Ref) *record.Record {
+	act, _ := coop.Unwrap(r.View.Load(ref))
 	return act
 }
 
-func (helperSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (helperSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case coop.KindOnBehalf:
 		r.readOnBehalf(n, ref)
@@ -28,12 +28,12 @@ func (helperSubject) readNews(r *newsReader, n News, kind string, ref history.Re
 
 // readOnBehalf tells the owner what a helper did, and the helper if it failed. Everyone else is notified as if the
 // owner had acted, with the helper's name added.
-func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
+func (r *notifier) readOnBehalf(n Notification, ref history.Ref) {
 	problem, rejected := r.State.Problem(n.ID)
 	if rejected != (n.by == r.Me.ID) || (!rejected && !r.State.People.Acted.Has(n.ID)) {
 		return
 	}
-	switch act, owner := coop.Unwrap(r.Desk.Load(ref)); {
+	switch act, owner := coop.Unwrap(r.View.Load(ref)); {
 	case problem.Reason.Code == "slip/entered-apart":
 		r.notify(n, WhyAccount, owner, reason.New("helper/news-copy", n.by, r.Says(act)))
 	case rejected && act.Kind == ledger.KindDated:
@@ -48,18 +48,18 @@ func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
 		}
 		r.notify(n, WhyAccount, about, reason.New("helper/news-act", n.by, r.Says(act)))
 	default:
-		first := len(r.news)
+		first := len(r.notifications)
 		n.by = owner
 		r.readAct(n, act.Kind, ref)
-		for i := first; i < len(r.news); i++ {
-			r.news[i].What = r.WithHelper(r.news[i].What, n.ID)
+		for i := first; i < len(r.notifications); i++ {
+			r.notifications[i].What = r.WithHelper(r.notifications[i].What, n.ID)
 		}
 	}
 }
 
 // readAuthorization tells owner and helper of a changed authorization, and officers too if the owner has no device.
 // Everyone learns of a change to such a member.
-func (r *newsReader) readAuthorization(n News, rec *record.Record) {
+func (r *notifier) readAuthorization(n Notification, rec *record.Record) {
 	people := r.State.People
 	oversees := func(owner record.ID) bool {
 		return owner == r.Me.ID || (people.WithoutDevice(owner) && people.IsOfficer(r.Me))

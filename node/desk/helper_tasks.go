@@ -29,39 +29,39 @@ var accountTasks = map[TaskKind]bool{
 	TaskFillBasket: false, TaskShiftSoon: false,
 }
 
-// deskFor returns the view from which tasks of a kind are found. While acting for someone, the user keeps their own
+// viewFor returns the view from which tasks of a kind are found. While acting for someone, the user keeps their own
 // votes and duties.
-func (d *Desk) deskFor(kind TaskKind) *Desk {
+func (v *View) viewFor(kind TaskKind) *View {
 	if _, ok := accountTasks[kind]; ok {
-		return d
+		return v
 	}
-	return d.Own()
+	return v.Own()
 }
 
 func (helperSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskHelp, (*Desk).helpTasks}, {TaskPrintStatements, (*Desk).printStatementTasks},
-		{TaskPrintNotice, (*Desk).printNoticeTasks}, {TaskCountersign, (*Desk).countersignTasks},
-		{TaskRenewHelper, (*Desk).renewHelperTasks}, {TaskConfirmChange, (*Desk).confirmChangeTasks},
+		{TaskHelp, (*View).helpTasks}, {TaskPrintStatements, (*View).printStatementTasks},
+		{TaskPrintNotice, (*View).printNoticeTasks}, {TaskCountersign, (*View).countersignTasks},
+		{TaskRenewHelper, (*View).renewHelperTasks}, {TaskConfirmChange, (*View).confirmChangeTasks},
 	}
 }
 
-// HelpedWithoutDevice returns those of [Desk.Helped] who have no device.
-func (d *Desk) HelpedWithoutDevice() []member.Member {
-	if d.helped == nil {
-		d.helped = new(slices.DeleteFunc(d.Helped(), func(m member.Member) bool { return !m.WithoutDevice() }))
+// HelpedWithoutDevice returns those of [View.Helped] who have no device.
+func (v *View) HelpedWithoutDevice() []member.Member {
+	if v.helped == nil {
+		v.helped = new(slices.DeleteFunc(v.Helped(), func(m member.Member) bool { return !m.WithoutDevice() }))
 	}
-	return *d.helped
+	return *v.helped
 }
 
-func (d *Desk) helpTasks() (list TaskList) {
-	if len(d.HelpedWithoutDevice()) == 0 {
+func (v *View) helpTasks() (list TaskList) {
+	if len(v.HelpedWithoutDevice()) == 0 {
 		return list
 	}
 	sources := slices.DeleteFunc(allTaskSources(), func(s taskSource) bool { return !accountTasks[s.kind] })
-	for _, m := range d.HelpedWithoutDevice() {
-		theirs := d.as(m)
-		waits := func(s taskSource) bool { return len(d.withoutDismissed(s.find(theirs).Tasks)) > 0 }
+	for _, m := range v.HelpedWithoutDevice() {
+		theirs := v.as(m)
+		waits := func(s taskSource) bool { return len(v.withoutDismissed(s.find(theirs).Tasks)) > 0 }
 		if slices.ContainsFunc(sources, waits) {
 			list.add(Task{What: reason.New("task/help", m.ID), People: []record.ID{m.ID}})
 		}
@@ -70,22 +70,22 @@ func (d *Desk) helpTasks() (list TaskList) {
 }
 
 // helpedTasks returns the tasks that go with the accounts on which the user may act.
-func (d *Desk) helpedTasks() (all []Task) {
+func (v *View) helpedTasks() (all []Task) {
 	sources := allTaskSources()
-	for _, m := range d.Helped() {
+	for _, m := range v.Helped() {
 		for _, s := range sources {
 			if _, ok := accountTasks[s.kind]; ok {
-				all = append(all, s.find(d.as(m)).Tasks...)
+				all = append(all, s.find(v.as(m)).Tasks...)
 			}
 		}
 	}
 	return all
 }
 
-func (d *Desk) printStatementTasks() (list TaskList) {
-	now := d.Now.Local()
+func (v *View) printStatementTasks() (list TaskList) {
+	now := v.Now.Local()
 	month := time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, time.Local)
-	if slices.ContainsFunc(d.HelpedWithoutDevice(), func(m member.Member) bool { return m.Since < month.UnixMilli() }) {
+	if slices.ContainsFunc(v.HelpedWithoutDevice(), func(m member.Member) bool { return m.Since < month.UnixMilli() }) {
 		list.add(Task{
 			What:    reason.New("task/print-statements"),
 			Dismiss: dismissKey(TaskPrintStatements, month.Format(time.DateOnly)),
@@ -95,9 +95,9 @@ func (d *Desk) printStatementTasks() (list TaskList) {
 }
 
 // ComingMeetings returns the meetings that have not begun.
-func (d *Desk) ComingMeetings() (all []meeting.Meeting) {
-	for m := range d.State.Meetings.AllOpen() {
-		if m.Start > d.Now.UnixMilli() && len(all) < maxMeetingTasks {
+func (v *View) ComingMeetings() (all []meeting.Meeting) {
+	for m := range v.State.Meetings.AllOpen() {
+		if m.Start > v.Now.UnixMilli() && len(all) < maxMeetingTasks {
 			all = append(all, m)
 		}
 	}
@@ -105,8 +105,8 @@ func (d *Desk) ComingMeetings() (all []meeting.Meeting) {
 }
 
 // OpenAbout returns the open proposals with an effect on a person.
-func (d *Desk) OpenAbout(id record.ID) (all []*proposal.Proposal) {
-	for _, p := range d.Open() {
+func (v *View) OpenAbout(id record.ID) (all []*proposal.Proposal) {
+	for _, p := range v.Open() {
 		accused, _ := p.Accused()
 		if accused == id || slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Member == id }) {
 			all = append(all, p)
@@ -115,18 +115,18 @@ func (d *Desk) OpenAbout(id record.ID) (all []*proposal.Proposal) {
 	return all
 }
 
-func (d *Desk) printNoticeTasks() (list TaskList) {
-	if len(d.HelpedWithoutDevice()) == 0 {
+func (v *View) printNoticeTasks() (list TaskList) {
+	if len(v.HelpedWithoutDevice()) == 0 {
 		return list
 	}
-	for _, m := range d.ComingMeetings() {
+	for _, m := range v.ComingMeetings() {
 		list.add(Task{
 			What: reason.New("task/print-meeting", m.ID), About: m.ID,
 			Dismiss: dismissKey(TaskPrintNotice, m.ID, m.Start, m.Place),
 		})
 	}
-	for _, m := range d.HelpedWithoutDevice() {
-		for _, p := range d.OpenAbout(m.ID) {
+	for _, m := range v.HelpedWithoutDevice() {
+		for _, p := range v.OpenAbout(m.ID) {
 			list.add(Task{
 				What: reason.New("task/print-proposal", p.ID, m.ID), Proposal: p, People: []record.ID{m.ID},
 				Dismiss: dismissKey(TaskPrintNotice, p.ID, m.ID),
@@ -137,18 +137,18 @@ func (d *Desk) printNoticeTasks() (list TaskList) {
 }
 
 // ToCountersign returns the requests to an account that the user can approve as their second signer.
-func (d *Desk) ToCountersign(owner record.ID) []ledger.Payment {
-	return slices.DeleteFunc(d.State.Ledger.Pending(owner), func(p ledger.Payment) bool {
-		return p.From != owner || !d.State.Countersigns(d.Me, p)
+func (v *View) ToCountersign(owner record.ID) []ledger.Payment {
+	return slices.DeleteFunc(v.State.Ledger.Pending(owner), func(p ledger.Payment) bool {
+		return p.From != owner || !v.State.Countersigns(v.Me, p)
 	})
 }
 
-func (d *Desk) countersignTasks() (list TaskList) {
-	if !d.State.People.InGoodStanding(d.Me) {
+func (v *View) countersignTasks() (list TaskList) {
+	if !v.State.People.InGoodStanding(v.Me) {
 		return list
 	}
-	for owner := range d.State.People.Helped.All() {
-		for _, p := range d.ToCountersign(owner) {
+	for owner := range v.State.People.Helped.All() {
+		for _, p := range v.ToCountersign(owner) {
 			what := reason.New("task/countersign", p.To, reason.Amount{N: p.Amount, Unit: p.Unit}, owner)
 			list.add(Task{What: what, Payment: &p, People: []record.ID{owner}})
 		}
@@ -166,8 +166,8 @@ func nearlySpent(a member.Authorization) bool {
 	return false
 }
 
-func (d *Desk) renewHelperTasks() (list TaskList) {
-	people := d.State.People
+func (v *View) renewHelperTasks() (list TaskList) {
+	people := v.State.People
 	for id, h := range people.Helped.All() { // any member renews a total that covers every officer
 		add := func(what *reason.Reason, facts ...any) {
 			key := dismissKey(TaskRenewHelper, id, facts)
@@ -180,7 +180,7 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 		owner, _ := people.Members.Get(id)
 		for _, a := range h.Authorizations {
 			switch {
-			case !due(a) || people.CheckAuthorizes(d.Me, owner, a.Terms) != nil:
+			case !due(a) || people.CheckAuthorizes(v.Me, owner, a.Terms) != nil:
 			case !nearlySpent(a):
 				add(reason.New("task/renew-access", a.Terms.Who(), id), a.Act, a.Terms.Key(), "barred")
 			default:
@@ -188,7 +188,7 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 			}
 		}
 		unhelped := len(h.Authorizations) == 0 && owner.WithoutDevice() && owner.Status == member.StatusMember
-		if unhelped && people.IsOfficer(d.Me) {
+		if unhelped && people.IsOfficer(v.Me) {
 			add(reason.New("task/no-helper", id))
 		}
 	}
@@ -196,8 +196,8 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 }
 
 // WaitingChanges returns the changes to members without a device that one officer has signed.
-func (d *Desk) WaitingChanges() (all []member.Helped) {
-	for _, h := range d.State.People.Helped.All() {
+func (v *View) WaitingChanges() (all []member.Helped) {
+	for _, h := range v.State.People.Helped.All() {
 		if h.ChangeBy != (record.ID{}) {
 			all = append(all, h)
 		}
@@ -206,8 +206,8 @@ func (d *Desk) WaitingChanges() (all []member.Helped) {
 }
 
 // UnsignedLinks returns a link for each member with no device, no waiting change, and a namesake among the guests.
-func (d *Desk) UnsignedLinks() (all []member.DevicelessChange) {
-	people := d.State.People
+func (v *View) UnsignedLinks() (all []member.DevicelessChange) {
+	people := v.State.People
 	if people.Helped.Len() == 0 {
 		return nil
 	}
@@ -222,19 +222,19 @@ func (d *Desk) UnsignedLinks() (all []member.DevicelessChange) {
 	return all
 }
 
-func (d *Desk) confirmChangeTasks() (list TaskList) {
-	if !d.State.People.IsOfficer(d.Me) {
+func (v *View) confirmChangeTasks() (list TaskList) {
+	if !v.State.People.IsOfficer(v.Me) {
 		return list
 	}
-	for _, h := range d.WaitingChanges() {
-		if h.ChangeBy != d.Me.ID {
+	for _, h := range v.WaitingChanges() {
+		if h.ChangeBy != v.Me.ID {
 			list.add(Task{
 				What:   reason.New("task/confirm-change", h.ChangeBy, DescribeChange(h.Change)),
 				People: []record.ID{h.Change.Member}, Dismiss: dismissKey(TaskConfirmChange, h.ChangeAct),
 			})
 		}
 	}
-	for _, c := range d.UnsignedLinks() {
+	for _, c := range v.UnsignedLinks() {
 		list.add(Task{
 			What: reason.New("task/link-guest", c.Member), People: []record.ID{c.Member},
 			Dismiss: dismissKey(TaskConfirmChange, c.Member, c.Guest),
@@ -244,8 +244,8 @@ func (d *Desk) confirmChangeTasks() (list TaskList) {
 }
 
 // needsNoMembership reports whether a guest is in a member's household, or has come to take over their own account.
-func (d *Desk) needsNoMembership(guest member.Member) bool {
-	_, partner := HouseholdOf(d.State.People, guest)
-	_, claims := d.State.People.Claims(guest)
-	return partner || claims || d.awaitsHosting(guest)
+func (v *View) needsNoMembership(guest member.Member) bool {
+	_, partner := HouseholdOf(v.State.People, guest)
+	_, claims := v.State.People.Claims(guest)
+	return partner || claims || v.awaitsHosting(guest)
 }

@@ -14,8 +14,8 @@ import (
 	"coop/sync/replica"
 )
 
-// Here is the local state of a node, which is not derived from the co-op's records.
-type Here struct {
+// Local is the local state of a node, which is not derived from the co-op's records.
+type Local struct {
 	Joined bool             // whether the node was admitted, so that it syncs and the user can write
 	Known  bool             // whether its records may be shown, because it is or was in the co-op
 	NotIn  *reason.Reason   // the error to report while it is not admitted
@@ -49,27 +49,27 @@ type Here struct {
 	// that is all that a removed device learns of its removal.
 	LockedOut bool
 
-	AskedAt  time.Time    // when the current command was given, or zero; see [Desk.Answering]
+	AskedAt  time.Time    // when the current command was given, or zero; see [View.Answering]
 	Offered  int          // how many records, in order of arrival, may have left in a session or a sync file
 	Arrived  [2]int       // the range of records that came after a gap, until the user has been told
 	OftenMet []record.Key // the computers that were online with those of two other members on several recent days
 
 	Synced    time.Time  // when this node last completed a pull or read a sync file, to within an hour
-	Reversals []Reversal // oldest first; see [Desk.CurrentReversals]
+	Reversals []Reversal // oldest first; see [View.CurrentReversals]
 
-	TellerHeard replica.Heard // see [Desk.VoterWait]
+	TellerHeard replica.Heard // see [View.VoterWait]
 
 	Clock        *reason.Reason // a warning about the local clock, or nil
 	ClockBlocked bool           // whether actions that depend on the clock are suspended
 
-	Guard  string          // how the keys are protected, see [keys.Latch]
-	Locked bool            // whether a passphrase is needed before signing
-	Words  bool            // whether the recovery phrase is stored on this device
-	Card   func() string   // returns this device's verification code; the first call takes about 10 ms
-	Addrs  func() []string // returns this node's addresses, asking the system each time
-	Relays func() []string // returns the addresses of the relays that serve this node
-	Events []Event
-	Hidden []record.ID // listings and comments hidden on this device only, sorted
+	Guard            string          // how the keys are protected, see [keys.Lock]
+	Locked           bool            // whether a passphrase is needed before signing
+	Words            bool            // whether the recovery phrase is stored on this device
+	VerificationCode func() string   // returns this device's verification code; the first call takes about 10 ms
+	Addrs            func() []string // returns this node's addresses, asking the system each time
+	Relays           func() []string // returns the addresses of the relays that serve this node
+	Events           []Event
+	Hidden           []record.ID // listings and comments hidden on this device only, sorted
 
 	Seen    Seen     // how far the user has read the notifications
 	Threads []Thread // the user's notification settings, sorted by ID
@@ -78,15 +78,15 @@ type Here struct {
 
 	ReadMarks []ReadMark // the most recently read conversation comes last
 
-	Refused   func(member.Card) bool // whether the user refused a join request; nil if none was refused
-	Dismissed []record.ID            // keys of the tasks that the user dismissed, oldest first
+	Refused   func(member.JoinRequest) bool // whether the user refused a join request; nil if none was refused
+	Dismissed []record.ID                   // keys of the tasks that the user dismissed, oldest first
 
 	Backup        Backup                     // the last backup
 	HasPhoto      func(record.ID) bool       // reports whether a photo is stored on this device
 	HasAttachment func(attachment.File) bool // the same for an attached file; nil in an audit
 	Differ        []Differing                // documents that failed the check against Automerge
 
-	heldByOthers map[record.Key]int // the cache of [Desk.DeliveryOf]
+	heldByOthers map[record.Key]int // the cache of [View.DeliveryOf]
 }
 
 // Event is an entry in the node's in-memory event log.

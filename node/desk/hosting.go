@@ -30,45 +30,45 @@ type hostingSubject struct{ noSubject }
 
 func (hostingSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskCheckApp, (*Desk).checkAppTasks}, {TaskExpelHost, (*Desk).expelHostTasks},
-		{TaskFixHost, (*Desk).fixHostTasks},
+		{TaskCheckApp, (*View).checkAppTasks}, {TaskExpelHost, (*View).expelHostTasks},
+		{TaskFixHost, (*View).fixHostTasks},
 	}
 }
 
 // HostFaults returns what fails on the always-on node. Only that node and the admins' devices know.
-func (d *Desk) HostFaults() []*reason.Reason {
-	name := d.State.People.Bylaws.Text(member.HostName)
-	if name == "" || (!d.Me.Holds(member.Sponsor) && d.Me.Status != member.StatusArchive) {
+func (v *View) HostFaults() []*reason.Reason {
+	name := v.State.People.Bylaws.Text(member.HostName)
+	if name == "" || (!v.Me.Holds(member.Sponsor) && v.Me.Status != member.StatusArchive) {
 		return nil
 	}
-	return d.HostHealth.Faults(name, d.Now)
+	return v.HostHealth.Faults(name, v.Now)
 }
 
 // fixHostTasks lets each fault be dismissed for the rest of the week.
-func (d *Desk) fixHostTasks() (list TaskList) {
-	year, week := d.Now.ISOWeek()
-	for _, fault := range d.HostFaults() {
+func (v *View) fixHostTasks() (list TaskList) {
+	year, week := v.Now.ISOWeek()
+	for _, fault := range v.HostFaults() {
 		list.add(Task{What: fault, Dismiss: dismissKey(TaskFixHost, fmt.Sprint(fault.Code, year, week))})
 	}
 	return list
 }
 
 // awaitsHosting reports whether a guest is a computer that was set up as an always-on node.
-func (d *Desk) awaitsHosting(guest member.Member) bool {
+func (v *View) awaitsHosting(guest member.Member) bool {
 	return slices.ContainsFunc(guest.Devices, func(key record.Key) bool {
-		device, _ := d.State.People.Devices.Get(key)
+		device, _ := v.State.People.Devices.Get(key)
 		return device.Name == HostDeviceName
 	})
 }
 
-func (d *Desk) expelHostTasks() (list TaskList) {
-	people := d.State.People
-	if !d.Me.Full() || !people.Amended.Has(member.HostName) {
+func (v *View) expelHostTasks() (list TaskList) {
+	people := v.State.People
+	if !v.Me.Full() || !people.Amended.Has(member.HostName) {
 		return list
 	}
-	current, _ := d.AlwaysOn()
+	current, _ := v.AlwaysOn()
 	for id, m := range people.Members.All() {
-		if m.Status == member.StatusArchive && id != current.ID && !d.statusUnderVote(id) && d.joinedAsHost(id) {
+		if m.Status == member.StatusArchive && id != current.ID && !v.statusUnderVote(id) && v.joinedAsHost(id) {
 			list.add(Task{
 				What: reason.New("host/former", id), People: []record.ID{id}, Dismiss: dismissKey(TaskExpelHost, id),
 			})
@@ -78,8 +78,8 @@ func (d *Desk) expelHostTasks() (list TaskList) {
 }
 
 // joinedAsHost reports whether a decision made someone an archive in order to be the always-on node.
-func (d *Desk) joinedAsHost(who record.ID) bool {
-	for _, p := range d.State.Proposals.Proposals.All() {
+func (v *View) joinedAsHost(who record.ID) bool {
+	for _, p := range v.State.Proposals.Proposals.All() {
 		if _, named := ClauseSetBy(p.Effects, member.HostName); named && makesArchive(p.Effects, who) &&
 			p.Status == proposal.StatusPassed {
 			return true
@@ -89,23 +89,23 @@ func (d *Desk) joinedAsHost(who record.ID) bool {
 }
 
 // checkAppTasks lets the warning be dismissed for a month, because different releases cause it too.
-func (d *Desk) checkAppTasks() (list TaskList) {
-	if d.AppDiffers != nil {
-		list.add(Task{What: d.AppDiffers, Dismiss: dismissKey(TaskCheckApp, d.Now.Format("2006-01"))})
+func (v *View) checkAppTasks() (list TaskList) {
+	if v.AppDiffers != nil {
+		list.add(Task{What: v.AppDiffers, Dismiss: dismissKey(TaskCheckApp, v.Now.Format("2006-01"))})
 	}
 	return list
 }
 
 // AlwaysOn returns the archive that is the always-on node. That is the one made by the decision that set the node's
 // name, or else the only archive, or else the one that has the node's name as its own.
-func (d *Desk) AlwaysOn() (node member.Member, ok bool) {
-	people := d.State.People
+func (v *View) AlwaysOn() (node member.Member, ok bool) {
+	people := v.State.People
 	name := people.Bylaws.Text(member.HostName)
 	if name == "" {
 		return node, false
 	}
 	decision, _ := people.Amended.Get(member.HostName)
-	p, _ := d.State.Proposals.Proposals.Get(decision)
+	p, _ := v.State.Proposals.Proposals.Get(decision)
 	var archives []member.Member
 	for _, m := range people.Members.All() {
 		if m.Status != member.StatusArchive {
@@ -142,8 +142,8 @@ func ClauseSetBy(effects []proposal.Effect, clause string) (text string, ok bool
 
 // HostPowers says what effects would let an always-on node do. It follows from the effects alone, so the author of a
 // proposal cannot leave it out.
-func (d *Desk) HostPowers(effects []proposal.Effect) (powers []*reason.Reason) {
-	people := d.State.People
+func (v *View) HostPowers(effects []proposal.Effect) (powers []*reason.Reason) {
+	people := v.State.People
 	name, named := ClauseSetBy(effects, member.HostName)
 	if name != "" {
 		powers = append(powers, reason.New("host/can-read", name))

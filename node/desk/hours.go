@@ -29,21 +29,21 @@ func FindHours(s *coop.State, typed string) (hours.Entry, error) {
 func FormatMinutes(n int64) string { return fmt.Sprintf("%d:%02d", n/60, n%60) }
 
 // HoursToConfirm returns the waiting entries that the user may confirm, the one added last first.
-func (d *Desk) HoursToConfirm() []hours.Entry {
-	all := slices.Collect(d.State.Hours.Unconfirmed())
+func (v *View) HoursToConfirm() []hours.Entry {
+	all := slices.Collect(v.State.Hours.Unconfirmed())
 	if len(all) == 0 {
 		return nil
 	}
-	confirmers := hours.ConfirmersOf(d.State.People)
-	return slices.DeleteFunc(all, func(e hours.Entry) bool { return !confirmers.May(d.Me.ID, e.Worker) })
+	confirmers := hours.ConfirmersOf(v.State.People)
+	return slices.DeleteFunc(all, func(e hours.Entry) bool { return !confirmers.May(v.Me.ID, e.Worker) })
 }
 
 func (hoursSubject) taskSources() []taskSource {
-	return []taskSource{{TaskConfirmHours, (*Desk).confirmHoursTasks}}
+	return []taskSource{{TaskConfirmHours, (*View).confirmHoursTasks}}
 }
 
-func (d *Desk) confirmHoursTasks() (list TaskList) {
-	if waiting := d.HoursToConfirm(); len(waiting) > 0 {
+func (v *View) confirmHoursTasks() (list TaskList) {
+	if waiting := v.HoursToConfirm(); len(waiting) > 0 {
 		list.add(Task{
 			What:    reason.New("task/confirm-hours", len(waiting)),
 			Dismiss: dismissKey(TaskConfirmHours, waiting[0].Record),
@@ -52,20 +52,20 @@ func (d *Desk) confirmHoursTasks() (list TaskList) {
 	return list
 }
 
-func (hoursSubject) identify(s *coop.State, id record.ID) Thing {
+func (hoursSubject) identify(s *coop.State, id record.ID) Item {
 	if e, ok := s.Hours.Entries.Get(id); ok {
-		return Thing{Kind: "hours", ID: id, Title: e.Day.String()}
+		return Item{Kind: "hours", ID: id, Title: e.Day.String()}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (hoursSubject) kinds() []thingKind { return []thingKind{{"hours", menu.Hours, reminder.Shifts}} }
+func (hoursSubject) kinds() []itemKind { return []itemKind{{"hours", menu.Hours, reminder.Shifts}} }
 
-func (hoursSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	return p == menu.Hours && (notEmpty(d.State.Hours.Of(d.Me.ID)) || len(d.HoursToConfirm()) > 0)
+func (hoursSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	return p == menu.Hours && (notEmpty(v.State.Hours.Of(v.Me.ID)) || len(v.HoursToConfirm()) > 0)
 }
 
-func (hoursSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (hoursSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case hours.KindAdd:
 		return reason.New("hours/says-add")
@@ -77,8 +77,8 @@ func (hoursSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// readNews tells workers what others did to their hours, and an author of a change that was rejected.
-func (hoursSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells workers what others did to their hours, and an author of a change that was rejected.
+func (hoursSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != hours.KindAdd && kind != hours.KindCorrect && kind != hours.KindReview {
 		return
 	}

@@ -12,42 +12,42 @@ import (
 
 // ShiftHours returns the entries that the user can add for shifts that were attended, by member and time. If who is
 // not empty, it names the only member. It leaves out the shifts that someone has typed as hours.
-func (d *Desk) ShiftHours(who string) ([]hours.Line, error) {
-	lines, err := d.AllShiftHours(who)
-	return d.withoutTyped(lines), err
+func (v *View) ShiftHours(who string) ([]hours.Line, error) {
+	lines, err := v.AllShiftHours(who)
+	return v.withoutTyped(lines), err
 }
 
-// AllShiftHours is like [Desk.ShiftHours], and includes the shifts that seem to have been typed.
-func (d *Desk) AllShiftHours(who string) (lines []hours.Line, err error) {
+// AllShiftHours is like [View.ShiftHours], and includes the shifts that seem to have been typed.
+func (v *View) AllShiftHours(who string) (lines []hours.Line, err error) {
 	var only member.Member
 	if who != "" {
-		if only, err = FindMember(d.State, who); err != nil {
+		if only, err = FindMember(v.State, who); err != nil {
 			return nil, err
 		}
 	}
-	confirmers := hours.ConfirmersOf(d.State.People)
-	for id, m := range d.State.People.Members.All() {
-		if m.Full() && (who == "" || id == only.ID) && (id == d.Me.ID || confirmers.May(d.Me.ID, id)) {
-			lines = append(lines, d.shiftHoursOf(id)...)
+	confirmers := hours.ConfirmersOf(v.State.People)
+	for id, m := range v.State.People.Members.All() {
+		if m.Full() && (who == "" || id == only.ID) && (id == v.Me.ID || confirmers.May(v.Me.ID, id)) {
+			lines = append(lines, v.shiftHoursOf(id)...)
 		}
 	}
 	return lines, nil
 }
 
 // shiftHoursOf leaves out a shift that does not fit into its day, so that it cannot block the others.
-func (d *Desk) shiftHoursOf(worker record.ID) (lines []hours.Line) {
+func (v *View) shiftHoursOf(worker record.ID) (lines []hours.Line) {
 	minutes, entries := map[bank.Day]int64{}, map[bank.Day]int{}
-	for slot := range d.State.Shifts.AttendedBy(worker, math.MinInt64) {
-		if slot.From > d.Now.UnixMilli() || d.State.Hours.HasShift(worker, slot.Key) {
+	for slot := range v.State.Shifts.AttendedBy(worker, math.MinInt64) {
+		if slot.From > v.Now.UnixMilli() || v.State.Hours.HasShift(worker, slot.Key) {
 			continue
 		}
-		shift, _ := d.State.Shifts.Shifts.Get(slot.Key.Shift)
+		shift, _ := v.State.Shifts.Shifts.Get(slot.Key.Shift)
 		l := hours.Line{
 			Worker: worker, Day: bank.DayOf(time.UnixMilli(slot.From)), Note: shift.Title, Shift: shift.ID,
 			Slot: slot.Key.Number, Minutes: (slot.Until - slot.From) / time.Minute.Milliseconds(),
 		}
 		if entries[l.Day] == 0 {
-			for e := range d.State.Hours.Between(worker, l.Day, l.Day) {
+			for e := range v.State.Hours.Between(worker, l.Day, l.Day) {
 				minutes[l.Day], entries[l.Day] = minutes[l.Day]+e.Minutes, entries[l.Day]+1
 			}
 		}

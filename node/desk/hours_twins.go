@@ -14,10 +14,10 @@ func isTyped(e hours.Entry) bool { return e.Slot.Shift == record.ID{} }
 
 // TwinOf returns another entry of the same worker and day that may be for the same time as e, such as a sick day beside
 // a planned visit. That is a guess, so it only leads to a warning.
-func (d *Desk) TwinOf(e hours.Entry) (hours.Entry, bool) {
-	p, none := d.State.Hours.PurposeOf(e), record.ID{}
-	for other := range d.State.Hours.Between(e.Worker, e.Day, e.Day) {
-		q, equal := d.State.Hours.PurposeOf(other), e.Minutes == other.Minutes
+func (v *View) TwinOf(e hours.Entry) (hours.Entry, bool) {
+	p, none := v.State.Hours.PurposeOf(e), record.ID{}
+	for other := range v.State.Hours.Between(e.Worker, e.Day, e.Day) {
+		q, equal := v.State.Hours.PurposeOf(other), e.Minutes == other.Minutes
 		switch {
 		case other.ID == e.ID || !e.Status.Active():
 		case p.Kind.Absent() && !isTyped(other), q.Kind.Absent() && !isTyped(e):
@@ -32,11 +32,11 @@ func (d *Desk) TwinOf(e hours.Entry) (hours.Entry, bool) {
 }
 
 // HoursTwins returns a warning for each worker and day for which an act's entries may count twice.
-func (d *Desk) HoursTwins(act *record.Record) (all []*reason.Reason) {
+func (v *View) HoursTwins(act *record.Record) (all []*reason.Reason) {
 	named := map[record.ID]bool{}
 	for _, id := range hoursNamedBy(act) {
-		e, _ := d.State.Hours.Entries.Get(id)
-		if twin, ok := d.TwinOf(e); ok && !named[id] {
+		e, _ := v.State.Hours.Entries.Get(id)
+		if twin, ok := v.TwinOf(e); ok && !named[id] {
 			named[twin.ID] = true
 			all = append(all, reason.New("hours/twin", e.Worker, FormatMinutes(twin.Minutes), e.Day.String()))
 		}
@@ -45,11 +45,11 @@ func (d *Desk) HoursTwins(act *record.Record) (all []*reason.Reason) {
 }
 
 // withoutTyped drops each line for whose shift the worker has typed an entry, with the shift's title as its note.
-func (d *Desk) withoutTyped(lines []hours.Line) (kept []hours.Line) {
+func (v *View) withoutTyped(lines []hours.Line) (kept []hours.Line) {
 	used := map[record.ID]bool{}
 next:
 	for _, l := range lines {
-		for e := range d.State.Hours.Between(l.Worker, l.Day, l.Day) {
+		for e := range v.State.Hours.Between(l.Worker, l.Day, l.Day) {
 			if isTyped(e) && !used[e.ID] && text.Same(strings.TrimSpace(e.Note), l.Note) {
 				used[e.ID] = true
 				continue next

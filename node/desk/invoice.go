@@ -27,15 +27,15 @@ func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 	return findRow(s.Invoices.Invoices, typed, reason.New("invoice/none", typed))
 }
 
-func (invoiceSubject) identify(s *coop.State, id record.ID) Thing {
+func (invoiceSubject) identify(s *coop.State, id record.ID) Item {
 	if v, ok := s.Invoices.Invoices.Get(id); ok {
-		return Thing{Kind: "invoice", ID: id, Title: cmp.Or(InvoiceNumber(s, v), v.Day.String())}
+		return Item{Kind: "invoice", ID: id, Title: cmp.Or(InvoiceNumber(s, v), v.Day.String())}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (invoiceSubject) kinds() []thingKind {
-	return []thingKind{{"invoice", menu.Books, reminder.Money}}
+func (invoiceSubject) kinds() []itemKind {
+	return []itemKind{{"invoice", menu.Books, reminder.Money}}
 }
 
 func invoiceTotal(v invoice.Invoice) reason.Amount {
@@ -43,35 +43,35 @@ func invoiceTotal(v invoice.Invoice) reason.Amount {
 }
 
 // describeInvoice names an invoice without an order.
-func (d *Desk) describeInvoice(id record.ID) *reason.Reason {
-	v, _ := d.State.Invoices.Invoices.Get(id)
-	if of, _ := d.State.Invoices.Invoices.Get(d.State.Invoices.DebtOf(id)); of.ID != v.ID {
-		number := cmp.Or(InvoiceNumber(d.State, of), of.Day.String())
-		b, _ := d.State.Invoices.Bills.Get(id)
-		if isWriteOff(d.State, v) {
-			return reason.New("billing/write-off-of", number, v.Supplier)
+func (v *View) describeInvoice(id record.ID) *reason.Reason {
+	inv, _ := v.State.Invoices.Invoices.Get(id)
+	if of, _ := v.State.Invoices.Invoices.Get(v.State.Invoices.DebtOf(id)); of.ID != inv.ID {
+		number := cmp.Or(InvoiceNumber(v.State, of), of.Day.String())
+		b, _ := v.State.Invoices.Bills.Get(id)
+		if isWriteOff(v.State, inv) {
+			return reason.New("billing/write-off-of", number, inv.Supplier)
 		} else if b.Frees {
-			return reason.New("billing/cancellation-of", number, v.Supplier)
+			return reason.New("billing/cancellation-of", number, inv.Supplier)
 		}
-		return reason.New("billing/reduction-of", number, v.Supplier)
+		return reason.New("billing/reduction-of", number, inv.Supplier)
 	}
-	if v.Direct.Issued {
-		return reason.New("invoice/to", cmp.Or(InvoiceNumber(d.State, v), v.Day.String()), v.Supplier)
+	if inv.Direct.Issued {
+		return reason.New("invoice/to", cmp.Or(InvoiceNumber(v.State, inv), inv.Day.String()), inv.Supplier)
 	}
-	return reason.New("invoice/from", cmp.Or(v.Number, v.Day.String()), v.Supplier)
+	return reason.New("invoice/from", cmp.Or(inv.Number, inv.Day.String()), inv.Supplier)
 }
 
-func (invoiceSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (invoiceSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if label == invoice.LabelReceived || label == invoice.LabelIssued {
-		return d.describeInvoice(p.For)
+		return v.describeInvoice(p.For)
 	}
 	if label != order.LabelInvoice {
 		return nil
 	}
-	return reason.New("invoice/paid-difference", d.orderTitle(p.For))
+	return reason.New("invoice/paid-difference", v.orderTitle(p.For))
 }
 
-func (invoiceSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (invoiceSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind == invoice.KindWithdraw {
 		return reason.New("invoice/says-withdraw")
 	}
@@ -90,9 +90,9 @@ func (invoiceSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}
 }
 
-// readNews tells the treasurers, the other buyers and an invoice's previous author of each change, and an author of
-// a change that was rejected.
-func (invoiceSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells the treasurers, the other buyers and an invoice's previous author of each change, and an
+// author of a change that was rejected.
+func (invoiceSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != invoice.KindEnter && kind != invoice.KindWithdraw {
 		return
 	}

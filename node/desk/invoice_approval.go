@@ -65,12 +65,12 @@ func unapprovedWithdrawal(s *coop.State, v invoice.Invoice) (invoice.Invoice, bo
 
 // describeInvoiceCost says what a cost of an invoice without an order is for, so that nobody approves a withdrawal in
 // the belief that it is the invoice.
-func (d *Desk) describeInvoiceCost(c allowance.Cost) *reason.Reason {
-	switch v, _ := d.State.Invoices.Invoices.Get(c.Cause); {
-	case !isCostOfChange(c, v):
-		return d.describeInvoice(v.ID)
-	case v.Withdrawn:
-		return reason.New("invoice/withdrawal-of", d.describeInvoice(v.ID))
+func (v *View) describeInvoiceCost(c allowance.Cost) *reason.Reason {
+	switch inv, _ := v.State.Invoices.Invoices.Get(c.Cause); {
+	case !isCostOfChange(c, inv):
+		return v.describeInvoice(inv.ID)
+	case inv.Withdrawn:
+		return reason.New("invoice/withdrawal-of", v.describeInvoice(inv.ID))
 	}
-	return reason.New("invoice/correction-of", d.describeInvoice(c.Cause))
+	return reason.New("invoice/correction-of", v.describeInvoice(c.Cause))
 }

@@ -80,36 +80,36 @@ func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (
 // InvoiceDoubt returns a warning if an invoice without an order may repeat a debt, or nil. It may repeat an invoice
 // whose withdrawal is not approved, or orders that had no invoice. When it is new, any such order is worth a warning,
 // and later only a likely one.
-func (d *Desk) InvoiceDoubt(v invoice.Invoice, isNew bool) *reason.Reason {
-	if !v.IsDirect() || v.Withdrawn {
+func (v *View) InvoiceDoubt(inv invoice.Invoice, isNew bool) *reason.Reason {
+	if !inv.IsDirect() || inv.Withdrawn {
 		return nil
 	}
-	if twin, ok := unapprovedWithdrawal(d.State, v); ok {
+	if twin, ok := unapprovedWithdrawal(v.State, inv); ok {
 		return reason.New("invoice/counts-twice", twin.Number)
 	}
-	if v.Direct.Issued {
+	if inv.Direct.Issued {
 		return nil
 	}
-	m := MatchOrders(d.State, v.Supplier, v.Direct.Total, v.Day)
+	m := MatchOrders(v.State, inv.Supplier, inv.Direct.Total, inv.Day)
 	if m.Likely == nil && isNew {
 		m.Likely = m.Open
 	}
-	if m.Likely == nil || d.comesOnTop(v) {
+	if m.Likely == nil || v.comesOnTop(inv) {
 		return nil
 	}
 	var titles []string
 	var sum int64
 	for _, o := range m.Likely {
-		titles, sum = append(titles, o.Title), sum+EstimateOf(d.State, o)
+		titles, sum = append(titles, o.Title), sum+EstimateOf(v.State, o)
 	}
-	return reason.New("invoice/orders-owed", titles, reason.Amount{N: sum, Unit: v.Unit})
+	return reason.New("invoice/orders-owed", titles, reason.Amount{N: sum, Unit: inv.Unit})
 }
 
 // comesOnTop reports whether the author of any version of v has said that it repeats nothing.
-func (d *Desk) comesOnTop(v invoice.Invoice) bool {
-	for version := range d.State.Invoices.Versions(v) {
-		if ref, held := d.Coop.History().Find(version.Record); held {
-			if b, _ := decodeFields[invoice.EnterBody](d.Load(ref)); b.Additional {
+func (v *View) comesOnTop(inv invoice.Invoice) bool {
+	for version := range v.State.Invoices.Versions(inv) {
+		if ref, held := v.Coop.History().Find(version.Record); held {
+			if b, _ := decodeFields[invoice.EnterBody](v.Load(ref)); b.Additional {
 				return true
 			}
 		}

@@ -46,14 +46,14 @@ func PersonalDocuments(s *coop.State, schema string, person record.ID) iter.Seq[
 }
 
 // PersonalDocument returns a person's current profile or application, unless there is none or it is hidden.
-func (d *Desk) PersonalDocument(schema string, person record.ID) (id record.ID, v document.Value, ok bool) {
-	for id = range PersonalDocuments(d.State, schema, person) {
-		if person == d.Me.ID || (!d.State.Hidden.Has(id) && !slices.Contains(d.Hidden, id)) {
-			v, ok = d.Coop.Library().Value(id)
+func (v *View) PersonalDocument(schema string, person record.ID) (id record.ID, value document.Value, ok bool) {
+	for id = range PersonalDocuments(v.State, schema, person) {
+		if person == v.Me.ID || (!v.State.Hidden.Has(id) && !slices.Contains(v.Hidden, id)) {
+			value, ok = v.Coop.Library().Value(id)
 		}
 		break
 	}
-	return id, v, ok
+	return id, value, ok
 }
 
 // EndOfSuspension returns when a suspension is expected to end. The tellers' clocks decide.
@@ -63,13 +63,13 @@ func EndOfSuspension(x member.Suspension) time.Time {
 
 func (joiningSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskHearing, (*Desk).hearingTasks}, {TaskSuspended, (*Desk).suspendedTasks},
-		{TaskAgreement, (*Desk).agreementTasks}, {TaskJoinQuestions, (*Desk).joinQuestionTasks},
+		{TaskHearing, (*View).hearingTasks}, {TaskSuspended, (*View).suspendedTasks},
+		{TaskAgreement, (*View).agreementTasks}, {TaskJoinQuestions, (*View).joinQuestionTasks},
 	}
 }
 
-func (d *Desk) suspendedTasks() (list TaskList) {
-	if x, ok := d.State.People.Suspensions.Get(d.Me.ID); ok {
+func (v *View) suspendedTasks() (list TaskList) {
+	if x, ok := v.State.People.Suspensions.Get(v.Me.ID); ok {
 		list.add(Task{
 			What:    reason.New("task/suspended", EndOfSuspension(x)),
 			Dismiss: dismissKey(TaskSuspended, x.Decision),
@@ -78,9 +78,9 @@ func (d *Desk) suspendedTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) agreementTasks() (list TaskList) {
-	if d.State.People.MustAgree(d.Me.ID) && d.Me.MayWrite(member.KindAgree) == nil {
-		current, _ := d.State.People.CurrentAgreement()
+func (v *View) agreementTasks() (list TaskList) {
+	if v.State.People.MustAgree(v.Me.ID) && v.Me.MayWrite(member.KindAgree) == nil {
+		current, _ := v.State.People.CurrentAgreement()
 		list.add(Task{
 			What: reason.New("task/agreement", current.Title), Dismiss: dismissKey(TaskAgreement, current.Decision),
 		})
@@ -88,12 +88,12 @@ func (d *Desk) agreementTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) joinQuestionTasks() (list TaskList) {
-	questions := d.State.People.Bylaws.Text(member.JoinQuestions)
-	if questions == "" || d.Me.Status != member.StatusAssociate {
+func (v *View) joinQuestionTasks() (list TaskList) {
+	questions := v.State.People.Bylaws.Text(member.JoinQuestions)
+	if questions == "" || v.Me.Status != member.StatusAssociate {
 		return list
 	}
-	if _, _, answered := d.PersonalDocument(member.ApplicationSchemaName, d.Me.ID); !answered {
+	if _, _, answered := v.PersonalDocument(member.ApplicationSchemaName, v.Me.ID); !answered {
 		list.add(Task{
 			What: reason.New("task/join-questions"), Dismiss: dismissKey(TaskJoinQuestions, questions),
 		})
@@ -101,7 +101,7 @@ func (d *Desk) joinQuestionTasks() (list TaskList) {
 	return list
 }
 
-func (joiningSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (joiningSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[coop.ExpireBody](r); ok && r.Kind == coop.KindExpire {
 		return reason.New("record/personal-expire", b.Person)
 	}
@@ -117,7 +117,7 @@ func (joiningSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}[r.Kind]
 }
 
-func (joiningSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (joiningSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != member.KindEndorse && kind != member.KindRestore {
 		return
 	}

@@ -56,15 +56,15 @@ type journey struct {
 //
 // Acts show only the way to the tellers, and those that are written while the drive is there do not wait for it. So a
 // journey by drive is taken to be a week, unless answers have been seen to come back sooner.
-func (d *Desk) usualJourney(device record.Key, byDrive bool, epochs []consensus.Epoch) (j journey) {
-	if acts := d.journeysToTellers(device, epochs); len(acts) > 0 {
+func (v *View) usualJourney(device record.Key, byDrive bool, epochs []consensus.Epoch) (j journey) {
+	if acts := v.journeysToTellers(device, epochs); len(acts) > 0 {
 		slices.Sort(acts)
 		j = journey{days: acts[len(acts)/2], measured: acts[len(acts)/2], samples: len(acts)}
 	}
-	viaNeighboursDrive := j.measured >= slowerThanOnline && !d.isNeighbour(device)
+	viaNeighboursDrive := j.measured >= slowerThanOnline && !v.isNeighbour(device)
 	if byDrive || viaNeighboursDrive {
 		longest := assumedDriveDays
-		if trips := d.roundTrips(device); len(trips) >= journeySamples {
+		if trips := v.roundTrips(device); len(trips) >= journeySamples {
 			longest = min(slices.Max(trips), assumedDriveDays)
 		}
 		j.days = max(j.days, longest)
@@ -75,14 +75,14 @@ func (d *Desk) usualJourney(device record.Key, byDrive bool, epochs []consensus.
 func wholeDays(d time.Duration) int { return int(d.Round(journeyDay) / journeyDay) }
 
 // journeysToTellers returns the journeys of a device's latest acts, in days.
-func (d *Desk) journeysToTellers(device record.Key, epochs []consensus.Epoch) (all []int) {
-	h := d.Coop.History()
+func (v *View) journeysToTellers(device record.Key, epochs []consensus.Epoch) (all []int) {
+	h := v.Coop.History()
 	tips := h.TipsOf(device)
 	if len(tips) != 1 {
 		return nil
 	}
 	for n, ref := 0, tips[0]; n < maxJourneyRecords && ref != history.None && len(all) < journeySamples; n++ {
-		if days, ok := d.journeyOf(ref, epochs); ok {
+		if days, ok := v.journeyOf(ref, epochs); ok {
 			all = append(all, days)
 		}
 		ref = h.At(ref).Prev
@@ -93,9 +93,9 @@ func (d *Desk) journeysToTellers(device record.Key, epochs []consensus.Epoch) (a
 // roundTrips returns the days from records of this device until it built on another device's answer to them. It takes
 // the latest answered records that are a day apart, enough to span a drive's week. Both times are by this device's
 // clock, and either device may have held a record long before it wrote, so the results are upper bounds.
-func (d *Desk) roundTrips(device record.Key) (all []int) {
-	h := d.Coop.History()
-	own, theirs := h.TipsOf(d.Device), h.TipsOf(device)
+func (v *View) roundTrips(device record.Key) (all []int) {
+	h := v.Coop.History()
+	own, theirs := h.TipsOf(v.Device), h.TipsOf(device)
 	if len(own) != 1 || len(theirs) != 1 {
 		return nil
 	}
@@ -111,7 +111,7 @@ func (d *Desk) roundTrips(device record.Key) (all []int) {
 	n := sort.Search(written, func(n int) bool { return answerSeen(back(n)) != history.None })
 	for n < written && len(all) < assumedDriveDays {
 		sent := timeOf(back(n))
-		if d.Now.Sub(sent) > maxJourneyAge {
+		if v.Now.Sub(sent) > maxJourneyAge {
 			break
 		}
 		all = append(all, max(wholeDays(timeOf(answerSeen(back(n))).Sub(sent)), 0))
@@ -121,23 +121,23 @@ func (d *Desk) roundTrips(device record.Key) (all []int) {
 }
 
 // journeyOf returns the journey of a record in days, if it is a recent act that has reached the tellers of its time.
-func (d *Desk) journeyOf(ref history.Ref, epochs []consensus.Epoch) (days int, ok bool) {
-	h := d.Coop.History()
+func (v *View) journeyOf(ref history.Ref, epochs []consensus.Epoch) (days int, ok bool) {
+	h := v.Coop.History()
 	at := h.At(ref)
 	if at.Kind == coop.KindAck || document.Creates(at.Kind) || document.Edits(at.Kind) {
 		return 0, false
 	}
 	written := time.UnixMilli(at.Time)
-	if d.Now.Sub(written) > maxJourneyAge {
+	if v.Now.Sub(written) > maxJourneyAge {
 		return 0, false
 	}
-	for len(epochs) > 1 && d.inPast(at.ID, epochs[len(epochs)-1].Anchor) {
+	for len(epochs) > 1 && v.inPast(at.ID, epochs[len(epochs)-1].Anchor) {
 		epochs = epochs[:len(epochs)-1]
 	}
 	tellers := epochs[len(epochs)-1].Tellers
 	var delays []time.Duration
 	for _, teller := range tellers {
-		if since, held := d.Coop.HeldSince(teller, at.ID); held {
+		if since, held := v.Coop.HeldSince(teller, at.ID); held {
 			delays = append(delays, max(since.Sub(written), 0))
 		}
 	}
@@ -150,21 +150,21 @@ func (d *Desk) journeyOf(ref history.Ref, epochs []consensus.Epoch) (days int, o
 
 // isNeighbour reports whether a device is this one, is online, or was connected lately and has not been heard through
 // others since.
-func (d *Desk) isNeighbour(device record.Key) bool {
-	if device == d.Device || d.Connected(device) || d.isCarried(device) {
+func (v *View) isNeighbour(device record.Key) bool {
+	if device == v.Device || v.Connected(device) || v.isCarried(device) {
 		return true
 	}
-	parted := d.Parted[device]
-	return d.Now.Sub(parted) < neighbourFor && d.Wrote(device).Sub(parted) < journeyDay/2
+	parted := v.Parted[device]
+	return v.Now.Sub(parted) < neighbourFor && v.Wrote(device).Sub(parted) < journeyDay/2
 }
 
-// memberJourney is [Desk.usualJourney] for the quickest device of a member. One that has acted goes before one that has
+// memberJourney is [View.usualJourney] for the quickest device of a member. One that has acted goes before one that has
 // not, which may be out of use.
-func (d *Desk) memberJourney(m member.Member, epochs []consensus.Epoch) journey {
-	byDrive := d.FilesTravel && !slices.ContainsFunc(m.Devices, d.isNeighbour)
+func (v *View) memberJourney(m member.Member, epochs []consensus.Epoch) journey {
+	byDrive := v.FilesTravel && !slices.ContainsFunc(m.Devices, v.isNeighbour)
 	var quickest journey
 	for i, device := range m.Devices {
-		j := d.usualJourney(device, byDrive, epochs)
+		j := v.usualJourney(device, byDrive, epochs)
 		hasActed, otherHasActed := j.samples > 0, quickest.samples > 0
 		if i == 0 || (hasActed && !otherHasActed) || (hasActed == otherHasActed && j.days < quickest.days) {
 			quickest = j
@@ -193,15 +193,15 @@ type slowVoter struct {
 }
 
 // slowVoters returns those who need more than open days to vote, the slowest first.
-func (d *Desk) slowVoters(voters []record.ID, open int) (slow []slowVoter) {
-	people := d.State.People
-	if d.Sample {
+func (v *View) slowVoters(voters []record.ID, open int) (slow []slowVoter) {
+	people := v.State.People
+	if v.Sample {
 		return nil
 	}
-	epochs := d.Coop.Minutes().Epochs()
+	epochs := v.Coop.Log().Epochs()
 	for _, id := range voters {
 		m, _ := people.Members.Get(id)
-		if j := d.memberJourney(m, epochs); j.needsMoreTime(open, d.graceDays()) {
+		if j := v.memberJourney(m, epochs); j.needsMoreTime(open, v.graceDays()) {
 			slow = append(slow, slowVoter{id, j})
 		}
 	}
@@ -211,27 +211,27 @@ func (d *Desk) slowVoters(voters []record.ID, open int) (slow []slowVoter) {
 	return slow
 }
 
-func (d *Desk) graceDays() int { return int(d.State.People.Bylaws.Number(member.GraceDays)) }
+func (v *View) graceDays() int { return int(v.State.People.Bylaws.Number(member.GraceDays)) }
 
 // SuggestedDays returns a voting period in which every member's vote should arrive, or 0 if usual days are enough.
-func (d *Desk) SuggestedDays(usual int) int {
-	slow := d.slowVoters(d.State.People.Voters(), usual)
+func (v *View) SuggestedDays(usual int) int {
+	slow := v.slowVoters(v.State.People.Voters(), usual)
 	if len(slow) == 0 {
 		return 0
 	}
-	return slow[0].daysToVote(d.graceDays())
+	return slow[0].daysToVote(v.graceDays())
 }
 
 // SlowVoters warns if some votes on a new proposal may arrive after its close, and suggests a voting period and a grace
 // period. The proposal takes one journey to reach a voter, and the vote another. It returns nil if there is time for
 // both.
-func (d *Desk) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reason {
+func (v *View) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reason {
 	setsGrace := func(e proposal.Effect) bool { return e.Kind == proposal.EffectBylaw && e.Name == member.GraceDays }
 	if poll.Procedure.InRoom || slices.ContainsFunc(p.Effects, setsGrace) {
 		return nil
 	}
-	open := wholeDays(time.UnixMilli(p.Over(d.State.People, d.Now.UnixMilli())).Sub(d.Now))
-	slow := d.slowVoters(p.Voters, open)
+	open := wholeDays(time.UnixMilli(p.Over(v.State.People, v.Now.UnixMilli())).Sub(v.Now))
+	slow := v.slowVoters(p.Voters, open)
 	if len(slow) == 0 {
 		return nil
 	}
@@ -244,7 +244,7 @@ func (d *Desk) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reaso
 		}
 	}
 	grace := min(max(slowest.days, 2*slowest.days-open), maxGraceDays)
-	period := slowest.daysToVote(d.graceDays())
+	period := slowest.daysToVote(v.graceDays())
 	if wasMeasured(slowest) {
 		return reason.New("journey/slow-voters", named, slowest.days, grace, period)
 	}
@@ -253,23 +253,23 @@ func (d *Desk) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reaso
 
 // usualConfirmation returns how long an act may wait for the tellers before that is unusual here. It goes by the
 // journeys of this device, of its neighbours, and by drive of the tellers that are out of reach.
-func (d *Desk) usualConfirmation() time.Duration {
-	epochs := d.Coop.Minutes().Epochs()
-	neighbours := slices.Collect(maps.Keys(d.Parted))
-	for _, peer := range d.Peers {
+func (v *View) usualConfirmation() time.Duration {
+	epochs := v.Coop.Log().Epochs()
+	neighbours := slices.Collect(maps.Keys(v.Parted))
+	for _, peer := range v.Peers {
 		neighbours = append(neighbours, peer.Device)
 	}
-	neighbours = slices.DeleteFunc(neighbours, func(device record.Key) bool { return !d.isNeighbour(device) })
+	neighbours = slices.DeleteFunc(neighbours, func(device record.Key) bool { return !v.isNeighbour(device) })
 	slices.SortFunc(neighbours, record.Key.Compare)
 	neighbours = slices.Compact(neighbours)
-	own := d.usualJourney(d.Device, false, epochs).days
+	own := v.usualJourney(v.Device, false, epochs).days
 	days := own
 	for _, device := range neighbours[:min(len(neighbours), maxNeighbourJourneys)] {
-		days = max(days, d.usualJourney(device, false, epochs).days)
+		days = max(days, v.usualJourney(device, false, epochs).days)
 	}
-	for _, teller := range d.unreachableTellers() {
-		viaNeighboursDrive := days > 0 && d.Parted[teller].IsZero()
-		days = max(days, d.usualJourney(teller, d.FilesTravel || viaNeighboursDrive, epochs).days)
+	for _, teller := range v.unreachableTellers() {
+		viaNeighboursDrive := days > 0 && v.Parted[teller].IsZero()
+		days = max(days, v.usualJourney(teller, v.FilesTravel || viaNeighboursDrive, epochs).days)
 	}
 	days = min(days, max(own, maxOthersJourney))
 	return time.Duration(days) * journeysPerConfirmation * journeyDay
@@ -277,14 +277,14 @@ func (d *Desk) usualConfirmation() time.Duration {
 
 // awaitsJourney reports whether news usually takes days here, and the pending acts have waited no longer than that
 // explains.
-func (d *Desk) awaitsJourney() bool {
-	usual := d.usualConfirmation()
-	return usual > 0 && d.Now.Sub(d.pendingSince()) <= usual
+func (v *View) awaitsJourney() bool {
+	usual := v.usualConfirmation()
+	return usual > 0 && v.Now.Sub(v.pendingSince()) <= usual
 }
 
 // tellersOverdue reports whether the pending acts have waited long enough for members to be warned unasked.
-func (d *Desk) tellersOverdue() bool {
-	return d.Now.Sub(d.pendingSince()) > awayAfter && !d.awaitsJourney()
+func (v *View) tellersOverdue() bool {
+	return v.Now.Sub(v.pendingSince()) > awayAfter && !v.awaitsJourney()
 }
 
 // A Trip is a drive's next urgent destination.
@@ -296,11 +296,11 @@ type Trip struct {
 
 // NextTrip returns where a drive must go for the user's pending votes to count. The result is false if files do not
 // travel here, the tellers are reachable, or no such vote can still be in time.
-func (d *Desk) NextTrip() (t Trip, ok bool) {
-	if !d.FilesTravel || len(d.State.Pending) == 0 || d.Reachable() {
+func (v *View) NextTrip() (t Trip, ok bool) {
+	if !v.FilesTravel || len(v.State.Pending) == 0 || v.Reachable() {
 		return t, false
 	}
-	now, committed := d.State.Proposals, d.State.Minuted.Proposals
+	now, committed := v.State.Proposals, v.State.Committed.Proposals
 	var open []record.ID
 	for id := range committed.Undecided.All() { // a pending vote may seem to have decided one of these
 		open = append(open, id)
@@ -309,14 +309,14 @@ func (d *Desk) NextTrip() (t Trip, ok bool) {
 		open = append(open, id)
 	}
 	for _, id := range record.SortIDs(open) {
-		key := proposal.BallotKey{Proposal: id, Voter: d.Me.ID}
+		key := proposal.BallotKey{Proposal: id, Voter: v.Me.ID}
 		cast, _ := now.Ballots.Get(key)
 		confirmed, _ := committed.Ballots.Get(key)
 		p, _ := now.Proposals.Get(id)
-		by := time.UnixMilli(p.ClosesAt).Add(time.Duration(d.graceDays()) * journeyDay)
+		by := time.UnixMilli(p.ClosesAt).Add(time.Duration(v.graceDays()) * journeyDay)
 		isPending := len(cast.Votes) > len(confirmed.Votes)
-		if isPending && by.After(d.Now) && (!ok || by.Before(t.By)) {
-			t = Trip{Proposal: id, By: by, Tellers: d.unreachableTellers()}
+		if isPending && by.After(v.Now) && (!ok || by.Before(t.By)) {
+			t = Trip{Proposal: id, By: by, Tellers: v.unreachableTellers()}
 			ok = true
 		}
 	}
@@ -324,28 +324,28 @@ func (d *Desk) NextTrip() (t Trip, ok bool) {
 }
 
 // VotedLate reports whether the user's last open vote on p came too late to count, and did not repeat one that counts.
-func (d *Desk) VotedLate(p proposal.Proposal) bool {
-	s := d.State.Proposals
-	b, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: d.Me.ID})
+func (v *View) VotedLate(p proposal.Proposal) bool {
+	s := v.State.Proposals
+	b, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: v.Me.ID})
 	if len(b.Votes) == 0 {
 		return false
 	}
 	last := b.Votes[len(b.Votes)-1]
-	if !last.Late || d.signsForBoard(p, last) {
+	if !last.Late || v.signsForBoard(p, last) {
 		return false
 	}
-	counted, voted := s.Voted(p.ID, d.Me.ID)
+	counted, voted := s.Voted(p.ID, v.Me.ID)
 	return !voted || !slices.Equal(s.MarkingOf(counted).Marks, s.MarkingOf(last).Marks)
 }
 
 // signsForBoard reports whether a late vote on p still serves as a director's signature.
-func (d *Desk) signsForBoard(p proposal.Proposal, late proposal.Vote) bool {
-	s := d.State.Proposals
+func (v *View) signsForBoard(p proposal.Proposal, late proposal.Vote) bool {
+	s := v.State.Proposals
 	poll := s.PollOf(p.ID)
 	if !poll.BoardItem(p) {
 		return false
 	}
-	confirms := d.ConfirmsForBoard(p, d.Me.ID, late) &&
+	confirms := v.ConfirmsForBoard(p, v.Me.ID, late) &&
 		(p.Status != proposal.StatusRejected || poll.End == proposal.EndUnsigned)
 	return confirms || !poll.Board.Applies
 }

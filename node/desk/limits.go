@@ -12,27 +12,27 @@ import (
 )
 
 // Limits returns the limits that the user has reached, each as the error that it would cause.
-func (d *Desk) Limits() (all []*reason.Reason) {
-	if d.Me.ID == (record.ID{}) {
+func (v *View) Limits() (all []*reason.Reason) {
+	if v.Me.ID == (record.ID{}) {
 		return nil
 	}
-	if err := d.Coop.Backlogged(d.Device); err != nil {
+	if err := v.Coop.Backlogged(v.Device); err != nil {
 		all = append(all, reason.Of(err))
 	}
-	if n, _ := d.State.Proposals.Open.Get(d.Me.ID); n >= proposal.MaxOpen {
-		all = append(all, reason.New("proposal/many-open", d.Me.ID, n))
+	if n, _ := v.State.Proposals.Open.Get(v.Me.ID); n >= proposal.MaxOpen {
+		all = append(all, reason.New("proposal/many-open", v.Me.ID, n))
 	}
-	if n, _ := d.State.Ledger.Begun.Get(d.Me.ID); n >= ledger.MaxWaiting {
-		all = append(all, reason.New("payment/many-waiting", n, d.Me.ID))
+	if n, _ := v.State.Ledger.Begun.Get(v.Me.ID); n >= ledger.MaxWaiting {
+		all = append(all, reason.New("payment/many-waiting", n, v.Me.ID))
 	}
-	if len(d.Me.Devices) >= member.MaxDevices {
-		all = append(all, reason.New("device/too-many", d.Me.ID, member.MaxDevices))
+	if len(v.Me.Devices) >= member.MaxDevices {
+		all = append(all, reason.New("device/too-many", v.Me.ID, member.MaxDevices))
 	}
-	if len(d.Me.Carries) >= member.MaxCarried && d.State.People.Carried.Has(d.Me.Carries[0]) {
+	if len(v.Me.Carries) >= member.MaxCarried && v.State.People.Carried.Has(v.Me.Carries[0]) {
 		all = append(all, reason.New("card/many-carried", member.MaxCarried))
 	}
-	if i := slices.IndexFunc(d.Peers, func(p replica.Peer) bool { return p.Delays }); i >= 0 {
-		all = append(all, reason.New("staging/yours", d.Peers[i].Device))
+	if i := slices.IndexFunc(v.Peers, func(p replica.Peer) bool { return p.Delays }); i >= 0 {
+		all = append(all, reason.New("staging/yours", v.Peers[i].Device))
 	}
 	return all
 }

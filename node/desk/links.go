@@ -29,14 +29,14 @@ const slowRoundTrip = 500 * time.Millisecond
 func (l Link) Slow() bool { return l.RoundTrip >= slowRoundTrip }
 
 // isCarried reports whether a device is online beyond a slow link, according to the computers that carry it.
-func (d *Desk) isCarried(device record.Key) bool {
-	return d.Links != nil && slices.Contains(d.Links().Carried, device)
+func (v *View) isCarried(device record.Key) bool {
+	return v.Links != nil && slices.Contains(v.Links().Carried, device)
 }
 
 // ownsCarried reports whether the member with a name has such a device.
-func (d *Desk) ownsCarried(name string) bool {
-	return d.Links != nil && d.State != nil && slices.ContainsFunc(d.Links().Carried, func(device record.Key) bool {
-		owner, err := d.State.People.Author(device)
+func (v *View) ownsCarried(name string) bool {
+	return v.Links != nil && v.State != nil && slices.ContainsFunc(v.Links().Carried, func(device record.Key) bool {
+		owner, err := v.State.People.Author(device)
 		return err == nil && text.Same(name, owner.Name)
 	})
 }

@@ -51,9 +51,9 @@ func ListingOver(s *coop.State, l *listing.Listing, now time.Time) bool {
 }
 
 // MayTakeOver reports whether a listing was posted by someone else for the user, or for a member whom they help.
-func (d *Desk) MayTakeOver(l *listing.Listing) bool {
-	person, ok := ListedFor(d.State, l)
-	return ok && !d.isMe(l.Owner) && managesListings(d.State, d.Me.ID, person) && Replacement(d.State, l) == record.ID{}
+func (v *View) MayTakeOver(l *listing.Listing) bool {
+	person, ok := ListedFor(v.State, l)
+	return ok && !v.isMe(l.Owner) && managesListings(v.State, v.Me.ID, person) && Replacement(v.State, l) == record.ID{}
 }
 
 // managesListings reports whether an author is a person or, while they have no device, one of their helpers.

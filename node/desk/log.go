@@ -12,29 +12,29 @@ import (
 
 // Entry summarizes one record for the log.
 type Entry struct {
-	Place   int // position in this node's order of arrival, starting at 1
-	ID      record.ID
-	Kind    string
-	Author  record.ID // the member who wrote it, or zero if the device belongs to none
-	Device  record.Key
-	Time    time.Time     // by the author's clock
-	Minuted bool          // whether it is committed
-	Problem reason.Reason // why it was rejected, or zero
+	Place     int // position in this node's order of arrival, starting at 1
+	ID        record.ID
+	Kind      string
+	Author    record.ID // the member who wrote it, or zero if the device belongs to none
+	Device    record.Key
+	Time      time.Time     // by the author's clock
+	Committed bool          // whether it is committed
+	Problem   reason.Reason // why it was rejected, or zero
 }
 
 // Log returns up to most records that follow a position in this node's order of arrival.
-func (d *Desk) Log(after, most int) (entries []Entry) {
-	h := d.Coop.History()
+func (v *View) Log(after, most int) (entries []Entry) {
+	h := v.Coop.History()
 	for i := max(after, 0); i < h.Len() && len(entries) < most; i++ {
 		at := h.At(history.Ref(i))
 		e := Entry{
 			Place: i + 1, ID: at.ID, Kind: at.Kind, Device: at.Device, Time: time.UnixMilli(at.Time),
-			Minuted: d.Coop.Minutes().Minuted(history.Ref(i)),
+			Committed: v.Coop.Log().Committed(history.Ref(i)),
 		}
-		if m, ok := d.State.People.Person(at.Owner); ok {
+		if m, ok := v.State.People.Person(at.Owner); ok {
 			e.Author = m.ID
 		}
-		if p, ok := d.State.Problem(at.ID); ok {
+		if p, ok := v.State.Problem(at.ID); ok {
 			e.Problem = p.Reason
 		}
 		entries = append(entries, e)
@@ -43,9 +43,9 @@ func (d *Desk) Log(after, most int) (entries []Entry) {
 }
 
 // FindRecord returns the ID of the record that has an ID prefix. It scans all records unless the whole ID is given.
-func (d *Desk) FindRecord(typed string) (record.ID, error) {
+func (v *View) FindRecord(typed string) (record.ID, error) {
 	typed = parse.Prefix(typed)
-	h := d.Coop.History()
+	h := v.Coop.History()
 	if id, err := record.ParseID(typed); err == nil {
 		if _, held := h.Find(id); held {
 			return id, nil

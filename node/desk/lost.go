@@ -46,9 +46,9 @@ type lostAct struct {
 }
 
 // lostActs returns each device's latest lost acts, in their order of arrival. The caller must not modify the result.
-func (d *Desk) lostActs() []lostAct {
-	problems, h := d.State.Minuted.Problems, d.Coop.History()
-	return Derive(d, "lost acts", problems.Identity(), func() (all []lostAct) {
+func (v *View) lostActs() []lostAct {
+	problems, h := v.State.Committed.Problems, v.Coop.History()
+	return Derive(v, "lost acts", problems.Identity(), func() (all []lostAct) {
 		byDevice := map[record.Key][]history.Ref{}
 		for id, p := range problems.All() {
 			isLost := slices.Contains(lostCodes, p.Reason.Code) || missedSettlement(p) || isChoice(p.Kind)
@@ -62,8 +62,8 @@ func (d *Desk) lostActs() []lostAct {
 		for _, refs := range byDevice {
 			slices.Sort(refs)
 			for _, ref := range refs[max(0, len(refs)-maxLostPerDevice):] {
-				act, owner := coop.Unwrap(d.Load(ref))
-				author, _ := d.State.People.Person(h.At(ref).Owner)
+				act, owner := coop.Unwrap(v.Load(ref))
+				author, _ := v.State.People.Person(h.At(ref).Owner)
 				p, _ := problems.Get(act.ID)
 				all = append(all, lostAct{act, ref, author.ID, cmp.Or(owner, author.ID), p.Reason})
 			}
@@ -79,10 +79,10 @@ func isAutomatic(kind string) bool {
 }
 
 // recentlyLost returns the lost acts that are still worth a task.
-func (d *Desk) recentlyLost() []lostAct {
-	return slices.DeleteFunc(slices.Clone(d.lostActs()), func(l lostAct) bool {
+func (v *View) recentlyLost() []lostAct {
+	return slices.DeleteFunc(slices.Clone(v.lostActs()), func(l lostAct) bool {
 		harmless := l.why.Code == codeOrderClosed && !savesBasket(l.Kind)
-		return harmless || d.Now.Sub(time.UnixMilli(l.Time)) > reversalTasksFor
+		return harmless || v.Now.Sub(time.UnixMilli(l.Time)) > reversalTasksFor
 	})
 }
 
@@ -101,12 +101,12 @@ func (l lostAct) payment() (p RevertedPayment, ok bool) {
 }
 
 // actsSince returns the accepted records that a person has signed after seeing l.
-func (d *Desk) actsSince(l lostAct, person record.ID) (refs []history.Ref) {
-	h := d.Coop.History()
-	m, _ := d.State.People.Members.Get(person)
+func (v *View) actsSince(l lostAct, person record.ID) (refs []history.Ref) {
+	h := v.Coop.History()
+	m, _ := v.State.People.Members.Get(person)
 	for _, device := range m.Devices {
 		for _, ref := range h.Wrote(device, l.ref+1, history.Ref(h.Len())) {
-			if at := h.At(ref); !isAutomatic(at.Kind) && h.InPast(l.ref, ref) && !d.State.Acts.Problems.Has(at.ID) {
+			if at := h.At(ref); !isAutomatic(at.Kind) && h.InPast(l.ref, ref) && !v.State.Acts.Problems.Has(at.ID) {
 				refs = append(refs, ref)
 			}
 		}
@@ -115,14 +115,14 @@ func (d *Desk) actsSince(l lostAct, person record.ID) (refs []history.Ref) {
 }
 
 // isRedone reports whether l's author has since signed the same act, saved the same basket, or voted again.
-func (d *Desk) isRedone(l lostAct) bool {
-	h := d.Coop.History()
+func (v *View) isRedone(l lostAct) bool {
+	h := v.Coop.History()
 	in, _ := order.NamedBy(l.Record)
-	return slices.ContainsFunc(d.actsSince(l, l.by), func(ref history.Ref) bool {
+	return slices.ContainsFunc(v.actsSince(l, l.by), func(ref history.Ref) bool {
 		if h.At(ref).Kind != h.At(l.ref).Kind {
 			return false
 		}
-		act, owner := coop.Unwrap(d.Load(ref))
+		act, owner := coop.Unwrap(v.Load(ref))
 		id, _ := order.NamedBy(act)
 		sameBasket := savesBasket(l.Kind) && id == in
 		samePoll := castsVote(l.Kind) && proposal.VotedOn(act) == proposal.VotedOn(l.Record)
@@ -133,9 +133,9 @@ func (d *Desk) isRedone(l lostAct) bool {
 
 // isPaidAgain reports whether either party has since sent or requested an equal payment that is not in matched, and
 // adds it there.
-func (d *Desk) isPaidAgain(l lostAct, p RevertedPayment, matched map[record.ID]bool) bool {
-	for _, ref := range append(d.actsSince(l, p.To), d.actsSince(l, l.by)...) {
-		o, _ := d.State.Ledger.Payments.Get(d.Coop.History().ID(ref))
+func (v *View) isPaidAgain(l lostAct, p RevertedPayment, matched map[record.ID]bool) bool {
+	for _, ref := range append(v.actsSince(l, p.To), v.actsSince(l, l.by)...) {
+		o, _ := v.State.Ledger.Payments.Get(v.Coop.History().ID(ref))
 		stands := o.Status == ledger.StatusPending || o.Status == ledger.StatusAccepted
 		o.Asked = false
 		if stands && p.equals(o) && !matched[o.ID] {
@@ -148,17 +148,17 @@ func (d *Desk) isPaidAgain(l lostAct, p RevertedPayment, matched map[record.ID]b
 
 // lostPaymentTasks returns the source of [TaskPayAgain] or [TaskRequestAgain]. A thief may have made the payment, so
 // nothing is repeated automatically.
-func lostPaymentTasks(kind TaskKind) func(*Desk) TaskList {
-	return func(d *Desk) (list TaskList) {
+func lostPaymentTasks(kind TaskKind) func(*View) TaskList {
+	return func(v *View) (list TaskList) {
 		matched := map[record.ID]bool{}
-		for _, l := range d.recentlyLost() {
+		for _, l := range v.recentlyLost() {
 			p, pays := l.payment()
 			sum := reason.Amount{N: p.Amount, Unit: p.Unit}
-			mine, other, what := p.From == d.Me.ID && l.by == d.Me.ID, p.To, reason.New("task/pay-again", p.To, sum)
+			mine, other, what := p.From == v.Me.ID && l.by == v.Me.ID, p.To, reason.New("task/pay-again", p.To, sum)
 			if kind == TaskRequestAgain {
-				mine, other, what = p.To == d.Me.ID, p.From, reason.New("task/request-again", p.From, sum)
+				mine, other, what = p.To == v.Me.ID, p.From, reason.New("task/request-again", p.From, sum)
 			}
-			if _, known := d.State.People.Unit(p.Unit); pays && known && mine && !d.isPaidAgain(l, p, matched) {
+			if _, known := v.State.People.Unit(p.Unit); pays && known && mine && !v.isPaidAgain(l, p, matched) {
 				list.add(Task{
 					What: what, People: []record.ID{other}, Amounts: []reason.Amount{sum},
 					Dismiss: dismissKey(kind, l.ID),
@@ -170,28 +170,28 @@ func lostPaymentTasks(kind TaskKind) func(*Desk) TaskList {
 }
 
 // redoTasks lists the user's lost acts, except for their own payments, and their votes that do not count.
-func (d *Desk) redoTasks() (list TaskList) {
+func (v *View) redoTasks() (list TaskList) {
 	var choices []lostAct
-	for _, l := range d.recentlyLost() {
+	for _, l := range v.recentlyLost() {
 		key := dismissKey(TaskRedo, l.ID)
 		_, pays := l.payment()
-		if l.by != d.Me.ID || (pays && l.owner == l.by) {
+		if l.by != v.Me.ID || (pays && l.owner == l.by) {
 			continue
 		}
 		isRefusedChoice := isChoice(l.Kind) && l.why.Code != codeRemovedDevice && l.why.Code != codeNoOrder
 		switch {
-		case !isRefusedChoice && slices.Contains(d.Dismissed, key), d.isRedone(l):
+		case !isRefusedChoice && slices.Contains(v.Dismissed, key), v.isRedone(l):
 		case isRefusedChoice:
 			choices = append(choices, l) // even if dismissed, because it hides the earlier ones
 		case l.why.Code != codeOrderSettled:
-			list.add(Task{What: reason.New("task/redo", d.Says(d.Load(l.ref)), l.why), Dismiss: key})
+			list.add(Task{What: reason.New("task/redo", v.Says(v.Load(l.ref)), l.why), Dismiss: key})
 		default:
-			if o, figures := d.lateFigures(l.Record); figures != nil {
+			if o, figures := v.lateFigures(l.Record); figures != nil {
 				list.add(Task{What: reason.New("task/after-settling", o.Title, figures), About: o.ID, Dismiss: key})
 			}
 		}
 	}
-	d.addRefusedChoices(&list, choices)
-	d.addOvertakenVotes(&list)
+	v.addRefusedChoices(&list, choices)
+	v.addOvertakenVotes(&list)
 	return list
 }

@@ -23,24 +23,24 @@ func isChoice(kind string) bool { return savesBasket(kind) || castsVote(kind) }
 
 // refusedChoice describes a basket or a vote that was rejected. It returns nil if nothing was lost by that, or another
 // task says so.
-func (d *Desk) refusedChoice(l lostAct) (what *reason.Reason, about record.ID) {
+func (v *View) refusedChoice(l lostAct) (what *reason.Reason, about record.ID) {
 	if castsVote(l.Kind) {
 		about = proposal.VotedOn(l.Record)
-		problem, _ := d.State.Problem(l.ID)
+		problem, _ := v.State.Problem(l.ID)
 		_, voided := problem.VoidedConsent()
-		if !d.State.Proposals.Proposals.Has(about) || (voided && d.awaitsConsent(l.ID, about)) {
+		if !v.State.Proposals.Proposals.Has(about) || (voided && v.awaitsConsent(l.ID, about)) {
 			return nil, about
 		}
 		return reason.New("task/vote-refused", about, l.why), about
 	}
 	about, _ = order.NamedBy(l.Record)
-	o, found := d.State.Orders.Orders.Get(about)
+	o, found := v.State.Orders.Orders.Get(about)
 	if !found {
 		return nil, about
 	}
 	if l.Kind == order.KindLines && l.why.Code == codeOrderClosed {
 		b, _ := decodeFields[order.LinesBody](l.Record)
-		if d.lateChanges(o, l.owner, []order.LinesBody{b}) == nil {
+		if v.lateChanges(o, l.owner, []order.LinesBody{b}) == nil {
 			return nil, about // a buyer has entered it
 		}
 	}
@@ -51,10 +51,10 @@ func (d *Desk) refusedChoice(l lostAct) (what *reason.Reason, about record.ID) {
 }
 
 // addRefusedChoices adds one task for each order or proposal in which the user's latest choice was rejected.
-func (d *Desk) addRefusedChoices(list *TaskList, lost []lostAct) {
+func (v *View) addRefusedChoices(list *TaskList, lost []lostAct) {
 	told := map[order.Key]bool{}
 	for _, l := range slices.Backward(lost) {
-		what, about := d.refusedChoice(l)
+		what, about := v.refusedChoice(l)
 		key := order.Key{In: about, Of: l.owner}
 		if what != nil && !told[key] {
 			told[key] = true
@@ -64,23 +64,24 @@ func (d *Desk) addRefusedChoices(list *TaskList, lost []lostAct) {
 }
 
 // addOvertakenVotes adds the user's votes that were accepted, but are not the ones that count.
-func (d *Desk) addOvertakenVotes(list *TaskList) {
-	troubles, _ := d.Coop.Troubles()
+func (v *View) addOvertakenVotes(list *TaskList) {
+	troubles, _ := v.Coop.Troubles()
 	seen := map[record.ID]bool{}
 	for _, t := range troubles {
-		if t.Person != d.Me.ID || (t.Kind != coop.TroubleVotes && t.Kind != coop.TroubleLate) {
+		if t.Person != v.Me.ID || (t.Kind != coop.TroubleVotes && t.Kind != coop.TroubleLate) {
 			continue
 		}
 		for _, id := range append([]record.ID{t.ID}, t.Others...) {
-			ref, _ := d.Coop.History().Find(id)
-			act, _ := coop.Unwrap(d.Load(ref))
-			p, found := d.State.Proposals.Proposals.Get(proposal.VotedOn(act))
+			ref, _ := v.Coop.History().Find(id)
+			act, _ := coop.Unwrap(v.Load(ref))
+			p, found := v.State.Proposals.Proposals.Get(proposal.VotedOn(act))
 			if !found || seen[p.ID] {
 				continue
 			}
 			seen[p.ID] = true
-			if v, what := d.overtakenVote(p); what != nil && d.Now.Sub(time.UnixMilli(v.Time)) <= reversalTasksFor {
-				list.add(Task{What: what, About: p.ID, Dismiss: dismissKey(TaskRedo, v.ID)})
+			vote, what := v.overtakenVote(p)
+			if what != nil && v.Now.Sub(time.UnixMilli(vote.Time)) <= reversalTasksFor {
+				list.add(Task{What: what, About: p.ID, Dismiss: dismissKey(TaskRedo, vote.ID)})
 			}
 		}
 	}
@@ -88,15 +89,15 @@ func (d *Desk) addOvertakenVotes(list *TaskList) {
 
 // overtakenVote returns the user's newest vote on p, and why it does not count. The reason is nil if it does, if the
 // counted one says the same, or if the result was certain without it.
-func (d *Desk) overtakenVote(p proposal.Proposal) (newest proposal.Vote, why *reason.Reason) {
-	s := d.State.Proposals
-	ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: d.Me.ID})
-	for i, v := range ballot.Votes {
-		if i == 0 || v.Time >= newest.Time || d.inPast(newest.ID, v.ID) {
-			newest = v
+func (v *View) overtakenVote(p proposal.Proposal) (newest proposal.Vote, why *reason.Reason) {
+	s := v.State.Proposals
+	ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: v.Me.ID})
+	for i, vote := range ballot.Votes {
+		if i == 0 || vote.Time >= newest.Time || v.inPast(newest.ID, vote.ID) {
+			newest = vote
 		}
 	}
-	counted, voted := s.Voted(p.ID, d.Me.ID)
+	counted, voted := s.Voted(p.ID, v.Me.ID)
 	poll := s.PollOf(p.ID)
 	wasClosed := len(p.Closers) > 0 || poll.Closed != (record.ID{}) || poll.Meeting != (record.ID{})
 	switch {

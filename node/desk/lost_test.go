@@ -14,7 +14,7 @@ import (
 // wantTaskCount returns the n tasks of a kind that h must have.
 func wantTaskCount(t *testing.T, h *nodetest.House, kind desk.TaskKind, n int) (tasks []desk.Task) {
 	t.Helper()
-	for _, list := range nodetest.Ask(h, (*desk.Desk).Tasks) {
+	for _, list := range nodetest.Ask(h, (*desk.View).Tasks) {
 		if list.Kind == kind {
 			tasks = list.Tasks
 		}
@@ -41,14 +41,14 @@ func TestRemovedDevicesActsBecomeTasks(t *testing.T) {
 	phone.Votes(poll, proposal.No)
 	phone.Does(pay)
 	last := phone.Does(pay)
-	chi.Await("the payments", func(d *desk.Desk) bool { return d.State.Ledger.Payments.Has(last) })
+	chi.Await("the payments", func(v *desk.View) bool { return v.State.Ledger.Payments.Has(last) })
 	phone.Close()
 	bo.Does(wish.RevokeDevice{Device: "phone"})
 	nodetest.AwaitSame(ana, bo)
 	chi.Does(wish.Pay{Who: "Ana", Amount: "1"}) // builds on the phone's records, so they are passed on
 	street.Meet(ana, chi)
 	for _, h := range others {
-		h.Await("the rejection", func(d *desk.Desk) bool { return d.State.Minuted.Problems.Has(last) })
+		h.Await("the rejection", func(v *desk.View) bool { return v.State.Committed.Problems.Has(last) })
 	}
 
 	wantTaskCount(t, ana, desk.TaskRequestAgain, 0)
@@ -59,7 +59,7 @@ func TestRemovedDevicesActsBecomeTasks(t *testing.T) {
 		wantTaskCount(t, bo, desk.TaskPayAgain, left)
 		wantTaskCount(t, chi, desk.TaskRequestAgain, left)
 		id := bo.Does(pay)
-		chi.Await("the payment", func(d *desk.Desk) bool { return d.State.Ledger.Payments.Has(id) })
+		chi.Await("the payment", func(v *desk.View) bool { return v.State.Ledger.Payments.Has(id) })
 	}
 }
 
@@ -72,9 +72,9 @@ func TestLateBasketIsATaskUntilItIsEntered(t *testing.T) {
 	street.Part(bo)
 	late := bo.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "rice", Count: "2"}}})
 	closed := ana.Does(wish.CloseOrder{Order: id})
-	ana.Await("the close", func(d *desk.Desk) bool { return d.State.InMinutes(closed) })
+	ana.Await("the close", func(v *desk.View) bool { return v.State.InLog(closed) })
 	street.Meet(ana, bo)
-	ana.Await("the rejection", func(d *desk.Desk) bool { return d.State.Minuted.Problems.Has(late) })
+	ana.Await("the rejection", func(v *desk.View) bool { return v.State.Committed.Problems.Has(late) })
 	if what := wantTaskCount(t, ana, desk.TaskLateBasket, 1)[0].What; !nodetest.Says(what, "Rice") {
 		t.Errorf("the task says %v", what)
 	}

@@ -39,24 +39,24 @@ func FindMeeting(s *coop.State, typed string) (meeting.Meeting, error) {
 }
 
 // MeetingText returns a version of an agenda or of meeting minutes. See [TextOf].
-func (d *Desk) MeetingText(doc record.ID, version []record.ID) (string, error) {
-	return TextOf(d.Coop, proposal.Proposal{Doc: doc, Version: version})
+func (v *View) MeetingText(doc record.ID, version []record.ID) (string, error) {
+	return TextOf(v.Coop, proposal.Proposal{Doc: doc, Version: version})
 }
 
 // TakesAttendance reports whether it is late enough to record attendance at m.
-func (d *Desk) TakesAttendance(m meeting.Meeting) bool {
-	return d.Now.Add(arrivalTime).UnixMilli() >= m.Start
+func (v *View) TakesAttendance(m meeting.Meeting) bool {
+	return v.Now.Add(arrivalTime).UnixMilli() >= m.Start
 }
 
 // PresentAt returns, sorted, the list in the minutes that were signed last. Until then it has those who recorded their
 // attendance, those whom the scrutineers list now or listed for a count, and the directors whose votes were recorded.
-func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
+func (v *View) PresentAt(m meeting.Meeting) []record.ID {
 	if last, signed := m.Latest(); signed {
 		return last.Present
 	}
-	s := d.State.Proposals
+	s := v.State.Proposals
 	listed := s.RollOf(m.ID).Present
-	present := append(d.State.Meetings.Attendees(m.ID), listed...)
+	present := append(v.State.Meetings.Attendees(m.ID), listed...)
 	for _, id := range s.PollsOfMeeting(m.ID) {
 		if counted := s.PollOf(id).Conduct.Present; !slices.Equal(counted, listed) { // most counts share one list
 			present, listed = append(present, counted...), counted
@@ -74,52 +74,52 @@ func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
 	return record.SortIDs(present)
 }
 
-func (meetingSubject) identify(s *coop.State, id record.ID) Thing {
+func (meetingSubject) identify(s *coop.State, id record.ID) Item {
 	if m, ok := s.Meetings.Meetings.Get(id); ok {
-		return Thing{Kind: "meeting", ID: id, Title: m.Title}
+		return Item{Kind: "meeting", ID: id, Title: m.Title}
 	}
 	if t, ok := s.Texts.Get(id); ok {
-		return Thing{Kind: "draft", ID: id, Title: t.Title}
+		return Item{Kind: "draft", ID: id, Title: t.Title}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (meetingSubject) kinds() []thingKind {
-	return []thingKind{{"meeting", menu.Meetings, reminder.Decisions}, {"draft", "", reminder.Decisions}}
+func (meetingSubject) kinds() []itemKind {
+	return []itemKind{{"meeting", menu.Meetings, reminder.Decisions}, {"draft", "", reminder.Decisions}}
 }
 
-func (meetingSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	for m := range d.State.Meetings.AllOpen() {
-		if m.Start > d.Now.UnixMilli()-meeting.UsualLength {
-			all = append(all, dateOf("meeting", m.Start, Thing{"meeting", m.ID, m.Title}))
+func (meetingSubject) comingDates(v *View) (all []UpcomingDate) {
+	for m := range v.State.Meetings.AllOpen() {
+		if m.Start > v.Now.UnixMilli()-meeting.UsualLength {
+			all = append(all, dateOf("meeting", m.Start, Item{"meeting", m.ID, m.Title}))
 		}
 	}
 	return all
 }
 
-func (meetingSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	return p == menu.Meetings && mayHave(d.State.Meetings.Meetings.All(), func(id record.ID, m meeting.Meeting) bool {
-		return m.Caller == d.Me.ID || d.State.Meetings.Attends(id, d.Me.ID)
+func (meetingSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	return p == menu.Meetings && mayHave(v.State.Meetings.Meetings.All(), func(id record.ID, m meeting.Meeting) bool {
+		return m.Caller == v.Me.ID || v.State.Meetings.Attends(id, v.Me.ID)
 	})
 }
 
 func (meetingSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*Desk).askToAttend)},
-		{TaskMeetingSign, (*Desk).signingTasks},
-		{TaskMeetingSoon, meetingTasks(TaskMeetingSoon, (*Desk).announceMeeting)},
-		{TaskOutcome, (*Desk).outcomeTasks},
+		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*View).askToAttend)},
+		{TaskMeetingSign, (*View).signingTasks},
+		{TaskMeetingSoon, meetingTasks(TaskMeetingSoon, (*View).announceMeeting)},
+		{TaskOutcome, (*View).outcomeTasks},
 	}
 }
 
 // meetingTasks returns a source with a task for each open meeting for which ask returns a sentence.
-func meetingTasks(kind TaskKind, ask func(*Desk, meeting.Meeting) *reason.Reason) func(*Desk) TaskList {
-	return func(d *Desk) (list TaskList) {
-		for m := range d.State.Meetings.AllOpen() {
-			if what := ask(d, m); what != nil {
+func meetingTasks(kind TaskKind, ask func(*View, meeting.Meeting) *reason.Reason) func(*View) TaskList {
+	return func(v *View) (list TaskList) {
+		for m := range v.State.Meetings.AllOpen() {
+			if what := ask(v, m); what != nil {
 				signed, _ := m.Latest() // a new signature brings a dismissed task back
 				key := dismissKey(kind, []record.ID{m.ID, signed.Record})
-				if a, _ := d.State.Proposals.Assemblies.Get(m.ID); len(a.Notices) > 1 { // so does a new notice
+				if a, _ := v.State.Proposals.Assemblies.Get(m.ID); len(a.Notices) > 1 { // so does a new notice
 					key = dismissKey(kind, key, a.Notice().Record)
 				}
 				list.addUpTo(maxMeetingTasks, Task{What: what, About: m.ID, Dismiss: key})
@@ -130,12 +130,12 @@ func meetingTasks(kind TaskKind, ask func(*Desk, meeting.Meeting) *reason.Reason
 }
 
 // signingTasks asks for signatures under minutes, and under their corrections.
-func (d *Desk) signingTasks() TaskList {
-	list := meetingTasks(TaskMeetingSign, (*Desk).askToSign)(d)
-	for id, addenda := range d.State.Meetings.Addenda.All() {
-		m, _ := d.State.Meetings.Meetings.Get(id)
+func (v *View) signingTasks() TaskList {
+	list := meetingTasks(TaskMeetingSign, (*View).askToSign)(v)
+	for id, addenda := range v.State.Meetings.Addenda.All() {
+		m, _ := v.State.Meetings.Meetings.Get(id)
 		for _, a := range addenda.Waiting {
-			if a.Signers[0] != d.Me.ID && m.MayCorrect(d.State.People, d.Me.ID) {
+			if a.Signers[0] != v.Me.ID && m.MayCorrect(v.State.People, v.Me.ID) {
 				what := reason.New("task/meeting-addendum", id, a.Signers[0])
 				key := dismissKey(TaskMeetingSign, a.Record)
 				list.addUpTo(maxMeetingTasks, Task{What: what, About: id, Dismiss: key})
@@ -146,33 +146,33 @@ func (d *Desk) signingTasks() TaskList {
 }
 
 // isInvited reports whether m is a meeting of all members, or of a board on which the user sits or soon will.
-func (d *Desk) isInvited(m meeting.Meeting) bool {
-	board, err := d.State.People.Board(d.State.Proposals.BoardOfMeeting(m.ID))
-	incoming, _ := d.State.Proposals.IncomingDirectors(d.State.People, board.Name)
-	return err != nil || d.Me.SitsOn(board) || m.Signs(d.Me.ID) || slices.Contains(incoming, d.Me.ID)
+func (v *View) isInvited(m meeting.Meeting) bool {
+	board, err := v.State.People.Board(v.State.Proposals.BoardOfMeeting(m.ID))
+	incoming, _ := v.State.Proposals.IncomingDirectors(v.State.People, board.Name)
+	return err != nil || v.Me.SitsOn(board) || m.Signs(v.Me.ID) || slices.Contains(incoming, v.Me.ID)
 }
 
-func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {
-	start, days := time.UnixMilli(m.Start), int(d.State.People.Bylaws.Number(member.MeetingNotice))
-	if d.TakesAttendance(m) || start.After(d.Now.AddDate(0, 0, days)) || m.Caller == d.Me.ID || !d.isInvited(m) {
+func (v *View) announceMeeting(m meeting.Meeting) *reason.Reason {
+	start, days := time.UnixMilli(m.Start), int(v.State.People.Bylaws.Number(member.MeetingNotice))
+	if v.TakesAttendance(m) || start.After(v.Now.AddDate(0, 0, days)) || m.Caller == v.Me.ID || !v.isInvited(m) {
 		return nil
 	}
 	return reason.New("task/meeting-soon", m.ID, start)
 }
 
-func (d *Desk) askToAttend(m meeting.Meeting) *reason.Reason {
-	over := d.Now.Add(-attendanceReminder).UnixMilli() > m.Start
-	listed := slices.Contains(d.State.Proposals.RollOf(m.ID).Present, d.Me.ID)
-	if !d.TakesAttendance(m) || over || listed || d.State.Meetings.Attends(m.ID, d.Me.ID) || !d.Me.Full() ||
-		!d.isInvited(m) {
+func (v *View) askToAttend(m meeting.Meeting) *reason.Reason {
+	over := v.Now.Add(-attendanceReminder).UnixMilli() > m.Start
+	listed := slices.Contains(v.State.Proposals.RollOf(m.ID).Present, v.Me.ID)
+	if !v.TakesAttendance(m) || over || listed || v.State.Meetings.Attends(m.ID, v.Me.ID) || !v.Me.Full() ||
+		!v.isInvited(m) {
 		return nil
 	}
 	return reason.New("task/meeting-attend", m.ID)
 }
 
-func (d *Desk) askToSign(m meeting.Meeting) *reason.Reason {
+func (v *View) askToSign(m meeting.Meeting) *reason.Reason {
 	switch last, signed := m.Latest(); {
-	case !m.Signs(d.Me.ID) || d.Now.UnixMilli() < m.Start || last.By == d.Me.ID:
+	case !m.Signs(v.Me.ID) || v.Now.UnixMilli() < m.Start || last.By == v.Me.ID:
 		return nil
 	case len(m.Signatures) > 1:
 		return reason.New("task/meeting-sign-again", m.ID, last.By)
@@ -182,7 +182,7 @@ func (d *Desk) askToSign(m meeting.Meeting) *reason.Reason {
 	return reason.New("task/meeting-sign", m.ID)
 }
 
-func (meetingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (meetingSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case meeting.KindCall:
 		if b, ok := decodeFields[meeting.CallBody](r); ok {
@@ -214,7 +214,7 @@ func (meetingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (meetingSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (meetingSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}

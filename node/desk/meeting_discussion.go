@@ -55,12 +55,12 @@ func SubjectsOf(s *coop.State, id record.ID) []record.ID {
 }
 
 // Answered returns the ID of the comment that c replies to, which may have been erased.
-func (d *Desk) Answered(c listing.Comment) (id record.ID, isReply bool) {
-	if doc, _ := d.State.Documents.Get(c.About); doc.Schema != meeting.ReplySchema {
+func (v *View) Answered(c listing.Comment) (id record.ID, isReply bool) {
+	if doc, _ := v.State.Documents.Get(c.About); doc.Schema != meeting.ReplySchema {
 		return id, false
 	}
-	v, _ := d.Coop.Library().Value(c.About)
-	id, err := record.ParseID(v.Text("to"))
+	value, _ := v.Coop.Library().Value(c.About)
+	id, err := record.ParseID(value.Text("to"))
 	return id, err == nil
 }
 
@@ -74,20 +74,20 @@ type Emoji struct {
 var Emojis = []Emoji{{"agree", "👍"}, {"disagree", "👎"}, {"thanks", "🙏"}, {"celebrate", "🎉"}, {"unsure", "🤔"}}
 
 // Reactions returns the people who reacted to a comment, by emoji. Only each person's latest reaction counts.
-func (d *Desk) Reactions(comment record.ID) map[string][]record.ID {
+func (v *View) Reactions(comment record.ID) map[string][]record.ID {
 	all, seen := map[string][]record.ID{}, map[record.ID]bool{}
-	for doc := range firstOf(d.State.DocumentsAbout(meeting.ReactionSchema, comment), maxReadDocuments) {
-		if by, known := d.State.People.Person(doc.Owner); known && !seen[by.ID] {
+	for doc := range firstOf(v.State.DocumentsAbout(meeting.ReactionSchema, comment), maxReadDocuments) {
+		if by, known := v.State.People.Person(doc.Owner); known && !seen[by.ID] {
 			seen[by.ID] = true
-			v, _ := d.Coop.Library().Value(doc.ID)
+			v, _ := v.Coop.Library().Value(doc.ID)
 			all[v.Text("emoji")] = append(all[v.Text("emoji")], by.ID)
 		}
 	}
 	return all
 }
 
-// readDiscussion reports mentions, replies, and the comments that [newsReader.readDocument] does not know.
-func (r *newsReader) readDiscussion(n News) {
+// readDiscussion reports mentions, replies, and the comments that [notifier.readDocument] does not know.
+func (r *notifier) readDiscussion(n Notification) {
 	c, ok := r.newComment(n)
 	if !ok {
 		return
@@ -114,19 +114,19 @@ func (r *newsReader) readDiscussion(n News) {
 }
 
 // ownsSubject reports whether the user created the subject of a discussion, and whether there is such a subject.
-func (d *Desk) ownsSubject(id record.ID) (owned, known bool) {
-	if l, ok := d.State.Listings.Get(id); ok {
-		return d.isMe(l.Owner), true
+func (v *View) ownsSubject(id record.ID) (owned, known bool) {
+	if l, ok := v.State.Listings.Get(id); ok {
+		return v.isMe(l.Owner), true
 	}
-	if c, _ := d.State.Comments.Get(id); OpensDiscussion(d.State, c) {
-		return d.isMe(c.Owner), true
+	if c, _ := v.State.Comments.Get(id); OpensDiscussion(v.State, c) {
+		return v.isMe(c.Owner), true
 	}
-	if t, ok := d.State.Texts.Get(id); ok {
-		return d.isMe(t.Owner), true
+	if t, ok := v.State.Texts.Get(id); ok {
+		return v.isMe(t.Owner), true
 	}
-	if m, ok := d.State.Meetings.Meetings.Get(id); ok {
-		return m.Caller == d.Me.ID, true
+	if m, ok := v.State.Meetings.Meetings.Get(id); ok {
+		return m.Caller == v.Me.ID, true
 	}
-	p, ok := d.State.Proposals.Proposals.Get(id)
-	return p.Author == d.Me.ID, ok
+	p, ok := v.State.Proposals.Proposals.Get(id)
+	return p.Author == v.Me.ID, ok
 }

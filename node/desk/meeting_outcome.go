@@ -62,75 +62,75 @@ func (r OutcomeReport) Due(now time.Time) bool {
 }
 
 // OutcomeOf returns the outcome of a passed proposal. Reports by anyone who never owned it are ignored.
-func (d *Desk) OutcomeOf(p proposal.Proposal) (o Outcome) {
-	assignees := d.State.Meetings.Assignees(p.ID)
+func (v *View) OutcomeOf(p proposal.Proposal) (o Outcome) {
+	assignees := v.State.Meetings.Assignees(p.ID)
 	o.Owners = slices.DeleteFunc(slices.Clone(assignees), func(id record.ID) bool {
-		m, _ := d.State.People.Members.Get(id)
+		m, _ := v.State.People.Members.Get(id)
 		return m.Gone()
 	})
 	if o.Assigned = len(o.Owners) > 0; !o.Assigned {
 		o.Owners = []record.ID{p.Author}
 	}
-	for doc := range firstOf(d.State.DocumentsAbout(meeting.OutcomeSchema, p.ID), maxReadDocuments) {
+	for doc := range firstOf(v.State.DocumentsAbout(meeting.OutcomeSchema, p.ID), maxReadDocuments) {
 		if len(o.Reports) == maxOutcomeReports {
 			break
 		}
-		by, _ := d.State.People.Person(doc.Owner)
+		by, _ := v.State.People.Person(doc.Owner)
 		if slices.Contains(assignees, by.ID) || slices.Contains(o.Owners, by.ID) {
-			o.Reports = append(o.Reports, d.outcomeReport(doc, by.ID))
+			o.Reports = append(o.Reports, v.outcomeReport(doc, by.ID))
 		}
 	}
 	return o
 }
 
 // outcomeReport reads a report. No rule checks its values, so it replaces those that make no sense.
-func (d *Desk) outcomeReport(doc coop.Document, by record.ID) OutcomeReport {
-	v, _ := d.Coop.Library().Value(doc.ID)
+func (v *View) outcomeReport(doc coop.Document, by record.ID) OutcomeReport {
+	value, _ := v.Coop.Library().Value(doc.ID)
 	r := OutcomeReport{
-		ID: doc.ID, By: by, Created: time.UnixMilli(doc.Created), Text: v.Text("text"), State: OutcomePlanned,
-		Progress: int(min(max(v.Int("progress"), 0), 100)),
+		ID: doc.ID, By: by, Created: time.UnixMilli(doc.Created), Text: value.Text("text"), State: OutcomePlanned,
+		Progress: int(min(max(value.Int("progress"), 0), 100)),
 	}
-	if slices.Contains(OutcomeStates, v.Text("state")) {
-		r.State = v.Text("state")
+	if slices.Contains(OutcomeStates, value.Text("state")) {
+		r.State = value.Text("state")
 	}
-	if _, err := time.Parse(time.DateOnly, v.Text("review")); err == nil {
-		r.Review = v.Text("review")
+	if _, err := time.Parse(time.DateOnly, value.Text("review")); err == nil {
+		r.Review = value.Text("review")
 	}
 	return r
 }
 
 // ownDecisions returns the passed proposals that the user made or that gave them work. Work is assigned only when a
 // proposal passes.
-func (d *Desk) ownDecisions() []record.ID {
-	all := d.State.Proposals.Proposals
-	return Derive(d, "decisions by owner", all.Identity(), func() map[record.ID][]record.ID {
+func (v *View) ownDecisions() []record.ID {
+	all := v.State.Proposals.Proposals
+	return Derive(v, "decisions by owner", all.Identity(), func() map[record.ID][]record.ID {
 		byOwner := map[record.ID][]record.ID{}
 		for id, p := range all.All() {
 			if p.Status != proposal.StatusPassed {
 				continue
 			}
 			byOwner[p.Author] = append(byOwner[p.Author], id)
-			for _, who := range d.State.Meetings.Assignees(id) {
+			for _, who := range v.State.Meetings.Assignees(id) {
 				if who != p.Author {
 					byOwner[who] = append(byOwner[who], id)
 				}
 			}
 		}
 		return byOwner
-	})[d.Me.ID]
+	})[v.Me.ID]
 }
 
 // outcomeTasks asks the owner of a decision for a report when its review is due, and reminds an assignee of
 // unfinished work that has no review date.
-func (d *Desk) outcomeTasks() (list TaskList) {
-	for _, id := range d.ownDecisions() {
-		p, _ := d.State.Proposals.Proposals.Get(id)
-		o := d.OutcomeOf(p)
+func (v *View) outcomeTasks() (list TaskList) {
+	for _, id := range v.ownDecisions() {
+		p, _ := v.State.Proposals.Proposals.Get(id)
+		o := v.OutcomeOf(p)
 		var what *reason.Reason
 		switch now := o.Current(); {
-		case !slices.Contains(o.Owners, d.Me.ID):
+		case !slices.Contains(o.Owners, v.Me.ID):
 			continue
-		case now.Due(d.Now):
+		case now.Due(v.Now):
 			what = reason.New("task/outcome-review", id)
 		case o.Assigned && now.Review == "" && !now.Finished():
 			what = reason.New("task/outcome-assigned", id)
@@ -144,7 +144,7 @@ func (d *Desk) outcomeTasks() (list TaskList) {
 }
 
 // readOutcome tells everyone that a decision was carried out or dropped.
-func (r *newsReader) readOutcome(n News) {
+func (r *notifier) readOutcome(n Notification) {
 	doc, _ := r.State.Documents.Get(n.ID)
 	p, ok := r.State.Proposals.Proposals.Get(doc.About)
 	if !ok || doc.Schema != meeting.OutcomeSchema || p.Status != proposal.StatusPassed {

@@ -22,24 +22,24 @@ const (
 type roomSubject struct{ noSubject }
 
 // MeetingEnd returns when a meeting ends, in Unix milliseconds.
-func (d *Desk) MeetingEnd(m meeting.Meeting) int64 {
-	if a, ok := d.State.Proposals.Assemblies.Get(m.ID); ok {
+func (v *View) MeetingEnd(m meeting.Meeting) int64 {
+	if a, ok := v.State.Proposals.Assemblies.Get(m.ID); ok {
 		return a.Notice().End
 	}
 	return min(m.Start+meeting.UsualLength, record.MaxTime)
 }
 
 // heldByTellers returns since when most tellers have held a record. One who has not acknowledged it may get it now.
-func (d *Desk) heldByTellers(id record.ID) (int64, bool) {
+func (v *View) heldByTellers(id record.ID) (int64, bool) {
 	var times []int64
 	var written int64 // a teller's earlier time comes from a wrong clock
-	if ref, ok := d.Coop.History().Find(id); ok {
-		written = min(d.Coop.History().At(ref).Time, d.Now.UnixMilli())
+	if ref, ok := v.Coop.History().Find(id); ok {
+		written = min(v.Coop.History().At(ref).Time, v.Now.UnixMilli())
 	}
-	for _, teller := range d.State.People.Tellers {
-		since, ok := d.Coop.HeldSince(teller, id)
+	for _, teller := range v.State.People.Tellers {
+		since, ok := v.Coop.HeldSince(teller, id)
 		if !ok {
-			since = d.Now
+			since = v.Now
 		}
 		times = append(times, max(since.UnixMilli(), written))
 	}
@@ -49,25 +49,25 @@ func (d *Desk) heldByTellers(id record.ID) (int64, bool) {
 
 // ItemTimes returns when the tellers will consider the notice of a meeting's item served, when they will close it,
 // and whether they accept a request to close it.
-func (d *Desk) ItemTimes(p proposal.Proposal) (noticeEnd, closing time.Time, requested bool) {
-	end, requested := d.State.Proposals.ItemTimes(d.State.People, p, d.heldByTellers)
-	at, _ := d.State.Proposals.ClosingTime(d.State.People, p, d.heldByTellers)
+func (v *View) ItemTimes(p proposal.Proposal) (noticeEnd, closing time.Time, requested bool) {
+	end, requested := v.State.Proposals.ItemTimes(v.State.People, p, v.heldByTellers)
+	at, _ := v.State.Proposals.ClosingTime(v.State.People, p, v.heldByTellers)
 	return time.UnixMilli(min(end, record.MaxTime)), time.UnixMilli(min(at, record.MaxTime)), requested
 }
 
 // VotingStopped reports whether a meeting has ended the vote on p, and only the tellers' close is missing. A request
 // that the tellers will not follow yet stops nobody from voting, nor does a count before the end of the notice.
-func (d *Desk) VotingStopped(p proposal.Proposal) bool {
-	item, _ := d.State.Proposals.Items.Get(p.ID)
+func (v *View) VotingStopped(p proposal.Proposal) bool {
+	item, _ := v.State.Proposals.Items.Get(p.ID)
 	if !item.Concluded() || p.Status != proposal.StatusOpen {
 		return false
 	}
-	poll := d.State.Proposals.PollOf(p.ID)
+	poll := v.State.Proposals.PollOf(p.ID)
 	if poll.Declared.Room.Declared && !poll.Declared.Room.Early {
 		return poll.Procedure.InRoom
 	}
-	noticeEnd, _, requested := d.ItemTimes(p)
-	return (requested || (poll.Conduct.Applies && poll.Procedure.InRoom)) && !d.Now.Before(noticeEnd)
+	noticeEnd, _, requested := v.ItemTimes(p)
+	return (requested || (poll.Conduct.Applies && poll.Procedure.InRoom)) && !v.Now.Before(noticeEnd)
 }
 
 // CastingToConfirm returns the casting vote in the request that [VotesToConfirm] finds, or "".
@@ -91,35 +91,35 @@ func VotesToConfirm(item proposal.Item, me record.ID) (request record.ID, votes 
 	return request, votes
 }
 
-func (roomSubject) searchable(d *Desk) (ids []record.ID) {
-	for m := range d.State.Meetings.Newest() {
+func (roomSubject) searchable(v *View) (ids []record.ID) {
+	for m := range v.State.Meetings.Newest() {
 		ids = append(ids, m.ID)
 	}
 	return ids
 }
 
 func (roomSubject) taskSources() []taskSource {
-	return []taskSource{{TaskRoomSign, (*Desk).roomSignTasks}, {TaskRoomResult, (*Desk).roomResultTasks}}
+	return []taskSource{{TaskRoomSign, (*View).roomSignTasks}, {TaskRoomResult, (*View).roomResultTasks}}
 }
 
-func (d *Desk) roomSignTasks() (list TaskList) {
-	s, people := d.State.Proposals, d.State.People
+func (v *View) roomSignTasks() (list TaskList) {
+	s, people := v.State.Proposals, v.State.People
 	ask := func(pair proposal.Pair, may bool, t Task) {
-		if n := len(pair.Waiting); may && n > 0 && pair.Waiting[n-1].By != d.Me.ID {
+		if n := len(pair.Waiting); may && n > 0 && pair.Waiting[n-1].By != v.Me.ID {
 			t.Dismiss = dismissKey(TaskRoomSign, pair.Waiting[n-1].Record)
 			list.addUpTo(maxMeetingTasks, t)
 		}
 	}
 	var amended []record.ID
-	counts := s.CheckScrutineer(people, d.Me.ID, proposal.Proposal{}) == nil
-	for m := range d.State.Meetings.AllOpen() {
-		if !counts && !m.Signs(d.Me.ID) {
+	counts := s.CheckScrutineer(people, v.Me.ID, proposal.Proposal{}) == nil
+	for m := range v.State.Meetings.AllOpen() {
+		if !counts && !m.Signs(v.Me.ID) {
 			continue
 		}
 		a, _ := s.Assemblies.Get(m.ID)
 		ask(a.Roll, counts, Task{What: reason.New("task/room-roll", m.ID), About: m.ID})
 		for _, id := range s.PollsOfMeeting(m.ID) {
-			if motion := s.AmendedBy(id); m.Signs(d.Me.ID) && motion != (record.ID{}) {
+			if motion := s.AmendedBy(id); m.Signs(v.Me.ID) && motion != (record.ID{}) {
 				amended = append(amended, motion)
 			}
 			if !s.Unclosed(id) {
@@ -127,15 +127,15 @@ func (d *Desk) roomSignTasks() (list TaskList) {
 			}
 			item, _ := s.Items.Get(id)
 			p, _ := s.Proposals.Get(id)
-			ask(item.Close, m.Signs(d.Me.ID), Task{What: reason.New("task/room-close", id), Proposal: &p})
-			ask(item.Count, !s.PollOf(id).Declared.Applies && s.CheckScrutineer(people, d.Me.ID, p) == nil,
+			ask(item.Close, m.Signs(v.Me.ID), Task{What: reason.New("task/room-close", id), Proposal: &p})
+			ask(item.Count, !s.PollOf(id).Declared.Applies && s.CheckScrutineer(people, v.Me.ID, p) == nil,
 				Task{What: reason.New("task/room-count", id), Proposal: &p})
 		}
 	}
-	d.resultSignTasks(&list)
+	v.resultSignTasks(&list)
 	for _, id := range record.SortIDs(amended) {
 		p, _ := s.Proposals.Get(id)
-		if floor := d.FloorText(&d.State.Acts, p); floor.Carried > 0 {
+		if floor := v.FloorText(&v.State.Acts, p); floor.Carried > 0 {
 			what, key := reason.New("task/room-amend", id), dismissKey(TaskRoomSign, id, s.PollOf(id).Revision)
 			if floor.undoes {
 				what = reason.New("task/room-doubt", id, floor.Unrecorded())
@@ -143,14 +143,14 @@ func (d *Desk) roomSignTasks() (list TaskList) {
 			list.addUpTo(maxMeetingTasks, Task{What: what, Proposal: &p, Dismiss: key})
 		}
 	}
-	for _, p := range d.Open() {
-		if item, _ := s.Items.Get(p.ID); item.Count.Agreed() && s.CheckWitness(people, d.Me.ID, *p) == nil {
+	for _, p := range v.Open() {
+		if item, _ := s.Items.Get(p.ID); item.Count.Agreed() && s.CheckWitness(people, v.Me.ID, *p) == nil {
 			key := dismissKey(TaskRoomSign, item.Demanded)
 			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/room-witness", p.ID), Proposal: p, Dismiss: key})
-		} else if item.Close.Agreed() && s.MayConfirm(people, *p, d.Me.ID) {
+		} else if item.Close.Agreed() && s.MayConfirm(people, *p, v.Me.ID) {
 			key := dismissKey(TaskRoomSign, item.Close.Record)
 			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/board-confirm", p.ID), Proposal: p, Dismiss: key})
-		} else if item.Close.Agreed() && s.CheckWitness(people, d.Me.ID, *p) == nil {
+		} else if item.Close.Agreed() && s.CheckWitness(people, v.Me.ID, *p) == nil {
 			key := dismissKey(TaskRoomSign, item.Close.Record)
 			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/board-witness", p.ID), Proposal: p, Dismiss: key})
 		}
@@ -158,14 +158,14 @@ func (d *Desk) roomSignTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) roomResultTasks() (list TaskList) {
-	for _, p := range d.Open() {
-		item, _ := d.State.Proposals.Items.Get(p.ID)
-		answered := slices.Contains(item.Demands, d.Me.ID) ||
-			(slices.Contains(item.Count.Signers, d.Me.ID) && d.WordingDoubts(*p) == nil)
-		if item.Count.Agreed() && item.Demanded == (record.ID{}) && !answered && slices.Contains(p.Voters, d.Me.ID) {
+func (v *View) roomResultTasks() (list TaskList) {
+	for _, p := range v.Open() {
+		item, _ := v.State.Proposals.Items.Get(p.ID)
+		answered := slices.Contains(item.Demands, v.Me.ID) ||
+			(slices.Contains(item.Count.Signers, v.Me.ID) && v.WordingDoubts(*p) == nil)
+		if item.Count.Agreed() && item.Demanded == (record.ID{}) && !answered && slices.Contains(p.Voters, v.Me.ID) {
 			what, key := reason.New("task/room-result", p.ID), dismissKey(TaskRoomResult, item.Count.Record)
-			if doubts := append(d.ResultDoubts(&d.State.Acts, p.ID), d.WordingDoubts(*p)...); doubts != nil {
+			if doubts := append(v.ResultDoubts(&v.State.Acts, p.ID), v.WordingDoubts(*p)...); doubts != nil {
 				what = reason.New("task/room-doubt", p.ID, doubts[0])
 			}
 			list.addUpTo(maxMeetingTasks, Task{What: what, Proposal: p, Dismiss: key})
@@ -228,14 +228,14 @@ func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
 	return id, nil
 }
 
-func (roomSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (roomSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if id, what := roomTarget(r); id != (record.ID{}) {
 		return what
 	}
 	return nil
 }
 
-func (roomSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (roomSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if (kind != meeting.KindMove && !strings.HasPrefix(kind, "room/")) || n.by == r.Me.ID {
 		return
 	}
@@ -270,7 +270,7 @@ func (roomSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // readRoll tells members what the scrutineers have signed about them, so that an invented attendance is noticed.
-func (r *newsReader) readRoll(n News, roll proposal.RollBody) {
+func (r *notifier) readRoll(n Notification, roll proposal.RollBody) {
 	if slices.Contains(roll.Present, r.Me.ID) && !r.State.Meetings.Attends(roll.Meeting, r.Me.ID) {
 		r.notify(n, WhyYours, roll.Meeting, reason.New("news/room-present", roll.Meeting))
 	}

@@ -25,23 +25,23 @@ type FloorText struct {
 }
 
 // FloorText returns that text for the motion p in the given state, which may be a trial's.
-func (d *Desk) FloorText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
+func (v *View) FloorText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
 	s := state.Proposals
 	poll := s.PollOf(p.ID)
 	if !poll.Declared.Applies || !s.AwaitsMeeting(p.ID) || s.Amendable(p) != nil ||
 		proposal.Notice(state.People, p.Effects) > 0 {
 		return t
 	}
-	return d.CarriedText(state, p)
+	return v.CarriedText(state, p)
 }
 
-// CarriedText is like [Desk.FloorText], also for a motion that its meeting can no longer amend.
-func (d *Desk) CarriedText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
-	votes := d.amendmentVotes(state, p)
+// CarriedText is like [View.FloorText], also for a motion that its meeting can no longer amend.
+func (v *View) CarriedText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
+	votes := v.amendmentVotes(state, p)
 	if votes == nil {
 		return t
 	}
-	current, _ := TextOf(d.Coop, p) // one that cannot be read conflicts
+	current, _ := TextOf(v.Coop, p) // one that cannot be read conflicts
 	for _, v := range votes {
 		if v.stage == "waiting" {
 			t.Undecided++
@@ -86,18 +86,18 @@ func (t *FloorText) add(current string, v amendmentVote) {
 
 // AmendmentAtMeeting returns what the meeting of p has done with an amendment: "waiting", "carried", "defeated", or ""
 // if it was not put to a vote. A vote does not name its amendment, so they are matched by their texts.
-func (d *Desk) AmendmentAtMeeting(p proposal.Proposal, a Amendment) (stage string) {
-	s := d.State.Proposals
+func (v *View) AmendmentAtMeeting(p proposal.Proposal, a Amendment) (stage string) {
+	s := v.State.Proposals
 	motion := s.PollOf(p.ID)
 	if !motion.Declared.Applies || a.Status == AmendmentAccepted {
 		return ""
 	}
 	for _, id := range s.PollsOfMeeting(motion.Meeting) {
 		vote, _ := s.Proposals.Get(id)
-		if s.AmendedBy(id) != p.ID || !d.votesOnAmendment(vote, p, a) {
+		if s.AmendedBy(id) != p.ID || !v.votesOnAmendment(vote, p, a) {
 			continue
 		}
-		if now := stageOfVote(&d.State.Acts, vote); now == "carried" {
+		if now := stageOfVote(&v.State.Acts, vote); now == "carried" {
 			return now
 		} else if now == "waiting" || stage == "" {
 			stage = now
@@ -106,7 +106,7 @@ func (d *Desk) AmendmentAtMeeting(p proposal.Proposal, a Amendment) (stage strin
 	return stage
 }
 
-// stageOfVote is [Desk.AmendmentAtMeeting] for one vote.
+// stageOfVote is [View.AmendmentAtMeeting] for one vote.
 func stageOfVote(state *coop.Acts, vote proposal.Proposal) string {
 	switch poll := state.Proposals.PollOf(vote.ID); {
 	case vote.Status == proposal.StatusWithdrawn || poll.LeftUndecided():
@@ -122,9 +122,9 @@ func stageOfVote(state *coop.Acts, vote proposal.Proposal) string {
 }
 
 // votesOnAmendment reports whether a vote proposes the same change to a motion as a.
-func (d *Desk) votesOnAmendment(vote, motion proposal.Proposal, a Amendment) bool {
-	proposed, err := TextOf(d.Coop, vote)
-	a = d.rebasedOn(motion, a, int64(d.State.Proposals.PollOf(vote.ID).Declared.Amends))
+func (v *View) votesOnAmendment(vote, motion proposal.Proposal, a Amendment) bool {
+	proposed, err := TextOf(v.Coop, vote)
+	a = v.rebasedOn(motion, a, int64(v.State.Proposals.PollOf(vote.ID).Declared.Amends))
 	return err == nil && strings.TrimSpace(proposed) == strings.TrimSpace(a.Text)
 }
 
@@ -138,8 +138,8 @@ func isCarried(state *coop.Acts, p proposal.Proposal) bool {
 }
 
 // amendedSince reports whether an officer has amended a motion from the floor after seeing a record.
-func (d *Desk) amendedSince(motion proposal.Poll, id record.ID) bool {
-	h := d.Coop.History()
+func (v *View) amendedSince(motion proposal.Poll, id record.ID) bool {
+	h := v.Coop.History()
 	seen, held := h.Find(id)
 	return held && slices.ContainsFunc(motion.Revisions, func(r proposal.Revision) bool {
 		ref, ok := h.Find(r.Amendment)
@@ -149,11 +149,11 @@ func (d *Desk) amendedSince(motion proposal.Poll, id record.ID) bool {
 
 // UndecidedAmendments iterates over the votes on amendments that a motion takes along to another meeting, each with
 // what it makes of the text that the motion has there. An empty text stands for the present one.
-func (d *Desk) UndecidedAmendments(p proposal.Proposal, text string) iter.Seq2[record.ID, string] {
-	s := d.State.Proposals
-	current, _ := TextOf(d.Coop, p)
+func (v *View) UndecidedAmendments(p proposal.Proposal, text string) iter.Seq2[record.ID, string] {
+	s := v.State.Proposals
+	current, _ := TextOf(v.Coop, p)
 	return func(yield func(record.ID, string) bool) {
-		for _, v := range d.amendmentVotes(&d.State.Acts, p) {
+		for _, v := range v.amendmentVotes(&v.State.Acts, p) {
 			if merged, ok := wording.MergeParagraphs(v.base, cmp.Or(text, current), v.proposed); ok {
 				v.proposed = merged
 			}

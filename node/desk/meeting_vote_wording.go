@@ -24,7 +24,7 @@ type amendmentVote struct {
 
 // amendmentVotes returns the votes on the amendments to a motion, in the order of opening. Those that a meeting
 // decided before it postponed the motion follow.
-func (d *Desk) amendmentVotes(state *coop.Acts, motion proposal.Proposal) (all []amendmentVote) {
+func (v *View) amendmentVotes(state *coop.Acts, motion proposal.Proposal) (all []amendmentVote) {
 	s, poll := state.Proposals, state.Proposals.PollOf(motion.ID)
 	for _, id := range s.PollsOfMeeting(poll.Meeting) {
 		if s.AmendedBy(id) != motion.ID {
@@ -32,20 +32,20 @@ func (d *Desk) amendmentVotes(state *coop.Acts, motion proposal.Proposal) (all [
 		}
 		vote, _ := s.Proposals.Get(id)
 		item, _ := s.Items.Get(id)
-		base, noBase := d.TextOfRevision(motion, int64(s.PollOf(id).Declared.Amends))
-		proposed, unread := TextOf(d.Coop, vote)
+		base, noBase := v.TextOfRevision(motion, int64(s.PollOf(id).Declared.Amends))
+		proposed, unread := TextOf(v.Coop, vote)
 		all = append(all, amendmentVote{
 			id: id, number: len(all) + 1, stage: stageOfVote(state, vote), base: base, proposed: proposed,
 			unread:   cmp.Or(noBase, unread) != nil,
-			answered: d.amendedSince(poll, cmp.Or(item.Count.Record, item.Close.Record, vote.Decided)),
+			answered: v.amendedSince(poll, cmp.Or(item.Count.Record, item.Close.Record, vote.Decided)),
 		})
 	}
 	if before, ok := s.Proposals.Get(poll.Follows); ok && s.PollOf(before.ID).Next == motion.ID {
-		for _, v := range d.amendmentVotes(state, before) {
-			item, _ := s.Items.Get(v.id)
-			if v.stage == "carried" || v.stage == "defeated" {
-				v.answered = v.answered || d.amendedSince(poll, cmp.Or(item.Count.Record, item.Close.Record, v.id))
-				all = append(all, v)
+		for _, a := range v.amendmentVotes(state, before) {
+			item, _ := s.Items.Get(a.id)
+			if a.stage == "carried" || a.stage == "defeated" {
+				a.answered = a.answered || v.amendedSince(poll, cmp.Or(item.Count.Record, item.Close.Record, a.id))
+				all = append(all, a)
 			}
 		}
 	}
@@ -94,20 +94,20 @@ func (v amendmentVote) wronglyIn(text string, others []amendmentVote) bool {
 }
 
 // WordingDoubts returns where the text of a meeting's motion disagrees with the votes on its amendments, or with its
-// amounts. For the vote on an amendment, it returns what concerns that amendment. What [Desk.FloorText] asks an
+// amounts. For the vote on an amendment, it returns what concerns that amendment. What [View.FloorText] asks an
 // officer to record is no doubt yet.
-func (d *Desk) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
-	s := d.State.Proposals
+func (v *View) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
+	s := v.State.Proposals
 	motion, _ := s.Proposals.Get(cmp.Or(s.AmendedBy(p.ID), p.ID))
 	if poll := s.PollOf(motion.ID); !poll.Declared.Applies || !poll.Type.Motion() ||
 		(motion.Status != proposal.StatusOpen && motion.Status != proposal.StatusPassed) {
 		return nil
 	}
-	text, unread := TextOf(d.Coop, motion)
-	if unread != nil || d.FloorText(&d.State.Acts, motion).Carried > 0 {
+	text, unread := TextOf(v.Coop, motion)
+	if unread != nil || v.FloorText(&v.State.Acts, motion).Carried > 0 {
 		return nil
 	}
-	votes := d.amendmentVotes(&d.State.Acts, motion)
+	votes := v.amendmentVotes(&v.State.Acts, motion)
 	for _, v := range votes {
 		switch {
 		case p.ID != motion.ID && p.ID != v.id:
@@ -120,7 +120,7 @@ func (d *Desk) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
 		}
 	}
 	for _, e := range p.Effects {
-		if sum := e.AmendableAmount(); sum.N > 0 && !d.statesAmount(text, sum) && d.onceStated(p, sum) {
+		if sum := e.AmendableAmount(); sum.N > 0 && !v.statesAmount(text, sum) && v.onceStated(p, sum) {
 			all = append(all, reason.New("doubt/amount-kept", sum))
 		}
 	}
@@ -128,24 +128,24 @@ func (d *Desk) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
 }
 
 // onceStated reports whether an earlier text of a motion seems to state an amount, also before a postponement.
-func (d *Desk) onceStated(p proposal.Proposal, sum reason.Amount) bool {
-	s, poll := d.State.Proposals, d.State.Proposals.PollOf(p.ID)
+func (v *View) onceStated(p proposal.Proposal, sum reason.Amount) bool {
+	s, poll := v.State.Proposals, v.State.Proposals.PollOf(p.ID)
 	for n := range len(poll.Revisions) + 1 {
-		if text, _ := d.TextOfRevision(p, int64(n+1)); d.statesAmount(text, sum) {
+		if text, _ := v.TextOfRevision(p, int64(n+1)); v.statesAmount(text, sum) {
 			return true
 		}
 	}
 	before, follows := s.Proposals.Get(poll.Follows)
-	return follows && s.PollOf(before.ID).Next == p.ID && d.onceStated(before, sum)
+	return follows && s.PollOf(before.ID).Next == p.ID && v.onceStated(before, sum)
 }
 
 // AmountsStillNamed returns the amounts that a meeting has lowered, but that the wording of p still seems to state.
-func (d *Desk) AmountsStillNamed(p proposal.Proposal) (all []reason.Amount) {
-	item, _ := d.State.Proposals.Items.Get(p.ID)
+func (v *View) AmountsStillNamed(p proposal.Proposal) (all []reason.Amount) {
+	item, _ := v.State.Proposals.Items.Get(p.ID)
 	for n, e := range p.Effects[:min(len(p.Effects), len(item.Amounts))] {
 		if sum := e.AmendableAmount(); sum.N != item.Amounts[n] {
 			sum.N = item.Amounts[n]
-			if text, _ := TextOf(d.Coop, p); d.statesAmount(p.Title+"\n"+text, sum) {
+			if text, _ := TextOf(v.Coop, p); v.statesAmount(p.Title+"\n"+text, sum) {
 				all = append(all, sum)
 			}
 		}
@@ -153,7 +153,7 @@ func (d *Desk) AmountsStillNamed(p proposal.Proposal) (all []reason.Amount) {
 	return all
 }
 
-func (d *Desk) statesAmount(text string, sum reason.Amount) bool {
-	unit, ok := d.State.People.Unit(sum.Unit)
+func (v *View) statesAmount(text string, sum reason.Amount) bool {
+	unit, ok := v.State.People.Unit(sum.Unit)
 	return ok && wording.StatesNumber(text, sum.N/unit.Minor())
 }

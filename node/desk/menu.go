@@ -13,15 +13,15 @@ import (
 // menuSubject is the [subject] for the parts that a co-op uses.
 type menuSubject struct{ noSubject }
 
-func (menuSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (menuSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != menu.KindSet {
 		return nil
 	}
 	return reason.New("parts/says-set")
 }
 
-// readNews tells members who changed their menus.
-func (menuSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells members who changed their menus.
+func (menuSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != menu.KindSet || n.by == r.Me.ID || r.Coop.History().At(ref).Time <= r.Me.Since {
 		return
 	}
@@ -31,12 +31,12 @@ func (menuSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // HiddenParts returns the parts that the user's menus leave out: those that the co-op does not use, and in which the
-// user has no money, task or history. taskKinds has the Kind of each [Thing] that the user's tasks are about.
-func (d *Desk) HiddenParts(taskKinds []string) []menu.Part {
-	choice := d.State.Menus.Choice()
+// user has no money, task or history. taskKinds has the Kind of each [Item] that the user's tasks are about.
+func (v *View) HiddenParts(taskKinds []string) []menu.Part {
+	choice := v.State.Menus.Choice()
 	return slices.DeleteFunc(menu.Parts(), func(p menu.Part) bool {
-		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return thingKinds[kind].part == p })
-		hasHistory := func(t subject) bool { return t.hasHistoryIn(d, p) }
+		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return itemKinds[kind].part == p })
+		hasHistory := func(t subject) bool { return t.hasHistoryIn(v, p) }
 		return choice.Uses(p) || hasTask || slices.ContainsFunc(subjects, hasHistory)
 	})
 }

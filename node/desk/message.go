@@ -20,7 +20,7 @@ const TaskMessage TaskKind = "message"
 // maxMessageTasks bounds the senders who are listed as tasks. The others are only counted.
 const maxMessageTasks = 20
 
-// Message is the unencrypted header of a private message that names the user as a reader. [Desk.Unseal] has its text.
+// Message is the unencrypted header of a private message that names the user as a reader. [View.Unseal] has its text.
 type Message struct {
 	ID, From, To, About record.ID
 
@@ -32,7 +32,7 @@ type Message struct {
 	place   int       // its position in this node's order of arrival, from 1
 	settled bool      // whether it is the user's, was answered, is no news, or is older than this device
 	onSlip  bool      // whether it is the note that came with a slip
-	sentFor record.ID // see [Desk.sentFor]
+	sentFor record.ID // see [View.sentFor]
 }
 
 // ReadMark says how far the user has read one conversation on this device.
@@ -45,53 +45,53 @@ type ReadMark struct {
 
 // inbox caches the user's messages, without their texts. All its lists are newest first.
 type inbox struct {
-	version     [5]int      // see [Desk.inbox]
-	accounts    []record.ID // see [Desk.findMessages]
+	version     [5]int      // see [View.inbox]
+	accounts    []record.ID // see [View.findMessages]
 	all         []*Message
 	people      []record.ID
 	with, about map[record.ID][]*Message
 }
 
-func (d *Desk) inbox() *inbox {
-	d = d.Own()
-	s := d.State
-	if s.Sealed.Len() == 0 || d.Lately == nil {
+func (v *View) inbox() *inbox {
+	v = v.Own()
+	s := v.State
+	if s.Sealed.Len() == 0 || v.Cache == nil {
 		return &inbox{}
 	}
 	version := [...]int{
 		s.Sealed.Len(), s.Erased.Len(), s.Erasures.Len(), s.People.Register.Len(), s.People.Persons.Len(),
 	}
-	accounts := s.People.HelpedBy(d.Me)
-	if d.Me.Holds(member.Treasurer) || d.Me.Holds(member.Auditor) {
+	accounts := s.People.HelpedBy(v.Me)
+	if v.Me.Holds(member.Treasurer) || v.Me.Holds(member.Auditor) {
 		accounts = append(accounts, s.People.Coop)
 	}
-	in := d.Lately.inbox
-	if in == nil || in.version != version || d.Lately.inboxOf != d.Me.Root || !slices.Equal(in.accounts, accounts) {
-		d.Lately.inbox, d.Lately.inboxOf = d.scanMessages(accounts), d.Me.Root
-		d.Lately.inbox.version = version
+	in := v.Cache.inbox
+	if in == nil || in.version != version || v.Cache.inboxOf != v.Me.Root || !slices.Equal(in.accounts, accounts) {
+		v.Cache.inbox, v.Cache.inboxOf = v.scanMessages(accounts), v.Me.Root
+		v.Cache.inbox.version = version
 	}
-	return d.Lately.inbox
+	return v.Cache.inbox
 }
 
 // findMessages returns the messages that name the user or any root key which they have had, and those that they read
 // through a role of one of accounts.
-func (d *Desk) findMessages(accounts []record.ID) (refs []history.Ref) {
+func (v *View) findMessages(accounts []record.ID) (refs []history.Ref) {
 	found := map[record.ID]bool{}
 	add := func(id record.ID) {
-		if ref, held := d.Coop.History().Find(id); held && !found[id] && !d.State.Erasures.Has(id) {
+		if ref, held := v.Coop.History().Find(id); held && !found[id] && !v.State.Erasures.Has(id) {
 			refs, found[id] = append(refs, ref), true
 		}
 	}
-	for root, person := range d.State.People.Persons.All() {
-		if person == d.Me.ID {
-			for id := range d.State.SealedNaming(sealed.Message, root) {
+	for root, person := range v.State.People.Persons.All() {
+		if person == v.Me.ID {
+			for id := range v.State.SealedNaming(sealed.Message, root) {
 				add(id)
 			}
 		}
 	}
 	for _, account := range accounts {
-		for id := range d.State.SealedNaming(sealed.Message, account) {
-			if t, _ := d.State.Sealed.Get(id); d.Reads(t) {
+		for id := range v.State.SealedNaming(sealed.Message, account) {
+			if t, _ := v.State.Sealed.Get(id); v.Reads(t) {
 				add(id)
 			}
 		}
@@ -100,33 +100,33 @@ func (d *Desk) findMessages(accounts []record.ID) (refs []history.Ref) {
 }
 
 // isSlipNote reports whether a message is the note that came with a slip.
-func (d *Desk) isSlipNote(t sealed.Text, ref history.Ref) bool {
-	h := d.Coop.History()
-	p, _ := d.State.Ledger.Payments.Get(t.Header.About)
+func (v *View) isSlipNote(t sealed.Text, ref history.Ref) bool {
+	h := v.Coop.History()
+	p, _ := v.State.Ledger.Payments.Get(t.Header.About)
 	slip, held := h.Find(p.ID)
-	return held && d.State.Ledger.StatedDay(p) != 0 && h.At(slip).Device == t.Device &&
+	return held && v.State.Ledger.StatedDay(p) != 0 && h.At(slip).Device == t.Device &&
 		h.At(slip).Depth+1 == h.At(ref).Depth
 }
 
-// scanMessages arranges the result of [Desk.findMessages].
-func (d *Desk) scanMessages(accounts []record.ID) *inbox {
+// scanMessages arranges the result of [View.findMessages].
+func (v *View) scanMessages(accounts []record.ID) *inbox {
 	in := &inbox{accounts: accounts, with: map[record.ID][]*Message{}, about: map[record.ID][]*Message{}}
-	h, refs := d.Coop.History(), d.findMessages(accounts)
+	h, refs := v.Coop.History(), v.findMessages(accounts)
 	slices.SortStableFunc(refs, func(a, b history.Ref) int { return int(h.At(b).Depth) - int(h.At(a).Depth) })
-	came, _ := h.IntroducedBy(d.Device)
+	came, _ := h.IntroducedBy(v.Device)
 	replies := map[record.ID]history.Ref{} // the user's latest in each conversation, apart from notes
-	helped := d.pastHelpers(refs)
+	helped := v.pastHelpers(refs)
 	for _, ref := range refs {
-		t, _ := d.State.Sealed.Get(h.ID(ref))
-		from, known := d.State.People.Persons.Get(t.Owner)
-		to, addressed := d.State.People.Person(t.Header.To)
+		t, _ := v.State.Sealed.Get(h.ID(ref))
+		from, known := v.State.People.Persons.Get(t.Owner)
+		to, addressed := v.State.People.Person(t.Header.To)
 		if !known || !addressed {
 			continue
 		}
 		m := &Message{ID: t.ID, From: from, To: to.ID, About: t.Header.About, With: from,
-			Time: time.UnixMilli(t.Created), place: int(ref) + 1, onSlip: d.isSlipNote(t, ref)}
-		m.sentFor = d.sentFor(m, t, helped)
-		ours := from == d.Me.ID || (to.ID != d.Me.ID && (m.sentFor == d.Me.ID || slices.Contains(accounts, m.sentFor)))
+			Time: time.UnixMilli(t.Created), place: int(ref) + 1, onSlip: v.isSlipNote(t, ref)}
+		m.sentFor = v.sentFor(m, t, helped)
+		ours := from == v.Me.ID || (to.ID != v.Me.ID && (m.sentFor == v.Me.ID || slices.Contains(accounts, m.sentFor)))
 		m.With = cmp.Or(m.sentFor, from)
 		if ours {
 			m.With = to.ID
@@ -134,7 +134,7 @@ func (d *Desk) scanMessages(accounts []record.ID) *inbox {
 				replies[to.ID] = ref
 			}
 		}
-		onlyByRole := len(t.Header.Roles) > 0 && !slices.Contains(t.Header.Roots, d.Me.Root)
+		onlyByRole := len(t.Header.Roles) > 0 && !slices.Contains(t.Header.Roots, v.Me.Root)
 		m.settled = ours || h.InPast(ref, came) || h.InPast(ref, replies[m.With]) || onlyByRole || m.onSlip
 		if len(in.with[m.With]) == 0 {
 			in.people = append(in.people, m.With)
@@ -146,81 +146,81 @@ func (d *Desk) scanMessages(accounts []record.ID) *inbox {
 }
 
 // Correspondents returns the people with whom the user has a conversation, the latest first.
-func (d *Desk) Correspondents() []record.ID { return d.inbox().people }
+func (v *View) Correspondents() []record.ID { return v.inbox().people }
 
 // Messages returns the user's conversation with a person, or all their messages if that is zero, newest first. The
 // caller must not modify them.
-func (d *Desk) Messages(with record.ID) []*Message {
+func (v *View) Messages(with record.ID) []*Message {
 	if with == (record.ID{}) {
-		return d.inbox().all
+		return v.inbox().all
 	}
-	return d.inbox().with[with]
+	return v.inbox().with[with]
 }
 
 // TradeMessages returns what the parties of a payment or a deal, and their helpers, have written about it for the user
 // to read, oldest first. A payment also has the messages about the request that it settles, and a slip has those
 // of whoever entered it.
-func (d *Desk) TradeMessages(trade record.ID) []*Message {
-	about := d.inbox().about
+func (v *View) TradeMessages(trade record.ID) []*Message {
+	about := v.inbox().about
 	if len(about) == 0 {
 		return nil
 	}
 	all := slices.Clone(about[trade])
-	if p, _ := d.State.Ledger.Payments.Get(trade); !p.Asked && p.Request != (record.ID{}) {
+	if p, _ := v.State.Ledger.Payments.Get(trade); !p.Asked && p.Request != (record.ID{}) {
 		all = append(all, about[p.Request]...)
 	}
 	slices.Reverse(all)
 	return slices.DeleteFunc(all, func(m *Message) bool {
-		t, _ := d.State.Sealed.Get(m.ID)
-		return !d.State.IsHelpersNote(t) && !d.actsForAny(m.From, d.State.TradeParties(trade))
+		t, _ := v.State.Sealed.Get(m.ID)
+		return !v.State.IsHelpersNote(t) && !v.actsForAny(m.From, v.State.TradeParties(trade))
 	})
 }
 
-func (d *Desk) actsForAny(person record.ID, accounts []record.ID) bool {
+func (v *View) actsForAny(person record.ID, accounts []record.ID) bool {
 	return slices.ContainsFunc(accounts, func(account record.ID) bool {
-		return account == person || d.State.People.ActsFor(person, account)
+		return account == person || v.State.People.ActsFor(person, account)
 	})
 }
 
 // MessageReaders returns who would read a message to a person, apart from the user. If it is about a trade of theirs
 // with an account that the user uses, parties are the trade's accounts, and their helpers read it too.
-func (d *Desk) MessageReaders(to record.ID, parties []record.ID) ([]record.ID, error) {
-	people, me := d.State.People, d.Own().Me.ID
+func (v *View) MessageReaders(to record.ID, parties []record.ID) ([]record.ID, error) {
+	people, me := v.State.People, v.Own().Me.ID
 	cannotRead := func(id record.ID) bool { m, _ := people.Members.Get(id); return !seal.CanRead(m) }
 	readers := []record.ID{to}
 	switch m, isPerson := people.Members.Get(to); {
 	case !isPerson && !people.Awaited.Has(to):
 		return nil, reason.New("message/coop-account")
-	case to == d.Me.ID:
+	case to == v.Me.ID:
 		return nil, reason.New("message/to-self")
 	case isPerson && m.WithoutDevice() && !m.Gone():
-		if readers = d.State.HelpersOf(to); len(readers) == 0 {
+		if readers = v.State.HelpersOf(to); len(readers) == 0 {
 			return nil, reason.New("message/no-helper", to)
 		}
 	case cannotRead(to):
 		return nil, reason.New("message/unreachable", to)
 	}
-	if slices.Contains(parties, to) && d.actsForAny(me, parties) {
+	if slices.Contains(parties, to) && v.actsForAny(me, parties) {
 		for _, party := range parties {
-			readers = append(append(readers, party), d.State.HelpersOf(party)...)
+			readers = append(append(readers, party), v.State.HelpersOf(party)...)
 		}
-	} else if account := d.repliesFor(to); account != (record.ID{}) {
-		readers = append(readers, d.State.HelpersOf(account)...)
+	} else if account := v.repliesFor(to); account != (record.ID{}) {
+		readers = append(readers, v.State.HelpersOf(account)...)
 	}
 	readers = slices.DeleteFunc(readers, func(id record.ID) bool { return id == me || cannotRead(id) })
 	return record.SortIDs(readers), nil
 }
 
 // MessageRoles returns the roles through which such a message follows the members without a device whom it is for.
-func (d *Desk) MessageRoles(to record.ID, parties []record.ID) (roles []sealed.Role) {
-	if !slices.Contains(parties, to) || !d.actsForAny(d.Own().Me.ID, parties) {
+func (v *View) MessageRoles(to record.ID, parties []record.ID) (roles []sealed.Role) {
+	if !slices.Contains(parties, to) || !v.actsForAny(v.Own().Me.ID, parties) {
 		parties = []record.ID{to}
-		if account := d.repliesFor(to); account != (record.ID{}) {
+		if account := v.repliesFor(to); account != (record.ID{}) {
 			parties = append(parties, account)
 		}
 	}
 	for _, party := range parties {
-		if d.State.People.WithoutDevice(party) {
+		if v.State.People.WithoutDevice(party) {
 			roles = append(roles, sealed.Role{Name: sealed.Paper, Of: party})
 		}
 	}
@@ -255,23 +255,23 @@ func FindMessageSubject(s *coop.State, typed string) (record.ID, error) {
 	}
 }
 
-// ConversationThread returns the ID under which a person's messages are muted. See [Desk.Hears].
+// ConversationThread returns the ID under which a person's messages are muted. See [View.Hears].
 func ConversationThread(with record.ID) record.ID { return dismissKey(TaskMessage, "thread", with) }
 
-func (d *Desk) readUpTo(with record.ID) int {
-	if i := slices.IndexFunc(d.ReadMarks, func(r ReadMark) bool { return r.With == with }); i >= 0 {
-		return d.ReadMarks[i].Place
+func (v *View) readUpTo(with record.ID) int {
+	if i := slices.IndexFunc(v.ReadMarks, func(r ReadMark) bool { return r.With == with }); i >= 0 {
+		return v.ReadMarks[i].Place
 	}
 	return 0
 }
 
 // IsUnread reports whether the user has neither seen a message on this device nor answered it on any.
-func (d *Desk) IsUnread(m *Message) bool { return !m.settled && m.place > d.readUpTo(m.With) }
+func (v *View) IsUnread(m *Message) bool { return !m.settled && m.place > v.readUpTo(m.With) }
 
 // Unread counts the unread messages of a conversation, and returns the mark with which they would be read.
-func (d *Desk) Unread(with record.ID) (n int, mark ReadMark) {
-	upTo := d.readUpTo(with)
-	for _, m := range d.inbox().with[with] {
+func (v *View) Unread(with record.ID) (n int, mark ReadMark) {
+	upTo := v.readUpTo(with)
+	for _, m := range v.inbox().with[with] {
 		if m.settled || m.place <= upTo {
 			continue
 		}
@@ -284,9 +284,9 @@ func (d *Desk) Unread(with record.ID) (n int, mark ReadMark) {
 }
 
 // messageTasks has one task for each sender. Its sentence names nobody, because tasks become reminders.
-func (d *Desk) messageTasks() (list TaskList) {
-	for _, with := range d.Correspondents() {
-		if n, mark := d.Unread(with); n > 0 && d.Hears(ConversationThread(with)) != Quiet {
+func (v *View) messageTasks() (list TaskList) {
+	for _, with := range v.Correspondents() {
+		if n, mark := v.Unread(with); n > 0 && v.Hears(ConversationThread(with)) != Quiet {
 			list.addUpTo(maxMessageTasks, Task{
 				What: reason.New("task/message"), People: []record.ID{with},
 				Dismiss: dismissKey(TaskMessage, mark.Last),
@@ -296,9 +296,9 @@ func (d *Desk) messageTasks() (list TaskList) {
 	return list
 }
 
-// readMessageTasks returns the keys of the latest tasks that reading has ended, for [Desk.Ignored].
-func (d *Desk) readMessageTasks() (keys []record.ID) {
-	for _, mark := range d.ReadMarks[max(0, len(d.ReadMarks)-maxMessageTasks):] {
+// readMessageTasks returns the keys of the latest tasks that reading has ended, for [View.Ignored].
+func (v *View) readMessageTasks() (keys []record.ID) {
+	for _, mark := range v.ReadMarks[max(0, len(v.ReadMarks)-maxMessageTasks):] {
 		keys = append(keys, dismissKey(TaskMessage, mark.Last))
 	}
 	return keys

@@ -15,14 +15,14 @@ const followUpTime = time.Hour
 // repliesFor returns the member without a device for whom the user would now write to a person, or zero. That is the
 // member for whom they are acting, or else the one to whom all of that person's unanswered messages went. If those
 // differ, the message is the user's own, so that nothing personal reaches other helpers.
-func (d *Desk) repliesFor(to record.ID) (account record.ID) {
-	people, me := d.State.People, d.Own().Me.ID
-	for _, m := range d.Messages(to) {
+func (v *View) repliesFor(to record.ID) (account record.ID) {
+	people, me := v.State.People, v.Own().Me.ID
+	for _, m := range v.Messages(to) {
 		if m.onSlip {
 			continue
 		}
 		if m.From != to {
-			if account == (record.ID{}) && d.Now.Sub(m.Time) < followUpTime {
+			if account == (record.ID{}) && v.Now.Sub(m.Time) < followUpTime {
 				account = m.sentFor
 			}
 			break
@@ -33,8 +33,8 @@ func (d *Desk) repliesFor(to record.ID) (account record.ID) {
 		}
 		account = m.To
 	}
-	if d.Me.ID != me {
-		account = d.Me.ID
+	if v.Me.ID != me {
+		account = v.Me.ID
 	}
 	if account == to || !people.WithoutDevice(account) || !people.ActsFor(me, account) {
 		return record.ID{}
@@ -44,10 +44,10 @@ func (d *Desk) repliesFor(to record.ID) (account record.ID) {
 
 // sentFor returns the member without a device for whom a helper wrote m, or zero. Anyone can name such a member, so its
 // author must help them now, or have been a reader of a message that its recipient sent them.
-func (d *Desk) sentFor(m *Message, t sealed.Text, helped map[[3]record.ID]bool) record.ID {
+func (v *View) sentFor(m *Message, t sealed.Text, helped map[[3]record.ID]bool) record.ID {
 	for _, role := range t.Header.Roles {
 		if role.Name == sealed.Paper && role.Of != m.To && !m.onSlip &&
-			(d.State.People.ActsFor(m.From, role.Of) || helped[[3]record.ID{m.To, role.Of, m.From}]) {
+			(v.State.People.ActsFor(m.From, role.Of) || helped[[3]record.ID{m.To, role.Of, m.From}]) {
 			return role.Of
 		}
 	}
@@ -55,13 +55,13 @@ func (d *Desk) sentFor(m *Message, t sealed.Text, helped map[[3]record.ID]bool) 
 }
 
 // pastHelpers returns the sender, the recipient and each reader of the messages to members without a device.
-func (d *Desk) pastHelpers(refs []history.Ref) map[[3]record.ID]bool {
+func (v *View) pastHelpers(refs []history.Ref) map[[3]record.ID]bool {
 	helped := map[[3]record.ID]bool{}
 	for _, ref := range refs {
-		t, _ := d.State.Sealed.Get(d.Coop.History().ID(ref))
+		t, _ := v.State.Sealed.Get(v.Coop.History().ID(ref))
 		if slices.Contains(t.Header.Roles, sealed.Role{Name: sealed.Paper, Of: t.Header.To}) {
-			from, _ := d.State.People.Persons.Get(t.Owner)
-			for _, reader := range d.NamedReaders(t) {
+			from, _ := v.State.People.Persons.Get(t.Owner)
+			for _, reader := range v.NamedReaders(t) {
 				helped[[3]record.ID{from, t.Header.To, reader}] = true
 			}
 		}
@@ -70,6 +70,6 @@ func (d *Desk) pastHelpers(refs []history.Ref) map[[3]record.ID]bool {
 }
 
 // HasConversation reports whether the user's messages with a person are more than the notes on slips.
-func (d *Desk) HasConversation(with record.ID) bool {
-	return slices.ContainsFunc(d.Messages(with), func(m *Message) bool { return !m.onSlip })
+func (v *View) HasConversation(with record.ID) bool {
+	return slices.ContainsFunc(v.Messages(with), func(m *Message) bool { return !m.onSlip })
 }

@@ -191,7 +191,7 @@ func describeDeparture(s *coop.State, m member.Member) *reason.Reason {
 
 // Doubts returns the warnings that a sponsor should see before approving a join request: whom the applicant could be
 // mistaken for, or who they used to be.
-func Doubts(s *coop.State, c member.Card) (all []*reason.Reason) {
+func Doubts(s *coop.State, c member.JoinRequest) (all []*reason.Reason) {
 	for _, m := range replica.Namesakes(s.People, c) {
 		switch {
 		case m.ID == s.People.Coop:

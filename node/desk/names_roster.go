@@ -61,12 +61,12 @@ func (r lazyRoster) fits(people *member.State) bool {
 }
 
 // Labels is like [NewLabels], but reuses the index of names until the co-op's people change.
-func (d *Desk) Labels() *Labels {
-	if d.Lately == nil {
-		return NewLabels(d.State)
+func (v *View) Labels() *Labels {
+	if v.Cache == nil {
+		return NewLabels(v.State)
 	}
-	if !d.Lately.roster.fits(d.State.People) {
-		d.Lately.roster = newLazyRoster(d.State.People)
+	if !v.Cache.roster.fits(v.State.People) {
+		v.Cache.roster = newLazyRoster(v.State.People)
 	}
-	return &Labels{state: d.State, roster: d.Lately.roster}
+	return &Labels{state: v.State, roster: v.Cache.roster}
 }

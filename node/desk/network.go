@@ -24,40 +24,40 @@ const TaskNetwork TaskKind = "network"
 // networkSubject is the [subject] of networks of co-ops.
 type networkSubject struct{ noSubject }
 
-func (networkSubject) identify(s *coop.State, id record.ID) Thing {
+func (networkSubject) identify(s *coop.State, id record.ID) Item {
 	if id != outside.Topic {
-		return Thing{}
+		return Item{}
 	}
 	if link, ok := s.Network.Link(); ok {
-		return Thing{Kind: "network", ID: id, Title: link.Terms.Name}
+		return Item{Kind: "network", ID: id, Title: link.Terms.Name}
 	}
-	return Thing{Kind: "network", ID: id, Title: s.People.Name}
+	return Item{Kind: "network", ID: id, Title: s.People.Name}
 }
 
-func (networkSubject) kinds() []thingKind { return []thingKind{{"network", "", reminder.Money}} }
+func (networkSubject) kinds() []itemKind { return []itemKind{{"network", "", reminder.Money}} }
 
 func (networkSubject) taskSources() []taskSource {
-	return []taskSource{{TaskNetwork, (*Desk).networkTasks}}
+	return []taskSource{{TaskNetwork, (*View).networkTasks}}
 }
 
-func (d *Desk) networkTasks() (list TaskList) {
-	s := d.State
+func (v *View) networkTasks() (list TaskList) {
+	s := v.State
 	add := func(what *reason.Reason, occasion any) {
 		list.add(Task{What: what, About: outside.Topic, Dismiss: dismissKey(TaskNetwork, what, occasion)})
 	}
-	d.addRequestTasks(&list)
-	for _, what := range d.seatChores() {
+	v.addRequestTasks(&list)
+	for _, what := range v.seatChores() {
 		add(what, nil)
 	}
-	for _, what := range d.NetworkWarnings() {
+	for _, what := range v.NetworkWarnings() {
 		add(what, s.Network.Adjusted(s.Ledger)) // the same dues can be charged again after they were booked
 	}
-	for _, p := range d.returnsForOthers() {
+	for _, p := range v.returnsForOthers() {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		add(reason.New("task/network-returned", p.To, sum, outside.Describe(s, p)), p.ID)
 	}
 	link, _ := s.Network.Link()
-	for _, what := range d.networkChores() {
+	for _, what := range v.networkChores() {
 		add(what, link.Terms.Delegates)
 	}
 	return list
@@ -65,15 +65,15 @@ func (d *Desk) networkTasks() (list TaskList) {
 
 // returnsForOthers returns the recent refunds to members without a device for whom the user pays. Nobody else would
 // notice that the payee is still unpaid.
-func (d *Desk) returnsForOthers() (all []ledger.Payment) {
+func (v *View) returnsForOthers() (all []ledger.Payment) {
 	const maxScanned, maxAge = 200, 30 * day
-	link, linked := d.State.Network.Link()
-	if !linked || d.State.People.Helped.Len() == 0 {
+	link, linked := v.State.Network.Link()
+	if !linked || v.State.People.Helped.Len() == 0 {
 		return nil
 	}
-	for p := range firstOf(d.State.Minuted.Ledger.LatestOf(link.Account, math.MaxUint64), maxScanned) {
-		if d.State.Network.Steps.Has(p.Reverses) && d.Now.Sub(time.UnixMilli(p.Time)) < maxAge &&
-			d.State.People.WithoutDevice(p.To) && d.PaysFor(p.To) {
+	for p := range firstOf(v.State.Committed.Ledger.LatestOf(link.Account, math.MaxUint64), maxScanned) {
+		if v.State.Network.Steps.Has(p.Reverses) && v.Now.Sub(time.UnixMilli(p.Time)) < maxAge &&
+			v.State.People.WithoutDevice(p.To) && v.PaysFor(p.To) {
 			all = append(all, p)
 		}
 	}
@@ -81,40 +81,40 @@ func (d *Desk) returnsForOthers() (all []ledger.Payment) {
 }
 
 // OverseesNetwork reports whether the user is a delegate or an officer.
-func (d *Desk) OverseesNetwork() bool {
-	link, linked := d.State.Network.Link()
-	return linked && (link.IsDelegate(d.State.People, d.Me) || d.State.People.IsOfficer(d.Me))
+func (v *View) OverseesNetwork() bool {
+	link, linked := v.State.Network.Link()
+	return linked && (link.IsDelegate(v.State.People, v.Me) || v.State.People.IsOfficer(v.Me))
 }
 
 // NetworkWarnings returns the late payments and the differences between the books of which the user must know.
-func (d *Desk) NetworkWarnings() (all []*reason.Reason) {
-	s, oversees := d.State, d.OverseesNetwork()
+func (v *View) NetworkWarnings() (all []*reason.Reason) {
+	s, oversees := v.State, v.OverseesNetwork()
 	link, linked := s.Network.Link()
 	if !linked {
 		return nil
 	}
 	for p := range s.Network.Open(s.Ledger, link.Account) {
-		if outside.IsLate(p, d.Now) && (oversees || d.PaysFor(p.From)) && len(all) < network.MaxListed {
+		if outside.IsLate(p, v.Now) && (oversees || v.PaysFor(p.From)) && len(all) < network.MaxListed {
 			all = append(all, reason.New("task/network-late", p.ID.Short(), link.Terms.Delegates))
 		}
 	}
 	for _, f := range outside.Findings(&s.Acts) {
-		if oversees || (f.Party != (record.ID{}) && d.PaysFor(f.Party)) {
+		if oversees || (f.Party != (record.ID{}) && v.PaysFor(f.Party)) {
 			all = append(all, f.What)
 		}
 	}
-	if what := d.unsharedWarning(oversees); what != nil && !link.Closed {
+	if what := v.unsharedWarning(oversees); what != nil && !link.Closed {
 		all = append(all, what)
 	}
 	return all
 }
 
 // LeavingWarning says what closing the outside account would leave unsettled, or returns nil.
-func (d *Desk) LeavingWarning() *reason.Reason {
-	link, _ := d.State.Network.Link()
-	unit, _ := d.State.People.Unit(link.Terms.Unit)
-	switch owes := link.Balance(d.State.Ledger); {
-	case outside.IsRemainder(owes, unit, uint32(unit.Scale)) || !d.SeesAll():
+func (v *View) LeavingWarning() *reason.Reason {
+	link, _ := v.State.Network.Link()
+	unit, _ := v.State.People.Unit(link.Terms.Unit)
+	switch owes := link.Balance(v.State.Ledger); {
+	case outside.IsRemainder(owes, unit, uint32(unit.Scale)) || !v.SeesAll():
 		return nil
 	case owes > 0:
 		return reason.New("caution/network-owes", reason.Amount{N: owes, Unit: link.Terms.Unit})
@@ -134,33 +134,33 @@ type Seat struct {
 }
 
 // seatChores returns the next steps in setting up a network.
-func (d *Desk) seatChores() (all []*reason.Reason) {
-	link, _ := d.State.Network.Link()
+func (v *View) seatChores() (all []*reason.Reason) {
+	link, _ := v.State.Network.Link()
 	isTerms := func(e proposal.Effect) bool { return e.Kind == proposal.EffectNetwork }
-	switch seat := d.Seat; {
+	switch seat := v.Seat; {
 	case seat.Waits:
 		all = append(all, reason.New("task/network-waits", seat.Network))
-	case seat.ID != record.ID{} && seat.ID != link.Terms.ID && !d.underVote(isTerms):
+	case seat.ID != record.ID{} && seat.ID != link.Terms.ID && !v.underVote(isTerms):
 		all = append(all, reason.New("task/network-terms", seat.Network))
 	}
-	if d.Seat.Applicants > 0 {
-		all = append(all, reason.New("task/network-applicants", d.Seat.Network, d.Seat.Applicants))
+	if v.Seat.Applicants > 0 {
+		all = append(all, reason.New("task/network-applicants", v.Seat.Network, v.Seat.Applicants))
 	}
 	return all
 }
 
 // networkChores returns the routine work of officers and delegates, and of a group that books its side by hand.
-func (d *Desk) networkChores() (all []*reason.Reason) {
-	s := d.State
+func (v *View) networkChores() (all []*reason.Reason) {
+	s := v.State
 	if !outside.InUse(&s.Acts) {
 		return nil
 	}
-	for p := range firstOf(s.Network.Open(s.Ledger, d.Me.ID), network.MaxListed) {
-		if p.To == d.Me.ID && !s.Network.Homes.Has(d.Me.ID) {
+	for p := range firstOf(s.Network.Open(s.Ledger, v.Me.ID), network.MaxListed) {
+		if p.To == v.Me.ID && !s.Network.Homes.Has(v.Me.ID) {
 			all = append(all, reason.New("task/network-by-hand", p.ID.Short()))
 		}
 	}
-	if !d.OverseesNetwork() {
+	if !v.OverseesNetwork() {
 		return all
 	}
 	link, _ := s.Network.Link()
@@ -169,26 +169,26 @@ func (d *Desk) networkChores() (all []*reason.Reason) {
 		silent = slices.DeleteFunc(silent, func(id record.ID) bool { return id == by })
 	}
 	for _, id := range silent {
-		if !link.Closed && (id == d.Me.ID || d.Me.Holds(member.Sponsor) || d.Me.Holds(member.Treasurer)) {
+		if !link.Closed && (id == v.Me.ID || v.Me.Holds(member.Sponsor) || v.Me.Holds(member.Treasurer)) {
 			all = append(all, reason.New("task/network-add", id, link.Terms.Name))
 		}
 	}
 	for _, id := range link.Former {
-		if s.People.IsOfficer(d.Me) {
+		if s.People.IsOfficer(v.Me) {
 			all = append(all, reason.New("task/network-remove", id, link.Terms.Name))
 		}
 	}
-	if !link.IsDelegate(s.People, d.Me) {
+	if !link.IsDelegate(s.People, v.Me) {
 		return all
 	}
 	for _, title := range outside.Latest(&s.Acts).Votes {
 		all = append(all, reason.New("task/network-vote", link.Terms.Name, excerpt(title)))
 	}
-	for _, m := range d.NetworkQuestions() {
+	for _, m := range v.NetworkQuestions() {
 		all = append(all, reason.New("task/network-question", m.Time))
 	}
-	for _, m := range d.Messages(record.ID{}) {
-		if d.Now.Sub(m.Time) < outside.QuestionsLast && d.deliveredToSelf(m) {
+	for _, m := range v.Messages(record.ID{}) {
+		if v.Now.Sub(m.Time) < outside.QuestionsLast && v.deliveredToSelf(m) {
 			all = append(all, reason.New("task/network-asked", m.Time))
 		}
 	}
@@ -197,40 +197,40 @@ func (d *Desk) networkChores() (all []*reason.Reason) {
 
 // deliveredToSelf reports whether m is a question from another co-op that the user must answer. Their own computer
 // wrote it, so it does not count as unread.
-func (d *Desk) deliveredToSelf(m *Message) bool {
-	people := d.State.People
-	me := d.Me.ID
-	return m.From == me && (m.To == me || (people.WithoutDevice(m.To) && people.ActsFor(me, m.To))) && d.isRelayed(m)
+func (v *View) deliveredToSelf(m *Message) bool {
+	people := v.State.People
+	me := v.Me.ID
+	return m.From == me && (m.To == me || (people.WithoutDevice(m.To) && people.ActsFor(me, m.To))) && v.isRelayed(m)
 }
 
 // isRelayed reports whether m is a question from another co-op. Such a message is about nothing that this co-op has.
-func (d *Desk) isRelayed(m *Message) bool {
-	_, isRecord := d.Coop.History().Find(m.About)
-	return !isRecord && m.About != record.ID{} && m.About != outside.Topic && d.State.TradeParties(m.About) == nil
+func (v *View) isRelayed(m *Message) bool {
+	_, isRecord := v.Coop.History().Find(m.About)
+	return !isRecord && m.About != record.ID{} && m.About != outside.Topic && v.State.TradeParties(m.About) == nil
 }
 
 // ReplyWarning warns that a reply to a person would not reach the member of another co-op whose question is their
 // latest message. It returns nil for any other conversation.
-func (d *Desk) ReplyWarning(to record.ID) *reason.Reason {
-	if _, linked := d.State.Network.Link(); !linked {
+func (v *View) ReplyWarning(to record.ID) *reason.Reason {
+	if _, linked := v.State.Network.Link(); !linked {
 		return nil
 	}
-	all := d.Messages(to)
+	all := v.Messages(to)
 	latest := slices.IndexFunc(all, func(m *Message) bool { return m.From == to })
-	if latest < 0 || !d.isRelayed(all[latest]) || d.Now.Sub(all[latest].Time) >= outside.QuestionsLast {
+	if latest < 0 || !v.isRelayed(all[latest]) || v.Now.Sub(all[latest].Time) >= outside.QuestionsLast {
 		return nil
 	}
 	return reason.New("caution/network-reply", to)
 }
 
 // NetworkQuestions returns the latest questions for other co-ops that the user can pass on as a delegate.
-func (d *Desk) NetworkQuestions() (all []*Message) {
-	if link, _ := d.State.Network.Link(); !link.IsDelegate(d.State.People, d.Me) {
+func (v *View) NetworkQuestions() (all []*Message) {
+	if link, _ := v.State.Network.Link(); !link.IsDelegate(v.State.People, v.Me) {
 		return nil
 	}
-	about := d.inbox().about
+	about := v.inbox().about
 	for _, m := range about[outside.Topic] {
-		if about[m.ID] == nil && d.Now.Sub(m.Time) < outside.QuestionsLast {
+		if about[m.ID] == nil && v.Now.Sub(m.Time) < outside.QuestionsLast {
 			all = append(all, m)
 		}
 	}
@@ -238,7 +238,7 @@ func (d *Desk) NetworkQuestions() (all []*Message) {
 	return all[:min(len(all), network.MaxListed)]
 }
 
-func (networkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (networkSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case network.KindOnce:
 		return reason.New("record/network-once")
@@ -254,7 +254,7 @@ func (networkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (networkSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (networkSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case proposal.KindCast, proposal.KindBallot:
 		r.readChangedVote(n, kind, ref)
@@ -269,7 +269,7 @@ func (networkSubject) readNews(r *newsReader, n News, kind string, ref history.R
 }
 
 // readArrival reports money that the user got from another co-op, or got back.
-func (r *newsReader) readArrival(n News) {
+func (r *notifier) readArrival(n Notification) {
 	if p, paid := r.State.Ledger.Payments.Get(n.ID); paid && p.To == r.Me.ID {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		r.notify(n, WhyAccount, p.ID, reason.New("news/network", sum, outside.Describe(r.State, p)))
@@ -277,9 +277,9 @@ func (r *newsReader) readArrival(n News) {
 }
 
 // isDelegatesRace reports whether t shows only steps that another delegate's computer signed first, which is routine.
-func (d *Desk) isDelegatesRace(t coop.Trouble) bool {
+func (v *View) isDelegatesRace(t coop.Trouble) bool {
 	return t.Harmless && t.Reason.Code == network.Done && !slices.ContainsFunc(t.Others, func(id record.ID) bool {
-		p, _ := d.State.Problem(id)
+		p, _ := v.State.Problem(id)
 		return p.Reason.Code != network.Done
 	})
 }

@@ -22,17 +22,17 @@ func IsShared(s *coop.State, l *listing.Listing, now time.Time) bool {
 
 // unsharedWarning tells their owners, the delegates and the officers of listings beyond [outside.MaxShared]. It
 // returns nil if there are none.
-func (d *Desk) unsharedWarning(oversees bool) *reason.Reason {
-	if d.State.Listings.Len() <= outside.MaxShared {
+func (v *View) unsharedWarning(oversees bool) *reason.Reason {
+	if v.State.Listings.Len() <= outside.MaxShared {
 		return nil
 	}
 	shared, own := 0, 0
-	for _, l := range d.State.Listings.All() { // in the order in which they are copied
-		if !IsShared(d.State, &l, d.Now) {
+	for _, l := range v.State.Listings.All() { // in the order in which they are copied
+		if !IsShared(v.State, &l, v.Now) {
 			continue
 		}
 		shared++
-		if shared > outside.MaxShared && d.isMe(l.Owner) {
+		if shared > outside.MaxShared && v.isMe(l.Owner) {
 			own++
 		}
 	}

@@ -11,25 +11,25 @@ import (
 )
 
 // DescribeNetworkRequest says what a delegate asks for, and that the approver cannot check it.
-func (d *Desk) DescribeNetworkRequest(r network.Request) *reason.Reason {
-	link, _ := d.State.Network.Link()
-	peers := outside.Peers(&d.State.Acts)
+func (v *View) DescribeNetworkRequest(r network.Request) *reason.Reason {
+	link, _ := v.State.Network.Link()
+	peers := outside.Peers(&v.State.Acts)
 	sum := reason.Amount{N: r.Body.Amount, Unit: link.Terms.Unit}
 	if !r.Body.IsRefund() {
 		return reason.New("task/network-request", r.By, sum, r.Body.To, peers.Name(outside.Address(r.Body.For)))
 	}
-	p, _ := d.State.Ledger.Payments.Get(r.Body.Key)
+	p, _ := v.State.Ledger.Payments.Get(r.Body.Key)
 	return reason.New("task/network-refund", r.By, sum, r.Body.To, peers.Format(outside.Address(p.For)))
 }
 
 // addRequestTasks asks the user to answer the requests that they may, and tells them of their own that nobody may.
-func (d *Desk) addRequestTasks(list *TaskList) {
-	for _, r := range d.State.Network.Requests(d.State.People) {
+func (v *View) addRequestTasks(list *TaskList) {
+	for _, r := range v.State.Network.Requests(v.State.People) {
 		task := Task{About: outside.Topic}
-		switch approvers := r.Approvers(d.State.People); {
-		case slices.Contains(approvers, d.Me.ID):
-			task.What = d.DescribeNetworkRequest(r)
-		case approvers == nil && r.By == d.Me.ID:
+		switch approvers := r.Approvers(v.State.People); {
+		case slices.Contains(approvers, v.Me.ID):
+			task.What = v.DescribeNetworkRequest(r)
+		case approvers == nil && r.By == v.Me.ID:
 			task.What = reason.New("task/network-no-approver", r.Body.Key.Short())
 		default:
 			continue
@@ -43,26 +43,26 @@ func (d *Desk) addRequestTasks(list *TaskList) {
 
 // RefusedApproval says why the payment that a record approved was refused nevertheless, and goes back to its payer.
 // It returns nil for any other record.
-func (d *Desk) RefusedApproval(answer record.ID) *reason.Reason {
-	_, why := d.refusedRequest(answer)
+func (v *View) RefusedApproval(answer record.ID) *reason.Reason {
+	_, why := v.refusedRequest(answer)
 	return why
 }
 
-// refusedRequest is like [Desk.RefusedApproval], and also returns the request's author and its payee.
-func (d *Desk) refusedRequest(answer record.ID) (concerned []record.ID, why *reason.Reason) {
-	h := d.Coop.History()
+// refusedRequest is like [View.RefusedApproval], and also returns the request's author and its payee.
+func (v *View) refusedRequest(answer record.ID) (concerned []record.ID, why *reason.Reason) {
+	h := v.Coop.History()
 	ref, held := h.Find(answer)
 	if !held || h.At(ref).Kind != network.KindAnswer {
 		return nil, nil
 	}
-	b, ok := decodeFields[network.AnswerBody](d.Load(ref))
+	b, ok := decodeFields[network.AnswerBody](v.Load(ref))
 	request, held := h.Find(b.Request)
 	if !ok || !held || b.Decline {
 		return nil, nil
 	}
-	asked, ok := decodeFields[network.RequestBody](d.Load(request))
-	link, _ := d.State.Network.Link()
-	outcome, _ := d.State.Network.Outcomes.Get(network.Key(link.Account, asked.Key))
+	asked, ok := decodeFields[network.RequestBody](v.Load(request))
+	link, _ := v.State.Network.Link()
+	outcome, _ := v.State.Network.Outcomes.Get(network.Key(link.Account, asked.Key))
 	if !ok || outcome.Record != answer || outcome.Refusal == "" {
 		return nil, nil
 	}
@@ -70,14 +70,14 @@ func (d *Desk) refusedRequest(answer record.ID) (concerned []record.ID, why *rea
 	if outcome.Refusal == network.Closed { // the usual explanation is for the payer's co-op
 		cause = reason.New("outside/closed")
 	}
-	author, _ := d.State.People.Person(h.At(request).Owner)
+	author, _ := v.State.People.Person(h.At(request).Owner)
 	sum := reason.Amount{N: asked.Amount, Unit: link.Terms.Unit}
 	return []record.ID{author.ID, asked.To}, reason.New("outside/not-credited", sum, asked.To, cause)
 }
 
 // readRefundRequest tells a delegate that a payment has come back. Their computer asks for the refund automatically,
 // so they would otherwise not know until someone approves it.
-func (r *newsReader) readRefundRequest(n News, ref history.Ref) {
+func (r *notifier) readRefundRequest(n Notification, ref history.Ref) {
 	b, ok := decodeFields[network.RequestBody](r.Load(ref))
 	if _, void := r.State.Problem(n.ID); void || !ok || !b.IsRefund() {
 		return
@@ -96,7 +96,7 @@ func (r *newsReader) readRefundRequest(n News, ref history.Ref) {
 
 // readRequestAnswer tells all members of money that was paid on a delegate's word, and a delegate of a refusal. If the
 // rules refuse an approved payment, it tells the delegate, the payee and the approver.
-func (r *newsReader) readRequestAnswer(n News, ref history.Ref) {
+func (r *notifier) readRequestAnswer(n Notification, ref history.Ref) {
 	if concerned, why := r.refusedRequest(n.ID); why != nil {
 		if n.by == r.Me.ID || slices.Contains(concerned, r.Me.ID) {
 			r.notify(n, WhyYours, outside.Topic, why)

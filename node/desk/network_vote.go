@@ -13,28 +13,28 @@ import (
 // In a network, a member's devices belong to different people, who share one vote.
 
 // ownVotes returns the votes that the user's co-op has cast in time on a proposal of its network, oldest first.
-func (d *Desk) ownVotes(poll record.ID) []proposal.Vote {
-	if !d.State.People.IsNetwork() {
+func (v *View) ownVotes(poll record.ID) []proposal.Vote {
+	if !v.State.People.IsNetwork() {
 		return nil
 	}
-	b, _ := d.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: poll, Voter: d.Me.ID})
+	b, _ := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: poll, Voter: v.Me.ID})
 	return slices.DeleteFunc(slices.Clone(b.Votes), func(v proposal.Vote) bool { return v.Late })
 }
 
 // otherDevice returns the device that signed a vote, unless that is this one.
-func (d *Desk) otherDevice(v proposal.Vote) (record.Key, bool) {
-	ref, held := d.Coop.History().Find(v.ID)
+func (v *View) otherDevice(vote proposal.Vote) (record.Key, bool) {
+	ref, held := v.Coop.History().Find(vote.ID)
 	if !held {
 		return record.Key{}, false
 	}
-	device := d.Coop.History().At(ref).Device
-	return device, device != d.Device
+	device := v.Coop.History().At(ref).Device
+	return device, device != v.Device
 }
 
 // SharedVoteWarning warns that voting would replace the vote that another delegate has cast, or returns nil.
-func (d *Desk) SharedVoteWarning(poll record.ID) *reason.Reason {
-	if votes := d.ownVotes(poll); len(votes) > 0 {
-		if device, other := d.otherDevice(votes[len(votes)-1]); other {
+func (v *View) SharedVoteWarning(poll record.ID) *reason.Reason {
+	if votes := v.ownVotes(poll); len(votes) > 0 {
+		if device, other := v.otherDevice(votes[len(votes)-1]); other {
 			return reason.New("caution/network-voted", device)
 		}
 	}
@@ -42,9 +42,9 @@ func (d *Desk) SharedVoteWarning(poll record.ID) *reason.Reason {
 }
 
 // ReplacedVoteWarning says that the latest vote has replaced one from another device than this, or returns nil.
-func (d *Desk) ReplacedVoteWarning(poll record.ID) *reason.Reason {
-	if votes := d.ownVotes(poll); len(votes) > 1 {
-		if device, other := d.otherDevice(votes[len(votes)-2]); other {
+func (v *View) ReplacedVoteWarning(poll record.ID) *reason.Reason {
+	if votes := v.ownVotes(poll); len(votes) > 1 {
+		if device, other := v.otherDevice(votes[len(votes)-2]); other {
 			return reason.New("caution/network-replaced", device)
 		}
 	}
@@ -52,7 +52,7 @@ func (d *Desk) ReplacedVoteWarning(poll record.ID) *reason.Reason {
 }
 
 // readChangedVote reports that another delegate has replaced the co-op's vote.
-func (r *newsReader) readChangedVote(n News, kind string, ref history.Ref) {
+func (r *notifier) readChangedVote(n Notification, kind string, ref history.Ref) {
 	if n.by != r.Me.ID || !r.State.People.IsNetwork() {
 		return
 	}

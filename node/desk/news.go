@@ -33,29 +33,29 @@ const (
 )
 
 const (
-	// newsWindow is how many of the latest records are read for notifications.
-	newsWindow = 2000
+	// notificationWindow is how many of the latest records are read for notifications.
+	notificationWindow = 2000
 
 	// Document records of one device beyond its latest maxDocumentsPerDevice are taken for a bulk import. They do not
-	// count towards newsWindow, so that an import cannot push out older notifications. At most maxBulkRecords of them
-	// are read, and at most maxScannedRecords records are visited in all.
+	// count towards notificationWindow, so that an import cannot push out older notifications. At most maxBulkRecords
+	// of them are read, and at most maxScannedRecords records are visited in all.
 	maxDocumentsPerDevice = 200
 	maxBulkRecords        = 1800
 	maxScannedRecords     = 50_000
 
-	// maxKeptActBytes bounds the bodies that [Desk.keepingActs] holds together.
+	// maxKeptActBytes bounds the bodies that [View.keepingActs] holds together.
 	maxKeptActBytes = 4 << 20
 
-	// maxNews bounds the result of [Desk.News].
-	maxNews = 100
+	// maxNotifications bounds the result of [View.Notifications].
+	maxNotifications = 100
 
-	// maxNewsPerSource is how many notifications of one kind from one person are listed. The rest are only counted, so
+	// maxPerSource is how many notifications of one kind from one person are listed. The rest are only counted, so
 	// that a price list hides nothing else.
-	maxNewsPerSource = 3
+	maxPerSource = 3
 )
 
-// News is a notification about an event or a reminder.
-type News struct {
+// Notification is a notification about an event or a reminder.
+type Notification struct {
 	Place int       // position of its record in this node's order of arrival, or 0 if time alone caused it
 	ID    record.ID // the ID of that record; for a reminder, that of its subject
 	Why   Why
@@ -68,7 +68,7 @@ type News struct {
 
 	Pending bool // whether the tellers have yet to confirm what it says; see [MarkPending]
 
-	by       record.ID // who caused it, see maxNewsPerSource
+	by       record.ID // who caused it, see maxPerSource
 	answered bool      // whether the user has done what it asks for
 	outcome  bool      // whether it reports how a proposal ended
 }
@@ -98,38 +98,38 @@ const (
 var Loudness = []string{Loud, Normal, Quiet}
 
 // Hears returns the user's notification level for a listing or a proposal.
-func (d *Desk) Hears(id record.ID) string {
-	switch at, tuned := slices.BinarySearchFunc(d.Threads, id, Thread.compare); {
+func (v *View) Hears(id record.ID) string {
+	switch at, tuned := slices.BinarySearchFunc(v.Threads, id, Thread.compare); {
 	case !tuned:
 		return Normal
-	case d.Threads[at].Loud:
+	case v.Threads[at].Loud:
 		return Loud
 	}
 	return Quiet
 }
 
-// Lately caches the notifications until the co-op changes, because finding them reads many records.
-type Lately struct {
-	changed   uint64 // the value of [coop.Coop.Changed] for which the cache is valid
-	news      []News
-	ending    []listing.Listing // the user's open listings that have an expiry date
-	unsettled []Unsettled
-	acts      map[record.ID]*record.Record // see [Desk.keepingActs]
+// NotificationCache caches the notifications until the co-op changes, because finding them reads many records.
+type NotificationCache struct {
+	changed       uint64 // the value of [coop.Coop.Changed] for which the cache is valid
+	notifications []Notification
+	ending        []listing.Listing // the user's open listings that have an expiry date
+	unsettled     []Unsettled
+	acts          map[record.ID]*record.Record // see [View.keepingActs]
 
 	inbox   *inbox     // outlasts changes that leave the messages as they are
 	inboxOf record.Key // the root key of the user for whom it was read
-	roster  lazyRoster // see [Desk.Labels]
+	roster  lazyRoster // see [View.Labels]
 
 	derived map[string]derived // see [Derive]
 }
 
-// News returns the user's notifications and how many of them are new. Reminders come first, then events from the
-// latest back. Syncing causes no notifications.
-func (d *Desk) News() (all []News, fresh int) {
-	if d = d.Own(); d.Me.ID == (record.ID{}) {
+// Notifications returns the user's notifications and how many of them are new. Reminders come first, then events from
+// the latest back. Syncing causes no notifications.
+func (v *View) Notifications() (all []Notification, fresh int) {
+	if v = v.Own(); v.Me.ID == (record.ID{}) {
 		return nil, 0
 	}
-	all = d.reminders()
+	all = v.reminders()
 	type heap struct {
 		code    string
 		of      record.ID
@@ -137,12 +137,12 @@ func (d *Desk) News() (all []News, fresh int) {
 		pending bool
 	}
 	told := map[heap][]int{} // indexes into all
-	for _, n := range d.cachedNews().news {
-		if !d.wants(n) {
+	for _, n := range v.cachedNotifications().notifications {
+		if !v.wants(n) {
 			continue
 		}
-		n.New = n.Place > d.Seen.Place && !n.answered
-		h, most := heap{n.What.Code, n.by, n.New, n.Pending}, maxNewsPerSource
+		n.New = n.Place > v.Seen.Place && !n.answered
+		h, most := heap{n.What.Code, n.by, n.New, n.Pending}, maxPerSource
 		if n.What.Code == commentCode {
 			h.of, most = n.About, 1
 		}
@@ -150,7 +150,7 @@ func (d *Desk) News() (all []News, fresh int) {
 			all[at[most-1]].More++
 			continue
 		}
-		if len(all) < maxNews {
+		if len(all) < maxNotifications {
 			told[h] = append(told[h], len(all))
 			all = append(all, n)
 		}
@@ -164,66 +164,66 @@ func (d *Desk) News() (all []News, fresh int) {
 }
 
 // wants reports whether the subject of a notification is neither hidden nor muted.
-func (d *Desk) wants(n News) bool {
+func (v *View) wants(n Notification) bool {
 	for _, id := range []record.ID{n.ID, n.About} {
-		if _, here := slices.BinarySearchFunc(d.Hidden, id, record.ID.Compare); here || d.State.Hidden.Has(id) {
+		if _, here := slices.BinarySearchFunc(v.Hidden, id, record.ID.Compare); here || v.State.Hidden.Has(id) {
 			return false
 		}
 	}
-	how := d.Hears(n.About)
+	how := v.Hears(n.About)
 	return how == Loud || (how == Normal && n.Why != WhyFollowed)
 }
 
 func (t Thread) compare(id record.ID) int { return t.ID.Compare(id) }
 
-// newsReader turns records into notifications.
-type newsReader struct {
-	*Desk
-	news      []News
-	ended     map[record.ID]bool        // proposals whose outcome was already reported
-	decided   map[record.ID][]record.ID // proposals by the record that decided them
-	commented map[record.ID]bool        // by subject, the results of hasCommented
-	accepted  map[record.ID]bool        // the payments that the user accepted in the records read so far
+// notifier turns records into notifications.
+type notifier struct {
+	*View
+	notifications []Notification
+	ended         map[record.ID]bool        // proposals whose outcome was already reported
+	decided       map[record.ID][]record.ID // proposals by the record that decided them
+	commented     map[record.ID]bool        // by subject, the results of hasCommented
+	accepted      map[record.ID]bool        // the payments that the user accepted in the records read so far
 
-	automaticSteps map[record.ID][]News // see readAutomaticSteps; built on first use
+	automaticSteps map[record.ID][]Notification // see readAutomaticSteps; built on first use
 }
 
-// cachedNews returns the cache, after refreshing it if the co-op has changed.
-func (d *Desk) cachedNews() *Lately {
-	if d = d.Own(); d.Lately.changed != d.Coop.Changed() {
-		*d.Lately = d.scanNews()
+// cachedNotifications returns the cache, after refreshing it if the co-op has changed.
+func (v *View) cachedNotifications() *NotificationCache {
+	if v = v.Own(); v.Cache.changed != v.Coop.Changed() {
+		*v.Cache = v.scanNotifications()
 	}
-	return d.Lately
+	return v.Cache
 }
 
-// scanNews reads the latest records, but none older than the one that added this device.
-func (d *Desk) scanNews() Lately {
-	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled()}
-	out.inbox = d.Lately.inbox
-	out.inboxOf = d.Lately.inboxOf
-	out.roster = d.Lately.roster
-	out.derived = d.Lately.derived
-	for l := range d.State.Shelf(listing.Ending) {
-		if d.isMe(l.Owner) && !ListingOver(d.State, &l, time.Time{}) { // whatever its expiry
+// scanNotifications reads the latest records, but none older than the one that added this device.
+func (v *View) scanNotifications() NotificationCache {
+	out := NotificationCache{changed: v.Coop.Changed(), unsettled: v.findUnsettled()}
+	out.inbox = v.Cache.inbox
+	out.inboxOf = v.Cache.inboxOf
+	out.roster = v.Cache.roster
+	out.derived = v.Cache.derived
+	for l := range v.State.Shelf(listing.Ending) {
+		if v.isMe(l.Owner) && !ListingOver(v.State, &l, time.Time{}) { // whatever its expiry
 			out.ending = append(out.ending, l)
 		}
 	}
-	h := d.Coop.History()
-	came, in := h.IntroducedBy(d.Device)
+	h := v.Coop.History()
+	came, in := h.IntroducedBy(v.Device)
 	if !in {
 		return out
 	}
-	d = d.keepingActs(&out)
-	r := &newsReader{Desk: d, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
-	for _, p := range d.State.Proposals.Proposals.All() {
+	v = v.keepingActs(&out)
+	r := &notifier{View: v, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
+	for _, p := range v.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusOpen {
-			r.ended[p.ID] = PartOfFounding(d.State, p)
+			r.ended[p.ID] = PartOfFounding(v.State, p)
 			r.decided[p.Decided] = append(r.decided[p.Decided], p.ID)
 		}
 	}
-	readers := []*newsReader{r}
-	for _, theirs := range d.households() {
-		readers = append(readers, &newsReader{Desk: theirs, ended: maps.Clone(r.ended)})
+	readers := []*notifier{r}
+	for _, theirs := range v.households() {
+		readers = append(readers, &notifier{View: theirs, ended: maps.Clone(r.ended)})
 	}
 	read := func(ref history.Ref) {
 		for _, r := range readers {
@@ -233,7 +233,7 @@ func (d *Desk) scanNews() Lately {
 	documents := map[record.Key]int{}
 	ordinary := 0
 	bulk := 0
-	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsWindow; i-- {
+	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < notificationWindow; i-- {
 		ref := history.Ref(i)
 		at := h.At(ref)
 		if at.Kind == document.KindEditText { // these notify nobody, and an hour's typing makes hundreds
@@ -256,23 +256,23 @@ func (d *Desk) scanNews() Lately {
 		read(ref)
 	}
 	for _, other := range readers[1:] {
-		r.news = d.withHouseholds(r.news, other.news)
+		r.notifications = v.withHouseholds(r.notifications, other.notifications)
 	}
-	out.news = r.news
+	out.notifications = r.notifications
 	return out
 }
 
 // keepingActs returns a view that loads acts from the previous scan if it can, and keeps them in next. Each scan reads
 // nearly the same records, and the store is the slowest part of that. Documents can be erased, so they are not kept.
-func (d *Desk) keepingActs(next *Lately) *Desk {
-	view := *d
-	previous := d.Lately.acts
+func (v *View) keepingActs(next *NotificationCache) *View {
+	view := *v
+	previous := v.Cache.acts
 	room := maxKeptActBytes
 	next.acts = make(map[record.ID]*record.Record, len(previous))
 	view.Load = func(ref history.Ref) *record.Record {
-		r := previous[d.Coop.History().At(ref).ID]
+		r := previous[v.Coop.History().At(ref).ID]
 		if r == nil {
-			r = d.Load(ref)
+			r = v.Load(ref)
 		}
 		isAct := !document.Creates(r.Kind) && !document.Edits(r.Kind)
 		if isAct && len(r.Body) > 0 && len(r.Body) <= room && next.acts[r.ID] == nil {
@@ -284,16 +284,16 @@ func (d *Desk) keepingActs(next *Lately) *Desk {
 }
 
 // isMe reports whether an owner ID from the history is the user's.
-func (d *Desk) isMe(owner record.ID) bool {
-	m, ok := d.State.People.Person(owner)
-	return ok && m.ID == d.Me.ID
+func (v *View) isMe(owner record.ID) bool {
+	m, ok := v.State.People.Person(owner)
+	return ok && m.ID == v.Me.ID
 }
 
 // read adds the notifications for one record, judged by the current state.
-func (r *newsReader) read(ref history.Ref) {
+func (r *notifier) read(ref history.Ref) {
 	at := r.Coop.History().At(ref)
 	author, _ := r.State.People.Person(at.Owner)
-	n := News{Place: int(ref) + 1, ID: at.ID, Time: time.UnixMilli(at.Time), by: author.ID}
+	n := Notification{Place: int(ref) + 1, ID: at.ID, Time: time.UnixMilli(at.Time), by: author.ID}
 	for _, id := range r.decided[at.ID] { // any kind of record can decide a proposal
 		r.notifyOutcome(n, id)
 	}
@@ -301,7 +301,7 @@ func (r *newsReader) read(ref history.Ref) {
 }
 
 // readAct adds the notifications for a record of a kind, which counts as an action of n.by.
-func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
+func (r *notifier) readAct(n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case proposal.KindCast, proposal.KindClose:
 		r.readVote(n, kind, ref)
@@ -309,7 +309,7 @@ func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
 		r.readKeyChange(n, ref)
 	}
 	for _, t := range subjects {
-		t.readNews(r, n, kind, ref)
+		t.addNotifications(r, n, kind, ref)
 	}
 	if n.by == r.Me.ID {
 		if kind == ledger.KindAccept {
@@ -337,7 +337,7 @@ func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
 	}
 }
 
-func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reason) {
+func (r *notifier) notify(n Notification, why Why, about record.ID, what *reason.Reason) {
 	n.Why = why
 	n.About = about
 	n.What = what
@@ -348,13 +348,13 @@ func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reaso
 		n.answered = voted && !r.State.Proposals.Asked(p, r.Me.ID)
 	default:
 		n.answered = r.accepted[n.ID]
-		n.Pending = (n.outcome && r.resultPending(about)) || (!n.outcome && !r.State.InMinutes(n.ID))
+		n.Pending = (n.outcome && r.resultPending(about)) || (!n.outcome && !r.State.InLog(n.ID))
 	}
-	r.news = append(r.news, n)
+	r.notifications = append(r.notifications, n)
 }
 
 // noteAcceptance remembers a payment that the user accepted. Records are read from the latest back, so it follows.
-func (r *newsReader) noteAcceptance(ref history.Ref) {
+func (r *notifier) noteAcceptance(ref history.Ref) {
 	var b ledger.AnswerBody
 	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
 		return
@@ -367,12 +367,12 @@ func (r *newsReader) noteAcceptance(ref history.Ref) {
 
 // readKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
 // because a thief may have used it.
-func (r *newsReader) readKeyChange(n News, ref history.Ref) {
+func (r *notifier) readKeyChange(n Notification, ref history.Ref) {
 	if _, void := r.State.Problem(n.ID); void {
 		return
 	}
-	if card, err := member.ParseCard(r.Load(ref).Body); err == nil {
-		r.notify(n, WhyAll, card.Recovers, reason.New("news/rotated", card.Recovers))
+	if request, err := member.ParseJoinRequest(r.Load(ref).Body); err == nil {
+		r.notify(n, WhyAll, request.Recovers, reason.New("news/rotated", request.Recovers))
 	} else if n.by == r.Me.ID {
 		r.notify(n, WhyYours, r.Me.ID, reason.New("news/spare"))
 	}
@@ -380,7 +380,7 @@ func (r *newsReader) readKeyChange(n News, ref history.Ref) {
 
 // readVote reports the outcome of a proposal at a vote or a closing that helped to decide it. Such a record can arrive
 // after the deciding record although it is ordered before it.
-func (r *newsReader) readVote(n News, kind string, ref history.Ref) {
+func (r *notifier) readVote(n Notification, kind string, ref history.Ref) {
 	var cast proposal.CastBody
 	var over proposal.CloseBody
 	body := r.Load(ref).Body
@@ -400,7 +400,7 @@ func (r *newsReader) readVote(n News, kind string, ref history.Ref) {
 }
 
 // notifyOutcome reports how a proposal ended, at most once.
-func (r *newsReader) notifyOutcome(n News, id record.ID) {
+func (r *notifier) notifyOutcome(n Notification, id record.ID) {
 	p, ok := r.State.Proposals.Proposals.Get(id)
 	if !ok || p.Status == proposal.StatusOpen || r.ended[id] {
 		return
@@ -432,7 +432,7 @@ func (r *newsReader) notifyOutcome(n News, id record.ID) {
 // commentCode is the code of a notification about a comment. Comments on one subject are merged into one.
 const commentCode = "news/said"
 
-func (r *newsReader) readDocument(n News) {
+func (r *notifier) readDocument(n Notification) {
 	if l, ok := r.State.Listings.Get(n.ID); ok && !ListingOver(r.State, &l, r.Now) {
 		code := "news/offers"
 		if l.Kind == listing.Need {
@@ -467,13 +467,13 @@ func (r *newsReader) readDocument(n News) {
 }
 
 // newComment returns the comment that a record created, unless it is withdrawn or only links two parts of a thread.
-func (r *newsReader) newComment(n News) (listing.Comment, bool) {
+func (r *notifier) newComment(n Notification) (listing.Comment, bool) {
 	c, ok := r.State.Comments.Get(n.ID)
 	return c, ok && !c.Withdrawn && !thread.IsLinkText(c.Text)
 }
 
 // hasCommented reports whether the user has commented on a listing or a proposal.
-func (r *newsReader) hasCommented(about record.ID) bool {
+func (r *notifier) hasCommented(about record.ID) bool {
 	if r.commented == nil {
 		r.commented = map[record.ID]bool{}
 	}
@@ -487,18 +487,18 @@ func (r *newsReader) hasCommented(about record.ID) bool {
 	return r.commented[about]
 }
 
-func (r *newsReader) readAdmission(n News, ref history.Ref) {
+func (r *notifier) readAdmission(n Notification, ref history.Ref) {
 	a, err := member.ParseAdmission(r.Load(ref))
 	if err != nil {
 		return
 	}
-	if m, ok := r.State.People.Person(a.Card.Member()); ok && m.Admitted == n.ID {
+	if m, ok := r.State.People.Person(a.Request.Member()); ok && m.Admitted == n.ID {
 		r.notify(n, WhyAll, m.ID, reason.New("news/came", m.ID, n.by))
 	}
 }
 
 // readPayment reports a payment or request to the user and, to a treasurer, a payment into the treasury.
-func (r *newsReader) readPayment(n News) {
+func (r *notifier) readPayment(n Notification) {
 	p, ok := r.State.Ledger.Payments.Get(n.ID)
 	if !ok || p.Status == ledger.StatusCancelled || p.Status == ledger.StatusDeclined {
 		return
@@ -520,7 +520,7 @@ func (r *newsReader) readPayment(n News) {
 
 // readAnswer reports the answer to a payment or request that the user made, and the refusal of one that they entered
 // as a helper.
-func (r *newsReader) readAnswer(n News, ref history.Ref) {
+func (r *notifier) readAnswer(n Notification, ref history.Ref) {
 	var b ledger.AnswerBody
 	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
 		return
@@ -544,7 +544,7 @@ func (r *newsReader) readAnswer(n News, ref history.Ref) {
 }
 
 // AboutWhat returns the type of a notification's subject: "listing", "proposal", "payment", "member", or the kind of
-// a [Thing].
+// a [Item].
 func AboutWhat(s *coop.State, id record.ID) string {
 	switch {
 	case s.Listings.Has(id):
@@ -554,8 +554,8 @@ func AboutWhat(s *coop.State, id record.ID) string {
 	case s.Ledger.Payments.Has(id):
 		return "payment"
 	}
-	if thing, ok := Identify(s, id); ok {
-		return thing.Kind
+	if item, ok := Identify(s, id); ok {
+		return item.Kind
 	}
 	return "member"
 }

@@ -11,13 +11,13 @@ import (
 const maxHouseholds = 2
 
 // households returns the views of the members who share their account with the user without a limit.
-func (d *Desk) households() (all []*Desk) {
-	if d.own != nil {
+func (v *View) households() (all []*View) {
+	if v.own != nil {
 		return nil
 	}
-	for _, owner := range d.Helped() {
-		if a, _ := d.State.People.AuthorizationOf(d.Me, owner.ID); a.Terms.Unlimited && len(all) < maxHouseholds {
-			all = append(all, d.as(owner))
+	for _, owner := range v.Helped() {
+		if a, _ := v.State.People.AuthorizationOf(v.Me, owner.ID); a.Terms.Unlimited && len(all) < maxHouseholds {
+			all = append(all, v.as(owner))
 		}
 	}
 	return all
@@ -25,7 +25,7 @@ func (d *Desk) households() (all []*Desk) {
 
 // withHouseholds adds to the user's notifications those about the accounts that they share, which others has. It
 // leaves out what the user did, and what they are told anyway.
-func (d *Desk) withHouseholds(own, others []News) []News {
+func (v *View) withHouseholds(own, others []Notification) []Notification {
 	type event struct {
 		id   record.ID
 		code string
@@ -35,11 +35,11 @@ func (d *Desk) withHouseholds(own, others []News) []News {
 		told[event{n.ID, n.What.Code}] = true
 	}
 	for _, n := range others {
-		helper, _ := d.State.People.Acted.Get(n.ID)
-		if e := (event{n.ID, n.What.Code}); n.Why == WhyAccount && n.by != d.Me.ID && helper != d.Me.ID && !told[e] {
+		helper, _ := v.State.People.Acted.Get(n.ID)
+		if e := (event{n.ID, n.What.Code}); n.Why == WhyAccount && n.by != v.Me.ID && helper != v.Me.ID && !told[e] {
 			own, told[e] = append(own, n), true
 		}
 	}
-	slices.SortStableFunc(own, func(a, b News) int { return cmp.Compare(b.Place, a.Place) })
+	slices.SortStableFunc(own, func(a, b Notification) int { return cmp.Compare(b.Place, a.Place) })
 	return own
 }

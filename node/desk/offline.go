@@ -11,13 +11,13 @@ import (
 
 // Offline returns an error if a payment would exceed the offline limit of the bylaws. The limit applies only while too
 // few tellers are reachable.
-func (d *Desk) Offline(unit string, amount int64) error {
-	lack := d.Answering().OutOfReach()
+func (v *View) Offline(unit string, amount int64) error {
+	lack := v.Answering().OutOfReach()
 	if lack == nil {
 		return nil
 	}
-	spent := unconfirmedSpending(d.State, d.Me.ID, unit)
-	if err := ledger.Offline(d.State.People, d.Me.ID, unit, amount, spent); err != nil {
+	spent := unconfirmedSpending(v.State, v.Me.ID, unit)
+	if err := ledger.Offline(v.State.People, v.Me.ID, unit, amount, spent); err != nil {
 		return reason.New("payment/offline", err, lack)
 	}
 	return nil
@@ -25,20 +25,20 @@ func (d *Desk) Offline(unit string, amount int64) error {
 
 // CanPay returns how much an account's owner can pay now, in minor units. For the user it also applies the offline
 // limit.
-func (d *Desk) CanPay(k ledger.AccountKey) int64 {
-	if k.Owner == d.Me.ID && d.Coop.Backlogged(d.Device) != nil {
+func (v *View) CanPay(k ledger.AccountKey) int64 {
+	if k.Owner == v.Me.ID && v.Coop.Backlogged(v.Device) != nil {
 		return 0
 	}
-	most := d.State.Ledger.Available(d.State.People, k)
-	if k.Owner == d.Me.ID && !d.Reachable() {
-		most = min(most, ledger.OfflineLeft(d.State.People, k.Unit, unconfirmedSpending(d.State, k.Owner, k.Unit)))
+	most := v.State.Ledger.Available(v.State.People, k)
+	if k.Owner == v.Me.ID && !v.Reachable() {
+		most = min(most, ledger.OfflineLeft(v.State.People, k.Unit, unconfirmedSpending(v.State, k.Owner, k.Unit)))
 	}
 	return max(most, 0) // the debt may exceed the credit limit
 }
 
 func unconfirmedSpending(s *coop.State, who record.ID, unit string) int64 {
-	spent := max(0, s.Ledger.Provisional(s.Minuted.Ledger, who, unit)-unconfirmedBaskets(s, who, unit))
-	if sum, ok := arith.Add(spent, s.Deals.Promised(&s.Minuted.Deals, who, unit)); ok {
+	spent := max(0, s.Ledger.Provisional(s.Committed.Ledger, who, unit)-unconfirmedBaskets(s, who, unit))
+	if sum, ok := arith.Add(spent, s.Deals.Promised(&s.Committed.Deals, who, unit)); ok {
 		return sum
 	}
 	return spent
@@ -50,7 +50,7 @@ func unconfirmedBaskets(s *coop.State, who record.ID, unit string) (more int64) 
 		key := (order.Key{In: o.ID, Of: who})
 		if o.Unit == unit {
 			now, _ := s.Orders.Baskets.Get(key)
-			committed, _ := s.Minuted.Orders.Baskets.Get(key)
+			committed, _ := s.Committed.Orders.Baskets.Get(key)
 			more += now.Reserved - committed.Reserved
 		}
 	}

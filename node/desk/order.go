@@ -47,12 +47,12 @@ func FindSupplier(s *coop.State, typed string) (order.Supplier, error) {
 }
 
 // FindSupplier is like the function [FindSupplier], and also accepts the ID of the record that added the supplier.
-func (d *Desk) FindSupplier(typed string) (order.Supplier, error) {
-	supplier, err := FindSupplier(d.State, typed)
+func (v *View) FindSupplier(typed string) (order.Supplier, error) {
+	supplier, err := FindSupplier(v.State, typed)
 	if err == nil {
 		return supplier, nil
 	}
-	if added, ok := d.State.Orders.Suppliers.Get(d.partyAddedBy(typed)); ok {
+	if added, ok := v.State.Orders.Suppliers.Get(v.partyAddedBy(typed)); ok {
 		return added, nil
 	}
 	return supplier, err
@@ -82,59 +82,59 @@ func supplierDetail(s *coop.State, supplier record.ID, code string) (order.Artic
 	return a, s.Orders.DetailsOf(supplier, a).Description
 }
 
-func (orderSubject) identify(s *coop.State, id record.ID) Thing {
+func (orderSubject) identify(s *coop.State, id record.ID) Item {
 	if o, ok := s.Orders.Orders.Get(id); ok {
-		return Thing{Kind: "order", ID: id, Title: o.Title}
+		return Item{Kind: "order", ID: id, Title: o.Title}
 	}
 	if supplier, ok := s.Orders.Suppliers.Get(id); ok {
-		return Thing{Kind: "supplier", ID: id, Title: supplier.Name}
+		return Item{Kind: "supplier", ID: id, Title: supplier.Name}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (orderSubject) kinds() []thingKind {
-	return []thingKind{{"order", menu.Orders, reminder.Orders}, {"supplier", menu.Orders, reminder.Orders}}
+func (orderSubject) kinds() []itemKind {
+	return []itemKind{{"order", menu.Orders, reminder.Orders}, {"supplier", menu.Orders, reminder.Orders}}
 }
 
-func (orderSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	for _, date := range d.OrderDates() {
+func (orderSubject) comingDates(v *View) (all []UpcomingDate) {
+	for _, date := range v.OrderDates() {
 		what := "closes"
 		if date.Pickup {
 			what = "pickup"
 		}
-		all = append(all, dateOf(what, date.At.UnixMilli(), Thing{"order", date.Order.ID, date.Order.Title}))
+		all = append(all, dateOf(what, date.At.UnixMilli(), Item{"order", date.Order.ID, date.Order.Title}))
 	}
 	return all
 }
 
-func (orderSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	s, me := d.State, d.Me.ID
+func (orderSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	s, me := v.State, v.Me.ID
 	return p == menu.Orders &&
-		(d.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me)))
+		(v.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me)))
 }
 
-func (d *Desk) hasEverOrdered() bool {
-	return mayHave(d.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return d.takesPart(o) })
+func (v *View) hasEverOrdered() bool {
+	return mayHave(v.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return v.takesPart(o) })
 }
 
 func (orderSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskCheckBasket, orderTasks((*Desk).checkBasketTask)},
-		{TaskFillBasket, orderTasks((*Desk).fillBasketTask)},
-		{TaskLateBasket, (*Desk).lateBasketTasks},
-		{TaskDeliverOrder, dayTasks((*Desk).deliverOrderTask, dayToDeliver)},
-		{TaskSettleOrder, dayTasks((*Desk).settleOrderTask, dayToSettle)},
-		{TaskOrderMinimum, orderTasks((*Desk).orderMinimumTask)},
-		{TaskNextOrder, (*Desk).nextOrderTasks},
-		{TaskTimeZone, (*Desk).timeZoneTasks},
+		{TaskCheckBasket, orderTasks((*View).checkBasketTask)},
+		{TaskFillBasket, orderTasks((*View).fillBasketTask)},
+		{TaskLateBasket, (*View).lateBasketTasks},
+		{TaskDeliverOrder, dayTasks((*View).deliverOrderTask, dayToDeliver)},
+		{TaskSettleOrder, dayTasks((*View).settleOrderTask, dayToSettle)},
+		{TaskOrderMinimum, orderTasks((*View).orderMinimumTask)},
+		{TaskNextOrder, (*View).nextOrderTasks},
+		{TaskTimeZone, (*View).timeZoneTasks},
 	}
 }
 
 // orderTasks returns a source that asks task about each order in progress, and keeps the tasks with a sentence.
-func orderTasks(task func(*Desk, order.Order) Task) func(*Desk) TaskList {
-	return func(d *Desk) (list TaskList) {
-		for o := range d.State.Orders.Active() {
-			if t := task(d, o); t.What != nil {
+func orderTasks(task func(*View, order.Order) Task) func(*View) TaskList {
+	return func(v *View) (list TaskList) {
+		for o := range v.State.Orders.Active() {
+			if t := task(v, o); t.What != nil {
 				t.About = o.ID
 				list.add(t)
 			}
@@ -144,25 +144,25 @@ func orderTasks(task func(*Desk, order.Order) Task) func(*Desk) TaskList {
 	}
 }
 
-func (d *Desk) fillBasketTask(o order.Order) (t Task) {
-	key := d.basketKey(o.ID)
-	if o.Status != order.Open || d.State.Orders.Baskets.Has(key) || d.State.Orders.Missed.Has(key) ||
-		d.Me.MayWrite(order.KindBasket) != nil || (d.onPages && d.onlySells(o)) {
+func (v *View) fillBasketTask(o order.Order) (t Task) {
+	key := v.basketKey(o.ID)
+	if o.Status != order.Open || v.State.Orders.Baskets.Has(key) || v.State.Orders.Missed.Has(key) ||
+		v.Me.MayWrite(order.KindBasket) != nil || (v.onPages && v.onlySells(o)) {
 		return t
 	}
-	if d.State.Orders.PausedUntil(d.standingKey(o)) > d.State.Orders.CollectedAt(o) { // they are away
+	if v.State.Orders.PausedUntil(v.standingKey(o)) > v.State.Orders.CollectedAt(o) { // they are away
 		return t
 	}
 	return Task{What: reason.New("task/fill-basket", o.Title), Dismiss: dismissKey(TaskFillBasket, o.ID)}
 }
 
 // buysFor reports whether the user deals with an order's supplier. A day of the co-op's own goods has another task.
-func (d *Desk) buysFor(o order.Order) bool {
-	return d.State.People.MayBuy(d.Me) && !d.State.Orders.SellsOwn(o)
+func (v *View) buysFor(o order.Order) bool {
+	return v.State.People.MayBuy(v.Me) && !v.State.Orders.SellsOwn(o)
 }
 
-func (d *Desk) deliverOrderTask(o order.Order) (t Task) {
-	if o.Status == order.Closed && !o.BelowMinimum() && d.buysFor(o) {
+func (v *View) deliverOrderTask(o order.Order) (t Task) {
+	if o.Status == order.Closed && !o.BelowMinimum() && v.buysFor(o) {
 		t.What = reason.New("task/deliver-order", o.Title)
 		if NobodyOrdered(o) {
 			t.What = reason.New("task/order-empty", o.Title)
@@ -176,42 +176,42 @@ func NobodyOrdered(o order.Order) bool {
 	return o.Status == order.Closed && o.Baskets == 0 && o.Net == 0
 }
 
-func (d *Desk) orderMinimumTask(o order.Order) (t Task) {
-	if o.BelowMinimum() && d.State.People.MayBuy(d.Me) {
+func (v *View) orderMinimumTask(o order.Order) (t Task) {
+	if o.BelowMinimum() && v.State.People.MayBuy(v.Me) {
 		t.What = reason.New("task/order-minimum", o.Title, reason.Amount{N: o.Net, Unit: o.Unit},
 			reason.Amount{N: o.Minimum, Unit: o.Unit})
 	}
 	return t
 }
 
-func (d *Desk) settleOrderTask(o order.Order) (t Task) {
-	if o.Status == order.Delivered && d.buysFor(o) {
+func (v *View) settleOrderTask(o order.Order) (t Task) {
+	if o.Status == order.Delivered && v.buysFor(o) {
 		t.What = reason.New("task/settle-order", o.Title)
 	}
 	return t
 }
 
 // orderTitle returns the title of an order, or its short ID if it is unknown.
-func (d *Desk) orderTitle(id record.ID) string {
-	if o, ok := d.State.Orders.Orders.Get(id); ok {
+func (v *View) orderTitle(id record.ID) string {
+	if o, ok := v.State.Orders.Orders.Get(id); ok {
 		return o.Title
 	}
 	return id.Short()
 }
 
-func (orderSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (orderSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case order.LabelCharge:
-		return reason.New("order/paid-charge", d.orderTitle(p.For))
+		return reason.New("order/paid-charge", v.orderTitle(p.For))
 	case order.LabelSupplier:
-		return reason.New("order/paid-supplier", d.orderTitle(p.For))
+		return reason.New("order/paid-supplier", v.orderTitle(p.For))
 	case order.LabelRefund:
-		return reason.New("order/paid-refund", d.orderTitle(p.For))
+		return reason.New("order/paid-refund", v.orderTitle(p.For))
 	}
 	return nil
 }
 
-func (orderSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (orderSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindSupplier:
 		if b, ok := decodeFields[order.SupplierBody](r); ok {
@@ -232,9 +232,9 @@ func (orderSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	}
 	id, ok := order.NamedBy(r)
 	if !ok {
-		return d.describeSeriesRecord(r)
+		return v.describeSeriesRecord(r)
 	}
-	switch title := d.orderTitle(id); r.Kind {
+	switch title := v.orderTitle(id); r.Kind {
 	case order.KindArticles:
 		return reason.New("order/says-articles", title)
 	case order.KindBasket:

@@ -14,9 +14,9 @@ import (
 
 const codeArticlesCorrected = "order/news-in-basket"
 
-// basketNews returns the latest notification about an order that has one of the codes, or nil.
-func (d *Desk) basketNews(id record.ID, codes ...string) *reason.Reason {
-	for _, n := range d.cachedNews().news {
+// basketNotifications returns the latest notification about an order that has one of the codes, or nil.
+func (v *View) basketNotifications(id record.ID, codes ...string) *reason.Reason {
+	for _, n := range v.cachedNotifications().notifications {
 		if n.About == id && slices.Contains(codes, n.What.Code) {
 			return n.What
 		}
@@ -26,11 +26,11 @@ func (d *Desk) basketNews(id record.ID, codes ...string) *reason.Reason {
 
 // RejectedBasket returns why a change to the user's basket had no effect, or nil if all had or were saved again. It
 // looks only as far back as notifications do.
-func (d *Desk) RejectedBasket(id record.ID) *reason.Reason {
-	return d.basketNews(id, "order/news-rejected", "order/news-lines-rejected")
+func (v *View) RejectedBasket(id record.ID) *reason.Reason {
+	return v.basketNotifications(id, "order/news-rejected", "order/news-lines-rejected")
 }
 
-// The facts that [newsReader.first] keeps about an order. Records are read from the latest back, so each is about
+// The facts that [notifier.first] keeps about an order. Records are read from the latest back, so each is about
 // later records than the one being read.
 const (
 	factSaved    = "saved"    // the user saved their basket
@@ -44,7 +44,7 @@ func basketFact(id record.ID, fact string) record.ID {
 }
 
 // first notes a fact about an order, and reports whether it is new.
-func (r *newsReader) first(id record.ID, fact string) bool {
+func (r *notifier) first(id record.ID, fact string) bool {
 	key := basketFact(id, fact)
 	known := r.ended[key]
 	r.ended[key] = true
@@ -52,12 +52,12 @@ func (r *newsReader) first(id record.ID, fact string) bool {
 }
 
 // savedSince reports whether a later record of the user saved the line for an article.
-func (r *newsReader) savedSince(id record.ID, code string) bool {
+func (r *notifier) savedSince(id record.ID, code string) bool {
 	return r.ended[basketFact(id, factReplaced)] || r.ended[basketFact(id, factLine+order.CodeKey(code))]
 }
 
 // noteHelpersLines counts the lines that a helper has saved for the user as saved by the user.
-func (r *newsReader) noteHelpersLines(act *record.Record) {
+func (r *notifier) noteHelpersLines(act *record.Record) {
 	if act.Kind != order.KindLines {
 		return
 	}
@@ -68,13 +68,13 @@ func (r *newsReader) noteHelpersLines(act *record.Record) {
 }
 
 // warnOnce reports a warning about the user's basket at the latest record that can have caused it.
-func (r *newsReader) warnOnce(n News, o order.Order, what *reason.Reason) {
+func (r *notifier) warnOnce(n Notification, o order.Order, what *reason.Reason) {
 	if what != nil && o.Status == order.Open && r.first(o.ID, factTold+what.Code) {
 		r.notify(n, WhyAccount, o.ID, what)
 	}
 }
 
-func (basketSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (basketSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if !order.IsKind(kind) {
 		return
 	}
@@ -98,7 +98,7 @@ func (basketSubject) readNews(r *newsReader, n News, kind string, ref history.Re
 }
 
 // readOwnLines reports a save of the user that was rejected or that lost lines, unless they have saved those again.
-func (r *newsReader) readOwnLines(n News, b order.LinesBody, why reason.Reason) {
+func (r *notifier) readOwnLines(n Notification, b order.LinesBody, why reason.Reason) {
 	o, _ := r.State.Orders.Orders.Get(b.Order)
 	missed, _ := r.State.Orders.Missed.Get(r.basketKey(b.Order))
 	var names []string
@@ -132,7 +132,7 @@ func (r *newsReader) readOwnLines(n News, b order.LinesBody, why reason.Reason) 
 }
 
 // readArticleChange reports what a buyer's change of articles, prices or the markup means for the user's basket.
-func (r *newsReader) readArticleChange(n News, rec *record.Record) {
+func (r *notifier) readArticleChange(n Notification, rec *record.Record) {
 	id, _ := order.NamedBy(rec)
 	o, _ := r.State.Orders.Orders.Get(id)
 	if o.Status.Final() {

@@ -13,16 +13,16 @@ import (
 const fewStandingOrders = 2
 
 // BasketWarnings returns all that the user should know about their basket in an order, the most urgent first.
-func (d *Desk) BasketWarnings(o order.Order) []*reason.Reason {
-	return withoutNil(append([]*reason.Reason{d.RejectedBasket(o.ID)}, d.openBasketWarnings(o)...)...)
+func (v *View) BasketWarnings(o order.Order) []*reason.Reason {
+	return withoutNil(append([]*reason.Reason{v.RejectedBasket(o.ID)}, v.openBasketWarnings(o)...)...)
 }
 
-func (d *Desk) openBasketWarnings(o order.Order) []*reason.Reason {
+func (v *View) openBasketWarnings(o order.Order) []*reason.Reason {
 	if o.Status != order.Open {
 		return nil
 	}
-	return withoutNil(d.splitWarning(o), d.outgrownWarning(o), d.priceLimitWarning(o), d.leftOutWarning(o),
-		d.basketNews(o.ID, codeArticlesCorrected), d.standingWarning(o))
+	return withoutNil(v.splitWarning(o), v.outgrownWarning(o), v.priceLimitWarning(o), v.leftOutWarning(o),
+		v.basketNotifications(o.ID, codeArticlesCorrected), v.standingWarning(o))
 }
 
 func withoutNil(all ...*reason.Reason) (kept []*reason.Reason) {
@@ -34,9 +34,9 @@ func withoutNil(all ...*reason.Reason) (kept []*reason.Reason) {
 	return kept
 }
 
-func (d *Desk) checkBasketTask(o order.Order) (t Task) {
+func (v *View) checkBasketTask(o order.Order) (t Task) {
 	var facts []any
-	for _, why := range slices.Backward(d.openBasketWarnings(o)) {
+	for _, why := range slices.Backward(v.openBasketWarnings(o)) {
 		t.What, facts = why, append(facts, *why)
 	}
 	if t.What != nil {
@@ -46,12 +46,12 @@ func (d *Desk) checkBasketTask(o order.Order) (t Task) {
 }
 
 // basketCost returns what the user's basket costs if all its extras are needed, and the prices of its lines.
-func (d *Desk) basketCost(o order.Order) (cost int64, prices []int64) {
-	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
+func (v *View) basketCost(o order.Order) (cost int64, prices []int64) {
+	basket, _ := v.State.Orders.Baskets.Get(v.basketKey(o.ID))
 	if len(basket.Lines) == 0 {
 		return 0, nil
 	}
-	listed := d.State.Orders.Articles(o)
+	listed := v.State.Orders.Articles(o)
 	for _, l := range basket.Lines {
 		a := listed[l.Article].Article
 		price := a.Price(o.Markup)
@@ -65,16 +65,16 @@ func (d *Desk) basketCost(o order.Order) (cost int64, prices []int64) {
 
 // OutgrownBasket returns the prices of the user's lines in an open order if they have risen beyond what the basket
 // allows, so that it should be saved again. Otherwise it returns nil.
-func (d *Desk) OutgrownBasket(o order.Order) (prices []int64) {
-	if d.outgrownWarning(o) != nil {
-		_, prices = d.basketCost(o)
+func (v *View) OutgrownBasket(o order.Order) (prices []int64) {
+	if v.outgrownWarning(o) != nil {
+		_, prices = v.basketCost(o)
 	}
 	return prices
 }
 
-func (d *Desk) outgrownWarning(o order.Order) *reason.Reason {
-	cost, _ := d.basketCost(o)
-	if most := d.State.Orders.ConsentsOf(o, d.Me.ID).Maximum(); cost > most {
+func (v *View) outgrownWarning(o order.Order) *reason.Reason {
+	cost, _ := v.basketCost(o)
+	if most := v.State.Orders.ConsentsOf(o, v.Me.ID).Maximum(); cost > most {
 		return reason.New("task/above-maximum", o.Title, reason.Amount{N: cost, Unit: o.Unit},
 			reason.Amount{N: most, Unit: o.Unit})
 	}
@@ -82,17 +82,17 @@ func (d *Desk) outgrownWarning(o order.Order) *reason.Reason {
 }
 
 // priceLimitWarning names the lines whose price is above a limit that the user set.
-func (d *Desk) priceLimitWarning(o order.Order) *reason.Reason {
-	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
-	if dropped := d.State.Orders.Dropped(o, basket); dropped != nil {
+func (v *View) priceLimitWarning(o order.Order) *reason.Reason {
+	basket, _ := v.State.Orders.Baskets.Get(v.basketKey(o.ID))
+	if dropped := v.State.Orders.Dropped(o, basket); dropped != nil {
 		return reason.New("task/above-limit", o.Title, dropped)
 	}
 	return nil
 }
 
 // leftOutWarning says what was left out of the user's basket, and why.
-func (d *Desk) leftOutWarning(o order.Order) *reason.Reason {
-	missed, _ := d.State.Orders.Missed.Get(d.basketKey(o.ID))
+func (v *View) leftOutWarning(o order.Order) *reason.Reason {
+	missed, _ := v.State.Orders.Missed.Get(v.basketKey(o.ID))
 	switch {
 	case missed.Short:
 		return reason.New("task/standing-short", o.Title)
@@ -101,22 +101,22 @@ func (d *Desk) leftOutWarning(o order.Order) *reason.Reason {
 	}
 	var why []*reason.Reason
 	for _, code := range missed.Codes {
-		why = append(why, d.whyLeftOut(o, code))
+		why = append(why, v.whyLeftOut(o, code))
 	}
 	return reason.New("task/left-out", o.Title, why)
 }
 
 // whyLeftOut names an article that was left out of the user's basket, with the reason. The rules keep only its code, so
 // this compares the article with the user's standing order, if that has it.
-func (d *Desk) whyLeftOut(o order.Order, code string) *reason.Reason {
-	orders := &d.State.Orders
+func (v *View) whyLeftOut(o order.Order, code string) *reason.Reason {
+	orders := &v.State.Orders
 	offer, offered := orders.FindOffer(o, code)
 	if !offered {
-		return reason.New("order/left-out-gone", d.formerName(o, offer, code))
+		return reason.New("order/left-out-gone", v.formerName(o, offer, code))
 	}
-	key, price := d.standingKey(o), reason.Amount{N: offer.Price(o.Markup), Unit: o.Unit}
+	key, price := v.standingKey(o), reason.Amount{N: offer.Price(o.Markup), Unit: o.Unit}
 	standing, _ := orders.Standing.Get(key)
-	basket, _ := orders.Baskets.Get(d.basketKey(o.ID))
+	basket, _ := orders.Baskets.Get(v.basketKey(o.ID))
 	terms := orders.TermsOf(key)
 	i := slices.IndexFunc(standing.Lines, func(l order.StandingLine) bool { return text.Same(l.Code, code) })
 	if i < 0 || i >= len(terms.Packs) {
@@ -149,14 +149,14 @@ func costOfLines(orders *order.State, o order.Order, basket order.Basket) (sum i
 }
 
 // formerName returns the name of an article that an order does not offer, or its code if no name is known.
-func (d *Desk) formerName(o order.Order, withdrawn order.Offer, code string) string {
+func (v *View) formerName(o order.Order, withdrawn order.Offer, code string) string {
 	if withdrawn.Listed {
 		return withdrawn.Name
 	}
-	if a, ok := d.State.Orders.CatalogueArticle(o.Supplier, code); ok {
+	if a, ok := v.State.Orders.CatalogueArticle(o.Supplier, code); ok {
 		return a.Name
 	}
-	for _, a := range d.previousArticles(o) {
+	for _, a := range v.previousArticles(o) {
 		if text.Same(a.Code, code) {
 			return a.Name
 		}
@@ -164,22 +164,22 @@ func (d *Desk) formerName(o order.Order, withdrawn order.Offer, code string) str
 	return code
 }
 
-func (d *Desk) standingKey(o order.Order) order.Key {
-	return order.Key{In: order.SeriesID(d.State.People.Coop, o.Series, o.Unit), Of: d.Me.ID}
+func (v *View) standingKey(o order.Order) order.Key {
+	return order.Key{In: order.SeriesID(v.State.People.Coop, o.Series, o.Unit), Of: v.Me.ID}
 }
 
 // StandingOrdersLeft returns how many more baskets the user's standing order in the series of o will fill. The result
 // is false if they have none, or the co-op's rules set no limit.
-func (d *Desk) StandingOrdersLeft(o order.Order) (left uint32, limited bool) {
-	key := d.standingKey(o)
-	limited = d.State.People.Has(member.StandingTerms) && d.State.Orders.Standing.Has(key)
-	return d.State.Orders.TermsOf(key).Orders, limited
+func (v *View) StandingOrdersLeft(o order.Order) (left uint32, limited bool) {
+	key := v.standingKey(o)
+	limited = v.State.People.Has(member.StandingTerms) && v.State.Orders.Standing.Has(key)
+	return v.State.Orders.TermsOf(key).Orders, limited
 }
 
 // standingWarning says that the user's standing order has run out, or is about to after filling a basket in o.
-func (d *Desk) standingWarning(o order.Order) *reason.Reason {
-	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
-	switch left, limited := d.StandingOrdersLeft(o); {
+func (v *View) standingWarning(o order.Order) *reason.Reason {
+	basket, _ := v.State.Orders.Baskets.Get(v.basketKey(o.ID))
+	switch left, limited := v.StandingOrdersLeft(o); {
 	case limited && left == 0:
 		return reason.New("task/standing-ended", o.Series)
 	case limited && left <= fewStandingOrders && basket.Standing:

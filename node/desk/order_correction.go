@@ -28,21 +28,21 @@ func FindDebt(s *coop.State, typed string) (order.Debt, error) {
 
 func (correctionSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskAnswerDebt, (*Desk).answerDebtTasks},
-		{TaskResolveDebt, (*Desk).resolveDebtTasks},
+		{TaskAnswerDebt, (*View).answerDebtTasks},
+		{TaskResolveDebt, (*View).resolveDebtTasks},
 	}
 }
 
 // debtAmount returns the amount of a debt, and the title of its order.
-func (d *Desk) debtAmount(debt order.Debt) (reason.Amount, string) {
-	o, _ := d.State.Orders.Orders.Get(debt.Order)
+func (v *View) debtAmount(debt order.Debt) (reason.Amount, string) {
+	o, _ := v.State.Orders.Orders.Get(debt.Order)
 	return reason.Amount{N: debt.Amount, Unit: o.Unit}, o.Title
 }
 
-func (d *Desk) answerDebtTasks() (list TaskList) {
-	for debt := range d.State.Orders.UnpaidDebts(d.Me.ID) {
-		if debt.Status == order.DebtOpen && debt.Member == d.Me.ID {
-			amount, title := d.debtAmount(debt)
+func (v *View) answerDebtTasks() (list TaskList) {
+	for debt := range v.State.Orders.UnpaidDebts(v.Me.ID) {
+		if debt.Status == order.DebtOpen && debt.Member == v.Me.ID {
+			amount, title := v.debtAmount(debt)
 			what := reason.New("task/answer-debt", amount, title, debt.ID)
 			list.add(Task{What: what, About: debt.Order})
 		}
@@ -50,13 +50,13 @@ func (d *Desk) answerDebtTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) resolveDebtTasks() (list TaskList) {
-	if !d.State.People.MayBuy(d.Me) {
+func (v *View) resolveDebtTasks() (list TaskList) {
+	if !v.State.People.MayBuy(v.Me) {
 		return list
 	}
-	for debt := range d.State.Orders.UnpaidDebts(record.ID{}) {
+	for debt := range v.State.Orders.UnpaidDebts(record.ID{}) {
 		if debt.Status == order.DebtDisputed {
-			amount, title := d.debtAmount(debt)
+			amount, title := v.debtAmount(debt)
 			what := reason.New("task/resolve-debt", debt.Member, amount, title, debt.ID)
 			list.add(Task{What: what, About: debt.Order})
 		}
@@ -65,19 +65,19 @@ func (d *Desk) resolveDebtTasks() (list TaskList) {
 }
 
 // describePayment describes the charges that follow a settlement.
-func (correctionSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (correctionSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if label != order.LabelCharge || p.ID == ledger.DerivedID(p.For, label, p.From) {
 		return nil
 	}
-	return reason.New("order/paid-extra", d.orderTitle(p.For))
+	return reason.New("order/paid-extra", v.orderTitle(p.For))
 }
 
-func (correctionSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (correctionSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
 	id, ok := order.NamedBy(r)
 	if !ok {
 		return nil
 	}
-	switch title := d.orderTitle(id); r.Kind {
+	switch title := v.orderTitle(id); r.Kind {
 	case order.KindAmend:
 		return reason.New("order/says-amend", title)
 	case order.KindCases:
@@ -101,8 +101,8 @@ func (correctionSubject) describeRecord(d *Desk, r *record.Record) *reason.Reaso
 	return nil
 }
 
-// readNews tells members of the corrections that affect them, and a buyer of the answer to what they asked for.
-func (correctionSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells members of the corrections that affect them, and a buyer of the answer to what they asked for.
+func (correctionSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind == order.KindEdit && !r.State.Acts.Problems.Has(n.ID) {
 		r.readSeriesSplit(n, ref)
 	}
@@ -154,7 +154,7 @@ func (correctionSubject) readNews(r *newsReader, n News, kind string, ref histor
 }
 
 // readShortage tells the user if too little is ordered of an article that a buyer entered for someone else.
-func (r *newsReader) readShortage(n News, b order.PortionsBody) {
+func (r *notifier) readShortage(n Notification, b order.PortionsBody) {
 	o, _ := r.State.Orders.Orders.Get(b.Order)
 	mine := r.myArticles(o.ID, codesOf(b.Portions, func(p order.MemberPortion) string { return p.Code }))
 	if mine == nil || o.Status != order.Closed {
@@ -180,7 +180,7 @@ func codesOf[T any](items []T, code func(T) string) (all []string) {
 
 // myArticles returns the names of the articles with the given codes that are in the user's basket. It returns nil
 // once the order is over, because the receipt then says what they got.
-func (r *newsReader) myArticles(id record.ID, codes []string) (names []string) {
+func (r *notifier) myArticles(id record.ID, codes []string) (names []string) {
 	o, _ := r.State.Orders.Orders.Get(id)
 	basket, _ := r.State.Orders.Baskets.Get(r.basketKey(id))
 	for _, code := range codes {
@@ -193,7 +193,7 @@ func (r *newsReader) myArticles(id record.ID, codes []string) (names []string) {
 	return names
 }
 
-func (r *newsReader) readAmendment(n News, b order.AmendBody) {
+func (r *notifier) readAmendment(n Notification, b order.AmendBody) {
 	o, _ := r.State.Orders.Orders.Get(b.Order)
 	if names := r.myArticles(o.ID, codesOf(b.Put, func(a order.Article) string { return a.Code })); names != nil {
 		r.notify(n, WhyAccount, o.ID, reason.New("order/news-corrected", n.by, o.Title, names))
@@ -210,7 +210,7 @@ func (r *newsReader) readAmendment(n News, b order.AmendBody) {
 	}
 }
 
-func (r *newsReader) readAdjustment(n News, b order.AdjustBody) {
+func (r *notifier) readAdjustment(n Notification, b order.AdjustBody) {
 	o, _ := r.State.Orders.Orders.Get(b.Order)
 	for _, a := range r.State.Orders.TabOf(o.ID, r.Me.ID).Adjustments {
 		if a.By != n.by || a.Time != n.Time.UnixMilli() || a.Note != b.Note ||
@@ -237,8 +237,8 @@ func (r *newsReader) readAdjustment(n News, b order.AdjustBody) {
 }
 
 // HeldRefund returns the part of a refund to a member that waits for a second signer or was declined, if there is one.
-func (d *Desk) HeldRefund(id, to record.ID, a order.Adjustment) (allowance.Cost, bool) {
-	for c := range d.State.Allowances.Of(id) {
+func (v *View) HeldRefund(id, to record.ID, a order.Adjustment) (allowance.Cost, bool) {
+	for c := range v.State.Allowances.Of(id) {
 		unpaid := c.Status == allowance.Waiting || c.Status == allowance.Declined
 		if unpaid && a.Amount < 0 && c.To == to && c.By == a.By && c.Time == a.Time {
 			return c, true

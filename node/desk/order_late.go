@@ -16,25 +16,25 @@ import (
 // TaskLateBasket asks a buyer to enter a basket that reached the tellers after they had closed its order.
 const TaskLateBasket TaskKind = "late-basket"
 
-func (d *Desk) lateBasketTasks() (list TaskList) {
-	if !d.State.People.MayBuy(d.Me) {
+func (v *View) lateBasketTasks() (list TaskList) {
+	if !v.State.People.MayBuy(v.Me) {
 		return list
 	}
 	saves := map[order.Key][]order.LinesBody{}
-	for _, l := range d.lostActs() {
+	for _, l := range v.lostActs() {
 		if l.Kind != order.KindLines || l.why.Code != codeOrderClosed {
 			continue
 		}
 		b, _ := decodeFields[order.LinesBody](l.Record)
-		o, _ := d.State.Orders.Orders.Get(b.Order)
-		if (o.Status == order.Closed || o.Status == order.Delivered) && !d.isRedone(l) {
+		o, _ := v.State.Orders.Orders.Get(b.Order)
+		if (o.Status == order.Closed || o.Status == order.Delivered) && !v.isRedone(l) {
 			key := order.Key{In: o.ID, Of: l.owner}
 			saves[key] = append(saves[key], b)
 		}
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(saves), order.Key.Compare) {
-		o, _ := d.State.Orders.Orders.Get(key.In)
-		if changes := d.lateChanges(o, key.Of, saves[key]); changes != nil {
+		o, _ := v.State.Orders.Orders.Get(key.In)
+		if changes := v.lateChanges(o, key.Of, saves[key]); changes != nil {
 			list.add(Task{
 				What: reason.New("task/late-basket", key.Of, o.Title, changes), About: o.ID,
 				Dismiss: dismissKey(TaskLateBasket, key, len(saves[key])),
@@ -45,9 +45,9 @@ func (d *Desk) lateBasketTasks() (list TaskList) {
 }
 
 // lateChanges describes the lines in which a member's basket differs from what the saves would have made it.
-func (d *Desk) lateChanges(o order.Order, who record.ID, saves []order.LinesBody) (changes []*reason.Reason) {
-	basket, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: who})
-	listed, has := d.State.Orders.Articles(o), map[string]int64{}
+func (v *View) lateChanges(o order.Order, who record.ID, saves []order.LinesBody) (changes []*reason.Reason) {
+	basket, _ := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: who})
+	listed, has := v.State.Orders.Articles(o), map[string]int64{}
 	for _, l := range basket.Lines {
 		has[order.CodeKey(listed[l.Article].Article.Code)] = l.Count
 	}
@@ -63,7 +63,7 @@ func (d *Desk) lateChanges(o order.Order, who record.ID, saves []order.LinesBody
 		}
 	}
 	for _, code := range slices.Sorted(maps.Keys(wants)) {
-		if offer, offered := d.State.Orders.FindOffer(o, code); offered && wants[code] != has[code] {
+		if offer, offered := v.State.Orders.FindOffer(o, code); offered && wants[code] != has[code] {
 			changes = append(changes, describeLateGoods(offer.Name, wants[code], offer.Weighed()))
 		}
 	}
@@ -84,12 +84,12 @@ func missedSettlement(p coop.Problem) bool {
 }
 
 // lateFigures describes the quantities and prices in such a correction.
-func (d *Desk) lateFigures(r *record.Record) (o order.Order, all []*reason.Reason) {
+func (v *View) lateFigures(r *record.Record) (o order.Order, all []*reason.Reason) {
 	id, _ := order.NamedBy(r)
-	o, _ = d.State.Orders.Orders.Get(id)
-	sold := d.State.Orders.Sold(id)
+	o, _ = v.State.Orders.Orders.Get(id)
+	sold := v.State.Orders.Sold(id)
 	goods := func(code string, quantity int64, measured bool) *reason.Reason {
-		a, _ := d.State.Orders.CatalogueArticle(o.Supplier, code)
+		a, _ := v.State.Orders.CatalogueArticle(o.Supplier, code)
 		for _, s := range sold {
 			if s.Code == code {
 				a.Name, a.Per = s.Name, s.Per
@@ -103,7 +103,7 @@ func (d *Desk) lateFigures(r *record.Record) (o order.Order, all []*reason.Reaso
 	if r.Kind != order.KindDeliver {
 		b, _ := decodeFields[order.PortionsBody](r)
 		for _, p := range b.Portions {
-			if !p.Clear && !d.isBilled(p.Member, id, p.Code, p.Quantity) {
+			if !p.Clear && !v.isBilled(p.Member, id, p.Code, p.Quantity) {
 				all = append(all, reason.New("order/late-for", goods(p.Code, p.Quantity, false), p.Member))
 			}
 		}
@@ -118,7 +118,7 @@ func (d *Desk) lateFigures(r *record.Record) (o order.Order, all []*reason.Reaso
 		all = append(all, what)
 	}
 	for _, w := range b.Weights {
-		if !w.Clear && !d.isBilled(w.Member, id, w.Code, w.Grams) {
+		if !w.Clear && !v.isBilled(w.Member, id, w.Code, w.Grams) {
 			all = append(all, reason.New("order/late-for", goods(w.Code, w.Grams, true), w.Member))
 		}
 	}
@@ -126,9 +126,9 @@ func (d *Desk) lateFigures(r *record.Record) (o order.Order, all []*reason.Reaso
 }
 
 // isBilled reports whether who is a sale that has a quantity of an article, as it does after a late hand-over.
-func (d *Desk) isBilled(who, from record.ID, code string, quantity int64) bool {
-	x, _ := d.State.Sales.Sales.Get(who)
-	bill, _ := d.State.Sales.BillOf(who)
+func (v *View) isBilled(who, from record.ID, code string, quantity int64) bool {
+	x, _ := v.State.Sales.Sales.Get(who)
+	bill, _ := v.State.Sales.BillOf(who)
 	for i, l := range bill.Lines {
 		if g := x.Lines[i].Goods; g.Order == from && order.CodeKey(g.Code) == order.CodeKey(code) {
 			return l.Quantity == quantity
@@ -138,10 +138,10 @@ func (d *Desk) isBilled(who, from record.ID, code string, quantity int64) bool {
 }
 
 // oversold names the pieces of a settled order that a customer still expects, although late hand-overs have taken them.
-func (d *Desk) oversold(o order.Order) (names []string) {
+func (v *View) oversold(o order.Order) (names []string) {
 	given, expected := map[uint32]int64{}, map[uint32]bool{}
-	for x := range d.State.Sales.Of(o.ID) {
-		bill, _ := d.State.Sales.BillOf(x.ID)
+	for x := range v.State.Sales.Of(o.ID) {
+		bill, _ := v.State.Sales.BillOf(x.ID)
 		for i, b := range bill.Lines {
 			if l := x.Lines[i]; l.Goods.Order == o.ID && x.Status != sale.Cancelled && b.Quantity > 0 {
 				given[l.Article] += b.Quantity
@@ -154,12 +154,12 @@ func (d *Desk) oversold(o order.Order) (names []string) {
 	if len(expected) == 0 {
 		return nil
 	}
-	for t := range d.State.Orders.Tabs(o.ID) {
-		for _, item := range d.State.Orders.Receipt(o.ID, t.Member) {
-			given[item.Article] += d.State.Orders.SettledQuantity(order.Key{In: o.ID, Of: t.Member}, item)
+	for t := range v.State.Orders.Tabs(o.ID) {
+		for _, item := range v.State.Orders.Receipt(o.ID, t.Member) {
+			given[item.Article] += v.State.Orders.SettledQuantity(order.Key{In: o.ID, Of: t.Member}, item)
 		}
 	}
-	for _, s := range d.State.Orders.Sold(o.ID) {
+	for _, s := range v.State.Orders.Sold(o.ID) {
 		if expected[s.Number] && given[s.Number] > s.Delivered {
 			names = append(names, WithSize(s.Name, s.Measure))
 		}
@@ -168,16 +168,16 @@ func (d *Desk) oversold(o order.Order) (names []string) {
 }
 
 // addOversoldTasks looks only at the latest orders, because goods are collected soon.
-func (d *Desk) addOversoldTasks(list *TaskList) {
+func (v *View) addOversoldTasks(list *TaskList) {
 	const maxOrders = 10
-	for o := range firstOf(d.State.Orders.Latest(), maxOrders) {
-		if !d.State.People.MayBuy(d.Me) {
+	for o := range firstOf(v.State.Orders.Latest(), maxOrders) {
+		if !v.State.People.MayBuy(v.Me) {
 			return
 		}
 		if o.Status != order.Settled {
 			continue
 		}
-		if names := d.oversold(o); names != nil {
+		if names := v.oversold(o); names != nil {
 			list.add(Task{What: reason.New("task/oversold", o.Title, strings.Join(names, ", ")), About: o.ID,
 				Dismiss: dismissKey(TaskSaleDay, o.ID, o.Status)})
 		}

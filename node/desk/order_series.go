@@ -17,22 +17,22 @@ import (
 const TaskTimeZone TaskKind = "time-zone"
 
 // SeriesNow returns the time in the zone that repeating orders follow.
-func (d *Desk) SeriesNow() time.Time { return d.Coop.InSeriesZone(d.Now.Local()) }
+func (v *View) SeriesNow() time.Time { return v.Coop.InSeriesZone(v.Now.Local()) }
 
-func (d *Desk) timeZoneTasks() (list TaskList) {
-	people := d.State.People
-	if !d.Me.Holds(member.Sponsor) || people.Bylaws.Text(member.TimeZone) != "" {
+func (v *View) timeZoneTasks() (list TaskList) {
+	people := v.State.People
+	if !v.Me.Holds(member.Sponsor) || people.Bylaws.Text(member.TimeZone) != "" {
 		return list
 	}
-	if _, open := d.State.Sales.Storefront(); open || notEmpty(d.State.Orders.Repeating()) {
+	if _, open := v.State.Sales.Storefront(); open || notEmpty(v.State.Orders.Repeating()) {
 		list.add(Task{What: reason.New("task/time-zone"), Dismiss: dismissKey(TaskTimeZone)})
 	}
 	return list
 }
 
 // StandingPause returns when the user's standing order in the series of o resumes, or zero if it is not paused.
-func (d *Desk) StandingPause(o order.Order) (until time.Time) {
-	if at := d.State.Orders.PausedUntil(d.standingKey(o)); at > d.Now.UnixMilli() {
+func (v *View) StandingPause(o order.Order) (until time.Time) {
+	if at := v.State.Orders.PausedUntil(v.standingKey(o)); at > v.Now.UnixMilli() {
 		return time.UnixMilli(at)
 	}
 	return until
@@ -40,18 +40,18 @@ func (d *Desk) StandingPause(o order.Order) (until time.Time) {
 
 // FindBasketOwner returns the ID of a member or, by its reference or its customer's name, of a sale in an order. See
 // [BasketOwner] for a household.
-func (d *Desk) FindBasketOwner(o order.Order, typed string) (record.ID, error) {
-	m, err := FindMember(d.State, typed)
+func (v *View) FindBasketOwner(o order.Order, typed string) (record.ID, error) {
+	m, err := FindMember(v.State, typed)
 	if err == nil {
-		return BasketOwner(d.State, o, m), nil
+		return BasketOwner(v.State, o, m), nil
 	}
-	if x, unknown := FindSale(d.State, typed); unknown == nil && d.State.Orders.IsCustomer(o.ID, x.ID) {
+	if x, unknown := FindSale(v.State, typed); unknown == nil && v.State.Orders.IsCustomer(o.ID, x.ID) {
 		return x.ID, nil
 	}
 	var named []record.ID
-	for _, r := range d.Requests {
-		x, _ := d.State.Sales.BySource(r.ID)
-		if d.State.Orders.IsCustomer(o.ID, x.ID) && text.Same(r.Customer.Name, strings.TrimSpace(typed)) {
+	for _, r := range v.Requests {
+		x, _ := v.State.Sales.BySource(r.ID)
+		if v.State.Orders.IsCustomer(o.ID, x.ID) && text.Same(r.Customer.Name, strings.TrimSpace(typed)) {
 			named = append(named, x.ID)
 		}
 	}
@@ -97,21 +97,21 @@ func RefundItem(
 }
 
 // EmptiesOf returns a member's empties from the latest settled orders, the oldest first.
-func (d *Desk) EmptiesOf(who record.ID) (all []Empties) {
-	m, _ := d.State.People.Members.Get(who)
-	for o := range d.RecentOrders() {
-		owner := BasketOwner(d.State, o, m)
-		receipt := d.State.Orders.Receipt(o.ID, owner)
+func (v *View) EmptiesOf(who record.ID) (all []Empties) {
+	m, _ := v.State.People.Members.Get(who)
+	for o := range v.RecentOrders() {
+		owner := BasketOwner(v.State, o, m)
+		receipt := v.State.Orders.Receipt(o.ID, owner)
 		if len(receipt) == 0 {
 			continue
 		}
-		for _, sold := range d.State.Orders.Sold(o.ID) {
+		for _, sold := range v.State.Orders.Sold(o.ID) {
 			i := slices.IndexFunc(receipt, func(item order.Item) bool { return item.Article == sold.Number })
 			if i < 0 {
 				continue
 			}
 			e := Empties{o, sold.Article(), receipt[i], owner}
-			if _, err := e.Return(d.State, 1); err == nil && e.Left() > 0 {
+			if _, err := e.Return(v.State, 1); err == nil && e.Left() > 0 {
 				all = append(all, e)
 			}
 		}
@@ -120,10 +120,10 @@ func (d *Desk) EmptiesOf(who record.ID) (all []Empties) {
 	return all
 }
 
-func (d *Desk) describeSeriesRecord(r *record.Record) *reason.Reason {
+func (v *View) describeSeriesRecord(r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindCycle:
-		return reason.New("order/says-open", d.orderTitle(d.State.Orders.OpenedBy(r.ID)))
+		return reason.New("order/says-open", v.orderTitle(v.State.Orders.OpenedBy(r.ID)))
 	case order.KindPause:
 		b, _ := decodeFields[order.PauseBody](r)
 		return reason.New("order/says-standing", b.Series)
@@ -141,9 +141,9 @@ func (d *Desk) describeSeriesRecord(r *record.Record) *reason.Reason {
 }
 
 // SharesSeries returns another repeating order that fills the standing orders of o's series, if there is one.
-func (d *Desk) SharesSeries(o order.Order) (order.Order, bool) {
-	latest := d.State.Orders.LatestOf(o).ID
-	for other := range d.State.Orders.Repeating() {
+func (v *View) SharesSeries(o order.Order) (order.Order, bool) {
+	latest := v.State.Orders.LatestOf(o).ID
+	for other := range v.State.Orders.Repeating() {
 		if other.ID != latest && other.Supplier == o.Supplier && o.Series != "" && text.Same(other.Series, o.Series) {
 			return other, true
 		}
@@ -152,27 +152,27 @@ func (d *Desk) SharesSeries(o order.Order) (order.Order, bool) {
 }
 
 // ComingBreaks returns the breaks of a repeating order that are not over.
-func (d *Desk) ComingBreaks(o order.Order) []order.Break {
-	return slices.DeleteFunc(slices.Clone(d.State.Orders.BreaksOf(o.ID)), func(b order.Break) bool {
-		return b.Last < d.Today().String()
+func (v *View) ComingBreaks(o order.Order) []order.Break {
+	return slices.DeleteFunc(slices.Clone(v.State.Orders.BreaksOf(o.ID)), func(b order.Break) bool {
+		return b.Last < v.Today().String()
 	})
 }
 
 // BuyerWarnings returns what a buyer may have overlooked in the terms of an order in progress.
-func (d *Desk) BuyerWarnings(o order.Order) (all []*reason.Reason) {
-	orders := &d.State.Orders
-	if o.Status.Final() || !d.State.People.MayBuy(d.Me) {
+func (v *View) BuyerWarnings(o order.Order) (all []*reason.Reason) {
+	orders := &v.State.Orders
+	if o.Status.Final() || !v.State.People.MayBuy(v.Me) {
 		return nil
 	}
-	if other, ok := d.SharesSeries(o); ok && o.Status == order.Open && orders.PlanOf(o.ID).Repeat {
+	if other, ok := v.SharesSeries(o); ok && o.Status == order.Open && orders.PlanOf(o.ID).Repeat {
 		all = append(all, reason.New("order/shared-series", other.Title))
 	}
-	if split := d.basketNews(orders.LatestOf(o).ID, codeSeriesSplit); split != nil && o.Status == order.Open {
+	if split := v.basketNotifications(orders.LatestOf(o).ID, codeSeriesSplit); split != nil && o.Status == order.Open {
 		all = append(all, split)
 	}
-	day := time.UnixMilli(orders.CollectedAt(o)).In(d.SeriesNow().Location()).Format(time.DateOnly)
+	day := time.UnixMilli(orders.CollectedAt(o)).In(v.SeriesNow().Location()).Format(time.DateOnly)
 	skips := func(b order.Break) bool { return b.First <= day && day <= b.Last }
-	if o.Status <= order.Closed && slices.ContainsFunc(d.ComingBreaks(orders.LatestOf(o)), skips) {
+	if o.Status <= order.Closed && slices.ContainsFunc(v.ComingBreaks(orders.LatestOf(o)), skips) {
 		all = append(all, reason.New("order/in-break", o.Title))
 	}
 	if orders.IsOwn(o.Supplier) && !orders.SellsOwn(o) {

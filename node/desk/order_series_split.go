@@ -19,7 +19,7 @@ const (
 )
 
 // readSeriesSplit reports an accepted edit that has taken a repeating order out of a shared series.
-func (r *newsReader) readSeriesSplit(n News, ref history.Ref) {
+func (r *notifier) readSeriesSplit(n Notification, ref history.Ref) {
 	orders := &r.State.Orders
 	b, _ := decodeFields[order.EditBody](r.Load(ref))
 	o, known := orders.Orders.Get(b.Order)
@@ -42,48 +42,48 @@ func (r *newsReader) readSeriesSplit(n News, ref history.Ref) {
 }
 
 // seriesBefore returns the series that o had before an edit. It looks back at most [maxScannedRecords] records.
-func (d *Desk) seriesBefore(o order.Order, edit history.Ref) string {
-	h := d.Coop.History()
+func (v *View) seriesBefore(o order.Order, edit history.Ref) string {
+	h := v.Coop.History()
 	for i := int(edit) - 1; i >= max(0, int(edit)-maxScannedRecords) && h.ID(history.Ref(i)) != o.ID; i-- {
 		ref := history.Ref(i)
-		if h.At(ref).Kind != order.KindEdit || d.State.Acts.Problems.Has(h.ID(ref)) {
+		if h.At(ref).Kind != order.KindEdit || v.State.Acts.Problems.Has(h.ID(ref)) {
 			continue
 		}
-		if b, _ := decodeFields[order.EditBody](d.Load(ref)); b.Order == o.ID && b.Changed&order.TermSeries != 0 {
+		if b, _ := decodeFields[order.EditBody](v.Load(ref)); b.Order == o.ID && b.Changed&order.TermSeries != 0 {
 			return b.Series
 		}
 	}
 	if ref, ok := h.Find(o.ID); ok && h.At(ref).Kind == order.KindOpen {
-		b, _ := decodeFields[order.OpenBody](d.Load(ref))
+		b, _ := decodeFields[order.OpenBody](v.Load(ref))
 		return b.Series
 	}
-	previous, _ := d.State.Orders.Orders.Get(d.State.Orders.PlanOf(o.ID).Follows)
+	previous, _ := v.State.Orders.Orders.Get(v.State.Orders.PlanOf(o.ID).Follows)
 	return previous.Series
 }
 
 // standingSince returns who has a standing order in the series of o that they signed without knowing of a record.
-func (d *Desk) standingSince(o order.Order, since history.Ref) (members []record.ID) {
-	h, renewed := d.Coop.History(), map[record.ID]bool{}
+func (v *View) standingSince(o order.Order, since history.Ref) (members []record.ID) {
+	h, renewed := v.Coop.History(), map[record.ID]bool{}
 	for ref := since + 1; int(ref) < h.Len(); ref++ { // since is recent enough to be news
 		if kind := h.At(ref).Kind; kind != order.KindStanding && kind != coop.KindOnBehalf {
 			continue
 		}
-		if !h.InPast(since, ref) || d.State.Acts.Problems.Has(h.ID(ref)) {
+		if !h.InPast(since, ref) || v.State.Acts.Problems.Has(h.ID(ref)) {
 			continue
 		}
-		act, owner := coop.Unwrap(d.Load(ref))
+		act, owner := coop.Unwrap(v.Load(ref))
 		if act.Kind != order.KindStanding {
 			continue
 		}
 		if owner == (record.ID{}) {
-			author, _ := d.State.People.Person(h.At(ref).Owner)
+			author, _ := v.State.People.Person(h.At(ref).Owner)
 			owner = author.ID
 		}
 		if b, _ := decodeFields[order.StandingBody](act); b.Unit == o.Unit && text.Same(b.Series, o.Series) {
 			renewed[owner] = true
 		}
 	}
-	for who := range order.Within(d.State.Orders.Standing, d.standingKey(o).In) {
+	for who := range order.Within(v.State.Orders.Standing, v.standingKey(o).In) {
 		if !renewed[who] {
 			members = append(members, who)
 		}
@@ -92,9 +92,9 @@ func (d *Desk) standingSince(o order.Order, since history.Ref) (members []record
 }
 
 // splitWarning asks the user whether their standing order was meant for o or for an order that has left its series.
-func (d *Desk) splitWarning(o order.Order) *reason.Reason {
-	if !d.State.Orders.Standing.Has(d.standingKey(o)) {
+func (v *View) splitWarning(o order.Order) *reason.Reason {
+	if !v.State.Orders.Standing.Has(v.standingKey(o)) {
 		return nil
 	}
-	return d.basketNews(d.State.Orders.LatestOf(o).ID, codeStandingSplit)
+	return v.basketNotifications(v.State.Orders.LatestOf(o).ID, codeStandingSplit)
 }

@@ -12,9 +12,10 @@ import (
 	"coop/crdt/rules/order"
 )
 
-// readNews reports the steps of an order. Records are read from the latest back, and judged by the current state.
-func (orderSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
-	var read func(News, order.Order, *record.Record)
+// addNotifications reports the steps of an order. Records are read from the latest back, and judged by the current
+// state.
+func (orderSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+	var read func(Notification, order.Order, *record.Record)
 	switch kind {
 	case order.KindOpen, order.KindCycle:
 		if o, ok := r.State.Orders.Orders.Get(r.State.Orders.OpenedBy(n.ID)); ok {
@@ -43,9 +44,9 @@ func (orderSubject) readNews(r *newsReader, n News, kind string, ref history.Ref
 }
 
 // isLatest reports whether no later record has reported the same step of an order.
-func (r *newsReader) isLatest(o order.Order, step string) bool { return r.first(o.ID, step) }
+func (r *notifier) isLatest(o order.Order, step string) bool { return r.first(o.ID, step) }
 
-func (r *newsReader) readOrderOpening(n News, o order.Order) {
+func (r *notifier) readOrderOpening(n Notification, o order.Order) {
 	switch basket, _ := r.State.Orders.Baskets.Get(r.basketKey(o.ID)); {
 	case basket.Standing:
 		most := reason.Amount{N: r.State.Orders.ConsentsOf(o, r.Me.ID).Maximum(), Unit: o.Unit}
@@ -59,7 +60,7 @@ func (r *newsReader) readOrderOpening(n News, o order.Order) {
 }
 
 // readOrderEdit reports a reopening, and the latest change of the deadline, the breaks and the pickup time.
-func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
+func (r *notifier) readOrderEdit(n Notification, o order.Order, rec *record.Record) {
 	b, _ := decodeFields[order.EditBody](rec)
 	plan, mine := r.State.Orders.PlanOf(o.ID), n.by == r.Me.ID
 	if (b.Reopen || b.Changed&order.TermClosesAt != 0) && r.isLatest(o, "deadline") && o.Status == order.Open && !mine {
@@ -91,7 +92,7 @@ func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 }
 
 // readOrderBreaks announces the coming breaks of the series whose latest order is o, or that all were removed.
-func (r *newsReader) readOrderBreaks(n News, o order.Order) {
+func (r *notifier) readOrderBreaks(n Notification, o order.Order) {
 	if !r.isLatest(o, "breaks") || n.by == r.Me.ID {
 		return
 	}
@@ -106,7 +107,7 @@ func (r *newsReader) readOrderBreaks(n News, o order.Order) {
 	}
 }
 
-func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record) {
+func (r *notifier) readOrderClosing(n Notification, o order.Order, rec *record.Record) {
 	if !r.isLatest(o, "closing") || (rec.Kind == order.KindClose && n.by == r.Me.ID) {
 		return
 	}
@@ -122,9 +123,9 @@ func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record)
 
 // readOrderArrival tells those who take part that the goods have arrived. Only the first delivery record counts,
 // because the others correct it.
-func (r *newsReader) readOrderArrival(n News, o order.Order, _ *record.Record) {
+func (r *notifier) readOrderArrival(n Notification, o order.Order, _ *record.Record) {
 	if !r.isLatest(o, "arrival") {
-		r.news = slices.DeleteFunc(r.news, func(later News) bool {
+		r.notifications = slices.DeleteFunc(r.notifications, func(later Notification) bool {
 			return later.About == o.ID &&
 				(later.What.Code == "order/news-arrived" || later.What.Code == "order/news-ready")
 		})
@@ -140,7 +141,7 @@ func (r *newsReader) readOrderArrival(n News, o order.Order, _ *record.Record) {
 }
 
 // readOrderEnd reports that an order was settled or cancelled, or that the user got a refund from it.
-func (r *newsReader) readOrderEnd(n News, o order.Order, rec *record.Record) {
+func (r *notifier) readOrderEnd(n Notification, o order.Order, rec *record.Record) {
 	switch {
 	case rec.Kind == order.KindCredit:
 		if b, _ := decodeFields[order.CreditBody](rec); b.Member == r.Me.ID {
@@ -149,7 +150,7 @@ func (r *newsReader) readOrderEnd(n News, o order.Order, rec *record.Record) {
 				what = reason.New("order/news-refunded", n.by,
 					reason.Amount{N: p.Amount, Unit: p.Unit}, o.Title, p.Note)
 			}
-			r.notify(n, WhyAccount, o.ID, r.refundNews(o.ID, n, what))
+			r.notify(n, WhyAccount, o.ID, r.describeRefund(o.ID, n, what))
 		}
 	case n.by == r.Me.ID:
 	case rec.Kind == order.KindSettle:

@@ -85,14 +85,14 @@ func (o Others) Clone() Others {
 	return o
 }
 
-// LacksMost is the count at which [Desk.Lacks] stops.
+// LacksMost is the count at which [View.Lacks] stops.
 const LacksMost = 100
 
 // Lacks returns how many of the latest thousand records, apart from acknowledgements, a device is not known to hold.
-func (d *Desk) Lacks(device record.Key) (n int) {
-	h := d.Coop.History()
+func (v *View) Lacks(device record.Key) (n int) {
+	h := v.Coop.History()
 	for i := h.Len() - 1; i >= max(0, h.Len()-10*LacksMost) && n < LacksMost; i-- {
-		if ref := history.Ref(i); h.At(ref).Kind != coop.KindAck && !d.Holds(device, ref) {
+		if ref := history.Ref(i); h.At(ref).Kind != coop.KindAck && !v.Holds(device, ref) {
 			n++
 		}
 	}

@@ -35,10 +35,10 @@ func Holds(c *coop.Coop, invite member.Invite) bool {
 		return false
 	}
 	leader, ok := c.History().Find(invite.Leader)
-	if !ok || !c.Minutes().Minuted(leader) {
+	if !ok || !c.Log().Committed(leader) {
 		return false
 	}
-	anchors := c.Minutes().Anchors()
+	anchors := c.Log().Anchors()
 	for n := range len(anchors) + 1 {
 		if AnchorsHash(anchors[:n]) == invite.Anchors {
 			return true

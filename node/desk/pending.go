@@ -15,19 +15,19 @@ func MarkPending(what *reason.Reason, pending bool) *reason.Reason {
 }
 
 // resultPending reports whether a proposal has ended only in the provisional state.
-func (d *Desk) resultPending(id record.ID) bool {
-	p, ok := d.State.Proposals.Proposals.Get(id)
-	committed, _ := d.State.Minuted.Proposals.Proposals.Get(id)
+func (v *View) resultPending(id record.ID) bool {
+	p, ok := v.State.Proposals.Proposals.Get(id)
+	committed, _ := v.State.Committed.Proposals.Proposals.Get(id)
 	return ok && p.Status != proposal.StatusOpen && p.Status != committed.Status
 }
 
 // TaskPending reports whether a task follows from a decision or a payment that is not confirmed yet.
-func (d *Desk) TaskPending(t Task) bool {
+func (v *View) TaskPending(t Task) bool {
 	switch {
 	case t.Budget != nil:
-		return d.resultPending(t.Budget.Proposal)
+		return v.resultPending(t.Budget.Proposal)
 	case t.Payment != nil:
-		return !t.Payment.Asked && !d.State.InMinutes(t.Payment.ID)
+		return !t.Payment.Asked && !v.State.InLog(t.Payment.ID)
 	}
-	return d.resultPending(t.subject())
+	return v.resultPending(t.subject())
 }

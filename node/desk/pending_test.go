@@ -12,11 +12,11 @@ import (
 	"coop/node/wish"
 )
 
-// latestNews returns the user's newest notification with a code.
-func latestNews(t *testing.T, h *nodetest.House, code string) desk.News {
+// latestNotifications returns the user's newest notification with a code.
+func latestNotifications(t *testing.T, h *nodetest.House, code string) desk.Notification {
 	t.Helper()
-	all := nodetest.Ask(h, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all })
-	i := slices.IndexFunc(all, func(n desk.News) bool { return n.What.Code == code })
+	all := nodetest.Ask(h, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all })
+	i := slices.IndexFunc(all, func(n desk.Notification) bool { return n.What.Code == code })
 	if i < 0 {
 		t.Fatalf("%s has no %s among %v", h.Name, code, all)
 	}
@@ -32,18 +32,18 @@ func TestNothingPendingIsAnnouncedAsFinal(t *testing.T) {
 	bo.Votes(van, proposal.Yes)
 	cy.Votes(van, proposal.Yes)
 	payment := cy.Does(wish.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
-	bo.Await("both votes and the payment", func(d *desk.Desk) bool { return d.State.Provisional() == 3 })
+	bo.Await("both votes and the payment", func(v *desk.View) bool { return v.State.Provisional() == 3 })
 
 	keys := map[string]bool{}
 	check := func(pending bool) {
 		t.Helper()
 		for _, code := range []string{"news/passed", "news/pays"} {
-			if n := latestNews(t, bo, code); n.Pending != pending {
+			if n := latestNotifications(t, bo, code); n.Pending != pending {
 				t.Errorf("%s is pending: %t, want %t", code, n.Pending, pending)
 			}
 		}
-		for _, item := range nodetest.Ask(bo, func(d *desk.Desk) []reminder.Item {
-			return d.Reminders(func(r reason.Reason) string { return r.Code })
+		for _, item := range nodetest.Ask(bo, func(v *desk.View) []reminder.Item {
+			return v.Reminders(func(r reason.Reason) string { return r.Code })
 		}) {
 			if item.About != van && item.About != payment {
 				continue
@@ -55,7 +55,7 @@ func TestNothingPendingIsAnnouncedAsFinal(t *testing.T) {
 	}
 	check(true)
 	street.Meet(ana, bo, cy)
-	bo.Await("the confirmation", func(d *desk.Desk) bool { return d.State.Provisional() == 0 })
+	bo.Await("the confirmation", func(v *desk.View) bool { return v.State.Provisional() == 0 })
 	check(false)
 	if len(keys) != 4 {
 		t.Errorf("Bo got %d reminders, want the payment, its task, and the result before and after", len(keys))
@@ -75,10 +75,10 @@ func TestLateVoterIsToldAfterAnEarlyEnd(t *testing.T) {
 	ana.Votes(role, proposal.No)
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
-	if n := latestNews(t, bo, "news/vote-late"); n.About != role || !n.New {
+	if n := latestNotifications(t, bo, "news/vote-late"); n.About != role || !n.New {
 		t.Errorf("of the vote on a role, Bo is told %+v", n)
 	}
-	if n := latestNews(t, bo, "news/vote-added"); n.About != poll || !n.New {
+	if n := latestNotifications(t, bo, "news/vote-added"); n.About != poll || !n.New {
 		t.Errorf("of the poll, Bo is told %+v", n)
 	}
 }
@@ -89,12 +89,12 @@ func TestActingOnANotificationMarksItRead(t *testing.T) {
 	poll := ana.Does(wish.OpenProposal{Title: "A bell"})
 	payment := ana.Does(wish.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
 	nodetest.AwaitSame(ana, bo)
-	for code, answer := range map[string]wish.Wish{
+	for code, answer := range map[string]wish.Command{
 		"news/proposes": wish.Vote{Proposal: poll.String(), Option: "yes"},
 		"news/pays":     wish.Accept{Payment: payment.String()},
 	} {
-		before := latestNews(t, bo, code).New
-		if bo.Does(answer); !before || latestNews(t, bo, code).New {
+		before := latestNotifications(t, bo, code).New
+		if bo.Does(answer); !before || latestNotifications(t, bo, code).New {
 			t.Errorf("%s is not unread before the answer and read after it", code)
 		}
 	}

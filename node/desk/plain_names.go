@@ -40,24 +40,24 @@ var periodArgs = map[string]int{
 	"task/audit":         0,
 }
 
-// OnPages reports whether d comes from [Desk.ForPages].
-func (d *Desk) OnPages() bool { return d.onPages }
+// OnPages reports whether d comes from [View.ForPages].
+func (v *View) OnPages() bool { return v.onPages }
 
 // NamePlainly returns r as pages word it, with a payment named by its amount, parties and day, and a period by its
 // months. Commands take the IDs and numbers, so programs and terminals keep those. say words the names.
-func (d *Desk) NamePlainly(r reason.Reason, say func(reason.Reason) string) reason.Reason {
+func (v *View) NamePlainly(r reason.Reason, say func(reason.Reason) string) reason.Reason {
 	replace := func(arg int, name *reason.Reason) {
 		r.Args = slices.Clone(r.Args)
 		r.Args[arg] = reason.Arg{Kind: reason.KindText, Value: []byte(say(*name))}
 	}
 	if arg, ok := paymentArgs[r.Code]; ok && arg < len(r.Args) {
-		if name := d.namePayment(r.Args[arg]); name != nil {
+		if name := v.namePayment(r.Args[arg]); name != nil {
 			replace(arg, name)
 		}
 	}
 	if arg, ok := periodArgs[r.Code]; ok && arg < len(r.Args) {
 		number := r.Args[arg].Number()
-		if months := d.nameMonths(number); months != nil {
+		if months := v.nameMonths(number); months != nil {
 			replace(arg, reason.New("named/period", number, months))
 		}
 	}
@@ -65,13 +65,13 @@ func (d *Desk) NamePlainly(r reason.Reason, say func(reason.Reason) string) reas
 }
 
 // NameLevy names the levy that p paid, and its months. It returns nil unless p is a periodic levy.
-func (d *Desk) NameLevy(p ledger.Payment) *reason.Reason {
-	label, _ := d.State.Ledger.Labels.Get(p.ID)
+func (v *View) NameLevy(p ledger.Payment) *reason.Reason {
+	label, _ := v.State.Ledger.Labels.Get(p.ID)
 	if !strings.HasPrefix(label, "levy/") {
 		return nil
 	}
-	number, _ := strconv.ParseInt(booksSubject{}.identify(d.State, p.For).Title, 10, 64)
-	months := d.nameMonths(number)
+	number, _ := strconv.ParseInt(booksSubject{}.identify(v.State, p.For).Title, 10, 64)
+	months := v.nameMonths(number)
 	if months == nil {
 		return nil
 	}
@@ -79,29 +79,29 @@ func (d *Desk) NameLevy(p ledger.Payment) *reason.Reason {
 }
 
 // namePayment returns what follows the word "payment" to identify one, or nil if it is unknown.
-func (d *Desk) namePayment(arg reason.Arg) *reason.Reason {
+func (v *View) namePayment(arg reason.Arg) *reason.Reason {
 	id := arg.ID()
 	if arg.Kind == reason.KindText {
 		var matches int
-		id, matches = findPrefix(d.State.Ledger.Payments, string(arg.Value))
+		id, matches = findPrefix(v.State.Ledger.Payments, string(arg.Value))
 		if matches != 1 {
 			return nil
 		}
 	}
-	p, known := d.State.Ledger.Payments.Get(id)
+	p, known := v.State.Ledger.Payments.Get(id)
 	if !known {
 		return nil
 	}
 	day := time.UnixMilli(p.Time)
-	if !d.SeesTrade(p.From, p.To) {
+	if !v.SeesTrade(p.From, p.To) {
 		return reason.New("named/private-payment", day)
 	}
 	return reason.New("named/payment", reason.Amount{N: p.Amount, Unit: p.Unit}, p.From, p.To, day)
 }
 
 // nameMonths returns the months of a closed period, or nil if there is none with that number.
-func (d *Desk) nameMonths(number int64) *reason.Reason {
-	p, closed := d.State.Books.Periods.Get(period.PeriodNumber(number))
+func (v *View) nameMonths(number int64) *reason.Reason {
+	p, closed := v.State.Books.Periods.Get(period.PeriodNumber(number))
 	if !closed {
 		return nil
 	}

@@ -23,23 +23,23 @@ type pollSubject struct{ noSubject }
 
 func (pollSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskAnswerAmendment, (*Desk).amendmentTasks},
-		{TaskOpenElection, (*Desk).openElectionTasks},
-		{TaskEndOfTerm, (*Desk).endOfTermTasks},
-		{TaskSecondChange, (*Desk).secondTasks},
+		{TaskAnswerAmendment, (*View).amendmentTasks},
+		{TaskOpenElection, (*View).openElectionTasks},
+		{TaskEndOfTerm, (*View).endOfTermTasks},
+		{TaskSecondChange, (*View).secondTasks},
 	}
 }
 
-func (pollSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	for _, p := range d.AwaitingVote() {
-		if p.ClosesAt > d.Now.UnixMilli() {
-			all = append(all, dateOf("vote", p.ClosesAt, Thing{"proposal", p.ID, p.Title}))
+func (pollSubject) comingDates(v *View) (all []UpcomingDate) {
+	for _, p := range v.AwaitingVote() {
+		if p.ClosesAt > v.Now.UnixMilli() {
+			all = append(all, dateOf("vote", p.ClosesAt, Item{"proposal", p.ID, p.Title}))
 		}
 	}
 	return all
 }
 
-func (pollSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (pollSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindPoll:
 		if b, ok := decodeFields[proposal.PollBody](r); ok {
@@ -76,7 +76,7 @@ func (pollSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return what
 }
 
-func (pollSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (pollSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}
@@ -115,11 +115,11 @@ func (pollSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // FindMeetingID returns the ID of the meeting that has an ID prefix, if polls may still name it.
-func (d *Desk) FindMeetingID(typed string) (record.ID, error) {
-	if _, err := findRow(d.State.Proposals.Meetings, typed, reason.New("poll/meeting-none", typed)); err != nil {
+func (v *View) FindMeetingID(typed string) (record.ID, error) {
+	if _, err := findRow(v.State.Proposals.Meetings, typed, reason.New("poll/meeting-none", typed)); err != nil {
 		return record.ID{}, err
 	}
-	id, _ := findPrefix(d.State.Proposals.Meetings, parse.Prefix(typed))
+	id, _ := findPrefix(v.State.Proposals.Meetings, parse.Prefix(typed))
 	return id, nil
 }
 

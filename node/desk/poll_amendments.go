@@ -44,14 +44,14 @@ func amendmentKey(poll, amendment record.ID) proposal.AmendmentKey {
 }
 
 // Amendments returns the amendments to p, newest first, and how many are left out to contain a flood.
-func (d *Desk) Amendments(p proposal.Proposal) (all []Amendment, more int) {
+func (v *View) Amendments(p proposal.Proposal) (all []Amendment, more int) {
 	unanswered, refused := map[record.ID]int{}, 0
-	for doc := range d.State.DocumentsAbout(proposal.AmendmentSchemaName, p.ID) {
-		if !d.mayShowAmendment(p, doc) {
+	for doc := range v.State.DocumentsAbout(proposal.AmendmentSchemaName, p.ID) {
+		if !v.mayShowAmendment(p, doc) {
 			continue
 		}
 		shown := true
-		switch ruling, answered := d.State.Proposals.Rulings.Get(amendmentKey(p.ID, doc.ID)); {
+		switch ruling, answered := v.State.Proposals.Rulings.Get(amendmentKey(p.ID, doc.ID)); {
 		case !answered:
 			unanswered[doc.Owner]++
 			shown = unanswered[doc.Owner] <= MaxShownAmendments
@@ -60,7 +60,7 @@ func (d *Desk) Amendments(p proposal.Proposal) (all []Amendment, more int) {
 			shown = refused <= maxShownRefusals
 		}
 		if shown {
-			all = append(all, d.amendment(p, doc))
+			all = append(all, v.amendment(p, doc))
 		} else {
 			more++
 		}
@@ -69,16 +69,16 @@ func (d *Desk) Amendments(p proposal.Proposal) (all []Amendment, more int) {
 }
 
 // mayShowAmendment reports whether doc was written by one of p's voters and is not hidden.
-func (d *Desk) mayShowAmendment(p proposal.Proposal, doc coop.Document) bool {
-	author, _ := d.State.People.Person(doc.Owner)
+func (v *View) mayShowAmendment(p proposal.Proposal, doc coop.Document) bool {
+	author, _ := v.State.People.Person(doc.Owner)
 	_, votes := slices.BinarySearchFunc(p.Voters, author.ID, record.ID.Compare)
-	return votes && !d.State.Hidden.Has(doc.ID)
+	return votes && !v.State.Hidden.Has(doc.ID)
 }
 
-func (d *Desk) amendment(p proposal.Proposal, doc coop.Document) Amendment {
-	value, _ := d.Coop.Library().Value(doc.ID)
-	author, _ := d.State.People.Person(doc.Owner)
-	ruling, answered := d.State.Proposals.Rulings.Get(amendmentKey(p.ID, doc.ID))
+func (v *View) amendment(p proposal.Proposal, doc coop.Document) Amendment {
+	value, _ := v.Coop.Library().Value(doc.ID)
+	author, _ := v.State.People.Person(doc.Owner)
+	ruling, answered := v.State.Proposals.Rulings.Get(amendmentKey(p.ID, doc.ID))
 	a := Amendment{
 		Amendment: proposal.AmendmentFromValue(doc.ID, value), Author: author.ID, Created: time.UnixMilli(doc.Created),
 		Status: AmendmentOpen, Ruling: ruling,
@@ -86,11 +86,11 @@ func (d *Desk) amendment(p proposal.Proposal, doc coop.Document) Amendment {
 	switch {
 	case ruling.Revision > 0: // what was accepted counts, whatever its owner has written since
 		a.Status, a.Base = AmendmentAccepted, int64(ruling.Revision)-1
-		a.Text, _ = d.TextOfRevision(p, int64(ruling.Revision))
+		a.Text, _ = v.TextOfRevision(p, int64(ruling.Revision))
 	case answered:
 		a.Status = AmendmentRefused
-	case d.State.Proposals.Amendable(p) != nil,
-		d.Rebased(p, a).Base != int64(d.State.Proposals.PollOf(p.ID).Revision):
+	case v.State.Proposals.Amendable(p) != nil,
+		v.Rebased(p, a).Base != int64(v.State.Proposals.PollOf(p.ID).Revision):
 		a.Status = AmendmentOutdated
 	}
 	return a
@@ -98,16 +98,16 @@ func (d *Desk) amendment(p proposal.Proposal, doc coop.Document) Amendment {
 
 // Rebased returns an amendment as a change to the current text of p. It returns a as it is if one of its paragraphs has
 // changed since, or if it would no longer change anything.
-func (d *Desk) Rebased(p proposal.Proposal, a Amendment) Amendment {
-	return d.rebasedOn(p, a, int64(d.State.Proposals.PollOf(p.ID).Revision))
+func (v *View) Rebased(p proposal.Proposal, a Amendment) Amendment {
+	return v.rebasedOn(p, a, int64(v.State.Proposals.PollOf(p.ID).Revision))
 }
 
-func (d *Desk) rebasedOn(p proposal.Proposal, a Amendment, revision int64) Amendment {
+func (v *View) rebasedOn(p proposal.Proposal, a Amendment, revision int64) Amendment {
 	if a.Base < 1 || a.Base >= revision {
 		return a
 	}
-	base, noBase := d.TextOfRevision(p, a.Base)
-	current, unread := d.TextOfRevision(p, revision)
+	base, noBase := v.TextOfRevision(p, a.Base)
+	current, unread := v.TextOfRevision(p, revision)
 	merged, ok := wording.MergeParagraphs(base, current, a.Text)
 	if ok && cmp.Or(noBase, unread) == nil && strings.TrimSpace(merged) != strings.TrimSpace(current) {
 		a.Base, a.Text = revision, merged
@@ -116,36 +116,36 @@ func (d *Desk) rebasedOn(p proposal.Proposal, a Amendment, revision int64) Amend
 }
 
 // FindAmendment returns the amendment that has an ID prefix, and its motion.
-func (d *Desk) FindAmendment(typed string) (Amendment, proposal.Proposal, error) {
+func (v *View) FindAmendment(typed string) (Amendment, proposal.Proposal, error) {
 	none := reason.New("amend/none", typed)
-	doc, err := findRow(d.State.Documents, typed, none)
+	doc, err := findRow(v.State.Documents, typed, none)
 	if err != nil {
 		return Amendment{}, proposal.Proposal{}, err
 	}
-	p, ok := d.State.Proposals.Proposals.Get(doc.About)
-	if !ok || doc.Schema != proposal.AmendmentSchemaName || !d.mayShowAmendment(p, doc) {
+	p, ok := v.State.Proposals.Proposals.Get(doc.About)
+	if !ok || doc.Schema != proposal.AmendmentSchemaName || !v.mayShowAmendment(p, doc) {
 		return Amendment{}, p, none
 	}
-	return d.amendment(p, doc), p, nil
+	return v.amendment(p, doc), p, nil
 }
 
 // TextOfRevision is like [TextOf] for one revision of a motion. An unknown revision gives the current text.
-func (d *Desk) TextOfRevision(p proposal.Proposal, revision int64) (string, error) {
-	if earlier := d.State.Proposals.PollOf(p.ID).Revisions; revision >= 1 && revision <= int64(len(earlier)) {
+func (v *View) TextOfRevision(p proposal.Proposal, revision int64) (string, error) {
+	if earlier := v.State.Proposals.PollOf(p.ID).Revisions; revision >= 1 && revision <= int64(len(earlier)) {
 		p.Doc, p.Version = earlier[revision-1].Doc, earlier[revision-1].Version
 	}
-	return TextOf(d.Coop, p)
+	return TextOf(v.Coop, p)
 }
 
 // amendmentTasks gives the author of a motion one task for all its open amendments.
-func (d *Desk) amendmentTasks() (list TaskList) {
-	for _, p := range d.Open() {
-		if p.Author != d.Me.ID || d.State.Proposals.Amendable(*p) != nil {
+func (v *View) amendmentTasks() (list TaskList) {
+	for _, p := range v.Open() {
+		if p.Author != v.Me.ID || v.State.Proposals.Amendable(*p) != nil {
 			continue
 		}
-		all, _ := d.Amendments(*p)
+		all, _ := v.Amendments(*p)
 		open := slices.DeleteFunc(all, func(a Amendment) bool {
-			return a.Status != AmendmentOpen || d.AmendmentAtMeeting(*p, a) != ""
+			return a.Status != AmendmentOpen || v.AmendmentAtMeeting(*p, a) != ""
 		})
 		if len(open) > 0 {
 			list.add(Task{

@@ -17,8 +17,8 @@ type ChosenDate struct {
 }
 
 // ChosenDate returns the winner of p, if it is a time poll that has one.
-func (d *Desk) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
-	proposals := d.State.Proposals
+func (v *View) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
+	proposals := v.State.Proposals
 	poll := proposals.PollOf(p.ID)
 	if poll.Type != tally.TypeTime || p.Status != proposal.StatusPassed || len(poll.Winners) == 0 {
 		return date, false
@@ -33,17 +33,17 @@ func (d *Desk) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
 	} else {
 		date.WholeDay = date.Start.Equal(LocalDay(date.Start))
 	}
-	for m := range d.State.Meetings.Newest() {
+	for m := range v.State.Meetings.Newest() {
 		if m.Title == p.Title && !m.Cancelled && time.UnixMilli(m.Start).Sub(date.Start).Abs() < 2*day {
 			date.Meeting = m.ID
 		}
 	}
 	for _, voter := range p.Voters {
 		vote, voted := proposals.Voted(p.ID, voter)
-		m, _ := d.State.People.Members.Get(voter)
+		m, _ := v.State.People.Members.Get(voter)
 		marks := proposals.MarkingOf(vote).Marks
 		comes := voted && (poll.Encrypted() || (winner < len(marks) && marks[winner] != tally.TimeNo))
-		if comes && voter != d.Me.ID && d.State.People.InGoodStanding(m) {
+		if comes && voter != v.Me.ID && v.State.People.InGoodStanding(m) {
 			date.Secretary = voter
 			break
 		}

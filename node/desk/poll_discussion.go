@@ -39,17 +39,17 @@ func FindDiscussion(s *coop.State, typed string) (listing.Comment, error) {
 	return c, orErased(s, typed, err)
 }
 
-func (pollSubject) identify(s *coop.State, id record.ID) Thing {
+func (pollSubject) identify(s *coop.State, id record.ID) Item {
 	if c, _ := s.Comments.Get(id); OpensDiscussion(s, c) {
-		return Thing{Kind: "discussion", ID: id, Title: DiscussionTitle(s, c)}
+		return Item{Kind: "discussion", ID: id, Title: DiscussionTitle(s, c)}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (pollSubject) kinds() []thingKind { return []thingKind{{"discussion", "", reminder.Other}} }
+func (pollSubject) kinds() []itemKind { return []itemKind{{"discussion", "", reminder.Other}} }
 
-func (pollSubject) searchable(d *Desk) (ids []record.ID) {
-	for c := range d.State.CommentsAbout(d.State.People.Coop) {
+func (pollSubject) searchable(v *View) (ids []record.ID) {
+	for c := range v.State.CommentsAbout(v.State.People.Coop) {
 		ids = append(ids, c.ID)
 	}
 	return ids

@@ -15,8 +15,8 @@ import (
 const electionNotice = 30 * day
 
 // Nominations returns the latest closed nominations for a role that an election can follow, or nil.
-func (d *Desk) Nominations(role string) *proposal.Proposal {
-	ready := d.readyNominations()
+func (v *View) Nominations(role string) *proposal.Proposal {
+	ready := v.readyNominations()
 	if i := slices.IndexFunc(ready, func(n nominations) bool { return n.role == role }); i >= 0 {
 		return &ready[i].Proposal
 	}
@@ -31,11 +31,11 @@ type nominations struct {
 
 // readyNominations returns the latest nominations for each role, unless they have had their election or a later
 // one has been held.
-func (d *Desk) readyNominations() (ready []nominations) {
-	proposals := d.State.Proposals
+func (v *View) readyNominations() (ready []nominations) {
+	proposals := v.State.Proposals
 	for id := range proposals.Calls.All() {
 		role := proposals.PollOf(id).Role
-		if _, err := proposals.Nominees(d.State.People, id, role); err != nil {
+		if _, err := proposals.Nominees(v.State.People, id, role); err != nil {
 			continue
 		}
 		p, _ := proposals.Proposals.Get(id)
@@ -51,23 +51,23 @@ func (d *Desk) readyNominations() (ready []nominations) {
 }
 
 // Mandate returns the latest mandate for a role that has not been used, preferring one that names the user.
-func (d *Desk) Mandate(role string) (decision record.ID, found proposal.Mandate, ok bool) {
-	if decision, found, ok = d.LatestMandate(role, func(m proposal.Mandate) bool { return m.Convener == d.Me.ID }); ok {
+func (v *View) Mandate(role string) (decision record.ID, found proposal.Mandate, ok bool) {
+	if decision, found, ok = v.LatestMandate(role, func(m proposal.Mandate) bool { return m.Convener == v.Me.ID }); ok {
 		return decision, found, ok
 	}
-	return d.LatestMandate(role, func(proposal.Mandate) bool { return true })
+	return v.LatestMandate(role, func(proposal.Mandate) bool { return true })
 }
 
 // LatestMandate returns the latest unused mandate for a role that fits.
-func (d *Desk) LatestMandate(role string, fits func(proposal.Mandate) bool) (record.ID, proposal.Mandate, bool) {
+func (v *View) LatestMandate(role string, fits func(proposal.Mandate) bool) (record.ID, proposal.Mandate, bool) {
 	var latest proposal.Proposal
 	var found proposal.Mandate
-	for key, m := range d.State.Proposals.Mandates.From(proposal.MandateKey{Role: role}) {
+	for key, m := range v.State.Proposals.Mandates.From(proposal.MandateKey{Role: role}) {
 		if key.Role != role {
 			break
 		}
-		p, _ := d.State.Proposals.Proposals.Get(key.Decision)
-		if d.State.Proposals.Unused(m) && fits(m) && p.Since >= latest.Since {
+		p, _ := v.State.Proposals.Proposals.Get(key.Decision)
+		if v.State.Proposals.Unused(m) && fits(m) && p.Since >= latest.Since {
 			latest, found = p, m
 		}
 	}
@@ -75,15 +75,15 @@ func (d *Desk) LatestMandate(role string, fits func(proposal.Mandate) bool) (rec
 }
 
 // RoleOf returns the role that p fills or collects nominations for, or "".
-func (d *Desk) RoleOf(p proposal.Proposal) string {
+func (v *View) RoleOf(p proposal.Proposal) string {
 	fill, _ := proposal.FillOf(p.Effects)
-	return cmp.Or(fill.Role, d.State.Proposals.PollOf(p.ID).Role)
+	return cmp.Or(fill.Role, v.State.Proposals.PollOf(p.ID).Role)
 }
 
 // UnderElection returns an open poll that fills a role or collects nominations for it, or nil.
-func (d *Desk) UnderElection(role string) *proposal.Proposal {
-	for _, p := range d.Open() {
-		if d.RoleOf(*p) == role {
+func (v *View) UnderElection(role string) *proposal.Proposal {
+	for _, p := range v.Open() {
+		if v.RoleOf(*p) == role {
 			return p
 		}
 	}
@@ -91,19 +91,19 @@ func (d *Desk) UnderElection(role string) *proposal.Proposal {
 }
 
 // Roles returns, sorted, the built-in roles and all others that are held, or that an election is about.
-func (d *Desk) Roles() []string {
-	roles := append(d.SeatRoles(), d.OfferedOffices()...)
-	for _, m := range d.State.People.Members.All() {
+func (v *View) Roles() []string {
+	roles := append(v.SeatRoles(), v.OfferedOffices()...)
+	for _, m := range v.State.People.Members.All() {
 		roles = append(roles, m.Offices...)
 	}
-	for role := range d.State.Proposals.Terms.All() {
+	for role := range v.State.Proposals.Terms.All() {
 		roles = append(roles, string(role))
 	}
-	for _, n := range d.readyNominations() {
+	for _, n := range v.readyNominations() {
 		roles = append(roles, n.role)
 	}
-	for _, p := range d.Open() {
-		if role := d.RoleOf(*p); role != "" {
+	for _, p := range v.Open() {
+		if role := v.RoleOf(*p); role != "" {
 			roles = append(roles, role)
 		}
 	}
@@ -113,47 +113,47 @@ func (d *Desk) Roles() []string {
 
 // openElectionTasks asks for the next step of an election: from the convener if the role has a mandate, and otherwise
 // from whoever called for nominations.
-func (d *Desk) openElectionTasks() (list TaskList) {
-	ready := d.readyNominations()
+func (v *View) openElectionTasks() (list TaskList) {
+	ready := v.readyNominations()
 	for _, n := range ready {
-		_, mandate, _ := d.Mandate(n.role)
-		if cmp.Or(mandate.Convener, n.Author) == d.Me.ID && d.UnderElection(n.role) == nil {
+		_, mandate, _ := v.Mandate(n.role)
+		if cmp.Or(mandate.Convener, n.Author) == v.Me.ID && v.UnderElection(n.role) == nil {
 			list.add(Task{
 				What: reason.New("task/open-election", n.role), Proposal: &n.Proposal,
 				Dismiss: dismissKey(TaskOpenElection, n.ID),
 			})
 		}
 	}
-	for key, m := range d.State.Proposals.Mandates.All() {
+	for key, m := range v.State.Proposals.Mandates.All() {
 		nominated := slices.ContainsFunc(ready, func(n nominations) bool { return n.role == key.Role })
-		if m.Convener != d.Me.ID || !d.State.Proposals.Unused(m) || nominated || d.UnderElection(key.Role) != nil {
+		if m.Convener != v.Me.ID || !v.State.Proposals.Unused(m) || nominated || v.UnderElection(key.Role) != nil {
 			continue
 		}
 		what := reason.New("task/call-nominations", key.Role)
 		if m.Type == tally.TypeDraw {
 			what = reason.New("task/open-draw", key.Role)
 		}
-		p, _ := d.State.Proposals.Proposals.Get(key.Decision)
+		p, _ := v.State.Proposals.Proposals.Get(key.Decision)
 		list.add(Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskOpenElection, key)})
 	}
 	return list
 }
 
 // endOfTermTasks prompts all members when a term is about to end and no election is under way.
-func (d *Desk) endOfTermTasks() (list TaskList) {
-	for name, term := range d.State.Proposals.Terms.All() {
+func (v *View) endOfTermTasks() (list TaskList) {
+	for name, term := range v.State.Proposals.Terms.All() {
 		role, until := string(name), time.UnixMilli(term.Until)
-		if !d.Me.Full() || term.Until == 0 || until.Sub(d.Now) > electionNotice {
+		if !v.Me.Full() || term.Until == 0 || until.Sub(v.Now) > electionNotice {
 			continue
 		}
-		if d.UnderElection(role) != nil || d.Nominations(role) != nil {
+		if v.UnderElection(role) != nil || v.Nominations(role) != nil {
 			continue
 		}
 		what := reason.New("task/term-ends", role, until)
-		if !until.After(d.Now) {
+		if !until.After(v.Now) {
 			what = reason.New("task/term-ended", role, until)
 		}
-		p, _ := d.State.Proposals.Proposals.Get(term.Election)
+		p, _ := v.State.Proposals.Proposals.Get(term.Election)
 		list.add(Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskEndOfTerm, p.ID)})
 	}
 	return list

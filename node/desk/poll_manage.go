@@ -39,7 +39,7 @@ func readPollChange(r *record.Record) (poll record.ID, what *reason.Reason) {
 }
 
 // notifyPollChange reports a change that took effect. A withdrawal is reported as the poll's outcome instead.
-func (r *newsReader) notifyPollChange(n News, signed *record.Record) {
+func (r *notifier) notifyPollChange(n Notification, signed *record.Record) {
 	id, _ := readPollChange(signed)
 	p, _ := r.State.Proposals.Proposals.Get(id)
 	changes := r.State.Proposals.PollOf(id).Procedure.Changes
@@ -56,18 +56,18 @@ func (r *newsReader) notifyPollChange(n News, signed *record.Record) {
 
 // PendingChange returns the change of p that waits for a second member, and whether the user could be that member.
 // The change is zero if there is none.
-func (d *Desk) PendingChange(p proposal.Proposal) (c proposal.Change, maySecond bool) {
-	people, proposals := d.State.People, d.State.Proposals
+func (v *View) PendingChange(p proposal.Proposal) (c proposal.Change, maySecond bool) {
+	people, proposals := v.State.People, v.State.Proposals
 	c = proposals.PollOf(p.ID).Procedure.Request
 	if c.Kind == "" || proposals.Manageable(people, p, p.Author, c.Kind) != nil {
 		return proposal.Change{}, false
 	}
-	return c, proposals.CheckSeconder(people, p, d.Me) == nil
+	return c, proposals.CheckSeconder(people, p, v.Me) == nil
 }
 
-func (d *Desk) secondTasks() (list TaskList) {
-	for _, p := range d.Open() {
-		if c, maySecond := d.PendingChange(*p); maySecond {
+func (v *View) secondTasks() (list TaskList) {
+	for _, p := range v.Open() {
+		if c, maySecond := v.PendingChange(*p); maySecond {
 			what := reason.New("task/second-withdrawal", p.Author, p.ID)
 			if c.Kind == proposal.KindExtend {
 				what = reason.New("task/second-extension", p.Author, p.ID)
@@ -80,8 +80,8 @@ func (d *Desk) secondTasks() (list TaskList) {
 }
 
 // describeRevote words the task of someone who voted on an earlier revision of a poll.
-func (d *Desk) describeRevote(id record.ID) *reason.Reason {
-	if d.State.Proposals.PollOf(id).Type.Motion() {
+func (v *View) describeRevote(id record.ID) *reason.Reason {
+	if v.State.Proposals.PollOf(id).Type.Motion() {
 		return reason.New("task/vote-again", id)
 	}
 	return reason.New("task/vote-on-option", id)

@@ -76,12 +76,12 @@ func FormatSlotWith(from, until int64, day func(time.Time) string) string {
 func LocalDay(t time.Time) time.Time { return parse.At(t, time.Time{}) }
 
 // ZonesDiffer reports whether the user's clock differs from that of a poll's author or from the co-op's.
-func (d *Desk) ZonesDiffer(poll proposal.Poll) bool {
+func (v *View) ZonesDiffer(poll proposal.Poll) bool {
 	if len(poll.Choices) == 0 {
 		return false
 	}
 	first := time.UnixMilli(poll.Choices[0].From)
 	_, local := first.Zone()
-	_, common := first.In(cmp.Or(zone.Find(d.State.People.Bylaws.Text(member.TimeZone)), time.Local)).Zone()
+	_, common := first.In(cmp.Or(zone.Find(v.State.People.Bylaws.Text(member.TimeZone)), time.Local)).Zone()
 	return local != common || int64(local) != poll.Procedure.Offset
 }

@@ -9,7 +9,7 @@ import (
 
 // notifyObjection tells the author of a motion about a ballot that objects to it, blocks it or vetoes it. The
 // notification goes when the voter replaces the ballot.
-func (r *newsReader) notifyObjection(n News, ballot *record.Record) {
+func (r *notifier) notifyObjection(n Notification, ballot *record.Record) {
 	b, _ := decodeFields[proposal.BallotBody](ballot)
 	s := r.State.Proposals
 	p, ok := s.Proposals.Get(b.Poll)

@@ -10,18 +10,18 @@ import (
 )
 
 // settledEarly reports whether p is a yes/no poll without effects that ended because its result was certain.
-func (d *Desk) settledEarly(p proposal.Proposal) bool {
+func (v *View) settledEarly(p proposal.Proposal) bool {
 	if len(p.Effects) > 0 || (p.Status != proposal.StatusPassed && p.Status != proposal.StatusRejected) {
 		return false
 	}
-	poll := d.State.Proposals.PollOf(p.ID)
+	poll := v.State.Proposals.PollOf(p.ID)
 	return poll.Simple() && poll.End == "" && len(p.Closers) == 0 && poll.Closed == record.ID{} &&
 		poll.Meeting == record.ID{}
 }
 
 // addedVote returns the last vote that someone without a counted vote signed before the deadline of a settled poll.
-func (d *Desk) addedVote(p proposal.Proposal, voter record.ID) (proposal.Vote, bool) {
-	s := d.State.Proposals
+func (v *View) addedVote(p proposal.Proposal, voter record.ID) (proposal.Vote, bool) {
+	s := v.State.Proposals
 	if _, counted := s.Voted(p.ID, voter); !counted {
 		ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
 		for _, v := range slices.Backward(ballot.Votes) {
@@ -36,16 +36,16 @@ func (d *Desk) addedVote(p proposal.Proposal, voter record.ID) (proposal.Vote, b
 // AddedVotes continues a yes/no poll without effects, which the rules end as soon as its result is certain. It returns
 // the votes that the remaining voters have cast since, by voter, and who can still cast one before the deadline. The
 // rules mark these votes as late. They cannot change the result, so pages include them in the totals.
-func (d *Desk) AddedVotes(id record.ID) (added map[record.ID]proposal.Vote, missing []record.ID) {
-	p, _ := d.State.Proposals.Proposals.Get(id)
-	if !d.settledEarly(p) {
+func (v *View) AddedVotes(id record.ID) (added map[record.ID]proposal.Vote, missing []record.ID) {
+	p, _ := v.State.Proposals.Proposals.Get(id)
+	if !v.settledEarly(p) {
 		return nil, nil
 	}
 	added = map[record.ID]proposal.Vote{}
 	for _, voter := range p.Voters {
-		if v, ok := d.addedVote(p, voter); ok {
-			added[voter] = v
-		} else if d.mayAddVote(p, voter) {
+		if vote, ok := v.addedVote(p, voter); ok {
+			added[voter] = vote
+		} else if v.mayAddVote(p, voter) {
 			missing = append(missing, voter)
 		}
 	}
@@ -53,32 +53,32 @@ func (d *Desk) AddedVotes(id record.ID) (added map[record.ID]proposal.Vote, miss
 }
 
 // mayAddVote reports whether a voter of a settled poll has no counted vote, and is in time to add one.
-func (d *Desk) mayAddVote(p proposal.Proposal, voter record.ID) bool {
-	if d.Now.UnixMilli() >= p.ClosesAt || slices.Contains(p.Gone, voter) {
+func (v *View) mayAddVote(p proposal.Proposal, voter record.ID) bool {
+	if v.Now.UnixMilli() >= p.ClosesAt || slices.Contains(p.Gone, voter) {
 		return false
 	}
-	_, counted := d.State.Proposals.Voted(p.ID, voter)
-	m, _ := d.State.People.Members.Get(voter)
+	_, counted := v.State.Proposals.Voted(p.ID, voter)
+	m, _ := v.State.People.Members.Get(voter)
 	return !counted && m.Status == member.StatusMember
 }
 
-// maxSettledPolls bounds the result of [Desk.SettledPolls].
+// maxSettledPolls bounds the result of [View.SettledPolls].
 const maxSettledPolls = 40
 
-// SettledPolls returns the polls that can have [Desk.AddedVotes] and whose deadline has not passed, the latest deadline
+// SettledPolls returns the polls that can have [View.AddedVotes] and whose deadline has not passed, the latest deadline
 // first. The result must not be modified.
-func (d *Desk) SettledPolls() []*proposal.Proposal {
-	all := d.State.Proposals.Proposals
-	polls := Derive(d, "settled polls", all.Identity(), func() (list []*proposal.Proposal) {
+func (v *View) SettledPolls() []*proposal.Proposal {
+	all := v.State.Proposals.Proposals
+	polls := Derive(v, "settled polls", all.Identity(), func() (list []*proposal.Proposal) {
 		for _, p := range all.All() {
-			if p.Silent() > 0 && len(p.Closers) == 0 && d.settledEarly(p) {
+			if p.Silent() > 0 && len(p.Closers) == 0 && v.settledEarly(p) {
 				list = append(list, new(p))
 			}
 		}
 		slices.SortStableFunc(list, func(a, b *proposal.Proposal) int { return cmp.Compare(b.ClosesAt, a.ClosesAt) })
 		return slices.Clone(list[:min(len(list), maxSettledPolls)])
 	})
-	over := func(p *proposal.Proposal) bool { return p.ClosesAt <= d.Now.UnixMilli() }
+	over := func(p *proposal.Proposal) bool { return p.ClosesAt <= v.Now.UnixMilli() }
 	if i := slices.IndexFunc(polls, over); i >= 0 {
 		return polls[:i]
 	}
@@ -86,13 +86,13 @@ func (d *Desk) SettledPolls() []*proposal.Proposal {
 }
 
 // awaitingAddedVote returns the settled polls to which the user can add their vote. Only pages ask for it.
-func (d *Desk) awaitingAddedVote() (polls []*proposal.Proposal) {
-	if !d.onPages {
+func (v *View) awaitingAddedVote() (polls []*proposal.Proposal) {
+	if !v.onPages {
 		return nil
 	}
-	for _, p := range d.SettledPolls() {
-		_, added := d.addedVote(*p, d.Me.ID)
-		if !added && d.mayAddVote(*p, d.Me.ID) && slices.Contains(p.Voters, d.Me.ID) {
+	for _, p := range v.SettledPolls() {
+		_, added := v.addedVote(*p, v.Me.ID)
+		if !added && v.mayAddVote(*p, v.Me.ID) && slices.Contains(p.Voters, v.Me.ID) {
 			polls = append(polls, p)
 		}
 	}

@@ -35,15 +35,15 @@ type PollTemplate struct {
 }
 
 // PollTemplates returns the templates that are neither hidden nor being erased, by name.
-func (d *Desk) PollTemplates() (all []PollTemplate) {
+func (v *View) PollTemplates() (all []PollTemplate) {
 	shown := map[record.ID]int{}
-	for doc := range d.State.DocumentsAbout(proposal.TemplateSchemaName, record.ID{}) {
-		author, _ := d.State.People.Person(doc.Owner)
-		if shown[author.ID] == MaxPollTemplates || d.State.Hidden.Has(doc.ID) || d.State.Erasures.Has(doc.ID) {
+	for doc := range v.State.DocumentsAbout(proposal.TemplateSchemaName, record.ID{}) {
+		author, _ := v.State.People.Person(doc.Owner)
+		if shown[author.ID] == MaxPollTemplates || v.State.Hidden.Has(doc.ID) || v.State.Erasures.Has(doc.ID) {
 			continue
 		}
 		shown[author.ID]++
-		v, _ := d.Coop.Library().Value(doc.ID)
+		v, _ := v.Coop.Library().Value(doc.ID)
 		o := PollOutline{
 			Name: text.Line(v.Text("name")), Type: v.Text("type"), Title: v.Text("title"), Text: v.Text("text"),
 			Options: strings.FieldsFunc(v.Text("options"), func(r rune) bool { return r == '\n' }),
@@ -60,9 +60,9 @@ func (d *Desk) PollTemplates() (all []PollTemplate) {
 }
 
 // FindPollTemplate returns the template that has a name or an ID prefix.
-func (d *Desk) FindPollTemplate(typed string) (PollTemplate, error) {
+func (v *View) FindPollTemplate(typed string) (PollTemplate, error) {
 	typed = text.Line(typed)
-	found := slices.DeleteFunc(d.PollTemplates(), func(t PollTemplate) bool {
+	found := slices.DeleteFunc(v.PollTemplates(), func(t PollTemplate) bool {
 		return !text.Same(t.Name, typed) && !parse.MatchesID(t.ID, typed)
 	})
 	switch len(found) {

@@ -19,43 +19,43 @@ import (
 const reachableFor = 2 * time.Minute
 
 // Reachable reports whether enough tellers are reachable to commit an operation. An idle node may have no evidence
-// about tellers to which it is not connected; see [Desk.PingDue].
-func (d *Desk) Reachable() bool {
+// about tellers to which it is not connected; see [View.PingDue].
+func (v *View) Reachable() bool {
 	here := 0
-	for _, key := range d.State.Minuted.People.Tellers {
-		if d.Reached(key) {
+	for _, key := range v.State.Committed.People.Tellers {
+		if v.Reached(key) {
 			here++
 		}
 	}
-	return here >= d.Needs()
+	return here >= v.Needs()
 }
 
 // Reached reports whether a device is reachable: it is this one, it is connected or in [Links.Carried], or it has built
 // on a recent record of this device. Only the timestamps of this device's own records are trusted.
-func (d *Desk) Reached(device record.Key) bool {
-	if device == d.Device || d.Connected(device) || d.isCarried(device) {
+func (v *View) Reached(device record.Key) bool {
+	if device == v.Device || v.Connected(device) || v.isCarried(device) {
 		return true
 	}
-	if !d.hasLivePeer() {
+	if !v.hasLivePeer() {
 		return false // no peer could pass anything on
 	}
-	mine, wrote := d.firstRecentRecord(d.Parted[device])
-	h := d.Coop.History()
+	mine, wrote := v.firstRecentRecord(v.Parted[device])
+	h := v.Coop.History()
 	return wrote && slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(mine, tip) })
 }
 
-// Answering returns a view in which the peers that have sent nothing since [Here.AskedAt] are disconnected. A session
+// Answering returns a view in which the peers that have sent nothing since [Local.AskedAt] are disconnected. A session
 // outlives its link by several seconds.
-func (d *Desk) Answering() *Desk {
-	silent := func(p replica.Peer) bool { return p.Live && p.Heard.Before(d.AskedAt) }
-	if !slices.ContainsFunc(d.Peers, silent) {
-		return d
+func (v *View) Answering() *View {
+	silent := func(p replica.Peer) bool { return p.Live && p.Heard.Before(v.AskedAt) }
+	if !slices.ContainsFunc(v.Peers, silent) {
+		return v
 	}
-	view := *d
-	view.Others, view.Peers = d.Others.Clone(), slices.DeleteFunc(slices.Clone(d.Peers), silent)
-	for _, p := range d.Peers {
+	view := *v
+	view.Others, view.Peers = v.Others.Clone(), slices.DeleteFunc(slices.Clone(v.Peers), silent)
+	for _, p := range v.Peers {
 		if silent(p) {
-			view.Parted[p.Device] = d.AskedAt
+			view.Parted[p.Device] = v.AskedAt
 		}
 	}
 	if !view.hasLivePeer() {
@@ -65,15 +65,15 @@ func (d *Desk) Answering() *Desk {
 }
 
 // firstRecentRecord returns this device's oldest record that is newer than both reachableFor and after.
-func (d *Desk) firstRecentRecord(after time.Time) (first history.Ref, ok bool) {
-	h := d.Coop.History()
-	tips := h.TipsOf(d.Device)
+func (v *View) firstRecentRecord(after time.Time) (first history.Ref, ok bool) {
+	h := v.Coop.History()
+	tips := h.TipsOf(v.Device)
 	if len(tips) != 1 {
 		return first, false
 	}
-	longest := min(reachableFor, d.Now.Sub(after))
+	longest := min(reachableFor, v.Now.Sub(after))
 	age := func(back int) time.Duration {
-		return d.Now.Sub(time.UnixMilli(h.At(h.Back(tips[0], uint64(back))).Time))
+		return v.Now.Sub(time.UnixMilli(h.At(h.Back(tips[0], uint64(back))).Time))
 	}
 	older := sort.Search(int(h.At(tips[0]).Seq), func(back int) bool { return age(back) > longest })
 	if older == 0 || age(older-1) < -reachableFor {
@@ -87,42 +87,42 @@ const repingAfter = 15 * time.Second
 
 // PingDue reports whether a ping could show that enough tellers are reachable: too few are known to be, some peer is
 // connected that could pass it on, and this device has not just sent one. See [replica.Replica.Ping].
-func (d *Desk) PingDue() bool {
-	if d.Reachable() || !d.hasLivePeer() {
+func (v *View) PingDue() bool {
+	if v.Reachable() || !v.hasLivePeer() {
 		return false
 	}
-	h := d.Coop.History()
-	return !slices.ContainsFunc(h.TipsOf(d.Device), func(tip history.Ref) bool {
+	h := v.Coop.History()
+	return !slices.ContainsFunc(h.TipsOf(v.Device), func(tip history.Ref) bool {
 		last := h.At(tip)
-		justSent := d.Now.Sub(time.UnixMilli(last.Time)).Abs() < repingAfter
+		justSent := v.Now.Sub(time.UnixMilli(last.Time)).Abs() < repingAfter
 		return last.Kind == coop.KindAck && len(last.Parents) == 0 && justSent
 	})
 }
 
 // Connected reports whether this node has a live session with a device.
-func (d *Desk) Connected(device record.Key) bool {
-	return slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live && p.Device == device })
+func (v *View) Connected(device record.Key) bool {
+	return slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live && p.Device == device })
 }
 
-func (d *Desk) hasLivePeer() bool {
-	return slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live })
+func (v *View) hasLivePeer() bool {
+	return slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live })
 }
 
 // Holds reports whether a device is known to hold a record: it is this device, it built on the record, or it once
 // reported the same records as this node.
-func (d *Desk) Holds(device record.Key, ref history.Ref) bool {
-	h := d.Coop.History()
-	return device == d.Device || int(ref) < d.Shared[device] ||
+func (v *View) Holds(device record.Key, ref history.Ref) bool {
+	h := v.Coop.History()
+	return device == v.Device || int(ref) < v.Shared[device] ||
 		slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(ref, tip) })
 }
 
 // Apart returns since when no peer has been connected. It returns zero if one is, or if the node has no network.
-func (d *Desk) Apart() time.Time {
-	if d.Since.IsZero() || d.hasLivePeer() {
+func (v *View) Apart() time.Time {
+	if v.Since.IsZero() || v.hasLivePeer() {
 		return time.Time{}
 	}
-	last := d.Since
-	for _, at := range d.Parted {
+	last := v.Since
+	for _, at := range v.Parted {
 		if at.After(last) {
 			last = at
 		}
@@ -131,30 +131,30 @@ func (d *Desk) Apart() time.Time {
 }
 
 const (
-	maxKept        = 99          // bounds the result of [Desk.Kept]
+	maxKept        = 99          // bounds the result of [View.Kept]
 	maxTypingPause = time.Minute // between two edits of drafts that count as one change
 )
 
 // Kept returns the records that the user signed on this device and that no other device is known to hold, latest
 // first. Of a stretch of typing in drafts, it returns only the last edit. Its cost is linear in the co-op's devices.
-func (d *Desk) Kept() (ids []record.ID) { return d.heldOnlyBy([]record.Key{d.Device}) }
+func (v *View) Kept() (ids []record.ID) { return v.heldOnlyBy([]record.Key{v.Device}) }
 
-// Undelivered is like [Desk.Kept] for the records that no other person is known to hold. It is empty if there is none.
-func (d *Desk) Undelivered() []record.ID {
-	if d.Solitary() {
+// Undelivered is like [View.Kept] for the records that no other person is known to hold. It is empty if there is none.
+func (v *View) Undelivered() []record.ID {
+	if v.Solitary() {
 		return nil
 	}
-	return d.heldOnlyBy(append([]record.Key{d.Device}, d.Own().Me.Devices...))
+	return v.heldOnlyBy(append([]record.Key{v.Device}, v.Own().Me.Devices...))
 }
 
-func (d *Desk) heldOnlyBy(devices []record.Key) (ids []record.ID) {
-	h := d.Coop.History()
-	tips := h.TipsOf(d.Device)
+func (v *View) heldOnlyBy(devices []record.Key) (ids []record.ID) {
+	h := v.Coop.History()
+	tips := h.TipsOf(v.Device)
 	if len(tips) != 1 {
 		return nil
 	}
 	back := func(n int) history.Ref { return h.Back(tips[0], uint64(n)) }
-	alone := int(h.At(tips[0]).Seq) - d.countHeld(d.Device, devices)
+	alone := int(h.At(tips[0]).Seq) - v.countHeld(v.Device, devices)
 	var typed time.Time // the time of the next record, if that edits a draft
 	for n := 0; n < min(alone, maxScannedRecords) && len(ids) < maxKept; n++ {
 		at := h.At(back(n))
@@ -181,10 +181,10 @@ type Reach struct {
 }
 
 // ReachOf returns who is known to hold a stored record.
-func (d *Desk) ReachOf(id record.ID) (r Reach) {
-	ref, _ := d.Coop.History().Find(id)
-	holds := func(key record.Key) bool { return d.Holds(key, ref) }
-	for _, m := range d.State.People.Members.All() {
+func (v *View) ReachOf(id record.ID) (r Reach) {
+	ref, _ := v.Coop.History().Find(id)
+	holds := func(key record.Key) bool { return v.Holds(key, ref) }
+	for _, m := range v.State.People.Members.All() {
 		switch {
 		case m.Gone():
 		case m.Status == member.StatusArchive:
@@ -197,7 +197,7 @@ func (d *Desk) ReachOf(id record.ID) (r Reach) {
 			r.Unknown = append(r.Unknown, m.ID)
 		}
 	}
-	for _, key := range d.State.Minuted.People.Tellers {
+	for _, key := range v.State.Committed.People.Tellers {
 		if holds(key) {
 			r.Tellers = append(r.Tellers, key)
 		}
@@ -205,20 +205,20 @@ func (d *Desk) ReachOf(id record.ID) (r Reach) {
 	return r
 }
 
-// heardWithin is the period in which [Desk.HeardOf] counts a person as active.
+// heardWithin is the period in which [View.HeardOf] counts a person as active.
 const heardWithin = 24 * time.Hour
 
 // Heard returns when a member was last heard from: now if one of their devices is connected, and otherwise the latest
 // disconnection or record timestamp. It returns zero if they never were.
-func (d *Desk) Heard(m member.Member) time.Time { return d.HeardFrom(m.Devices...) }
+func (v *View) Heard(m member.Member) time.Time { return v.HeardFrom(m.Devices...) }
 
-// HeardFrom is like [Desk.Heard] for the given devices.
-func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
+// HeardFrom is like [View.Heard] for the given devices.
+func (v *View) HeardFrom(devices ...record.Key) (last time.Time) {
 	for _, key := range devices {
-		if key == d.Device || d.Connected(key) || d.isCarried(key) {
-			return d.Now
+		if key == v.Device || v.Connected(key) || v.isCarried(key) {
+			return v.Now
 		}
-		for _, at := range []time.Time{d.Parted[key], d.Wrote(key)} {
+		for _, at := range []time.Time{v.Parted[key], v.Wrote(key)} {
 			if at.After(last) {
 				last = at
 			}
@@ -228,17 +228,17 @@ func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
 }
 
 // HeardOf says how many other people were heard from in the last day. It returns nil if there are no others.
-func (d *Desk) HeardOf() *reason.Reason {
-	if d.Sample {
+func (v *View) HeardOf() *reason.Reason {
+	if v.Sample {
 		return nil
 	}
 	heard, others := 0, 0
-	for _, m := range d.State.People.Members.All() {
-		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() || m.ID == d.Me.ID {
+	for _, m := range v.State.People.Members.All() {
+		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() || m.ID == v.Me.ID {
 			continue
 		}
 		others++
-		if d.Now.Sub(d.Heard(m)).Abs() <= heardWithin {
+		if v.Now.Sub(v.Heard(m)).Abs() <= heardWithin {
 			heard++
 		}
 	}
@@ -252,14 +252,14 @@ func (d *Desk) HeardOf() *reason.Reason {
 }
 
 // OutOfReach names the unreachable tellers if too few are reachable, and returns nil otherwise.
-func (d *Desk) OutOfReach() *reason.Reason {
-	if d.Reachable() {
+func (v *View) OutOfReach() *reason.Reason {
+	if v.Reachable() {
 		return nil
 	}
-	return reason.New("tellers/out-of-reach", d.unreachableTellers())
+	return reason.New("tellers/out-of-reach", v.unreachableTellers())
 }
 
 // unreachableTellers returns the committed teller devices that are not reachable.
-func (d *Desk) unreachableTellers() []record.Key {
-	return slices.DeleteFunc(slices.Clone(d.State.Minuted.People.Tellers), d.Reached)
+func (v *View) unreachableTellers() []record.Key {
+	return slices.DeleteFunc(slices.Clone(v.State.Committed.People.Tellers), v.Reached)
 }

@@ -33,9 +33,9 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 	pay := func(amount string) wish.Pay { return wish.Pay{Who: "Bo", Amount: amount} }
 	sees := func(when string, reached bool, canPay int64) {
 		t.Helper()
-		lack := nodetest.Ask(chi, (*desk.Desk).OutOfReach)
-		can := nodetest.Ask(chi, func(d *desk.Desk) int64 {
-			return d.CanPay(ledger.AccountKey{Unit: "hour", Owner: d.Me.ID})
+		lack := nodetest.Ask(chi, (*desk.View).OutOfReach)
+		can := nodetest.Ask(chi, func(v *desk.View) int64 {
+			return v.CanPay(ledger.AccountKey{Unit: "hour", Owner: v.Me.ID})
 		})
 		if reached != (lack == nil) || can != canPay {
 			t.Errorf("%s: %v, can pay %d, want %d", when, lack, can, canPay)
@@ -46,7 +46,7 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 	}
 	throughBo := func() {
 		t.Helper()
-		chi.Await("Ana is there, through Bo", func(*desk.Desk) bool { return nodetest.Ask(chi, (*desk.Desk).Reachable) })
+		chi.Await("Ana is there, through Bo", func(*desk.View) bool { return nodetest.Ask(chi, (*desk.View).Reachable) })
 	}
 	sees("with all there", true, 5000)
 	chi.Sleep(3 * time.Minute) // makes its earlier records old
@@ -56,27 +56,27 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 	street.Meet(bo, chi)
 	nodetest.AwaitSame(ana, bo, chi) // Chi now has a recent teller record that does not acknowledge Chi's write
 	sees("Ana is not known to be there", false, 1000)
-	nodetest.Refuse(t, nodetest.Ask(chi, func(d *desk.Desk) error { return d.Offline("hour", 1001) }),
+	nodetest.Refuse(t, nodetest.Ask(chi, func(v *desk.View) error { return v.Offline("hour", 1001) }),
 		"payment/offline", "tellers/out-of-reach")
 	chi.Does(pay("6"))
 	nodetest.AwaitSame(ana, bo, chi)
 	throughBo()
 	sees("Ana is there through Bo", true, 4400)
-	if teller := nodetest.Ask(chi, (*desk.Desk).Tellers)[0]; teller.Connected || !teller.Reached {
+	if teller := nodetest.Ask(chi, (*desk.View).Tellers)[0]; teller.Connected || !teller.Reached {
 		t.Errorf("Ana is there through Bo: %+v", teller)
 	}
 	chi.Does(pay("20"))
 	nodetest.AwaitSame(ana, bo, chi)
 	for _, end := range []func(replica.SessionID){
-		func(id replica.SessionID) { chi.Message(id, wire.Bye{Reason: *reason.New(replica.DoorLate)}) },
+		func(id replica.SessionID) { chi.Message(id, wire.Bye{Reason: *reason.New(replica.HandshakeLate)}) },
 		func(replica.SessionID) { street.Part(ana) },
 	} {
 		street.Meet(ana, chi)
 		var session replica.SessionID
-		live := func(d *desk.Desk) bool {
-			i := slices.IndexFunc(d.Peers, func(p replica.Peer) bool { return p.Device == ana.Home.Device().Public() && p.Live })
+		live := func(v *desk.View) bool {
+			i := slices.IndexFunc(v.Peers, func(p replica.Peer) bool { return p.Device == ana.DataDir.Device().Public() && p.Live })
 			if i >= 0 {
-				session = d.Peers[i].Session
+				session = v.Peers[i].Session
 			}
 			return i >= 0
 		}
@@ -86,8 +86,8 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 			nodetest.AwaitSame(ana, bo, chi)
 		}
 		end(session)
-		chi.Await("Ana is gone", func(d *desk.Desk) bool { return !live(d) })
-		if nodetest.Ask(chi, (*desk.Desk).Reachable) {
+		chi.Await("Ana is gone", func(v *desk.View) bool { return !live(v) })
+		if nodetest.Ask(chi, (*desk.View).Reachable) {
 			t.Error("Ana has just gone, and counts as reached by what she wrote before")
 		}
 	}
@@ -107,9 +107,9 @@ func TestLastHeardIsLatestContactOrRecord(t *testing.T) {
 	bo := others[0]
 	heard := func(of *nodetest.House) time.Duration {
 		id := of.See().Me.ID
-		return nodetest.Ask(ana, func(d *desk.Desk) time.Duration {
-			m, _ := d.State.People.Members.Get(id)
-			return d.Now.Sub(d.Heard(m)).Round(time.Hour)
+		return nodetest.Ask(ana, func(v *desk.View) time.Duration {
+			m, _ := v.State.People.Members.Get(id)
+			return v.Now.Sub(v.Heard(m)).Round(time.Hour)
 		})
 	}
 	says := func(want ...any) {
@@ -118,13 +118,13 @@ func TestLastHeardIsLatestContactOrRecord(t *testing.T) {
 		if want == nil {
 			code = "people/heard-all"
 		}
-		if got := nodetest.Ask(ana, (*desk.Desk).HeardOf); got == nil || !got.Equal(*reason.New(code, want...)) {
+		if got := nodetest.Ask(ana, (*desk.View).HeardOf); got == nil || !got.Equal(*reason.New(code, want...)) {
 			t.Errorf("got %v, want %v", got, want)
 		}
 	}
 	alone := func() {
 		street.Part(ana)
-		ana.Await("nobody connected", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+		ana.Await("nobody connected", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	}
 	bo.Does(offers("Pears"))
 	nodetest.AwaitSame(ana, bo)
@@ -133,7 +133,7 @@ func TestLastHeardIsLatestContactOrRecord(t *testing.T) {
 	ana.Sleep(2 * day)
 	says(0, 2)
 	street.Meet(ana, bo)
-	ana.Await("Bo", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	ana.Await("Bo", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	if got := heard(bo); got != 0 {
 		t.Errorf("Bo is connected, and was heard %s ago", got)
 	}
@@ -168,11 +168,11 @@ func TestRecordIsHeldByDevicesThatBuiltOnIt(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	reach := func(id record.ID) string {
-		return nodetest.Ask(bo, func(d *desk.Desk) string {
-			r := d.ReachOf(id)
+		return nodetest.Ask(bo, func(v *desk.View) string {
+			r := v.ReachOf(id)
 			all := []string{"held by"}
 			for _, id := range r.Held {
-				all = append(all, desk.NameOf(d.State, id))
+				all = append(all, desk.NameOf(v.State, id))
 			}
 			slices.Sort(all[1:])
 			if len(r.Held)+len(r.Unknown) != 3 {
@@ -188,16 +188,16 @@ func TestRecordIsHeldByDevicesThatBuiltOnIt(t *testing.T) {
 		}
 	}
 	street.Part(bo)
-	bo.Await("nobody", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("nobody", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	pears := bo.Does(offers("Pears"))
 	is("alone", pears, "held by Bo, 0 tellers")
 	street.Meet(bo, chi)
 	nodetest.AwaitSame(ana, bo, chi)
-	bo.Await("Chi says that she holds the same", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Equal })
+	bo.Await("Chi says that she holds the same", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
 	is("Chi is connected, and through her Ana, who wrote nothing", pears, "held by Bo Chi, 0 tellers")
 	ana.Does(offers("Apples"))
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(bo)
-	bo.Await("nobody", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("nobody", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	is("Ana wrote on top of it, and what Chi said is remembered", pears, "held by Ana Bo Chi, 1 tellers")
 }

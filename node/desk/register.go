@@ -18,30 +18,30 @@ type Standing struct {
 
 // CauseOf returns [member.ChangeDied] or [member.ChangeResigned] if that is recorded as the cause of a change, by a
 // decision or by two officers. Otherwise it returns "".
-func (d *Desk) CauseOf(c member.Change) string {
-	if p, decided := d.State.Proposals.Proposals.Get(c.Decision); decided && c.Status != member.StatusMember {
+func (v *View) CauseOf(c member.Change) string {
+	if p, decided := v.State.Proposals.Proposals.Get(c.Decision); decided && c.Status != member.StatusMember {
 		return p.CauseOfDeparture(c.Member)
 	}
-	m, _ := d.State.People.Members.Get(c.Member)
+	m, _ := v.State.People.Members.Get(c.Member)
 	if c.Status != member.StatusLeft || !m.WithoutDevice() {
 		return ""
 	}
-	ref, _ := d.Coop.History().Find(c.Act)
+	ref, _ := v.Coop.History().Find(c.Act)
 	var b member.DevicelessChange
-	if d.State.People.DecodeBody(d.Load(ref), &b) != nil || member.CheckCause(b.What) != nil {
+	if v.State.People.DecodeBody(v.Load(ref), &b) != nil || member.CheckCause(b.What) != nil {
 		return ""
 	}
 	return b.What
 }
 
-// CauseOfStatus is [Desk.CauseOf] for the present status of m.
-func (d *Desk) CauseOfStatus(m member.Member) string {
+// CauseOfStatus is [View.CauseOf] for the present status of m.
+func (v *View) CauseOfStatus(m member.Member) string {
 	if m.Status != member.StatusLeft {
-		return d.State.People.Departed(m)
+		return v.State.People.Departed(m)
 	}
-	for _, c := range d.State.People.Register.Down(math.MaxUint64) {
+	for _, c := range v.State.People.Register.Down(math.MaxUint64) {
 		if c.Member == m.ID {
-			return d.CauseOf(c)
+			return v.CauseOf(c)
 		}
 	}
 	return ""
@@ -49,16 +49,16 @@ func (d *Desk) CauseOfStatus(m member.Member) string {
 
 // Register returns the register of members just after the operation asOf, or the current one if asOf is zero. The
 // result is final if no further operation can be ordered before that point.
-func (d *Desk) Register(asOf record.ID) (people map[record.ID]Standing, final bool) {
-	rows, h := d.State.People.Register, d.Coop.History()
+func (v *View) Register(asOf record.ID) (people map[record.ID]Standing, final bool) {
+	rows, h := v.State.People.Register, v.Coop.History()
 	end := rows.Len()
-	final = end == d.State.Minuted.People.Register.Len()
+	final = end == v.State.Committed.People.Register.Len()
 	if ref, held := h.Find(asOf); held {
-		final = d.Coop.Minutes().Minuted(ref)
+		final = v.Coop.Log().Committed(ref)
 		end = sort.Search(end, func(i int) bool {
 			change, _ := rows.Get(member.Row(i))
 			by, _ := h.Find(change.Act)
-			return d.Coop.Precedes(ref, by)
+			return v.Coop.Precedes(ref, by)
 		})
 	}
 	people = map[record.ID]Standing{}
@@ -66,7 +66,7 @@ func (d *Desk) Register(asOf record.ID) (people map[record.ID]Standing, final bo
 		if int(row) == end {
 			break
 		}
-		if change.Status.Gone() && d.State.People.Linked(change.Member) { // they go on under their earlier entry
+		if change.Status.Gone() && v.State.People.Linked(change.Member) { // they go on under their earlier entry
 			delete(people, change.Member)
 			continue
 		}

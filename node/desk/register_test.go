@@ -14,21 +14,21 @@ import (
 // registered returns the register as of an operation, or the current one for "".
 func registered(t *testing.T, h *nodetest.House, typed string) string {
 	t.Helper()
-	return nodetest.Ask(h, func(d *desk.Desk) string {
+	return nodetest.Ask(h, func(v *desk.View) string {
 		var asOf record.ID
 		if typed != "" {
 			var err error
-			if asOf, err = d.FindAct(typed); err != nil {
+			if asOf, err = v.FindAct(typed); err != nil {
 				return err.Error()
 			}
 		}
-		people, final := d.Register(asOf)
+		people, final := v.Register(asOf)
 		var all []string
 		for id, s := range people {
 			if s.Since.IsZero() || s.Joined.After(s.Since) {
-				t.Errorf("%s joined at %s and is %s since %s", desk.NameOf(d.State, id), s.Joined, s.Status, s.Since)
+				t.Errorf("%s joined at %s and is %s since %s", desk.NameOf(v.State, id), s.Joined, s.Status, s.Since)
 			}
-			all = append(all, desk.NameOf(d.State, id)+" "+s.Status.String())
+			all = append(all, desk.NameOf(v.State, id)+" "+s.Status.String())
 		}
 		slices.Sort(all)
 		if !final {
@@ -53,8 +53,8 @@ func TestRegisterCanBeReadAsOfOperation(t *testing.T) {
 	poll := ana.Does(wish.OpenProposal{Title: "Tea?"})
 	nodetest.AwaitSame(ana, bo, chi)
 	left := chi.Does(wish.Leave{Coop: "Willow Street"})
-	bo.Await("it is final that Chi left", func(d *desk.Desk) bool {
-		return d.State.Minuted.People.Register.Len() == state.People.Register.Len()+1
+	bo.Await("it is final that Chi left", func(v *desk.View) bool {
+		return v.State.Committed.People.Register.Len() == state.People.Register.Len()+1
 	})
 	for _, c := range []struct{ asOf, want string }{
 		{state.People.Coop.String(), "Ana member"},

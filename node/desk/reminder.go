@@ -20,25 +20,26 @@ const (
 )
 
 // Ignored returns the subjects that the user has hidden or muted, and the keys of the tasks that they have dismissed.
-func (d *Desk) Ignored() []record.ID {
+func (v *View) Ignored() []record.ID {
 	const maxDismissals = 128 // older ones are about tasks that have ended
-	ids := slices.Concat(d.Hidden, d.readMessageTasks())
-	for _, t := range d.Threads {
+	ids := slices.Concat(v.Hidden, v.readMessageTasks())
+	for _, t := range v.Threads {
 		if !t.Loud {
 			ids = append(ids, t.ID)
 		}
 	}
-	return append(ids, d.Dismissed[max(0, len(d.Dismissed)-maxDismissals):]...)
+	return append(ids, v.Dismissed[max(0, len(v.Dismissed)-maxDismissals):]...)
 }
 
-// OfDevice returns a view that is good for the [Desk.Reminders] of another device's owner. Of what is private to that
-// device, it knows only the result of [Desk.Ignored].
-func (d *Desk) OfDevice(device record.Key, ignored []record.ID) *Desk {
-	other := &Desk{Coop: d.Coop, State: d.State, Device: device, Now: d.Now, Others: d.Others, Lately: new(Lately),
-		Load: d.Load, Panics: d.Panics}
-	other.Me, _ = d.State.People.Author(device)
-	other.Here = Here{Joined: true, Known: true, HasPhoto: d.HasPhoto, HasAttachment: d.HasAttachment,
-		HostHealth: d.HostHealth, Reversals: d.Reversals}
+// OfDevice returns a view that is good for the [View.Reminders] of another device's owner. Of what is private to that
+// device, it knows only the result of [View.Ignored].
+func (v *View) OfDevice(device record.Key, ignored []record.ID) *View {
+	other := &View{Coop: v.Coop, State: v.State, Device: device, Now: v.Now, Others: v.Others,
+		Cache: new(NotificationCache),
+		Load:  v.Load, Panics: v.Panics}
+	other.Me, _ = v.State.People.Author(device)
+	other.Local = Local{Joined: true, Known: true, HasPhoto: v.HasPhoto, HasAttachment: v.HasAttachment,
+		HostHealth: v.HostHealth, Reversals: v.Reversals}
 	for _, id := range slices.SortedFunc(slices.Values(ignored), record.ID.Compare) {
 		if id != (record.ID{}) {
 			other.Hidden, other.Threads = append(other.Hidden, id), append(other.Threads, Thread{ID: id})
@@ -49,45 +50,45 @@ func (d *Desk) OfDevice(device record.Key, ignored []record.ID) *Desk {
 }
 
 // Reminders returns the user's deadlines, tasks and recent unread notifications, in that order and worded by say.
-func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item) {
+func (v *View) Reminders(say func(reason.Reason) string) (items []reminder.Item) {
 	add := func(kind reminder.Kind, about record.ID, what *reason.Reason, pending bool, facts ...any) *reminder.Item {
 		key := sha256.Sum256(record.Marshal([]any{about, what.Code, facts}))
 		items = append(items, reminder.Item{Key: hex.EncodeToString(key[:8]), Kind: kind, About: about,
-			Topic: cmp.Or(thingKinds[AboutWhat(d.State, about)].reminders, reminder.Other),
+			Topic: cmp.Or(itemKinds[AboutWhat(v.State, about)].reminders, reminder.Other),
 			Text:  say(*MarkPending(what, pending))})
 		return &items[len(items)-1]
 	}
-	news, _ := d.News()
-	for _, n := range news {
-		if n.Why == WhyDue && !d.hasOrdered(n) {
+	notifications, _ := v.Notifications()
+	for _, n := range notifications {
+		if n.Why == WhyDue && !v.hasOrdered(n) {
 			what := n.What
-			if n.Until.After(d.Now) {
+			if n.Until.After(v.Now) {
 				what = reason.New("reminder/until", what, n.Until)
 			}
 			// A deadline that moves is told again. So is a vote on its last day, since it can be due from its first.
-			lastDay := n.What.Code == "due/vote" && n.Until.Sub(d.Now) <= day
+			lastDay := n.What.Code == "due/vote" && n.Until.Sub(v.Now) <= day
 			add(reminder.Deadline, n.About, what, n.Pending, n.ID, *n.What, n.Until.Unix(), lastDay).Until = n.Until
 		}
 	}
-	for _, list := range d.Tasks() {
+	for _, list := range v.Tasks() {
 		for _, t := range list.Tasks[:min(len(list.Tasks), maxRemindersPerKind)] {
-			if d.Hears(t.subject()) == Quiet {
+			if v.Hears(t.subject()) == Quiet {
 				continue
 			}
-			item := add(reminder.Task, t.subject(), t.What, d.TaskPending(t), t.Dismiss, t.names())
+			item := add(reminder.Task, t.subject(), t.What, v.TaskPending(t), t.Dismiss, t.names())
 			if item.Topic == reminder.Other && len(t.Amounts) > 0 {
 				item.Topic = reminder.Money
 			}
 		}
 	}
-	for _, n := range news {
-		if n.Why != WhyDue && n.New && d.Now.Sub(n.Time) < maxEventAge {
+	for _, n := range notifications {
+		if n.Why != WhyDue && n.New && v.Now.Sub(n.Time) < maxEventAge {
 			facts := []any{n.ID}
 			if n.outcome && n.Pending { // a result is told again when it is confirmed
 				facts = nil
 			}
 			item := add(reminder.Event, n.About, n.What, n.Pending, facts...)
-			if item.General = n.Why == WhyAll; item.General && d.State.Listings.Has(n.About) {
+			if item.General = n.Why == WhyAll; item.General && v.State.Listings.Has(n.About) {
 				item.Topic = reminder.Listings
 			}
 		}
@@ -96,8 +97,8 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 }
 
 // hasOrdered reports whether a notification is the deadline of an order in which the user has saved a basket.
-func (d *Desk) hasOrdered(n News) bool {
-	basket, ok := d.State.Orders.Baskets.Get(d.basketKey(n.ID))
+func (v *View) hasOrdered(n Notification) bool {
+	basket, ok := v.State.Orders.Baskets.Get(v.basketKey(n.ID))
 	return ok && !basket.Standing
 }
 

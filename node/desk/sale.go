@@ -69,16 +69,16 @@ func SaleLineTitle(s *coop.State, l sale.Line) string {
 }
 
 // SaleWarnings lists the articles of an open sale that their order will not supply to all customers.
-func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
-	bill, billed := d.State.Sales.BillOf(x.ID)
-	outlook := NewOutlook(&d.State.Acts)
+func (v *View) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
+	bill, billed := v.State.Sales.BillOf(x.ID)
+	outlook := NewOutlook(&v.State.Acts)
 	for i, l := range x.Lines {
-		o, ok := d.State.Orders.Orders.Get(l.Goods.Order)
+		o, ok := v.State.Orders.Orders.Get(l.Goods.Order)
 		if !ok || x.Status != sale.Open {
 			continue
 		}
-		l.Name = WithSize(l.Name, SizeOf(d.State, l.Goods))
-		if (billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0) || (!billed && d.fallsShort(o, l)) {
+		l.Name = WithSize(l.Name, SizeOf(v.State, l.Goods))
+		if (billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0) || (!billed && v.fallsShort(o, l)) {
 			all = append(all, reason.New("sale/undelivered", l.Name, o.Title))
 		} else if _, short := outlook.Expected(x, i); short {
 			all = append(all, reason.New("sale/waiting-list", l.Name))
@@ -87,13 +87,13 @@ func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
 	return all
 }
 
-func (d *Desk) fallsShort(o order.Order, l sale.Line) bool {
+func (v *View) fallsShort(o order.Order, l sale.Line) bool {
 	if !o.Status.Final() {
-		lot := d.State.Orders.Demand(o).Lots[l.Article]
+		lot := v.State.Orders.Demand(o).Lots[l.Article]
 		return lot.Delivered < lot.Promised
 	}
-	left := d.State.Orders.ForCustomers(o.ID, l.Article)
-	for _, x := range latestSales(d.State.Sales.Of(o.ID)) {
+	left := v.State.Orders.ForCustomers(o.ID, l.Article)
+	for _, x := range latestSales(v.State.Sales.Of(o.ID)) {
 		for _, other := range x.Lines {
 			if x.Status != sale.Cancelled && other.Goods.Order == o.ID && other.Article == l.Article {
 				left -= other.Goods.Quantity
@@ -104,15 +104,15 @@ func (d *Desk) fallsShort(o order.Order, l sale.Line) bool {
 }
 
 // PaidByCustomers returns how much of an order's goods its customers have paid for so far, in minor units.
-func (d *Desk) PaidByCustomers(id record.ID) (paid int64) {
-	for _, x := range latestSales(d.State.Sales.Of(id)) {
+func (v *View) PaidByCustomers(id record.ID) (paid int64) {
+	for _, x := range latestSales(v.State.Sales.Of(id)) {
 		var value int64
 		for _, l := range x.Lines {
 			if l.Goods.Order == id && x.Status != sale.Cancelled {
 				value += l.Value
 			}
 		}
-		if bill, billed := d.State.Sales.BillOf(x.ID); billed {
+		if bill, billed := v.State.Sales.BillOf(x.ID); billed {
 			paid += max(0, min(value, x.Paid-bill.Covered))
 		}
 	}
@@ -124,39 +124,39 @@ func latestSales(all iter.Seq[sale.Sale]) []sale.Sale {
 }
 
 // BookedSales returns the recent sales in which a customer booked one of the user's listings, newest first.
-func (d *Desk) BookedSales() []sale.Sale {
-	return slices.DeleteFunc(latestSales(d.State.Sales.Of(record.ID{})), func(x sale.Sale) bool {
-		return x.Payee != d.Me.ID || !slices.ContainsFunc(x.Lines, func(l sale.Line) bool { return l.Goods.From != 0 })
+func (v *View) BookedSales() []sale.Sale {
+	return slices.DeleteFunc(latestSales(v.State.Sales.Of(record.ID{})), func(x sale.Sale) bool {
+		return x.Payee != v.Me.ID || !slices.ContainsFunc(x.Lines, func(l sale.Line) bool { return l.Goods.From != 0 })
 	})
 }
 
-func (saleSubject) identify(s *coop.State, id record.ID) Thing {
+func (saleSubject) identify(s *coop.State, id record.ID) Item {
 	x, ok := s.Sales.Sales.Get(id)
 	if !ok {
-		return Thing{}
+		return Item{}
 	}
 	var names []string
 	for _, l := range x.Lines {
 		names = append(names, WithSize(SaleLineTitle(s, l), SizeOf(s, l.Goods)))
 	}
-	return Thing{Kind: "sale", ID: id, Title: excerpt(SaleReference(x.Source) + ": " + strings.Join(names, ", "))}
+	return Item{Kind: "sale", ID: id, Title: excerpt(SaleReference(x.Source) + ": " + strings.Join(names, ", "))}
 }
 
-func (saleSubject) kinds() []thingKind { return []thingKind{{"sale", "", reminder.Other}} }
+func (saleSubject) kinds() []itemKind { return []itemKind{{"sale", "", reminder.Other}} }
 
-func (saleSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	for _, x := range d.BookedSales() {
+func (saleSubject) comingDates(v *View) (all []UpcomingDate) {
+	for _, x := range v.BookedSales() {
 		for _, l := range x.Lines {
-			if x.Status == sale.Open && l.Goods.Until > d.Now.UnixMilli() {
-				all = append(all, dateOf("booking", l.Goods.From, Thing{"sale", x.ID, SaleLineTitle(d.State, l)}))
+			if x.Status == sale.Open && l.Goods.Until > v.Now.UnixMilli() {
+				all = append(all, dateOf("booking", l.Goods.From, Item{"sale", x.ID, SaleLineTitle(v.State, l)}))
 			}
 		}
 	}
 	return all
 }
 
-func (saleSubject) searchable(d *Desk) (ids []record.ID) {
-	for _, x := range latestSales(d.State.Sales.Of(record.ID{})) {
+func (saleSubject) searchable(v *View) (ids []record.ID) {
+	for _, x := range latestSales(v.State.Sales.Of(record.ID{})) {
 		ids = append(ids, x.ID)
 	}
 	return ids
@@ -164,20 +164,20 @@ func (saleSubject) searchable(d *Desk) (ids []record.ID) {
 
 func (saleSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskRequest, (*Desk).requestTasks}, {TaskRefundSale, (*Desk).refundSaleTasks},
-		{TaskUnpaidSale, (*Desk).unpaidSaleTasks}, {TaskSaleDay, (*Desk).saleDayTasks},
+		{TaskRequest, (*View).requestTasks}, {TaskRefundSale, (*View).refundSaleTasks},
+		{TaskUnpaidSale, (*View).unpaidSaleTasks}, {TaskSaleDay, (*View).saleDayTasks},
 	}
 }
 
-func (d *Desk) refundSaleTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) {
+func (v *View) refundSaleTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
-	for _, x := range latestSales(d.State.Sales.Unfinished()) {
-		if x.Due() >= 0 || !d.State.Sales.IsFinal(x) {
+	for _, x := range latestSales(v.State.Sales.Unfinished()) {
+		if x.Due() >= 0 || !v.State.Sales.IsFinal(x) {
 			continue
 		}
-		if due := StillDue(d.State, x); due < 0 {
+		if due := StillDue(v.State, x); due < 0 {
 			what := reason.New("task/refund-sale", reason.Amount{N: -due, Unit: x.Unit}, SaleReference(x.Source))
 			key := dismissKey(TaskRefundSale, x.ID, due)
 			list.add(Task{What: what, About: x.ID, Dismiss: key})
@@ -186,13 +186,13 @@ func (d *Desk) refundSaleTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) unpaidSaleTasks() (list TaskList) {
-	before := d.Now.AddDate(0, 0, -unpaidSaleDays).UnixMilli()
-	for _, x := range latestSales(d.State.Sales.Unfinished()) {
-		if x.By != d.Me.ID || x.Due() <= 0 || x.Time >= before || !d.State.Sales.IsFinal(x) {
+func (v *View) unpaidSaleTasks() (list TaskList) {
+	before := v.Now.AddDate(0, 0, -unpaidSaleDays).UnixMilli()
+	for _, x := range latestSales(v.State.Sales.Unfinished()) {
+		if x.By != v.Me.ID || x.Due() <= 0 || x.Time >= before || !v.State.Sales.IsFinal(x) {
 			continue
 		}
-		if due := StillDue(d.State, x); due > 0 {
+		if due := StillDue(v.State, x); due > 0 {
 			what := reason.New("task/unpaid-sale", reason.Amount{N: due, Unit: x.Unit}, SaleReference(x.Source))
 			list.add(Task{What: what, About: x.ID, Dismiss: dismissKey(TaskUnpaidSale, x.ID)})
 		}
@@ -200,12 +200,12 @@ func (d *Desk) unpaidSaleTasks() (list TaskList) {
 	return list
 }
 
-func (saleSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
-	if d.State.Sales.Sales.Len() == 0 || (label != bank.LabelLine && label != bank.LabelReassigned) {
+func (saleSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+	if v.State.Sales.Sales.Len() == 0 || (label != bank.LabelLine && label != bank.LabelReassigned) {
 		return nil
 	}
-	l, _ := d.State.Bank.LineOf(p.ID)
-	switch x, ok := d.State.Sales.Sales.Get(d.State.Bank.PurposeOf(l.Key).Sale); {
+	l, _ := v.State.Bank.LineOf(p.ID)
+	switch x, ok := v.State.Sales.Sales.Get(v.State.Bank.PurposeOf(l.Key).Sale); {
 	case !ok:
 		return nil
 	case l.Amount < 0:
@@ -215,7 +215,7 @@ func (saleSubject) describePayment(d *Desk, p ledger.Payment, label string) *rea
 	}
 }
 
-func (saleSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (saleSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case sale.KindEdit:
 		return reason.New("record/storefront-edit")
@@ -246,9 +246,9 @@ func (saleSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// readNews tells everyone of corrections to the storefront. It tells a sale's author when someone else changes or
-// cancels it and, if it sold the co-op's goods, the treasurers too.
-func (saleSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells everyone of corrections to the storefront. It tells a sale's author when someone else changes
+// or cancels it and, if it sold the co-op's goods, the treasurers too.
+func (saleSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	ours := kind == sale.KindEdit || kind == sale.KindReprice || kind == sale.KindClose
 	if !ours || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) || n.Time.UnixMilli() <= r.Me.Since {
 		return
@@ -278,7 +278,7 @@ func (saleSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
 // readSaleLine tells a seller of a payment or refund, if the record n posted one of its payments.
-func (r *newsReader) readSaleLine(n News, k bank.Key, x sale.Sale) {
+func (r *notifier) readSaleLine(n Notification, k bank.Key, x sale.Sale) {
 	sum := reason.Amount{N: k.Magnitude(), Unit: x.Unit}
 	what := reason.New("news/sale-paid", sum, SaleReference(x.Source))
 	if k.Amount < 0 {

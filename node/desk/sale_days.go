@@ -21,8 +21,8 @@ import (
 const TaskSaleDay TaskKind = "sale-day"
 
 // SaleDays returns the orders of the co-op's own goods that are in progress, earliest pickup first.
-func (d *Desk) SaleDays() []order.Order {
-	orders := &d.State.Orders
+func (v *View) SaleDays() []order.Order {
+	orders := &v.State.Orders
 	all := slices.DeleteFunc(slices.Collect(orders.Active()), func(o order.Order) bool { return !orders.SellsOwn(o) })
 	slices.SortFunc(all, func(a, b order.Order) int {
 		return cmp.Or(cmp.Compare(orders.CollectedAt(a), orders.CollectedAt(b)), cmp.Compare(a.Number, b.Number))
@@ -30,9 +30,9 @@ func (d *Desk) SaleDays() []order.Order {
 	return all
 }
 
-func (d *Desk) saleDayTask(o order.Order) (t Task) {
-	switch orders := &d.State.Orders; {
-	case !orders.SellsOwn(o) || !d.State.People.MayBuy(d.Me):
+func (v *View) saleDayTask(o order.Order) (t Task) {
+	switch orders := &v.State.Orders; {
+	case !orders.SellsOwn(o) || !v.State.People.MayBuy(v.Me):
 	case o.Status == order.Closed && !o.BelowMinimum():
 		t.What = reason.New("task/make-goods", o.Title)
 	case o.Status == order.Delivered:
@@ -43,8 +43,8 @@ func (d *Desk) saleDayTask(o order.Order) (t Task) {
 
 // UnplacedStanding names the members who have no basket in an order because their standing order lacked funds, or
 // returns nil. They may have topped up since.
-func (d *Desk) UnplacedStanding(id record.ID) *reason.Reason {
-	orders := &d.State.Orders
+func (v *View) UnplacedStanding(id record.ID) *reason.Reason {
+	orders := &v.State.Orders
 	var members []record.ID
 	for who, missed := range order.Within(orders.Missed, id) {
 		if missed.Short && !orders.Baskets.Has(order.Key{In: id, Of: who}) {
@@ -52,25 +52,25 @@ func (d *Desk) UnplacedStanding(id record.ID) *reason.Reason {
 		}
 	}
 	o, _ := orders.Orders.Get(id)
-	if members != nil && d.State.People.MayBuy(d.Me) {
+	if members != nil && v.State.People.MayBuy(v.Me) {
 		return reason.New("task/unplaced-standing", o.Title, members)
 	}
 	return nil
 }
 
-func (d *Desk) unplacedStandingTask(o order.Order) (t Task) {
-	if o.Status <= order.Closed && d.State.Orders.SellsOwn(o) {
-		t.What, t.Dismiss = d.UnplacedStanding(o.ID), dismissKey(TaskSaleDay, o.ID, o.Status)
+func (v *View) unplacedStandingTask(o order.Order) (t Task) {
+	if o.Status <= order.Closed && v.State.Orders.SellsOwn(o) {
+		t.What, t.Dismiss = v.UnplacedStanding(o.ID), dismissKey(TaskSaleDay, o.ID, o.Status)
 	}
 	return t
 }
 
-func (d *Desk) saleDayTasks() TaskList {
-	list := orderTasks((*Desk).saleDayTask)(d)
-	for _, t := range orderTasks((*Desk).unplacedStandingTask)(d).Tasks {
+func (v *View) saleDayTasks() TaskList {
+	list := orderTasks((*View).saleDayTask)(v)
+	for _, t := range orderTasks((*View).unplacedStandingTask)(v).Tasks {
 		list.add(t)
 	}
-	d.addOversoldTasks(&list)
+	v.addOversoldTasks(&list)
 	return list
 }
 
@@ -104,11 +104,11 @@ func CashTaken(s *coop.State, unit string, day bank.Day) (sum int64) {
 }
 
 // TillDay returns the day whose cash is counted with an order: that of its pickup once it has come, or else today.
-func (d *Desk) TillDay(id record.ID) bank.Day {
-	if pickup := d.State.Orders.PlanOf(id).Pickup; pickup != 0 {
-		return min(d.Today(), bank.DayOf(time.UnixMilli(pickup)))
+func (v *View) TillDay(id record.ID) bank.Day {
+	if pickup := v.State.Orders.PlanOf(id).Pickup; pickup != 0 {
+		return min(v.Today(), bank.DayOf(time.UnixMilli(pickup)))
 	}
-	return d.Today()
+	return v.Today()
 }
 
 // WithSize returns the title of some goods with their size, unless it has that already.

@@ -8,13 +8,13 @@ import (
 
 // saleGaps lists what customers owed on a day for goods that they had, or had to get back. The books have it only
 // once it is paid.
-func (d *Desk) saleGaps(last bank.Day) (gaps []Gap) {
-	if d.State.Sales.Sales.Len() == 0 {
+func (v *View) saleGaps(last bank.Day) (gaps []Gap) {
+	if v.State.Sales.Sales.Len() == 0 {
 		return nil
 	}
-	local := ZoneOf(d.State.People)
-	for _, unit := range Units(d.State) {
-		unpaid, overpaid := report.BooksOf(&d.State.Acts, unit).OpenSales(last, local)
+	local := ZoneOf(v.State.People)
+	for _, unit := range Units(v.State) {
+		unpaid, overpaid := report.BooksOf(&v.State.Acts, unit).OpenSales(last, local)
 		if unpaid > 0 {
 			what := reason.New("gap/sales", reason.Amount{N: unpaid, Unit: unit})
 			gaps = append(gaps, Gap{Kind: gapSales, What: what, Unit: unit})

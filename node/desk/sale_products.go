@@ -81,7 +81,7 @@ type FreeTime struct {
 
 // PublicProducts returns what the committed state offers to the public, by category and title.
 func PublicProducts(s *coop.State, now time.Time) []Product {
-	return slices.SortedStableFunc(productsIn(s, s.Minuted, now), func(a, b Product) int {
+	return slices.SortedStableFunc(productsIn(s, s.Committed, now), func(a, b Product) int {
 		return cmp.Or(alphabet.Compare(a.Category, b.Category), alphabet.Compare(a.Title, b.Title),
 			a.Pickup.Compare(b.Pickup))
 	})
@@ -93,7 +93,7 @@ func PublicProductsFor(s *coop.State, now time.Time, items []SaleItem) map[strin
 	for _, item := range items {
 		wanted[item.Product] = true
 	}
-	for p := range productsIn(s, s.Minuted, now) {
+	for p := range productsIn(s, s.Committed, now) {
 		for _, key := range []string{p.Key, p.CartKey} {
 			if wanted[key] {
 				found[key] = p
@@ -307,8 +307,8 @@ func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
 }
 
 // Sells reports whether the user is a seller of p.
-func (d *Desk) Sells(p Product) bool {
-	return p.Payee == d.Me.ID || (p.Seller == record.ID{} && d.State.People.MayBuy(d.Me))
+func (v *View) Sells(p Product) bool {
+	return p.Payee == v.Me.ID || (p.Seller == record.ID{} && v.State.People.MayBuy(v.Me))
 }
 
 // FindProduct returns the product that has typed as its key, title, code, or title and size, in that order. Of several,

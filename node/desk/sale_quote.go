@@ -79,19 +79,19 @@ type QuoteLine struct {
 
 // Quote prices items as this node has them. It leaves out what has sold out since a customer asked for it, if anything
 // else remains. Otherwise, whether they are in stock is for the rules to say.
-func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
-	if _, open := d.State.Sales.Storefront(); !open {
+func (v *View) Quote(items []SaleItem) (q Quote, err error) {
+	if _, open := v.State.Sales.Storefront(); !open {
 		return q, reason.New("storefront/none")
 	}
 	if len(items) == 0 || len(items) > sale.MaxLines {
 		return q, reason.New("sale/lines", sale.MaxLines)
 	}
-	if d.products == nil {
-		d.products = slices.AppendSeq(LateProducts(&d.State.Acts, d.Now), productsIn(d.State, &d.State.Acts, d.Now))
+	if v.products == nil {
+		v.products = slices.AppendSeq(LateProducts(&v.State.Acts, v.Now), productsIn(v.State, &v.State.Acts, v.Now))
 	}
 	var missing error
 	for _, item := range items {
-		p, err := d.productFor(item)
+		p, err := v.productFor(item)
 		switch first := len(q.Lines) == 0; {
 		case err != nil && item.Seen.Title != "":
 			q.Notes, missing = append(q.Notes, reason.New("sale/left-out", excerpt(text.Line(item.Seen.Title)))), err
@@ -105,7 +105,7 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		case !first && (p.Payee != q.Lines[0].Product.Payee || p.Price.Unit != q.Unit):
 			return q, reason.New("sale/mixed")
 		}
-		if p.soldOutFor(item) && slices.ContainsFunc(items, d.canSupply) {
+		if p.soldOutFor(item) && slices.ContainsFunc(items, v.canSupply) {
 			q.Notes = append(q.Notes, reason.New("sale/sold-out", p.Title))
 			continue
 		}
@@ -140,20 +140,20 @@ func (p Product) soldOutFor(item SaleItem) bool {
 	return item.Seen.Title != "" && p.Counted && !p.Bookable && p.Stock < item.Quantity
 }
 
-func (d *Desk) canSupply(item SaleItem) bool {
-	p, err := d.productFor(item)
+func (v *View) canSupply(item SaleItem) bool {
+	p, err := v.productFor(item)
 	return err == nil && !p.soldOutFor(item)
 }
 
 // productFor returns the product of an item. A request stays with the order that its customer saw, also after closing.
-func (d *Desk) productFor(item SaleItem) (Product, error) {
-	seen, orders := item.Seen, &d.State.Orders
+func (v *View) productFor(item SaleItem) (Product, error) {
+	seen, orders := item.Seen, &v.State.Orders
 	o, known := orders.Orders.Get(seen.Order)
 	if !known {
-		p, err := FindProduct(d.products, item.Product, d.Sells)
+		p, err := FindProduct(v.products, item.Product, v.Sells)
 		if o, _ := orders.Orders.Get(p.goods.Order); o.Status == order.Delivered && item.Seen.Title == "" {
 			if offer, _ := orders.FindOffer(o, p.goods.Code); offer.Listed {
-				p.spare = d.leftOver(o, offer.Number)
+				p.spare = v.leftOver(o, offer.Number)
 			}
 		}
 		return p, err
@@ -165,14 +165,14 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 	case !ok || offer.Per != seen.Per || !orders.IsNamed(o.Supplier, offer.Article, order.NameKey(seen.Title)):
 		return Product{}, reason.New("sale/no-product", excerpt(text.Line(seen.Title)))
 	}
-	p := orderProduct(&d.State.Acts, o, offer.Article)
+	p := orderProduct(&v.State.Acts, o, offer.Article)
 	if seen.Size != "" && p.Size() != "" && !order.SameMeasure(seen.Size, p.Size()) {
 		return Product{}, reason.New("sale/other-size", p.Title, excerpt(text.Line(seen.Size)), p.Size())
 	}
 	if o.Status == order.Delivered { // only what is left over can be sold
 		p.Counted, p.Limited = true, false
 		if offer.Listed {
-			p.Stock = d.leftOver(o, offer.Number)
+			p.Stock = v.leftOver(o, offer.Number)
 		}
 	} else if p.Limited && offer.Listed {
 		p.Left = max(0, p.Left-orders.Demand(o).Lots[offer.Number].Count)
@@ -242,10 +242,10 @@ func (l QuoteLine) Goods() sale.Goods {
 
 // leftOver returns how much of an article in a delivered order can still be sold. The order does not know of the
 // sales that were made beside it; see [order.State.SoldBeside].
-func (d *Desk) leftOver(o order.Order, article uint32) int64 {
-	left := d.State.Orders.Allocate(o).Lots[article].Surplus
-	for x := range d.State.Sales.Of(o.ID) {
-		if left <= 0 || x.Status == sale.Cancelled || d.State.Orders.IsCustomer(o.ID, x.ID) {
+func (v *View) leftOver(o order.Order, article uint32) int64 {
+	left := v.State.Orders.Allocate(o).Lots[article].Surplus
+	for x := range v.State.Sales.Of(o.ID) {
+		if left <= 0 || x.Status == sale.Cancelled || v.State.Orders.IsCustomer(o.ID, x.ID) {
 			continue
 		}
 		for _, l := range x.Lines {

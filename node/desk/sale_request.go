@@ -65,24 +65,24 @@ const (
 )
 
 // Awaits reports whether a request has no answer.
-func (d *Desk) Awaits(r Request) bool {
+func (v *View) Awaits(r Request) bool {
 	if r.Cancels != (record.ID{}) {
-		x, sold := d.State.Sales.BySource(r.Cancels)
+		x, sold := v.State.Sales.BySource(r.Cancels)
 		return sold && x.Status == sale.Open && !r.Reply.Declined
 	}
-	_, accepted := d.State.Sales.BySource(r.ID)
+	_, accepted := v.State.Sales.BySource(r.ID)
 	cancels := func(c Request) bool { return c.Cancels == r.ID }
 	return !accepted && len(r.Items) > 0 && !r.Unreadable && !r.Reply.Declined &&
-		!slices.ContainsFunc(d.Requests, cancels)
+		!slices.ContainsFunc(v.Requests, cancels)
 }
 
 // RequestsFor returns the unanswered requests on this device that would change an order.
-func (d *Desk) RequestsFor(order record.ID) (all []Request) {
-	for _, r := range d.Requests {
-		cancelled, _ := d.State.Sales.BySource(r.Cancels)
+func (v *View) RequestsFor(order record.ID) (all []Request) {
+	for _, r := range v.Requests {
+		cancelled, _ := v.State.Sales.BySource(r.Cancels)
 		concerns := slices.ContainsFunc(r.Items, func(item SaleItem) bool { return item.Seen.Order == order }) ||
-			d.State.Orders.IsCustomer(order, cancelled.ID)
-		if concerns && d.Awaits(r) {
+			v.State.Orders.IsCustomer(order, cancelled.ID)
+		if concerns && v.Awaits(r) {
 			all = append(all, r)
 		}
 	}
@@ -91,14 +91,14 @@ func (d *Desk) RequestsFor(order record.ID) (all []Request) {
 
 // SalesOfCustomer returns the sales from the same cart as x, and all sales to its customer. Both include x, or are
 // empty if this device does not know the customer.
-func (d *Desk) SalesOfCustomer(x sale.Sale) (cart, all []sale.Sale) {
-	i := slices.IndexFunc(d.Requests, func(r Request) bool { return r.ID == x.Source && r.Customer.Name != "" })
+func (v *View) SalesOfCustomer(x sale.Sale) (cart, all []sale.Sale) {
+	i := slices.IndexFunc(v.Requests, func(r Request) bool { return r.ID == x.Source && r.Customer.Name != "" })
 	if i < 0 {
 		return nil, nil
 	}
-	first := d.Requests[i]
-	for _, r := range d.Requests {
-		other, sold := d.State.Sales.BySource(r.ID)
+	first := v.Requests[i]
+	for _, r := range v.Requests {
+		other, sold := v.State.Sales.BySource(r.ID)
 		if !sold || r.Customer.Name != first.Customer.Name || r.Customer.Contact != first.Customer.Contact {
 			continue
 		}
@@ -111,22 +111,22 @@ func (d *Desk) SalesOfCustomer(x sale.Sale) (cart, all []sale.Sale) {
 }
 
 // Repeats reports whether the customer of r sent the same order in the hour before, and has not cancelled that.
-func (d *Desk) Repeats(r Request) bool {
+func (v *View) Repeats(r Request) bool {
 	same := func(a, b SaleItem) bool {
 		return a.Seen == b.Seen && a.Seen.Title != "" && a.Quantity == b.Quantity && a.From.Equal(b.From)
 	}
-	return slices.ContainsFunc(d.Requests, func(first Request) bool {
+	return slices.ContainsFunc(v.Requests, func(first Request) bool {
 		gap := r.Received.Sub(first.Received)
 		return gap > 0 && gap < time.Hour && first.Customer == r.Customer && !first.Reply.Declined &&
 			slices.EqualFunc(first.Items, r.Items, same) &&
-			!slices.ContainsFunc(d.Requests, func(c Request) bool { return c.Cancels == first.ID })
+			!slices.ContainsFunc(v.Requests, func(c Request) bool { return c.Cancels == first.ID })
 	})
 }
 
 // UnreadableRequests says that the host has requests that this device cannot open yet, or returns nil.
-func (d *Desk) UnreadableRequests() *reason.Reason {
+func (v *View) UnreadableRequests() *reason.Reason {
 	n := 0
-	for _, r := range d.Requests {
+	for _, r := range v.Requests {
 		if r.Unreadable {
 			n++
 		}
@@ -138,8 +138,8 @@ func (d *Desk) UnreadableRequests() *reason.Reason {
 }
 
 // WaitingRequests says that requests on this device would change an order, or returns nil.
-func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
-	n := len(d.RequestsFor(o.ID))
+func (v *View) WaitingRequests(o order.Order) *reason.Reason {
+	n := len(v.RequestsFor(o.ID))
 	if n == 0 || o.Status > order.Delivered {
 		return nil
 	}
@@ -148,8 +148,8 @@ func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
 
 // ClosedMeanwhile returns a note for each closed order of a supplier that has goods of a sale. A customer can ask to
 // cancel only before the deadline, so accepting that takes the goods off a list that may have been sent.
-func (d *Desk) ClosedMeanwhile(x sale.Sale) (notes []*reason.Reason) {
-	orders := &d.State.Orders
+func (v *View) ClosedMeanwhile(x sale.Sale) (notes []*reason.Reason) {
+	orders := &v.State.Orders
 	for o := range orders.Active() {
 		if o.Status == order.Closed && orders.IsCustomer(o.ID, x.ID) && !orders.SellsOwn(o) {
 			notes = append(notes, reason.New("sale/closed-meanwhile", o.Title))
@@ -159,9 +159,9 @@ func (d *Desk) ClosedMeanwhile(x sale.Sale) (notes []*reason.Reason) {
 }
 
 // FindRequest returns the request on this device whose ID starts with typed, or that has it as its reference.
-func (d *Desk) FindRequest(typed string) (Request, error) {
+func (v *View) FindRequest(typed string) (Request, error) {
 	prefix := parse.Prefix(typed)
-	found := slices.DeleteFunc(slices.Clone(d.Requests), func(r Request) bool {
+	found := slices.DeleteFunc(slices.Clone(v.Requests), func(r Request) bool {
 		named := parse.MatchesID(r.ID, prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
 		return !named || (r.Customer == Customer{} && !r.Unreadable)
 	})
@@ -173,14 +173,14 @@ func (d *Desk) FindRequest(typed string) (Request, error) {
 	case len(found) > 1:
 		return Request{}, reason.New("id/several", typed, len(found))
 	case found[0].Unreadable:
-		return Request{}, d.UnreadableRequests()
+		return Request{}, v.UnreadableRequests()
 	}
 	return found[0], nil
 }
 
 // SellersDevices returns the authorized devices of those who can accept a request for a [Product.Seller].
-func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
-	people := d.State.People
+func (v *View) SellersDevices(seller record.ID) (devices []record.Key) {
+	people := v.State.People
 	for id, m := range people.Members.All() {
 		if (id == seller || (seller == record.ID{} && people.MayBuy(m))) && sale.MaySell(people, m) {
 			devices = append(devices, m.Devices...)
@@ -189,26 +189,26 @@ func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
 	return slices.DeleteFunc(devices, func(key record.Key) bool { return !people.Stands(key) })
 }
 
-func (d *Desk) isCollectedAndPaid(r Request) bool {
-	x, _ := d.State.Sales.BySource(r.ID)
-	return x.Status == sale.Completed && StillDue(d.State, x) == 0
+func (v *View) isCollectedAndPaid(r Request) bool {
+	x, _ := v.State.Sales.BySource(r.ID)
+	return x.Status == sale.Completed && StillDue(v.State, x) == 0
 }
 
 // requestTasks names no customer, because tasks become reminders.
-func (d *Desk) requestTasks() (list TaskList) {
-	if i := slices.IndexFunc(d.Requests, func(r Request) bool { return r.Unreadable }); i >= 0 {
-		id := d.Requests[i].ID
-		list.add(Task{What: d.UnreadableRequests(), About: id, Dismiss: dismissKey(TaskRequest, id)})
+func (v *View) requestTasks() (list TaskList) {
+	if i := slices.IndexFunc(v.Requests, func(r Request) bool { return r.Unreadable }); i >= 0 {
+		id := v.Requests[i].ID
+		list.add(Task{What: v.UnreadableRequests(), About: id, Dismiss: dismissKey(TaskRequest, id)})
 	}
-	outlook := NewOutlook(&d.State.Acts)
-	for _, r := range d.Requests {
+	outlook := NewOutlook(&v.State.Acts)
+	for _, r := range v.Requests {
 		switch {
-		case r.Cancels != record.ID{} && d.Awaits(r):
+		case r.Cancels != record.ID{} && v.Awaits(r):
 			list.add(Task{What: reason.New("task/cancel-sale", SaleReference(r.Cancels)), About: r.ID})
-		case d.Awaits(r):
+		case v.Awaits(r):
 			what := reason.New("task/answer-request", SaleReference(r.ID))
 			list.add(Task{What: what, About: r.ID})
-		case r.Reply.State == ReplyManual && r.Reply.Body != "" && !d.isCollectedAndPaid(r):
+		case r.Reply.State == ReplyManual && r.Reply.Body != "" && !v.isCollectedAndPaid(r):
 			what := reason.New("task/send-reply", SaleReference(r.ID))
 			key := dismissKey(TaskRequest, r.ID, r.Reply.Declined)
 			if r.Reply.Stage != "" { // the task returns whenever the customer must be told again

@@ -30,35 +30,35 @@ type SeatMove struct {
 }
 
 // SeatMove returns the move that is due on this device, which is either its start or its end.
-func (d *Desk) SeatMove() SeatMove {
-	if d.Sample || d.Me.Status != member.StatusMember || d.Coop.IsPhone(d.Device) {
+func (v *View) SeatMove() SeatMove {
+	if v.Sample || v.Me.Status != member.StatusMember || v.Coop.IsPhone(v.Device) {
 		return SeatMove{}
 	}
-	committed, wasSeated := d.ownAmong(d.State.Minuted.People.Tellers)
-	seat, seated := d.ownAmong(d.State.People.Tellers)
+	committed, wasSeated := v.ownAmong(v.State.Committed.People.Tellers)
+	seat, seated := v.ownAmong(v.State.People.Tellers)
 	passed := wasSeated && committed != seat
 	switch {
 	case !seated:
-		return d.seatToRegain()
-	case passed && d.Misses():
+		return v.seatToRegain()
+	case passed && v.Misses():
 		return SeatMove{Step: SeatBlocked, From: committed, To: seat}
 	case passed:
 		return SeatMove{Step: SeatPending, From: committed, To: seat}
 	}
-	next, ok := d.newerComputer(seat)
+	next, ok := v.newerComputer(seat)
 	switch {
 	case !ok:
 		return SeatMove{}
-	case d.Misses():
+	case v.Misses():
 		return SeatMove{Step: SeatBlocked, From: seat, To: next}
 	}
 	return SeatMove{Step: SeatPass, From: seat, To: next}
 }
 
 // ownAmong returns the user's device among some tellers.
-func (d *Desk) ownAmong(tellers []record.Key) (record.Key, bool) {
+func (v *View) ownAmong(tellers []record.Key) (record.Key, bool) {
 	for _, key := range tellers {
-		if slices.Contains(d.Me.Devices, key) {
+		if slices.Contains(v.Me.Devices, key) {
 			return key, true
 		}
 	}
@@ -67,11 +67,11 @@ func (d *Desk) ownAmong(tellers []record.Key) (record.Key, bool) {
 
 // newerComputer returns a computer that the user added after a device, and that has never been a teller. That is this
 // one or, on the older device itself, the newest.
-func (d *Desk) newerComputer(than record.Key) (record.Key, bool) {
-	for _, key := range slices.Backward(d.Me.Devices[slices.Index(d.Me.Devices, than)+1:]) {
-		device, _ := d.State.People.Devices.Get(key)
-		involved := d.Device == key || d.Device == than
-		if involved && device.Seated == 0 && d.State.People.Stands(key) && !d.Coop.IsPhone(key) {
+func (v *View) newerComputer(than record.Key) (record.Key, bool) {
+	for _, key := range slices.Backward(v.Me.Devices[slices.Index(v.Me.Devices, than)+1:]) {
+		device, _ := v.State.People.Devices.Get(key)
+		involved := v.Device == key || v.Device == than
+		if involved && device.Seated == 0 && v.State.People.Stands(key) && !v.Coop.IsPhone(key) {
 			return key, true
 		}
 	}
@@ -79,33 +79,33 @@ func (d *Desk) newerComputer(than record.Key) (record.Key, bool) {
 }
 
 // seatToRegain returns a move to this computer if the current tellers were signed in to replace the user's older one.
-func (d *Desk) seatToRegain() SeatMove {
-	people := d.State.Minuted.People
-	if d.State.Reseated == (record.ID{}) || !people.Devices.Has(d.Device) {
+func (v *View) seatToRegain() SeatMove {
+	people := v.State.Committed.People
+	if v.State.ForcedBy == (record.ID{}) || !people.Devices.Has(v.Device) {
 		return SeatMove{}
 	}
-	replaced, signedIn := d.lastReplacement()
-	old, wasSeated := d.ownAmong(replaced)
+	replaced, signedIn := v.lastReplacement()
+	old, wasSeated := v.ownAmong(replaced)
 	if !wasSeated || !slices.Equal(signedIn, people.Tellers) {
 		return SeatMove{}
 	}
-	if next, _ := d.newerComputer(old); next != d.Device {
+	if next, _ := v.newerComputer(old); next != v.Device {
 		return SeatMove{}
 	}
-	tellers := append(slices.Clone(people.Tellers), d.Device)
+	tellers := append(slices.Clone(people.Tellers), v.Device)
 	if len(replaced) == 1 && len(people.Tellers) == 1 { // two tellers would both have to be on
-		tellers = []record.Key{d.Device}
+		tellers = []record.Key{v.Device}
 	}
 	if people.CheckTellers(tellers) != nil {
 		return SeatMove{}
 	}
-	return SeatMove{Step: SeatPropose, From: old, To: d.Device, Tellers: tellers, UnderVote: d.tellerVoteOpen()}
+	return SeatMove{Step: SeatPropose, From: old, To: v.Device, Tellers: tellers, UnderVote: v.tellerVoteOpen()}
 }
 
 // lastReplacement returns the tellers before and after the latest forced change, or nil if there is none.
-func (d *Desk) lastReplacement() (before, after []record.Key) {
-	epochs := d.Coop.Minutes().Epochs()
-	i := slices.IndexFunc(epochs, func(e consensus.Epoch) bool { return e.Anchor == d.State.Reseated })
+func (v *View) lastReplacement() (before, after []record.Key) {
+	epochs := v.Coop.Log().Epochs()
+	i := slices.IndexFunc(epochs, func(e consensus.Epoch) bool { return e.Anchor == v.State.ForcedBy })
 	if i < 1 {
 		return nil, nil
 	}
@@ -114,26 +114,26 @@ func (d *Desk) lastReplacement() (before, after []record.Key) {
 
 // MissedComputer returns the user's own device if it is the only unreachable teller, and nothing can be committed
 // without it.
-func (d *Desk) MissedComputer() (member.Device, bool) {
-	if away := d.unreachableTellers(); len(away) == 1 && d.Misses() {
-		return d.State.People.Devices.Get(away[0])
+func (v *View) MissedComputer() (member.Device, bool) {
+	if away := v.unreachableTellers(); len(away) == 1 && v.Misses() {
+		return v.State.People.Devices.Get(away[0])
 	}
 	return member.Device{}, false
 }
 
 // moveSeatTasks asks only on the new computer, so that the user answers once.
-func (d *Desk) moveSeatTasks() (list TaskList) {
-	move := d.SeatMove()
-	if move.To != d.Device {
+func (v *View) moveSeatTasks() (list TaskList) {
+	move := v.SeatMove()
+	if move.To != v.Device {
 		return list
 	}
-	task := Task{Device: move.From, Dismiss: dismissKey(TaskMoveSeat, move.From, move.To, d.State.Reseated)}
+	task := Task{Device: move.From, Dismiss: dismissKey(TaskMoveSeat, move.From, move.To, v.State.ForcedBy)}
 	switch {
-	case move.Step == SeatBlocked && d.Restored():
-		task.What = reason.New("task/move-seat-blocked", d.deviceName(move.From), d.ReplacementAdvice())
+	case move.Step == SeatBlocked && v.Restored():
+		task.What = reason.New("task/move-seat-blocked", v.deviceName(move.From), v.ReplacementAdvice())
 		task.Dismiss = record.ID{}
 	case move.Step == SeatPass || move.Step == SeatBlocked:
-		task.What = reason.New("task/move-seat", d.deviceName(move.From), d.deviceName(move.To), move.To)
+		task.What = reason.New("task/move-seat", v.deviceName(move.From), v.deviceName(move.To), move.To)
 	case move.Step == SeatPropose && !move.UnderVote:
 		task.What = reason.New("task/regain-seat", reason.New("tellers/propose", move.Tellers))
 	default:
@@ -145,18 +145,18 @@ func (d *Desk) moveSeatTasks() (list TaskList) {
 
 // signReplacementTasks prepares a voter for a request to replace the tellers. It goes by a new computer that cannot
 // be confirmed, because its owner's older one is an unreachable teller.
-func (d *Desk) signReplacementTasks() (list TaskList) {
-	committed := d.State.Minuted.People
-	if len(d.State.Pending) == 0 || !d.searchedForPeers() || d.Reachable() || !committed.Consents(d.Me.ID, d.Device) {
+func (v *View) signReplacementTasks() (list TaskList) {
+	committed := v.State.Committed.People
+	if len(v.State.Pending) == 0 || !v.searchedForPeers() || v.Reachable() || !committed.Consents(v.Me.ID, v.Device) {
 		return list
 	}
-	for _, teller := range d.unreachableTellers() {
-		device, _ := d.State.People.Devices.Get(teller)
-		owner, _ := d.State.People.Members.Get(device.Member)
+	for _, teller := range v.unreachableTellers() {
+		device, _ := v.State.People.Devices.Get(teller)
+		owner, _ := v.State.People.Members.Get(device.Member)
 		i := slices.IndexFunc(owner.Devices, func(key record.Key) bool {
-			return !committed.Devices.Has(key) && d.addedItself(key)
+			return !committed.Devices.Has(key) && v.addedItself(key)
 		})
-		if i >= 0 && owner.ID != d.Me.ID {
+		if i >= 0 && owner.ID != v.Me.ID {
 			list.add(Task{
 				What: reason.New("task/sign-replacement", owner.ID, teller), People: []record.ID{owner.ID},
 				Dismiss: dismissKey(TaskSignReplacement, teller, owner.Devices[i]),

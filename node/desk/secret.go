@@ -23,33 +23,33 @@ type secretSubject struct{ noSubject }
 
 func (secretSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskSupport, (*Desk).supportTasks},
-		{TaskSecretProxy, (*Desk).secretProxyTasks},
-		{TaskSecretCount, (*Desk).secretCountTasks},
-		{TaskSecretKeys, (*Desk).secretKeyTasks},
+		{TaskSupport, (*View).supportTasks},
+		{TaskSecretProxy, (*View).secretProxyTasks},
+		{TaskSecretCount, (*View).secretCountTasks},
+		{TaskSecretKeys, (*View).secretKeyTasks},
 	}
 }
 
 // AwaitsVote reports whether p lacks the user's vote and is ready to take it.
-func (d *Desk) AwaitsVote(p proposal.Proposal) bool {
-	s := d.State.Proposals
-	return s.Asked(p, d.Me.ID) && !d.VotingStopped(p) && d.CheckBallotOffered(p) == nil &&
-		(!s.PollOf(p.ID).Encrypted() || d.Coop.CheckSecretVoting(p.ID) == nil)
+func (v *View) AwaitsVote(p proposal.Proposal) bool {
+	s := v.State.Proposals
+	return s.Asked(p, v.Me.ID) && !v.VotingStopped(p) && v.CheckBallotOffered(p) == nil &&
+		(!s.PollOf(p.ID).Encrypted() || v.Coop.CheckSecretVoting(p.ID) == nil)
 }
 
 // CheckSecretBallot returns why the user cannot cast a ballot for voter in the secret poll p now, or nil.
-func (d *Desk) CheckSecretBallot(p proposal.Proposal, voter record.ID) error {
-	if d.VotingStopped(p) && !d.State.Proposals.PollOf(p.ID).Procedure.InRoom {
+func (v *View) CheckSecretBallot(p proposal.Proposal, voter record.ID) error {
+	if v.VotingStopped(p) && !v.State.Proposals.PollOf(p.ID).Procedure.InRoom {
 		return reason.New("room/concluded")
 	}
-	return cmp.Or(d.CheckEntitled(p), d.Coop.CheckSecretVoting(p.ID),
-		d.State.Proposals.CheckSecretVoter(d.State.People, p.ID, d.Me, voter), d.CheckBallotOffered(p))
+	return cmp.Or(v.CheckEntitled(p), v.Coop.CheckSecretVoting(p.ID),
+		v.State.Proposals.CheckSecretVoter(v.State.People, p.ID, v.Me, voter), v.CheckBallotOffered(p))
 }
 
 // Represented returns the voters whose proxy the user holds in p, unless they have voted themselves.
-func (d *Desk) Represented(p proposal.Proposal) (grantors []record.ID) {
-	s := d.State.Proposals
-	for _, g := range s.GrantsTo(d.Me.ID) {
+func (v *View) Represented(p proposal.Proposal) (grantors []record.ID) {
+	s := v.State.Proposals
+	for _, g := range s.GrantsTo(v.Me.ID) {
 		_, voted := s.Voted(p.ID, g.Grantor)
 		if !voted && g.Covers(s.PollOf(p.ID)) && slices.Contains(p.Voters, g.Grantor) {
 			grantors = append(grantors, g.Grantor)
@@ -59,13 +59,13 @@ func (d *Desk) Represented(p proposal.Proposal) (grantors []record.ID) {
 }
 
 // KeyWarning says why a new secret poll might have to wait for a key. It returns nil if there are no trustees.
-func (d *Desk) KeyWarning() *reason.Reason {
-	s := d.State.Proposals
+func (v *View) KeyWarning() *reason.Reason {
+	s := v.State.Proposals
 	switch t := s.Trustees(); {
 	case t.Lost != record.Key{}:
 		return reason.New("trustees/lost", t.Lost)
 	case t.Stopped():
-		return reason.New("trustees/failed", d.BlamedTrustees())
+		return reason.New("trustees/failed", v.BlamedTrustees())
 	case len(t.Devices) > 0 && s.ReadyKeys() < proposal.LowKeys:
 		return reason.New("trustees/low", s.AwaitedTrustees())
 	}
@@ -73,21 +73,21 @@ func (d *Desk) KeyWarning() *reason.Reason {
 }
 
 // BlamedTrustees returns the current trustees who have made a ceremony fail.
-func (d *Desk) BlamedTrustees() (devices []record.Key) {
-	for _, id := range d.State.Proposals.Trustees().Failed {
-		if c, _ := d.State.Proposals.Ceremonies.Get(id); !slices.Contains(devices, c.Blamed) {
+func (v *View) BlamedTrustees() (devices []record.Key) {
+	for _, id := range v.State.Proposals.Trustees().Failed {
+		if c, _ := v.State.Proposals.Ceremonies.Get(id); !slices.Contains(devices, c.Blamed) {
 			devices = append(devices, c.Blamed)
 		}
 	}
 	return devices
 }
 
-func (d *Desk) openSecretPolls() (open []*proposal.Proposal) {
-	if len(d.State.Proposals.Trustees().Devices) == 0 {
+func (v *View) openSecretPolls() (open []*proposal.Proposal) {
+	if len(v.State.Proposals.Trustees().Devices) == 0 {
 		return nil
 	}
-	for _, p := range d.Open() {
-		if d.State.Proposals.PollOf(p.ID).Encrypted() {
+	for _, p := range v.Open() {
+		if v.State.Proposals.PollOf(p.ID).Encrypted() {
 			open = append(open, p)
 		}
 	}
@@ -95,9 +95,9 @@ func (d *Desk) openSecretPolls() (open []*proposal.Proposal) {
 }
 
 // supportTasks leaves out an election that still takes nominations, because support would end them.
-func (d *Desk) supportTasks() (list TaskList) {
-	for _, p := range d.openSecretPolls() {
-		if s := d.State.Proposals; s.CheckSupporter(d.State.People, *p, d.Me) == nil && !s.TakesNominations(*p) {
+func (v *View) supportTasks() (list TaskList) {
+	for _, p := range v.openSecretPolls() {
+		if s := v.State.Proposals; s.CheckSupporter(v.State.People, *p, v.Me) == nil && !s.TakesNominations(*p) {
 			list.add(Task{
 				What: reason.New("task/support", p.Author, p.ID), Proposal: p, Dismiss: dismissKey(TaskSupport, p.ID),
 			})
@@ -106,12 +106,12 @@ func (d *Desk) supportTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) secretProxyTasks() (list TaskList) {
-	s := d.State.Proposals
-	for _, p := range d.openSecretPolls() {
-		for _, grantor := range d.Represented(*p) {
-			_, cast := s.ProxyBallot(s.PollOf(p.ID), grantor, d.Me.ID)
-			if !cast && d.CheckSecretBallot(*p, grantor) == nil {
+func (v *View) secretProxyTasks() (list TaskList) {
+	s := v.State.Proposals
+	for _, p := range v.openSecretPolls() {
+		for _, grantor := range v.Represented(*p) {
+			_, cast := s.ProxyBallot(s.PollOf(p.ID), grantor, v.Me.ID)
+			if !cast && v.CheckSecretBallot(*p, grantor) == nil {
 				list.add(Task{
 					What: reason.New("task/secret-proxy", grantor, p.ID), Proposal: p, People: []record.ID{grantor},
 					Dismiss: dismissKey(TaskSecretProxy, p.ID, grantor),
@@ -123,11 +123,11 @@ func (d *Desk) secretProxyTasks() (list TaskList) {
 }
 
 // secretCountTasks tells a poll's author, and the awaited trustees, whom a reminder may reach on another device.
-func (d *Desk) secretCountTasks() (list TaskList) {
-	isMine := func(device record.Key) bool { return slices.Contains(d.Me.Devices, device) }
-	for _, p := range d.openSecretPolls() {
-		awaited := d.State.Proposals.AwaitedShares(p.ID)
-		if (len(awaited) > 0 && p.Author == d.Me.ID) || slices.ContainsFunc(awaited, isMine) {
+func (v *View) secretCountTasks() (list TaskList) {
+	isMine := func(device record.Key) bool { return slices.Contains(v.Me.Devices, device) }
+	for _, p := range v.openSecretPolls() {
+		awaited := v.State.Proposals.AwaitedShares(p.ID)
+		if (len(awaited) > 0 && p.Author == v.Me.ID) || slices.ContainsFunc(awaited, isMine) {
 			list.add(Task{
 				What: reason.New("task/secret-count", p.ID, awaited), Proposal: p,
 				Dismiss: dismissKey(TaskSecretCount, p.ID),
@@ -137,15 +137,15 @@ func (d *Desk) secretCountTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) secretKeyTasks() (list TaskList) {
-	if what := d.KeyWarning(); what != nil && d.State.People.InGoodStanding(d.Me) {
-		key := dismissKey(TaskSecretKeys, what.Code, d.State.Proposals.Trustees().Started)
+func (v *View) secretKeyTasks() (list TaskList) {
+	if what := v.KeyWarning(); what != nil && v.State.People.InGoodStanding(v.Me) {
+		key := dismissKey(TaskSecretKeys, what.Code, v.State.Proposals.Trustees().Started)
 		list.add(Task{What: what, Dismiss: key})
 	}
 	return list
 }
 
-func (secretSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (secretSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindSupport:
 		if b, ok := decodeFields[proposal.SupportBody](r); ok {
@@ -167,8 +167,8 @@ func (secretSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// readNews tells an author that their poll was supported, and a voter that their ballot does not count.
-func (secretSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells an author that their poll was supported, and a voter that their ballot does not count.
+func (secretSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch s := r.State.Proposals; {
 	case kind == proposal.KindSupport:
 		b, _ := decodeFields[proposal.SupportBody](r.Load(ref))

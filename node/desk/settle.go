@@ -17,14 +17,14 @@ type Unsettled struct {
 }
 
 // Unsettled returns the user's listings with conflicting edits, latest first.
-func (d *Desk) Unsettled() []Unsettled { return slices.Clone(d.cachedNews().unsettled) }
+func (v *View) Unsettled() []Unsettled { return slices.Clone(v.cachedNotifications().unsettled) }
 
-func (d *Desk) findUnsettled() (all []Unsettled) {
-	library := d.Coop.Library()
+func (v *View) findUnsettled() (all []Unsettled) {
+	library := v.Coop.Library()
 	for _, id := range library.AllBranched() {
-		l, isListing := d.State.Listings.Get(id)
-		_, isCopy := outside.AddressIn(d.State, &l) // two delegates may renew it, and either date will do
-		if !isListing || isCopy || !d.isMe(l.Owner) || l.Over(d.Now.UnixMilli()) {
+		l, isListing := v.State.Listings.Get(id)
+		_, isCopy := outside.AddressIn(v.State, &l) // two delegates may renew it, and either date will do
+		if !isListing || isCopy || !v.isMe(l.Owner) || l.Over(v.Now.UnixMilli()) {
 			continue
 		}
 		if edits := conflictingEdits(library, l); len(edits) > 0 {

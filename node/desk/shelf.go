@@ -70,36 +70,36 @@ func bookingTitle(b shelf.Booking) string {
 	return excerpt(strings.Join(names, ", "))
 }
 
-func (shelfSubject) identify(s *coop.State, id record.ID) Thing {
+func (shelfSubject) identify(s *coop.State, id record.ID) Item {
 	if b, ok := s.Shop.Bookings.Get(id); ok {
-		return Thing{Kind: "booking", ID: id, Title: bookingTitle(b)}
+		return Item{Kind: "booking", ID: id, Title: bookingTitle(b)}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (shelfSubject) kinds() []thingKind { return []thingKind{{"booking", menu.Shop, reminder.Orders}} }
+func (shelfSubject) kinds() []itemKind { return []itemKind{{"booking", menu.Shop, reminder.Orders}} }
 
-func (shelfSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	return p == menu.Shop && notEmpty(d.State.Shop.BookingsOf(d.Me.ID))
+func (shelfSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	return p == menu.Shop && notEmpty(v.State.Shop.BookingsOf(v.Me.ID))
 }
 
 func (shelfSubject) taskSources() []taskSource {
-	return []taskSource{{TaskPayBooking, (*Desk).payBookingTasks}, {TaskRecount, (*Desk).recountTasks}}
+	return []taskSource{{TaskPayBooking, (*View).payBookingTasks}, {TaskRecount, (*View).recountTasks}}
 }
 
-func (d *Desk) payBookingTasks() (list TaskList) {
-	for b := range d.State.Shop.UnpaidOf(d.Me.ID) {
+func (v *View) payBookingTasks() (list TaskList) {
+	for b := range v.State.Shop.UnpaidOf(v.Me.ID) {
 		what := reason.New("task/pay-booking", reason.Amount{N: b.Total, Unit: b.Unit}, b.ID)
 		list.add(Task{What: what, About: b.ID})
 	}
 	return list
 }
 
-func (d *Desk) recountTasks() (list TaskList) {
-	if d.State.Shop.Items.Len() == 0 || !d.State.People.MayBuy(d.Me) {
+func (v *View) recountTasks() (list TaskList) {
+	if v.State.Shop.Items.Len() == 0 || !v.State.People.MayBuy(v.Me) {
 		return list
 	}
-	for _, item := range d.State.Shop.Items.All() {
+	for _, item := range v.State.Shop.Items.All() {
 		if item.Quantity < 0 {
 			list.add(Task{
 				What:    reason.New("task/recount", item.Name, item.Code),
@@ -110,8 +110,8 @@ func (d *Desk) recountTasks() (list TaskList) {
 	return list
 }
 
-func (shelfSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
-	b, _ := d.State.Shop.Bookings.Get(p.For)
+func (shelfSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+	b, _ := v.State.Shop.Bookings.Get(p.For)
 	switch label {
 	case shelf.TakeLabel:
 		return reason.New("shelf/payment", bookingTitle(b))
@@ -121,7 +121,7 @@ func (shelfSubject) describePayment(d *Desk, p ledger.Payment, label string) *re
 	return nil
 }
 
-func (shelfSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (shelfSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[shelf.StockBody](r); ok && r.Kind == shelf.KindStock {
 		return reason.New("record/shelf-stock", len(b.Lines))
 	}
@@ -137,12 +137,12 @@ func (shelfSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (shelfSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (shelfSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != shelf.KindRefund || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}
 	body, _ := decodeFields[shelf.BookingBody](r.Load(ref))
 	if b, _ := r.State.Shop.Bookings.Get(body.Booking); b.By == r.Me.ID && body.Empties == 0 {
-		r.notify(n, WhyAccount, b.ID, r.refundNews(b.ID, n, reason.New("news/shelf-refund", n.by, b.ID)))
+		r.notify(n, WhyAccount, b.ID, r.describeRefund(b.ID, n, reason.New("news/shelf-refund", n.by, b.ID)))
 	}
 }

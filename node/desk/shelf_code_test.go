@@ -12,9 +12,9 @@ import (
 func FuzzReadCode(f *testing.F) {
 	ana := nodetest.Found(f, nodetest.NewStreet(), "Ana", "euro:3")
 	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Name: "Öl: 1 l", Price: "2", Add: "1"}}})
-	d := ana.See()
-	s := d.State
-	for _, c := range []desk.Code{{Item: "Öl: 1 l"}, {Payee: d.Me.ID, Unit: "euro"}, {Payee: s.People.Coop, Unit: "euro", Amount: 1250, For: d.Me.ID}} {
+	v := ana.See()
+	s := v.State
+	for _, c := range []desk.Code{{Item: "Öl: 1 l"}, {Payee: v.Me.ID, Unit: "euro"}, {Payee: s.People.Coop, Unit: "euro", Amount: 1250, For: v.Me.ID}} {
 		text := c.Text(s)
 		for _, typed := range []string{text, strings.ToUpper(text), " " + strings.ToLower(text) + "\n"} {
 			if got, err := desk.ReadCode(s, typed); err != nil || got != c {

@@ -15,18 +15,18 @@ type ShelfEmpties struct {
 	Refund  shelf.BookingBody // for all that have not come back
 }
 
-// ShelfEmptiesOf is like [Desk.EmptiesOf] for the shelf.
-func (d *Desk) ShelfEmptiesOf(who record.ID) (all []ShelfEmpties) {
-	shelved := d.shelvedContainers()
-	for b := range firstOf(d.State.Shop.BookingsOf(who), maxTaskScan) {
+// ShelfEmptiesOf is like [View.EmptiesOf] for the shelf.
+func (v *View) ShelfEmptiesOf(who record.ID) (all []ShelfEmpties) {
+	shelved := v.shelvedContainers()
+	for b := range firstOf(v.State.Shop.BookingsOf(who), maxTaskScan) {
 		for i, l := range b.Lines {
 			at := slices.IndexFunc(shelved, func(c container) bool { return c.wasTaken(b, l) })
-			returned := d.State.Shop.Returned(&d.State.Allowances, b.ID, uint32(i))
+			returned := v.State.Shop.Returned(&v.State.Allowances, b.ID, uint32(i))
 			if at >= 0 && b.Status == shelf.Paid && returned < l.Quantity && l.Price > 0 {
 				c := shelved[at]
 				all = append(all, ShelfEmpties{c.article, shelf.BookingBody{
 					Booking: b.ID, Line: uint32(i), Empties: l.Quantity - returned, Returned: returned,
-					Deposit: min(d.State.Orders.DepositOf(c.from, c.article), l.Price),
+					Deposit: min(v.State.Orders.DepositOf(c.from, c.article), l.Price),
 				}})
 			}
 		}
@@ -43,12 +43,12 @@ type container struct {
 }
 
 // shelvedContainers returns those of the latest orders, the newest first.
-func (d *Desk) shelvedContainers() (all []container) {
-	for o := range d.RecentOrders() {
-		if !d.State.Shop.Sources.Has(o.ID) {
+func (v *View) shelvedContainers() (all []container) {
+	for o := range v.RecentOrders() {
+		if !v.State.Shop.Sources.Has(o.ID) {
 			continue
 		}
-		for _, sold := range d.State.Orders.Sold(o.ID) {
+		for _, sold := range v.State.Orders.Sold(o.ID) {
 			if a := sold.Article(); sold.Surplus > 0 && a.Deposit > 0 && !a.Weighed() {
 				all = append(all, container{o, a, shelf.SurplusLines(o, sold)})
 			}

@@ -35,10 +35,10 @@ func FindShift(s *coop.State, typed string) (shift.Shift, error) {
 
 // ShiftPeriod returns the span over which participation is counted at a time: the accounting period, or the calendar
 // month if the bylaws set no periods.
-func (d *Desk) ShiftPeriod(at time.Time) (from, until time.Time) {
+func (v *View) ShiftPeriod(at time.Time) (from, until time.Time) {
 	at = at.In(time.Local)
 	month, length := period.MonthOf(int64(at.Year()*100+int(at.Month()))), period.Month(1)
-	if open, ok := d.State.Books.Open(d.State.People); ok {
+	if open, ok := v.State.Books.Open(v.State.People); ok {
 		length = open.Until - open.First
 		month -= ((month-open.First)%length + length) % length
 	}
@@ -47,50 +47,50 @@ func (d *Desk) ShiftPeriod(at time.Time) (from, until time.Time) {
 }
 
 // MayVouch reports whether the user can confirm that the organizer attended a slot.
-func (d *Desk) MayVouch(s shift.Shift, slot shift.Slot) bool {
-	organizer, _ := d.State.People.Members.Get(s.Organizer)
-	return slot.HasAttended(d.Me.ID) && !slot.HasAttended(s.Organizer) && !organizer.Gone()
+func (v *View) MayVouch(s shift.Shift, slot shift.Slot) bool {
+	organizer, _ := v.State.People.Members.Get(s.Organizer)
+	return slot.HasAttended(v.Me.ID) && !slot.HasAttended(s.Organizer) && !organizer.Gone()
 }
 
-func (shiftSubject) identify(s *coop.State, id record.ID) Thing {
+func (shiftSubject) identify(s *coop.State, id record.ID) Item {
 	if x, ok := s.Shifts.Shifts.Get(id); ok {
-		return Thing{Kind: "shift", ID: id, Title: x.Title}
+		return Item{Kind: "shift", ID: id, Title: x.Title}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (shiftSubject) kinds() []thingKind { return []thingKind{{"shift", menu.Shifts, reminder.Shifts}} }
+func (shiftSubject) kinds() []itemKind { return []itemKind{{"shift", menu.Shifts, reminder.Shifts}} }
 
-func (shiftSubject) comingDates(d *Desk) (all []UpcomingDate) {
-	now := d.Now.UnixMilli()
-	for slot := range d.State.Shifts.SignUpsOf(d.Me.ID) {
-		s, _, _ := d.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
-		if placed, _ := slot.Split(s.Places); slot.Until > now && slices.Contains(placed, d.Me.ID) {
-			all = append(all, dateOf("shift", slot.From, Thing{"shift", s.ID, s.Title}))
+func (shiftSubject) comingDates(v *View) (all []UpcomingDate) {
+	now := v.Now.UnixMilli()
+	for slot := range v.State.Shifts.SignUpsOf(v.Me.ID) {
+		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
+		if placed, _ := slot.Split(s.Places); slot.Until > now && slices.Contains(placed, v.Me.ID) {
+			all = append(all, dateOf("shift", slot.From, Item{"shift", s.ID, s.Title}))
 		}
 	}
 	return all
 }
 
-func (shiftSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	s, me := d.State, d.Me.ID
+func (shiftSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	s, me := v.State, v.Me.ID
 	return p == menu.Shifts && (notEmpty(s.Shifts.SignUpsOf(me)) || notEmpty(s.Shifts.AttendedBy(me, 0)) ||
 		notEmpty(s.Shifts.OrganisedBy(me)))
 }
 
 func (shiftSubject) taskSources() []taskSource {
-	return []taskSource{{TaskShiftSoon, (*Desk).shiftSoonTasks}, {TaskShiftAttendance, (*Desk).shiftAttendanceTasks}}
+	return []taskSource{{TaskShiftSoon, (*View).shiftSoonTasks}, {TaskShiftAttendance, (*View).shiftAttendanceTasks}}
 }
 
-func (d *Desk) shiftSoonTasks() (list TaskList) {
-	for slot := range d.State.Shifts.SignUpsOf(d.Me.ID) {
-		if slot.From > d.Now.Add(shiftReminder).UnixMilli() {
+func (v *View) shiftSoonTasks() (list TaskList) {
+	for slot := range v.State.Shifts.SignUpsOf(v.Me.ID) {
+		if slot.From > v.Now.Add(shiftReminder).UnixMilli() {
 			break
 		}
-		s, _ := d.State.Shifts.Shifts.Get(slot.Key.Shift)
-		if placed, _ := slot.Split(s.Places); slot.Until > d.Now.UnixMilli() && slices.Contains(placed, d.Me.ID) {
+		s, _ := v.State.Shifts.Shifts.Get(slot.Key.Shift)
+		if placed, _ := slot.Split(s.Places); slot.Until > v.Now.UnixMilli() && slices.Contains(placed, v.Me.ID) {
 			from, facts := time.UnixMilli(slot.From), []any{slot.Key}
-			if d.State.Shifts.Details.Has(s.ID) { // a dismissed reminder returns if the date is moved
+			if v.State.Shifts.Details.Has(s.ID) { // a dismissed reminder returns if the date is moved
 				facts = append(facts, slot.From)
 			}
 			list.add(Task{
@@ -102,13 +102,13 @@ func (d *Desk) shiftSoonTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) shiftAttendanceTasks() (list TaskList) {
+func (v *View) shiftAttendanceTasks() (list TaskList) {
 	add := func(slot shift.Slot, what *reason.Reason) {
 		key := dismissKey(TaskShiftAttendance, slot.Key)
 		list.add(Task{What: what, About: slot.Key.Shift, Dismiss: key})
 	}
-	now := d.Now.UnixMilli()
-	for slot := range d.State.Shifts.OrganisedBy(d.Me.ID) {
+	now := v.Now.UnixMilli()
+	for slot := range v.State.Shifts.OrganisedBy(v.Me.ID) {
 		if slot.From > now {
 			break
 		}
@@ -116,16 +116,16 @@ func (d *Desk) shiftAttendanceTasks() (list TaskList) {
 			add(slot, reason.New("task/shift-attendance", slot.Key.Shift, time.UnixMilli(slot.From)))
 		}
 	}
-	for slot := range d.State.Shifts.AttendedBy(d.Me.ID, now-vouchingTime.Milliseconds()) {
-		s, _ := d.State.Shifts.Shifts.Get(slot.Key.Shift)
-		if d.MayVouch(s, slot) && slices.Contains(slot.SignUps, s.Organizer) {
+	for slot := range v.State.Shifts.AttendedBy(v.Me.ID, now-vouchingTime.Milliseconds()) {
+		s, _ := v.State.Shifts.Shifts.Get(slot.Key.Shift)
+		if v.MayVouch(s, slot) && slices.Contains(slot.SignUps, s.Organizer) {
 			add(slot, reason.New("task/shift-organizer", s.ID, time.UnixMilli(slot.From), s.Organizer))
 		}
 	}
 	return list
 }
 
-func (shiftSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (shiftSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[shift.OpenBody](r); ok && r.Kind == shift.KindOpen {
 		return reason.New("record/shift-open", excerpt(b.Title))
 	}
@@ -144,7 +144,7 @@ func (shiftSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}[r.Kind]
 }
 
-func (shiftSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (shiftSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}
@@ -175,11 +175,11 @@ func (shiftSubject) readNews(r *newsReader, n News, kind string, ref history.Ref
 }
 
 // readShiftEdit tells the user what an edit means for the dates that they have signed up for.
-func (r *newsReader) readShiftEdit(n News, b shift.EditBody) {
+func (r *notifier) readShiftEdit(n Notification, b shift.EditBody) {
 	s, _ := r.State.Shifts.Shifts.Get(b.Shift)
 	details, _ := r.State.Shifts.Details.Get(b.Shift)
 	tell := func(what *reason.Reason) { r.notify(n, WhyYours, s.ID, what) }
-	signedUp, told := false, len(r.news)
+	signedUp, told := false, len(r.notifications)
 	for number := range s.Slots {
 		_, slot, _ := r.State.Shifts.Find(s.ID, number+1)
 		place := slices.Index(slot.SignUps, r.Me.ID)
@@ -202,7 +202,7 @@ func (r *newsReader) readShiftEdit(n News, b shift.EditBody) {
 	switch {
 	case signedUp && b.SetPoints:
 		tell(reason.New("news/shift-points", n.by, s.ID, b.Points))
-	case signedUp && (b.Title != "" || b.SetNote || (told == len(r.news) && len(b.Moves) == 0)):
+	case signedUp && (b.Title != "" || b.SetNote || (told == len(r.notifications) && len(b.Moves) == 0)):
 		tell(reason.New("news/shift-edited", n.by, s.ID))
 	}
 }

@@ -17,22 +17,22 @@ import (
 )
 
 // PaysFor reports whether an account is the user's, or one from which they may pay as a helper.
-func (d *Desk) PaysFor(owner record.ID) bool {
-	a, _ := d.State.People.AuthorizationOf(d.Me, owner)
-	return owner == d.Me.ID || a.Terms.May&member.ScopePay != 0
+func (v *View) PaysFor(owner record.ID) bool {
+	a, _ := v.State.People.AuthorizationOf(v.Me, owner)
+	return owner == v.Me.ID || a.Terms.May&member.ScopePay != 0
 }
 
 // WaitingSlips returns the payments and requests that the user can accept, oldest first: their own, those of the
 // members without a device whom they help, and those that need them as a second signer.
-func (d *Desk) WaitingSlips() []ledger.Payment {
-	all, people := d.AwaitingAnswer(), d.State.People
+func (v *View) WaitingSlips() []ledger.Payment {
+	all, people := v.AwaitingAnswer(), v.State.People
 	for owner := range people.Helped.All() {
 		if !people.WithoutDevice(owner) {
 			continue
 		}
-		for _, p := range d.State.Ledger.Pending(owner) {
-			gains := !people.Independent(d.Me.ID, p.To) && !people.WithoutDevice(p.To)
-			if p.Answerer() == owner && ((d.PaysFor(owner) && !gains) || d.State.Countersigns(d.Me, p)) {
+		for _, p := range v.State.Ledger.Pending(owner) {
+			gains := !people.Independent(v.Me.ID, p.To) && !people.WithoutDevice(p.To)
+			if p.Answerer() == owner && ((v.PaysFor(owner) && !gains) || v.State.Countersigns(v.Me, p)) {
 				all = append(all, p)
 			}
 		}
@@ -43,14 +43,14 @@ func (d *Desk) WaitingSlips() []ledger.Payment {
 
 // DeferredSlips iterates over the dated payments that the ledger lacks until they are confirmed, because their authors
 // have too many pending acts. See [coop.MaxProvisional].
-func (d *Desk) DeferredSlips() iter.Seq2[record.ID, ledger.DatedBody] {
+func (v *View) DeferredSlips() iter.Seq2[record.ID, ledger.DatedBody] {
 	return func(yield func(record.ID, ledger.DatedBody) bool) {
-		log := d.Coop.History()
-		for id := range d.State.Deferred.All() {
+		log := v.Coop.History()
+		for id := range v.State.Deferred.All() {
 			var b ledger.DatedBody
 			ref, _ := log.Find(id)
-			act, _ := coop.Unwrap(d.Load(ref))
-			if act.Kind == ledger.KindDated && d.State.People.DecodeBody(act, &b) == nil &&
+			act, _ := coop.Unwrap(v.Load(ref))
+			if act.Kind == ledger.KindDated && v.State.People.DecodeBody(act, &b) == nil &&
 				b.Reverses == (record.ID{}) && !yield(id, b) {
 				return
 			}
@@ -62,11 +62,11 @@ func (d *Desk) DeferredSlips() iter.Seq2[record.ID, ledger.DatedBody] {
 const maxUsualAge = 300
 
 // DayWarning returns what someone should know before they date a payment on a day, or nil.
-func (d *Desk) DayWarning(day bank.Day) *reason.Reason {
-	switch open := d.afterAudits(); {
+func (v *View) DayWarning(day bank.Day) *reason.Reason {
+	switch open := v.afterAudits(); {
 	case day < open:
 		return reason.New("slip/audited", day.String(), open.String())
-	case day < d.Today()-maxUsualAge:
+	case day < v.Today()-maxUsualAge:
 		return reason.New("slip/old", day.String())
 	}
 	return nil
@@ -77,11 +77,11 @@ const maxPayingDays = 90
 
 // SlipDoubt says that a waiting slip may have been paid in another way, or returns nil. Its payer may have used the
 // app meanwhile, or another helper may have entered it too.
-func (d *Desk) SlipDoubt(p ledger.Payment) *reason.Reason {
-	l := d.State.Ledger
+func (v *View) SlipDoubt(p ledger.Payment) *reason.Reason {
+	l := v.State.Ledger
 	day := bank.Day(l.StatedDay(p))
 	if day == 0 && p.Asked && p.Status == ledger.StatusPending {
-		return d.doubtRequest(p)
+		return v.doubtRequest(p)
 	}
 	if day == 0 || p.Status != ledger.StatusPending || p.Reverses != (record.ID{}) {
 		return nil
@@ -102,7 +102,7 @@ func (d *Desk) SlipDoubt(p ledger.Payment) *reason.Reason {
 		return c.ID != p.ID && ((c.Status == ledger.StatusPending && c.Number < p.Number) ||
 			l.Reversible(c.Payment) > 0)
 	}
-	for _, copies := range d.slipCopies() {
+	for _, copies := range v.slipCopies() {
 		if slices.ContainsFunc(copies, isIt) && slices.ContainsFunc(copies, precedes) {
 			return reason.New("slip/similar", day.String())
 		}
@@ -113,9 +113,9 @@ func (d *Desk) SlipDoubt(p ledger.Payment) *reason.Reason {
 // maxSlipScan is how many of a payer's latest payments are searched for a slip.
 const maxSlipScan = 200
 
-// doubtRequest is [Desk.SlipDoubt] for a request without a day, which a slip may have paid since.
-func (d *Desk) doubtRequest(p ledger.Payment) *reason.Reason {
-	l := d.State.Ledger
+// doubtRequest is [View.SlipDoubt] for a request without a day, which a slip may have paid since.
+func (v *View) doubtRequest(p ledger.Payment) *reason.Reason {
+	l := v.State.Ledger
 	for o := range firstOf(l.LatestOf(p.From, math.MaxUint64), maxSlipScan) {
 		if o.Number <= p.Number {
 			break
@@ -130,11 +130,11 @@ func (d *Desk) doubtRequest(p ledger.Payment) *reason.Reason {
 }
 
 // slipFor says that a slip may have paid for an unfinished deal, or returns nil.
-func (d *Desk) slipFor(x deal.Deal) *reason.Reason {
+func (v *View) slipFor(x deal.Deal) *reason.Reason {
 	if x.Reserved == 0 {
 		return nil
 	}
-	l, requested := d.State.Ledger, ledger.DayAt(x.Steps[0].Time)-1 // in any time zone
+	l, requested := v.State.Ledger, ledger.DayAt(x.Steps[0].Time)-1 // in any time zone
 	for p := range firstOf(l.LatestOf(x.Recipient(), math.MaxUint64), maxSlipScan) {
 		day, stands := l.StatedDay(p), p.Status == ledger.StatusPending || l.Reversible(p) > 0
 		fits := day != 0 && (day == x.Day || (day >= requested && p.Amount == x.Amount))

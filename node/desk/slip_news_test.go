@@ -23,10 +23,10 @@ func TestHelperHearsOfADeclinedSlip(t *testing.T) {
 	day := ana.Now().AddDate(0, 0, -2).Format(time.DateOnly)
 	ana.Does(wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Bo", To: "Edith", Amount: "1"}}})
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.Decline{Payment: nodetest.Ask(bo, (*desk.Desk).WaitingSlips)[0].ID.String()})
+	bo.Does(wish.Decline{Payment: nodetest.Ask(bo, (*desk.View).WaitingSlips)[0].ID.String()})
 	nodetest.AwaitSame(ana, bo)
-	all := nodetest.Ask(ana, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all })
-	if !slices.ContainsFunc(all, func(n desk.News) bool { return n.What.Code == "news/declined-slip" }) {
+	all := nodetest.Ask(ana, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all })
+	if !slices.ContainsFunc(all, func(n desk.Notification) bool { return n.What.Code == "news/declined-slip" }) {
 		t.Errorf("Ana has the notifications %v", all)
 	}
 }
@@ -41,9 +41,9 @@ func TestSlipsBeyondThePendingLimitAreEnteredOnce(t *testing.T) {
 		sheet.Slips = append(sheet.Slips, wish.Slip{Day: day, From: "Ana", To: "Cy", Amount: "0.01", Note: strings.Repeat("a", 480)})
 	}
 	bo.Does(sheet)
-	cy.Await("all slips", func(d *desk.Desk) bool { return d.State.Provisional() == 110 && d.State.Deferred.Len() > 0 })
-	if again := nodetest.Ask(cy, func(d *desk.Desk) []wish.Statement {
-		all, err := sheet.Statements(&wish.Author{Desk: d})
+	cy.Await("all slips", func(v *desk.View) bool { return v.State.Provisional() == 110 && v.State.Deferred.Len() > 0 })
+	if again := nodetest.Ask(cy, func(v *desk.View) []wish.Unsigned {
+		all, err := sheet.Records(&wish.Author{View: v})
 		if err != nil {
 			t.Error(err)
 		}

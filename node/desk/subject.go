@@ -24,28 +24,28 @@ type subject interface {
 	taskSources() []taskSource
 
 	// identify returns the thing that has an ID.
-	identify(s *coop.State, id record.ID) Thing
+	identify(s *coop.State, id record.ID) Item
 
 	// kinds says where the things that it identifies belong. A test fails if it leaves one out.
-	kinds() []thingKind
+	kinds() []itemKind
 
 	// hasHistoryIn reports whether the user has money or history in one of its parts of the menu.
-	hasHistoryIn(d *Desk, p menu.Part) bool
+	hasHistoryIn(v *View, p menu.Part) bool
 
-	// comingDates returns the user's deadlines and appointments. See [Desk.Upcoming].
-	comingDates(d *Desk) []UpcomingDate
+	// comingDates returns the user's deadlines and appointments. See [View.Upcoming].
+	comingDates(v *View) []UpcomingDate
 
 	// searchable returns the IDs of the things that a search finds by their titles, the most relevant first.
-	searchable(d *Desk) []record.ID
+	searchable(v *View) []record.ID
 
-	// describeRecord says what a record does. See [Desk.Says].
-	describeRecord(d *Desk, r *record.Record) *reason.Reason
+	// describeRecord says what a record does. See [View.Says].
+	describeRecord(v *View, r *record.Record) *reason.Reason
 
 	// describePayment says what a derived payment with the given label is for.
-	describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason
+	describePayment(v *View, p ledger.Payment, label string) *reason.Reason
 
-	// readNews adds the notifications for a record, which may be the user's own.
-	readNews(r *newsReader, n News, kind string, ref history.Ref)
+	// addNotifications adds the notifications for a record, which may be the user's own.
+	addNotifications(r *notifier, n Notification, kind string, ref history.Ref)
 }
 
 var subjects = []subject{
@@ -59,16 +59,16 @@ var subjects = []subject{
 	fromHomeSubject{},
 }
 
-// thingKind says where one result of [AboutWhat] belongs.
-type thingKind struct {
+// itemKind says where one result of [AboutWhat] belongs.
+type itemKind struct {
 	name      string
 	part      menu.Part // the part of the menu that a task about it keeps visible, if any
 	reminders string    // the topic of its reminders
 }
 
-// thingKinds has the kinds of rules version 1 and those of the [subjects], by name.
-var thingKinds = func() map[string]thingKind {
-	all := map[string]thingKind{
+// itemKinds has the kinds of rules version 1 and those of the [subjects], by name.
+var itemKinds = func() map[string]itemKind {
+	all := map[string]itemKind{
 		"proposal": {reminders: reminder.Decisions},
 		"payment":  {reminders: reminder.Money},
 		"listing":  {reminders: reminder.Deals},
@@ -84,43 +84,43 @@ var thingKinds = func() map[string]thingKind {
 // noSubject provides a subject with defaults that do nothing.
 type noSubject struct{}
 
-func (noSubject) taskSources() []taskSource                                    { return nil }
-func (noSubject) kinds() []thingKind                                           { return nil }
-func (noSubject) hasHistoryIn(*Desk, menu.Part) bool                           { return false }
-func (noSubject) comingDates(*Desk) []UpcomingDate                             { return nil }
-func (noSubject) searchable(*Desk) []record.ID                                 { return nil }
-func (noSubject) identify(*coop.State, record.ID) Thing                        { return Thing{} }
-func (noSubject) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }
-func (noSubject) describePayment(*Desk, ledger.Payment, string) *reason.Reason { return nil }
-func (noSubject) readNews(*newsReader, News, string, history.Ref)              {}
+func (noSubject) taskSources() []taskSource                                     { return nil }
+func (noSubject) kinds() []itemKind                                             { return nil }
+func (noSubject) hasHistoryIn(*View, menu.Part) bool                            { return false }
+func (noSubject) comingDates(*View) []UpcomingDate                              { return nil }
+func (noSubject) searchable(*View) []record.ID                                  { return nil }
+func (noSubject) identify(*coop.State, record.ID) Item                          { return Item{} }
+func (noSubject) describeRecord(*View, *record.Record) *reason.Reason           { return nil }
+func (noSubject) describePayment(*View, ledger.Payment, string) *reason.Reason  { return nil }
+func (noSubject) addNotifications(*notifier, Notification, string, history.Ref) {}
 
-// Thing is something that a task, a notification or a payment can be about, such as a deal or an order.
-type Thing struct {
+// Item is something that a task, a notification or a payment can be about, such as a deal or an order.
+type Item struct {
 	Kind  string // such as "deal"; empty if there is no such thing
 	ID    record.ID
 	Title string // text that a user wrote
 }
 
 // Identify returns the thing that has an ID. It does not know people, listings, proposals or payments.
-func Identify(s *coop.State, id record.ID) (Thing, bool) {
+func Identify(s *coop.State, id record.ID) (Item, bool) {
 	for _, t := range subjects {
-		if thing := t.identify(s, id); thing.Kind != "" {
-			return thing, true
+		if item := t.identify(s, id); item.Kind != "" {
+			return item, true
 		}
 	}
-	return Thing{}, false
+	return Item{}, false
 }
 
-// FindThings returns up to limit things whose titles contain all the words.
-func (d *Desk) FindThings(words string, limit int) (found []Thing) {
+// FindItems returns up to limit things whose titles contain all the words.
+func (v *View) FindItems(words string, limit int) (found []Item) {
 	query := listing.NewQuery(words, "")
 	for _, t := range subjects {
-		for _, id := range t.searchable(d) {
+		for _, id := range t.searchable(v) {
 			if len(found) >= limit {
 				return found
 			}
-			if thing := t.identify(d.State, id); query.Finds(thing.Title) {
-				found = append(found, thing)
+			if item := t.identify(v.State, id); query.Finds(item.Title) {
+				found = append(found, item)
 			}
 		}
 	}
@@ -132,16 +132,16 @@ const Gift = "gift"
 
 // PaymentCause returns the label of a derived payment, a gift or a payment between co-ops, and says what it is for.
 // For others the label is "".
-func (d *Desk) PaymentCause(p ledger.Payment) (label string, what *reason.Reason) {
-	if d.State.Ledger.IsGift(p) {
+func (v *View) PaymentCause(p ledger.Payment) (label string, what *reason.Reason) {
+	if v.State.Ledger.IsGift(p) {
 		return Gift, reason.New("cause/gift")
 	}
-	if what := outside.Describe(d.State, p); what != nil {
+	if what := outside.Describe(v.State, p); what != nil {
 		return "network", what
 	}
-	label, derived := d.State.Ledger.Labels.Get(p.ID)
+	label, derived := v.State.Ledger.Labels.Get(p.ID)
 	for i := 0; derived && what == nil && i < len(subjects); i++ {
-		what = subjects[i].describePayment(d, p, label)
+		what = subjects[i].describePayment(v, p, label)
 	}
 	return label, what
 }

@@ -14,7 +14,7 @@ import (
 type candidate struct {
 	key       record.Key
 	seat      int  // its index among the current tellers, or their number if it is not one
-	reachable bool // see [Desk.Reached]
+	reachable bool // see [View.Reached]
 	wrote     time.Time
 }
 
@@ -32,8 +32,8 @@ func (c candidate) compare(o candidate) int {
 }
 
 // ChangeTellers says how to propose a set of tellers without the given people.
-func (d *Desk) ChangeTellers(but ...record.ID) *reason.Reason {
-	seats := d.Suggest(But(but...))
+func (v *View) ChangeTellers(but ...record.ID) *reason.Reason {
+	seats := v.Suggest(But(but...))
 	if seats == nil {
 		return reason.New("tellers/nobody-else")
 	}
@@ -41,45 +41,45 @@ func (d *Desk) ChangeTellers(but ...record.ID) *reason.Reason {
 }
 
 // Suggest returns a set of tellers to propose, with at most one device per member among those that fit.
-func (d *Desk) Suggest(fits func(member.Device) bool) (keys []record.Key) {
+func (v *View) Suggest(fits func(member.Device) bool) (keys []record.Key) {
 	lost := map[record.ID]bool{} // members for whom a recovery request is pending
-	for _, c := range d.AtDoor() {
-		lost[c.Card.Recovers] = true
+	for _, c := range v.PendingJoins() {
+		lost[c.Request.Recovers] = true
 	}
 	var all []candidate
-	for _, m := range d.State.People.Members.All() {
-		if own := d.candidates(m, lost[m.ID], fits); len(own) > 0 {
+	for _, m := range v.State.People.Members.All() {
+		if own := v.candidates(m, lost[m.ID], fits); len(own) > 0 {
 			all = append(all, slices.MinFunc(own, candidate.compare))
 		}
 	}
 	slices.SortFunc(all, candidate.compare)
-	for _, c := range all[:min(len(all), max(tellersWanted, len(d.State.People.Tellers)))] {
+	for _, c := range all[:min(len(all), max(tellersWanted, len(v.State.People.Tellers)))] {
 		keys = append(keys, c.key)
 	}
 	return keys
 }
 
-// But returns a filter for [Desk.Suggest] that rejects the devices of the given people.
+// But returns a filter for [View.Suggest] that rejects the devices of the given people.
 func But(who ...record.ID) func(member.Device) bool {
 	return func(d member.Device) bool { return !slices.Contains(who, d.Member) }
 }
 
 // candidates returns a member's devices that could become tellers. It leaves out phones, inactive devices and, if
 // the member is said to have lost their keys, unreachable ones.
-func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) bool) (all []candidate) {
-	people := d.State.People
+func (v *View) candidates(m member.Member, lost bool, fits func(member.Device) bool) (all []candidate) {
+	people := v.State.People
 	for _, key := range m.Devices {
 		device, _ := people.Devices.Get(key)
-		there := d.Reached(key)
+		there := v.Reached(key)
 		seatedArchive := m.Status == member.StatusArchive && slices.Contains(people.Tellers, key)
 		if (m.Status != member.StatusMember && !seatedArchive) || !people.Stands(key) || !fits(device) ||
-			!d.seemsActive(key) || (lost && !there) {
+			!v.seemsActive(key) || (lost && !there) {
 			continue
 		}
-		if d.Coop.IsPhone(key) {
+		if v.Coop.IsPhone(key) {
 			continue
 		}
-		c := candidate{key: key, seat: len(people.Tellers), reachable: there, wrote: d.Wrote(key)}
+		c := candidate{key: key, seat: len(people.Tellers), reachable: there, wrote: v.Wrote(key)}
 		if i := slices.Index(people.Tellers, key); i >= 0 {
 			c.seat = i
 		}
@@ -99,18 +99,18 @@ func TellerDevice(people *member.State, m member.Member) (key record.Key, ok boo
 }
 
 // Computers returns a member's authorized devices that are not phones.
-func (d *Desk) Computers(m member.Member) []record.Key {
+func (v *View) Computers(m member.Member) []record.Key {
 	return slices.DeleteFunc(slices.Clone(m.Devices), func(key record.Key) bool {
-		return !d.State.People.Stands(key) || d.Coop.IsPhone(key)
+		return !v.State.People.Stands(key) || v.Coop.IsPhone(key)
 	})
 }
 
 // tooFewComputers reports whether so many voters have only phones that the co-op cannot have the tellers it should.
-func (d *Desk) tooFewComputers() bool {
+func (v *View) tooFewComputers() bool {
 	others := 0
-	for _, id := range d.State.People.Voters() {
-		m, _ := d.State.People.Members.Get(id)
-		if len(d.Computers(m)) > 0 || !slices.ContainsFunc(m.Devices, d.Coop.IsPhone) {
+	for _, id := range v.State.People.Voters() {
+		m, _ := v.State.People.Members.Get(id)
+		if len(v.Computers(m)) > 0 || !slices.ContainsFunc(m.Devices, v.Coop.IsPhone) {
 			others++
 		}
 		if others == tellersWanted {

@@ -34,23 +34,23 @@ const (
 // taskSource finds the tasks of one kind.
 type taskSource struct {
 	kind TaskKind
-	find func(*Desk) TaskList
+	find func(*View) TaskList
 }
 
 // taskSources lists kinds of tasks in display order. Those of the [subjects] follow.
 // The user interfaces show a kind that they do not know as that sentence and a link to its subject.
 var taskSources = []taskSource{
-	{TaskRemoveDevice, (*Desk).removeDeviceTasks},
+	{TaskRemoveDevice, (*View).removeDeviceTasks},
 	{TaskPayAgain, lostPaymentTasks(TaskPayAgain)},
 	{TaskRequestAgain, lostPaymentTasks(TaskRequestAgain)},
-	{TaskRedo, (*Desk).redoTasks},
-	{TaskVote, (*Desk).voteTasks},
-	{TaskConfirm, (*Desk).confirmTasks},
-	{TaskAdmit, (*Desk).admitTasks},
-	{TaskSettle, (*Desk).settleTasks},
-	{TaskPayExpense, (*Desk).payExpenseTasks},
-	{TaskFinalBalance, (*Desk).finalBalanceTasks},
-	{TaskProposeMembers, (*Desk).proposeMembersTasks},
+	{TaskRedo, (*View).redoTasks},
+	{TaskVote, (*View).voteTasks},
+	{TaskConfirm, (*View).confirmTasks},
+	{TaskAdmit, (*View).admitTasks},
+	{TaskSettle, (*View).settleTasks},
+	{TaskPayExpense, (*View).payExpenseTasks},
+	{TaskFinalBalance, (*View).finalBalanceTasks},
+	{TaskProposeMembers, (*View).proposeMembersTasks},
 }
 
 // Task is something that the user is asked to do. The fields after Dismiss are its subject: a task sets those that
@@ -58,19 +58,19 @@ var taskSources = []taskSource{
 type Task struct {
 	What *reason.Reason // describes the task in one sentence
 	// Dismiss is the key with which the user can dismiss the task, or zero if it must be answered.
-	// See [Desk.WithDismissed].
+	// See [View.WithDismissed].
 	Dismiss record.ID
 
-	Proposal *proposal.Proposal // shared with [Desk.Open], so it must not be modified
+	Proposal *proposal.Proposal // shared with [View.Open], so it must not be modified
 	Payment  *ledger.Payment
-	Card     *Card // a request from a device that is connected to this node
+	Join     *PendingJoin // a request from a device that is connected to this node
 	Carried  *member.Carried
 	Listing  *listing.Listing
 	Budget   *ledger.BudgetKey
 	Device   record.Key
 	People   []record.ID
 	Amounts  []reason.Amount
-	About    record.ID // a [Thing]
+	About    record.ID // a [Item]
 }
 
 // TaskList holds the tasks of one kind, the most urgent first.
@@ -92,18 +92,18 @@ func (l *TaskList) addUpTo(limit int, t Task) {
 }
 
 // Tasks returns the user's tasks by kind, without dismissed tasks and without empty lists.
-func (d *Desk) Tasks() (lists []TaskList) {
-	if d.Me.ID == (record.ID{}) {
+func (v *View) Tasks() (lists []TaskList) {
+	if v.Me.ID == (record.ID{}) {
 		return nil
 	}
 	for _, source := range allTaskSources() {
-		if d.MustUpgrade() && !slices.Contains(tasksBeforeUpgrade, source.kind) {
+		if v.MustUpgrade() && !slices.Contains(tasksBeforeUpgrade, source.kind) {
 			continue
 		}
 		var list TaskList
-		d.Section(func() { list = source.find(d.deskFor(source.kind)) })
+		v.Section(func() { list = source.find(v.viewFor(source.kind)) })
 		list.Kind = source.kind
-		list.Tasks = d.withoutDismissed(list.Tasks)
+		list.Tasks = v.withoutDismissed(list.Tasks)
 		if len(list.Tasks)+list.Hidden > 0 {
 			lists = append(lists, list)
 		}
@@ -119,8 +119,8 @@ func allTaskSources() []taskSource {
 	return sources
 }
 
-func (d *Desk) withoutDismissed(tasks []Task) []Task {
-	return slices.DeleteFunc(tasks, func(t Task) bool { return slices.Contains(d.Dismissed, t.Dismiss) })
+func (v *View) withoutDismissed(tasks []Task) []Task {
+	return slices.DeleteFunc(tasks, func(t Task) bool { return slices.Contains(v.Dismissed, t.Dismiss) })
 }
 
 // dismissKey derives the key of a dismissible task. A dismissed task returns when one of the facts changes.
@@ -131,27 +131,27 @@ func dismissKey(kind TaskKind, facts ...any) record.ID {
 // maxDismissed bounds the stored list of dismissed tasks. Beyond it the oldest entries are dropped.
 const maxDismissed = 1024
 
-// WithDismissed returns [Here.Dismissed] with one more key: that of the task or the checklist whose key starts with
+// WithDismissed returns [Local.Dismissed] with one more key: that of the task or the checklist whose key starts with
 // typed. The caller stores the result. Dismissing a task twice is not an error.
-func (d *Desk) WithDismissed(typed string) ([]record.ID, error) {
+func (v *View) WithDismissed(typed string) ([]record.ID, error) {
 	typed = strings.TrimSpace(typed)
 	matches := func(key record.ID) bool { return key != (record.ID{}) && parse.MatchesID(key, typed) }
-	keys := []record.ID{d.Checklist().Dismiss}
-	for _, list := range d.Tasks() {
+	keys := []record.ID{v.Checklist().Dismiss}
+	for _, list := range v.Tasks() {
 		for _, t := range list.Tasks {
 			keys = append(keys, t.Dismiss)
 		}
 	}
-	for _, t := range d.withoutDismissed(d.helpedTasks()) {
+	for _, t := range v.withoutDismissed(v.helpedTasks()) {
 		keys = append(keys, t.Dismiss)
 	}
 	switch keys = slices.DeleteFunc(record.SortIDs(keys), func(key record.ID) bool { return !matches(key) }); {
 	case len(keys) > 1:
 		return nil, reason.New("task/several", typed, len(keys))
 	case len(keys) == 1:
-		return slices.Concat(d.Dismissed[max(0, len(d.Dismissed)-maxDismissed+1):], keys), nil
-	case slices.ContainsFunc(d.Dismissed, matches):
-		return d.Dismissed, nil
+		return slices.Concat(v.Dismissed[max(0, len(v.Dismissed)-maxDismissed+1):], keys), nil
+	case slices.ContainsFunc(v.Dismissed, matches):
+		return v.Dismissed, nil
 	}
 	return nil, reason.New("task/none", typed)
 }
@@ -172,7 +172,7 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 	return slices.Concat(rounds...)
 }
 
-// awaitedVotes is a result of [Desk.AwaitingVote]. It names its voter and time, because callers change both on a desk.
+// awaitedVotes is a result of [View.AwaitingVote]. It names its voter and time, because callers change both on a desk.
 type awaitedVotes struct {
 	voter record.ID
 	at    time.Time
@@ -180,32 +180,32 @@ type awaitedVotes struct {
 }
 
 // AwaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
-func (d *Desk) AwaitingVote() (open []*proposal.Proposal) {
-	if a := d.awaited; a != nil && a.voter == d.Me.ID && a.at.Equal(d.Now) {
+func (v *View) AwaitingVote() (open []*proposal.Proposal) {
+	if a := v.awaited; a != nil && a.voter == v.Me.ID && a.at.Equal(v.Now) {
 		return slices.Clone(a.open)
 	}
-	for _, p := range d.Open() {
-		if d.AwaitsVote(*p) && !d.VotingStopped(*p) {
+	for _, p := range v.Open() {
+		if v.AwaitsVote(*p) && !v.VotingStopped(*p) {
 			open = append(open, p)
 		}
 	}
-	d.awaited = &awaitedVotes{d.Me.ID, d.Now, slices.Clone(open)}
+	v.awaited = &awaitedVotes{v.Me.ID, v.Now, slices.Clone(open)}
 	return open
 }
 
-func (d *Desk) voteTasks() (list TaskList) {
-	open := append(d.AwaitingVote(), d.awaitingAddedVote()...)
+func (v *View) voteTasks() (list TaskList) {
+	open := append(v.AwaitingVote(), v.awaitingAddedVote()...)
 	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
 	})
-	upgrade, _ := d.upgradeVote()
+	upgrade, _ := v.upgradeVote()
 	for _, p := range Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
 		if upgrade != nil && p.ID == upgrade.ID {
 			continue // it has a task of its own
 		}
 		what := reason.New("task/vote", p.ID)
-		if _, before := d.State.Proposals.LastVote(p.ID, d.Me.ID); before {
-			what = d.describeRevote(p.ID)
+		if _, before := v.State.Proposals.LastVote(p.ID, v.Me.ID); before {
+			what = v.describeRevote(p.ID)
 		}
 		list.add(Task{What: what, Proposal: p})
 	}
@@ -213,10 +213,10 @@ func (d *Desk) voteTasks() (list TaskList) {
 }
 
 // AwaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.
-func (d *Desk) AwaitingAnswer() (pending []ledger.Payment) {
-	for _, p := range d.State.Ledger.Pending(d.Me.ID) {
-		forOfficer := p.To == d.Own().Me.ID && d.Me.WithoutDevice() // a helper cannot pay their own request
-		if p.Answerer() == d.Me.ID && !forOfficer {
+func (v *View) AwaitingAnswer() (pending []ledger.Payment) {
+	for _, p := range v.State.Ledger.Pending(v.Me.ID) {
+		forOfficer := p.To == v.Own().Me.ID && v.Me.WithoutDevice() // a helper cannot pay their own request
+		if p.Answerer() == v.Me.ID && !forOfficer {
 			pending = append(pending, p)
 		}
 	}
@@ -231,14 +231,14 @@ func initiator(p ledger.Payment) record.ID {
 	return p.From
 }
 
-func (d *Desk) confirmTasks() (list TaskList) {
-	for _, p := range Interleave(d.AwaitingAnswer(), initiator) {
+func (v *View) confirmTasks() (list TaskList) {
+	for _, p := range Interleave(v.AwaitingAnswer(), initiator) {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		what := reason.New("task/accept", p.From, sum)
 		if p.Asked {
 			what = reason.New("task/pay", p.To, sum)
 		}
-		if doubt := d.SlipDoubt(p); doubt != nil {
+		if doubt := v.SlipDoubt(p); doubt != nil {
 			what = reason.New("task/doubted", what, doubt)
 		}
 		list.add(Task{What: what, Payment: &p})
@@ -248,49 +248,49 @@ func (d *Desk) confirmTasks() (list TaskList) {
 
 // AwaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
 // that are left out.
-func (d *Desk) AwaitingAdmission() (cards []Card, hidden int) {
-	cards, hidden = Shown(d.AtDoor())
-	votes := d.Me.Status == member.StatusMember
+func (v *View) AwaitingAdmission() (requests []PendingJoin, hidden int) {
+	requests, hidden = Shown(v.PendingJoins())
+	votes := v.Me.Status == member.StatusMember
 	if !votes {
 		hidden = 0
 	}
-	mayAnswer := func(c Card) bool {
-		mayAdmit := !d.MustUpgrade() && (d.Me.Holds(member.Sponsor) || d.mustForward(c))
+	mayAnswer := func(c PendingJoin) bool {
+		mayAdmit := !v.MustUpgrade() && (v.Me.Holds(member.Sponsor) || v.mustForward(c))
 		return mayAdmit || (c.Recovers() && votes)
 	}
-	return slices.DeleteFunc(cards, func(c Card) bool { return !mayAnswer(c) }), hidden
+	return slices.DeleteFunc(requests, func(c PendingJoin) bool { return !mayAnswer(c) }), hidden
 }
 
 // mustForward reports whether c is from someone whom the user invited into their household, and has not been forwarded.
-func (d *Desk) mustForward(c Card) bool {
-	people := d.State.People
-	i, known := people.Invites.Get(c.Card.Invite)
-	return known && i.By == d.Me.ID && people.ForHousehold(i) && !people.Carried.Has(c.Card.Member())
+func (v *View) mustForward(c PendingJoin) bool {
+	people := v.State.People
+	i, known := people.Invites.Get(c.Request.Invite)
+	return known && i.By == v.Me.ID && people.ForHousehold(i) && !people.Carried.Has(c.Request.Member())
 }
 
-func (d *Desk) admitTasks() TaskList {
-	cards, hidden := d.AwaitingAdmission()
+func (v *View) admitTasks() TaskList {
+	requests, hidden := v.AwaitingAdmission()
 	list := TaskList{Hidden: hidden}
-	for _, c := range cards {
-		list.add(Task{What: d.Wants(c), Card: &c})
+	for _, c := range requests {
+		list.add(Task{What: v.Wants(c), Join: &c})
 	}
-	if d.Me.Holds(member.Sponsor) && !d.MustUpgrade() {
-		for _, c := range d.Forwarded() {
-			list.add(Task{What: d.Wants(Card{Card: c.Card}), Carried: &c})
+	if v.Me.Holds(member.Sponsor) && !v.MustUpgrade() {
+		for _, c := range v.Forwarded() {
+			list.add(Task{What: v.Wants(PendingJoin{Request: c.Request}), Carried: &c})
 		}
 	}
 	return list
 }
 
-// maxForwarded bounds the result of [Desk.Forwarded].
+// maxForwarded bounds the result of [View.Forwarded].
 const maxForwarded = 10
 
 // Forwarded returns up to ten join requests that other members forwarded to the sponsors, taking each of those
 // members in turn. It leaves out requests that the user refused or that were also made directly at this node.
-func (d *Desk) Forwarded() (all []member.Carried) {
-	for _, w := range d.State.People.Carried.All() {
-		direct := slices.ContainsFunc(d.Cards, func(c Card) bool { return c.Card.Device == w.Card.Device })
-		if !direct && (d.Refused == nil || !d.Refused(w.Card)) {
+func (v *View) Forwarded() (all []member.Carried) {
+	for _, w := range v.State.People.Carried.All() {
+		direct := slices.ContainsFunc(v.Joins, func(c PendingJoin) bool { return c.Request.Device == w.Request.Device })
+		if !direct && (v.Refused == nil || !v.Refused(w.Request)) {
 			all = append(all, w)
 		}
 	}
@@ -298,49 +298,49 @@ func (d *Desk) Forwarded() (all []member.Carried) {
 	return all[:min(len(all), maxForwarded)]
 }
 
-func (d *Desk) settleTasks() (list TaskList) {
-	for _, l := range d.Unsettled() {
+func (v *View) settleTasks() (list TaskList) {
+	for _, l := range v.Unsettled() {
 		list.add(Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
 	}
 	return list
 }
 
-// removeDeviceTasks asks about the user's older devices if this one was [Desk.Restored]. A lost device can sign until
+// removeDeviceTasks asks about the user's older devices if this one was [View.Restored]. A lost device can sign until
 // it is revoked.
-func (d *Desk) removeDeviceTasks() (list TaskList) {
-	if !d.Restored() {
+func (v *View) removeDeviceTasks() (list TaskList) {
+	if !v.Restored() {
 		return list
 	}
-	h := d.Coop.History()
-	recovered, _ := h.IntroducedBy(d.Device)
-	for _, key := range d.Me.Devices {
+	h := v.Coop.History()
+	recovered, _ := h.IntroducedBy(v.Device)
+	for _, key := range v.Me.Devices {
 		added, held := h.IntroducedBy(key)
-		if key == d.Device || !d.State.People.Stands(key) || (held && h.InPast(recovered, added)) {
+		if key == v.Device || !v.State.People.Stands(key) || (held && h.InPast(recovered, added)) {
 			continue
 		}
 		list.add(Task{
 			What: reason.New("task/remove-device", key), Device: key,
-			Dismiss: dismissKey(TaskRemoveDevice, d.Device, key),
+			Dismiss: dismissKey(TaskRemoveDevice, v.Device, key),
 		})
 	}
 	return list
 }
 
 // payExpenseTasks gives a treasurer the budget lines of which a payment is due.
-func (d *Desk) payExpenseTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) {
+func (v *View) payExpenseTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
-	for key, b := range d.State.Ledger.Budgets.All() {
-		if b.Left() == 0 || !d.instalmentDue(key, b) {
+	for key, b := range v.State.Ledger.Budgets.All() {
+		if b.Left() == 0 || !v.instalmentDue(key, b) {
 			continue
 		}
-		if b.Line.Payee == d.State.People.Coop { // nothing is due until there is a slip
+		if b.Line.Payee == v.State.People.Coop { // nothing is due until there is a slip
 			continue
 		}
 		next := reason.Amount{N: b.Next(), Unit: b.Line.Unit}
 		list.add(Task{
-			What:   reason.New("task/pay-expense", b.Line.Payee, next, d.BudgetPurpose(key)),
+			What:   reason.New("task/pay-expense", b.Line.Payee, next, v.BudgetPurpose(key)),
 			Budget: &key, People: []record.ID{b.Line.Payee}, Amounts: []reason.Amount{next},
 			Dismiss: dismissKey(TaskPayExpense, key, b.Paid),
 		})
@@ -349,24 +349,24 @@ func (d *Desk) payExpenseTasks() (list TaskList) {
 }
 
 // finalBalanceTasks gives a treasurer one task for each unit in which a former member's balance is not zero.
-func (d *Desk) finalBalanceTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) {
+func (v *View) finalBalanceTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
-	for id, m := range d.State.People.Members.All() {
-		if !d.State.People.HasLeft(m) {
+	for id, m := range v.State.People.Members.All() {
+		if !v.State.People.HasLeft(m) {
 			continue
 		}
-		for _, u := range d.State.People.Units {
+		for _, u := range v.State.People.Units {
 			k := ledger.AccountKey{Unit: u.Code, Owner: id}
-			balance := d.State.Ledger.Account(k).Balance
+			balance := v.State.Ledger.Account(k).Balance
 			if balance == 0 {
 				continue
 			}
 			what := reason.New("task/final-credit", id, reason.Amount{N: balance, Unit: u.Code})
 			if balance < 0 {
 				what = reason.New("task/final-debt", id, reason.Amount{N: -balance, Unit: u.Code})
-			} else if why := WriteOffWarning(d.State, k); why != nil {
+			} else if why := WriteOffWarning(v.State, k); why != nil {
 				what = reason.New("task/final-recovered", what, why)
 			}
 			list.add(Task{
@@ -380,16 +380,16 @@ func (d *Desk) finalBalanceTasks() (list TaskList) {
 
 // proposeMembersTasks gives a sponsor a single task for all guests who are not the subject of an open proposal.
 // If it is dismissed, it returns when another guest joins.
-func (d *Desk) proposeMembersTasks() (list TaskList) {
-	if !d.Me.Holds(member.Sponsor) {
+func (v *View) proposeMembersTasks() (list TaskList) {
+	if !v.Me.Holds(member.Sponsor) {
 		return list
 	}
 	var guests []record.ID
 	var newest member.Member
-	for id, m := range d.State.People.Members.All() {
-		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || d.statusUnderVote(id) ||
-			d.needsNoMembership(m) ||
-			(slices.Contains(d.State.People.Endorsers(id), d.Me.ID) && d.AdmitsByEndorsement()) {
+	for id, m := range v.State.People.Members.All() {
+		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || v.statusUnderVote(id) ||
+			v.needsNoMembership(m) ||
+			(slices.Contains(v.State.People.Endorsers(id), v.Me.ID) && v.AdmitsByEndorsement()) {
 			continue
 		}
 		guests = append(guests, id)
@@ -407,8 +407,8 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 }
 
 // statusUnderVote reports whether an open proposal would make a guest a member or an archive, or expel them.
-func (d *Desk) statusUnderVote(guest record.ID) bool {
-	return d.underVote(func(e proposal.Effect) bool {
+func (v *View) statusUnderVote(guest record.ID) bool {
+	return v.underVote(func(e proposal.Effect) bool {
 		switch e.Kind {
 		case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel, proposal.EffectEndMembership:
 			return e.Member == guest || slices.Contains(e.Members, guest)

@@ -90,12 +90,12 @@ func FindTaxedCategory(s *coop.State, typed string) (c category.Category, rate i
 // GapTax is the kind of [Gap] for income whose tax is not booked. It never prevents a signature: it may be exempt.
 const GapTax = "tax"
 
-func (d *Desk) taxGaps(y year.Year) (gaps []Gap) {
-	for _, unit := range Units(d.State) {
-		if n := report.BooksOf(&d.State.Acts, unit).PartlyRated(y); n > 0 {
+func (v *View) taxGaps(y year.Year) (gaps []Gap) {
+	for _, unit := range Units(v.State) {
+		if n := report.BooksOf(&v.State.Acts, unit).PartlyRated(y); n > 0 {
 			gaps = append(gaps, Gap{Kind: GapTax, What: reason.New("gap/tax", reason.Amount{N: n, Unit: unit})})
 		}
-		if n := d.unbookedTax(unit, y); n != 0 {
+		if n := v.unbookedTax(unit, y); n != 0 {
 			what := reason.New("gap/unbooked-tax", reason.Amount{N: max(n, -n), Unit: unit})
 			gaps = append(gaps, Gap{Kind: GapTax, What: what})
 		}
@@ -104,11 +104,11 @@ func (d *Desk) taxGaps(y year.Year) (gaps []Gap) {
 }
 
 // unbookedTax returns the tax of orders and the shop that counts in the surplus at a year's end.
-func (d *Desk) unbookedTax(unit string, y year.Year) int64 {
-	if from := d.State.Invoices.Tax().From; from == 0 || from > y.LastDay() {
+func (v *View) unbookedTax(unit string, y year.Year) int64 {
+	if from := v.State.Invoices.Tax().From; from == 0 || from > y.LastDay() {
 		return 0
 	}
-	books := d.TaxBooks(unit)
+	books := v.TaxBooks(unit)
 	days := invoice.ReturnDays{Unit: unit, First: y.LastDay(), Last: y.LastDay()}
 	for _, r := range books.Returns {
 		if r.Filed.Days.First <= days.Last {

@@ -10,8 +10,8 @@ import (
 //
 // A client's is among their details. Any other is in the latest [invoice.Details] that belong to no bill and have the
 // account as their reference. Anyone can write a document, so only those of treasurers and authors of invoices count.
-func (d *Desk) TaxNumbers() map[record.ID]string {
-	s, all := d.State, map[record.ID]string{}
+func (v *View) TaxNumbers() map[record.ID]string {
+	s, all := v.State, map[record.ID]string{}
 	authors, printed := map[record.ID]bool{}, map[record.ID]bool{}
 	for id, v := range s.Invoices.Invoices.All() {
 		b, _ := s.Invoices.Bills.Get(id)
@@ -21,13 +21,13 @@ func (d *Desk) TaxNumbers() map[record.ID]string {
 		}
 	}
 	for id, c := range s.Clients.Clients.All() {
-		all[id] = d.ClientDetails(c).TaxNumber
+		all[id] = v.ClientDetails(c).TaxNumber
 	}
 	for doc := range s.DocumentsAbout(invoice.DetailsSchemaName, record.ID{}) {
 		if by, _ := s.People.Person(doc.Owner); printed[doc.ID] || (!authors[by.ID] && !by.Holds(member.Treasurer)) {
 			continue
 		}
-		stated := d.InvoiceDetails(invoice.Bill{Details: doc.ID})
+		stated := v.InvoiceDetails(invoice.Bill{Details: doc.ID})
 		party, err := record.ParseID(stated.Reference)
 		if _, known := all[party]; err == nil && !known {
 			all[party] = stated.Seller.TaxNumber

@@ -15,7 +15,7 @@ import (
 
 // TaxBooks computes the tax of any days in one unit. Every report, file and recorded return takes its figures from it.
 type TaxBooks struct {
-	d       *Desk
+	v       *View
 	unit    string
 	books   report.Books
 	paid    report.PaidByDay
@@ -23,22 +23,22 @@ type TaxBooks struct {
 }
 
 // TaxBooks returns the tax books of a unit. They must be used with only one state.
-func (d *Desk) TaxBooks(unit string) TaxBooks {
+func (v *View) TaxBooks(unit string) TaxBooks {
 	type payments struct {
 		byDay   map[bank.Day]int64
 		assumed bank.Day
 	}
 	var owed OwedCache
 	known := map[record.ID]payments{} // each return by day of payment asks for every invoice
-	paid := func(v invoice.Invoice) (map[bank.Day]int64, bank.Day) {
-		p, ok := known[v.ID]
+	paid := func(inv invoice.Invoice) (map[bank.Day]int64, bank.Day) {
+		p, ok := known[inv.ID]
 		if !ok {
-			p.byDay, p.assumed = owed.PaidByDay(d.State, v)
-			known[v.ID] = p
+			p.byDay, p.assumed = owed.PaidByDay(v.State, inv)
+			known[inv.ID] = p
 		}
 		return p.byDay, p.assumed
 	}
-	return TaxBooks{d, unit, report.BooksOf(&d.State.Acts, unit), paid, d.State.Invoices.ReturnsIn(unit)}
+	return TaxBooks{v, unit, report.BooksOf(&v.State.Acts, unit), paid, v.State.Invoices.ReturnsIn(unit)}
 }
 
 func (t TaxBooks) basis(days invoice.ReturnDays) report.PaidByDay {
@@ -50,12 +50,12 @@ func (t TaxBooks) basis(days invoice.ReturnDays) report.PaidByDay {
 
 // Report returns the tax of some days as the books have it now.
 func (t TaxBooks) Report(days invoice.ReturnDays) report.Tax {
-	return t.books.Tax(days.First, days.Last, t.basis(days), ZoneOf(t.d.State.People))
+	return t.books.Tax(days.First, days.Last, t.basis(days), ZoneOf(t.v.State.People))
 }
 
 // Figures returns the sums of [TaxBooks.Report].
 func (t TaxBooks) Figures(days invoice.ReturnDays) invoice.Figures {
-	return t.books.TaxFigures(days.First, days.Last, t.basis(days), ZoneOf(t.d.State.People))
+	return t.books.TaxFigures(days.First, days.Last, t.basis(days), ZoneOf(t.v.State.People))
 }
 
 // overlapping returns the earliest return that covers any of the days.
@@ -173,7 +173,7 @@ func (t TaxBooks) UsesPaymentDays() bool {
 func (t TaxBooks) Find(typed string) (invoice.Return, error) {
 	when, err := parse.Day(typed)
 	if err != nil {
-		return findRow(t.d.State.Invoices.Returns, typed, reason.New("tax/no-return"))
+		return findRow(t.v.State.Invoices.Returns, typed, reason.New("tax/no-return"))
 	}
 	if r, ok := t.Covering(bank.DayOf(when)); ok {
 		return r, nil

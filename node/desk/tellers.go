@@ -33,42 +33,42 @@ type Teller struct {
 	Device    member.Device
 	Here      bool // whether it is this device
 	Connected bool
-	Reached   bool      // see [Desk.Reached]
-	Wrote     time.Time // see [Desk.Wrote]
+	Reached   bool      // see [View.Reached]
+	Wrote     time.Time // see [View.Wrote]
 }
 
 // Tellers returns the tellers according to the committed state.
-func (d *Desk) Tellers() []Teller {
+func (v *View) Tellers() []Teller {
 	var all []Teller
-	for _, key := range d.State.Minuted.People.Tellers {
-		device, _ := d.State.People.Devices.Get(key)
+	for _, key := range v.State.Committed.People.Tellers {
+		device, _ := v.State.People.Devices.Get(key)
 		all = append(all, Teller{
-			Device: device, Here: key == d.Device, Connected: d.Connected(key), Reached: d.Reached(key),
-			Wrote: d.Wrote(key),
+			Device: device, Here: key == v.Device, Connected: v.Connected(key), Reached: v.Reached(key),
+			Wrote: v.Wrote(key),
 		})
 	}
 	return all
 }
 
 // Needs returns the quorum: how many tellers must communicate to commit an operation.
-func (d *Desk) Needs() int {
-	m := d.Coop.Minutes()
+func (v *View) Needs() int {
+	m := v.Coop.Log()
 	return m.Status(m.Last()).Needs
 }
 
 // WaitsFor says what an uncommitted operation waits for. It returns nil for a committed or unknown record.
-func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
-	ref, held := d.Coop.History().Find(id)
-	if !held || d.Coop.Minutes().Minuted(ref) {
+func (v *View) WaitsFor(id record.ID) *reason.Reason {
+	ref, held := v.Coop.History().Find(id)
+	if !held || v.Coop.Log().Committed(ref) {
 		return nil
 	}
-	if d.Coop.Frozen() != nil {
+	if v.Coop.Frozen() != nil {
 		return reason.New("bug/waits")
 	}
-	w := d.Coop.Minutes().Status(ref)
+	w := v.Coop.Log().Status(ref)
 	needs := w.Needs
 	var others []*reason.Reason
-	for _, t := range d.Tellers() {
+	for _, t := range v.Tellers() {
 		if t.Here {
 			needs--
 			continue
@@ -76,7 +76,7 @@ func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
 		others = append(others, t.describe(slices.Contains(w.SeenBy, t.Device.Key)))
 	}
 	waits := wording.WaitsFor(needs, w.Of, others)
-	if d.State.Deferred.Has(id) {
+	if v.State.Deferred.Has(id) {
 		return reason.New("waits/deferred", waits)
 	}
 	return waits
@@ -101,14 +101,14 @@ func (t Teller) describe(seen bool) *reason.Reason {
 
 // Unseats returns the tellers whom an open proposal would remove although they were installed by a forced change that
 // its author had not seen.
-func (d *Desk) Unseats(p proposal.Proposal) (who []record.ID) {
-	reseated := d.State.Reseated
-	if p.Status != proposal.StatusOpen || reseated == (record.ID{}) || d.inPast(reseated, p.ID) {
+func (v *View) Unseats(p proposal.Proposal) (who []record.ID) {
+	forced := v.State.ForcedBy
+	if p.Status != proposal.StatusOpen || forced == (record.ID{}) || v.inPast(forced, p.ID) {
 		return nil
 	}
 	for _, e := range p.Effects {
-		for _, key := range d.State.Minuted.People.Tellers {
-			device, _ := d.State.People.Devices.Get(key)
+		for _, key := range v.State.Committed.People.Tellers {
+			device, _ := v.State.People.Devices.Get(key)
 			if e.Kind == proposal.EffectTellers && !slices.Contains(e.Keys, key) {
 				who = append(who, device.Member)
 			}
@@ -117,15 +117,17 @@ func (d *Desk) Unseats(p proposal.Proposal) (who []record.ID) {
 	return who
 }
 
-// Reseatings returns the forced changes of tellers that took effect, each following the one that it replaced.
-func Reseatings(s *coop.State) []coop.Reseating {
-	var counts []coop.Reseating
+// ForcedChanges returns the forced changes of tellers that took effect, each following the one that it replaced.
+func ForcedChanges(s *coop.State) []coop.ForcedChange {
+	var counts []coop.ForcedChange
 	var at record.ID
 	for {
-		i := slices.IndexFunc(s.Reseatings, func(r coop.Reseating) bool { return r.Reason.Zero() && r.Replaces == at })
+		i := slices.IndexFunc(s.ForcedChanges, func(r coop.ForcedChange) bool {
+			return r.Reason.Zero() && r.Replaces == at
+		})
 		if i < 0 {
 			return counts
 		}
-		counts, at = append(counts, s.Reseatings[i]), s.Reseatings[i].Record
+		counts, at = append(counts, s.ForcedChanges[i]), s.ForcedChanges[i].Record
 	}
 }

@@ -80,20 +80,20 @@ func outcomeOf(s *coop.Acts, p proposal.Proposal) []byte {
 
 // NoteReversal returns the note to store for a reversal that has just happened, or false if it changed nothing that
 // people had relied on. Its cost is linear in the co-op's payments and proposals.
-func (d *Desk) NoteReversal(lost *coop.Reversal) (Reversal, bool) {
-	r := Reversal{Log: lost.Log, Time: d.Now.UnixMilli(), Records: d.State.Records, Count: len(lost.Acts)}
-	_, undone := d.State.Problem(lost.Log.Follows)
-	if undone && !slices.Equal(lost.Before.People.Tellers, d.State.Minuted.People.Tellers) {
+func (v *View) NoteReversal(lost *coop.Reversal) (Reversal, bool) {
+	r := Reversal{Log: lost.Log, Time: v.Now.UnixMilli(), Records: v.State.Records, Count: len(lost.Acts)}
+	_, undone := v.State.Problem(lost.Log.Follows)
+	if undone && !slices.Equal(lost.Before.People.Tellers, v.State.Committed.People.Tellers) {
 		r.Undone = lost.Before.People.Tellers
 	}
 	if r.Count == 0 {
 		return r, len(r.Undone) > 0
 	}
-	r.Payments, r.Decisions, r.Invoices = d.revertedPayments(lost), d.revertedDecisions(lost), d.revertedInvoices(lost)
+	r.Payments, r.Decisions, r.Invoices = v.revertedPayments(lost), v.revertedDecisions(lost), v.revertedInvoices(lost)
 	others := slices.DeleteFunc(slices.Clone(lost.Acts), func(id record.ID) bool {
 		return slices.ContainsFunc(r.Payments, func(p RevertedPayment) bool { return p.ID == id })
 	})
-	r.Others = firstReverted(others, d.State.Acts.Problems.Has)
+	r.Others = firstReverted(others, v.State.Acts.Problems.Has)
 	return r, true
 }
 
@@ -107,18 +107,18 @@ func firstReverted[T any](items []T, important func(T) bool) []T {
 	return append(groups[true], groups[false]...)[:min(len(items), maxReverted)]
 }
 
-func (d *Desk) revertedPayments(lost *coop.Reversal) (all []RevertedPayment) {
+func (v *View) revertedPayments(lost *coop.Reversal) (all []RevertedPayment) {
 	for id, p := range table.Scan(lost.Before.Ledger.Payments) {
 		was := RevertedPayment{ID: id, From: p.From, To: p.To, Unit: p.Unit, Amount: p.Amount,
 			Accepted: p.Status == ledger.StatusAccepted}
-		if p.Asked || (!was.Accepted && p.Status != ledger.StatusPending) || was.holdsIn(d.State.Minuted) {
+		if p.Asked || (!was.Accepted && p.Status != ledger.StatusPending) || was.holdsIn(v.State.Committed) {
 			continue
 		}
-		if _, signed := d.Coop.History().Find(id); !signed || d.inPast(id, lost.Log.Leader) {
+		if _, signed := v.Coop.History().Find(id); !signed || v.inPast(id, lost.Log.Leader) {
 			all = append(all, was)
 		}
 	}
-	return firstReverted(all, func(p RevertedPayment) bool { return d.isParty(p) || !p.holdsIn(&d.State.Acts) })
+	return firstReverted(all, func(p RevertedPayment) bool { return v.isParty(p) || !p.holdsIn(&v.State.Acts) })
 }
 
 // holdsIn reports whether a state has the payment, and has not gone back on posting it.
@@ -132,27 +132,27 @@ func (p RevertedPayment) equals(o ledger.Payment) bool {
 }
 
 // isParty reports whether the user answers for the payer's or the payee's account.
-func (d *Desk) isParty(p RevertedPayment) bool {
+func (v *View) isParty(p RevertedPayment) bool {
 	return slices.ContainsFunc([]record.ID{p.From, p.To}, func(id record.ID) bool {
-		return id == d.Me.ID || (!d.State.People.Members.Has(id) && d.Me.Holds(member.Treasurer)) ||
-			slices.ContainsFunc(d.HelpedWithoutDevice(), func(m member.Member) bool { return m.ID == id })
+		return id == v.Me.ID || (!v.State.People.Members.Has(id) && v.Me.Holds(member.Treasurer)) ||
+			slices.ContainsFunc(v.HelpedWithoutDevice(), func(m member.Member) bool { return m.ID == id })
 	})
 }
 
-func (d *Desk) revertedDecisions(lost *coop.Reversal) (all []RevertedDecision) {
+func (v *View) revertedDecisions(lost *coop.Reversal) (all []RevertedDecision) {
 	for id, p := range table.Scan(lost.Before.Proposals.Proposals) {
-		if p.Status == proposal.StatusOpen || !d.inPast(p.Decided, lost.Log.Leader) {
+		if p.Status == proposal.StatusOpen || !v.inPast(p.Decided, lost.Log.Leader) {
 			continue
 		}
 		poll := lost.Before.Proposals.PollOf(id)
 		was := RevertedDecision{ID: id, Status: p.Status, Outcome: outcomeOf(lost.Before, p), Type: poll.Type,
 			Choices: poll.Choices, Seats: poll.Seats, Top: poll.Top, Role: poll.Role, Secret: poll.Procedure.Secret}
 		was.Body = proposal.OpenBody{Doc: p.Doc, Version: p.Version, Title: p.Title, Rule: p.Rule, Effects: p.Effects}
-		if !was.holdsIn(d.State.Minuted) {
+		if !was.holdsIn(v.State.Committed) {
 			all = append(all, was)
 		}
 	}
-	return firstReverted(all, func(p RevertedDecision) bool { return !p.holdsIn(&d.State.Acts) })
+	return firstReverted(all, func(p RevertedDecision) bool { return !p.holdsIn(&v.State.Acts) })
 }
 
 func (p RevertedDecision) holdsIn(s *coop.Acts) bool {
@@ -161,9 +161,9 @@ func (p RevertedDecision) holdsIn(s *coop.Acts) bool {
 }
 
 // CurrentReversals returns the reversals that this node has seen, latest first, except those whose log has come back.
-func (d *Desk) CurrentReversals() (all []Reversal) {
-	for _, r := range slices.Backward(d.Reversals) {
-		if !d.Coop.Extends(r.Log) {
+func (v *View) CurrentReversals() (all []Reversal) {
+	for _, r := range slices.Backward(v.Reversals) {
+		if !v.Coop.Extends(r.Log) {
 			all = append(all, r)
 		}
 	}
@@ -172,25 +172,25 @@ func (d *Desk) CurrentReversals() (all []Reversal) {
 
 // isReordered reports whether the tellers have confirmed the new order of an item of r. Until then nobody should
 // repeat it, because both could take effect.
-func (d *Desk) isReordered(r Reversal, id record.ID) bool {
-	if _, signed := d.Coop.History().Find(id); signed {
-		return d.State.InMinutes(id)
+func (v *View) isReordered(r Reversal, id record.ID) bool {
+	if _, signed := v.Coop.History().Find(id); signed {
+		return v.State.InLog(id)
 	}
-	return d.State.Provisional() == 0 || d.inPast(r.Log.Leader, d.State.Last)
+	return v.State.Provisional() == 0 || v.inPast(r.Log.Leader, v.State.Last)
 }
 
 // PaymentFates returns the fate of each of r's payments.
-func (d *Desk) PaymentFates(r Reversal) []Fate {
+func (v *View) PaymentFates(r Reversal) []Fate {
 	fates, matched := make([]Fate, len(r.Payments)), map[record.ID]bool{}
 	for i, p := range r.Payments {
-		switch now, exists := d.State.Minuted.Ledger.Payments.Get(p.ID); {
-		case p.holdsIn(d.State.Minuted):
+		switch now, exists := v.State.Committed.Ledger.Payments.Get(p.ID); {
+		case p.holdsIn(v.State.Committed):
 			fates[i] = FateConfirmed
-		case !d.isReordered(r, p.ID) || (exists && now.Status == ledger.StatusPending):
+		case !v.isReordered(r, p.ID) || (exists && now.Status == ledger.StatusPending):
 			fates[i] = fatePending
 		case exists && now.Status == ledger.StatusAccepted:
 			fates[i] = fateChanged
-		case d.matchRepeat(r, p, matched):
+		case v.matchRepeat(r, p, matched):
 			fates[i] = fateRepeated
 		default:
 			fates[i] = FateLost
@@ -201,13 +201,13 @@ func (d *Desk) PaymentFates(r Reversal) []Fate {
 
 // matchRepeat reports whether p's payer has signed an equal payment that is not in the abandoned log, and not matched
 // yet. It adds that payment to matched.
-func (d *Desk) matchRepeat(r Reversal, p RevertedPayment, matched map[record.ID]bool) bool {
-	h := d.Coop.History()
-	payer, _ := d.State.People.Members.Get(p.From)
+func (v *View) matchRepeat(r Reversal, p RevertedPayment, matched map[record.ID]bool) bool {
+	h := v.Coop.History()
+	payer, _ := v.State.People.Members.Get(p.From)
 	end, _ := h.Find(r.Log.Leader)
 	for _, device := range payer.Devices {
 		for _, ref := range h.Wrote(device, end+1, history.Ref(h.Len())) {
-			o, ok := d.State.Ledger.Payments.Get(h.ID(ref))
+			o, ok := v.State.Ledger.Payments.Get(h.ID(ref))
 			stands := o.Status == ledger.StatusPending || o.Status == ledger.StatusAccepted
 			if ok && stands && p.equals(o) && !matched[o.ID] {
 				matched[o.ID] = true
@@ -219,18 +219,18 @@ func (d *Desk) matchRepeat(r Reversal, p RevertedPayment, matched map[record.ID]
 }
 
 // DecisionFate returns the fate of one of r's decisions.
-func (d *Desk) DecisionFate(r Reversal, p RevertedDecision) Fate {
-	switch now, exists := d.State.Minuted.Proposals.Proposals.Get(p.ID); {
-	case p.holdsIn(d.State.Minuted):
+func (v *View) DecisionFate(r Reversal, p RevertedDecision) Fate {
+	switch now, exists := v.State.Committed.Proposals.Proposals.Get(p.ID); {
+	case p.holdsIn(v.State.Committed):
 		return FateConfirmed
-	case !d.isReordered(r, p.ID) || (exists && now.Status == proposal.StatusOpen):
+	case !v.isReordered(r, p.ID) || (exists && now.Status == proposal.StatusOpen):
 		return fatePending
 	case exists && now.Status == proposal.StatusPassed:
 		return fateChanged
 	}
-	for id, o := range d.State.Proposals.Proposals.All() {
+	for id, o := range v.State.Proposals.Proposals.All() {
 		stands := o.Status == proposal.StatusOpen || o.Status == proposal.StatusPassed
-		if stands && o.Title == p.Body.Title && d.inPast(r.Log.Leader, id) {
+		if stands && o.Title == p.Body.Title && v.inPast(r.Log.Leader, id) {
 			return fateRepeated
 		}
 	}
@@ -239,9 +239,9 @@ func (d *Desk) DecisionFate(r Reversal, p RevertedDecision) Fate {
 
 // UndoneTellers returns the tellers that the latest reversal has removed by undoing their replacement. It is empty
 // if there is none, or if it is old or the members have chosen tellers since.
-func (d *Desk) UndoneTellers() []record.Key {
-	recent := d.recentReversals()
-	anchor, _ := d.Coop.History().Find(d.State.Epochs[len(d.State.Epochs)-1])
+func (v *View) UndoneTellers() []record.Key {
+	recent := v.recentReversals()
+	anchor, _ := v.Coop.History().Find(v.State.Epochs[len(v.State.Epochs)-1])
 	if len(recent) == 0 || int(anchor) >= recent[0].Records {
 		return nil
 	}
@@ -251,9 +251,9 @@ func (d *Desk) UndoneTellers() []record.Key {
 // reversalTasksFor is how long a reversal stays among the user's tasks unless they dismiss it.
 const reversalTasksFor = 90 * day
 
-func (d *Desk) recentReversals() []Reversal {
-	return slices.DeleteFunc(d.CurrentReversals(), func(r Reversal) bool {
-		return d.Now.Sub(time.UnixMilli(r.Time)) > reversalTasksFor
+func (v *View) recentReversals() []Reversal {
+	return slices.DeleteFunc(v.CurrentReversals(), func(r Reversal) bool {
+		return v.Now.Sub(time.UnixMilli(r.Time)) > reversalTasksFor
 	})
 }
 

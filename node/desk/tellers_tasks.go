@@ -22,24 +22,24 @@ type tellerSubject struct{ noSubject }
 
 func (tellerSubject) taskSources() []taskSource {
 	return []taskSource{
-		{TaskReversal, (*Desk).reversalTasks}, {TaskReplacedDevice, (*Desk).replacedDeviceTasks},
-		{TaskMoreTellers, (*Desk).moreTellersTasks},
+		{TaskReversal, (*View).reversalTasks}, {TaskReplacedDevice, (*View).replacedDeviceTasks},
+		{TaskMoreTellers, (*View).moreTellersTasks},
 	}
 }
 
-// readNews tells the user that this device has become a teller.
-func (tellerSubject) readNews(r *newsReader, n News, _ string, _ history.Ref) {
-	if r.own == nil && slices.Contains(r.State.Minuted.People.Tellers, r.Device) &&
-		n.ID == Derive(r.Desk, "seated by", r.Coop.Changed(), r.seatedBy) {
+// addNotifications tells the user that this device has become a teller.
+func (tellerSubject) addNotifications(r *notifier, n Notification, _ string, _ history.Ref) {
+	if r.own == nil && slices.Contains(r.State.Committed.People.Tellers, r.Device) &&
+		n.ID == Derive(r.View, "seated by", r.Coop.Changed(), r.seatedBy) {
 		r.notify(n, WhyYours, r.Me.ID, reason.New("news/teller"))
 	}
 }
 
 // seatedBy returns the anchor of the epoch since which this device has been a teller, or zero if it always was one.
-func (d *Desk) seatedBy() record.ID {
-	epochs := d.Coop.Minutes().Epochs()
+func (v *View) seatedBy() record.ID {
+	epochs := v.Coop.Log().Epochs()
 	for i := len(epochs) - 1; i > 0; i-- {
-		if !slices.Contains(epochs[i-1].Tellers, d.Device) {
+		if !slices.Contains(epochs[i-1].Tellers, v.Device) {
 			return epochs[i].Anchor
 		}
 	}
@@ -48,14 +48,14 @@ func (d *Desk) seatedBy() record.ID {
 
 // moreTellers returns three tellers to propose in place of fewer, or nil if they would confirm more slowly: because
 // their computers seldom meet, or because the always-on node confirms alone.
-func (d *Desk) moreTellers() []record.Key {
-	people := d.State.People
-	if d.Sample || len(d.OftenMet) < tellersWanted || len(people.Tellers) >= tellersWanted ||
-		(len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0])) || d.tellerVoteOpen() {
+func (v *View) moreTellers() []record.Key {
+	people := v.State.People
+	if v.Sample || len(v.OftenMet) < tellersWanted || len(people.Tellers) >= tellersWanted ||
+		(len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0])) || v.tellerVoteOpen() {
 		return nil
 	}
-	seats := d.Suggest(func(o member.Device) bool {
-		return slices.Contains(d.OftenMet, o.Key) || slices.Contains(people.Tellers, o.Key)
+	seats := v.Suggest(func(o member.Device) bool {
+		return slices.Contains(v.OftenMet, o.Key) || slices.Contains(people.Tellers, o.Key)
 	})
 	if len(seats) < tellersWanted {
 		return nil
@@ -63,13 +63,13 @@ func (d *Desk) moreTellers() []record.Key {
 	return seats
 }
 
-// moreTellersTasks asks tellers and sponsors to propose [Desk.moreTellers].
-func (d *Desk) moreTellersTasks() (list TaskList) {
-	tellers := d.State.People.Tellers
-	if d.Me.Status != member.StatusMember || (!d.Me.Holds(member.Sponsor) && !slices.Contains(tellers, d.Device)) {
+// moreTellersTasks asks tellers and sponsors to propose [View.moreTellers].
+func (v *View) moreTellersTasks() (list TaskList) {
+	tellers := v.State.People.Tellers
+	if v.Me.Status != member.StatusMember || (!v.Me.Holds(member.Sponsor) && !slices.Contains(tellers, v.Device)) {
 		return list
 	}
-	if seats := d.moreTellers(); seats != nil {
+	if seats := v.moreTellers(); seats != nil {
 		list.add(Task{
 			What:    reason.New("task/more-tellers", seats, reason.New("tellers/propose", seats)),
 			Dismiss: dismissKey(TaskMoreTellers, tellers),
@@ -79,11 +79,11 @@ func (d *Desk) moreTellersTasks() (list TaskList) {
 }
 
 // reversalTasks tells everyone of a reversal, and both parties of each payment that has not been confirmed again.
-func (d *Desk) reversalTasks() (list TaskList) {
-	for _, r := range d.recentReversals() {
+func (v *View) reversalTasks() (list TaskList) {
+	for _, r := range v.recentReversals() {
 		list.add(Task{What: r.Summary(), Dismiss: dismissKey(TaskReversal, r.Log)})
-		r.Payments = slices.DeleteFunc(slices.Clone(r.Payments), func(p RevertedPayment) bool { return !d.isParty(p) })
-		for i, fate := range d.PaymentFates(r) {
+		r.Payments = slices.DeleteFunc(slices.Clone(r.Payments), func(p RevertedPayment) bool { return !v.isParty(p) })
+		for i, fate := range v.PaymentFates(r) {
 			p := r.Payments[i]
 			if fate != FateConfirmed && fate != fateRepeated {
 				list.add(Task{
@@ -98,21 +98,21 @@ func (d *Desk) reversalTasks() (list TaskList) {
 
 // replacedDeviceTasks asks about the user's devices that were tellers before a replacement and have not been heard of
 // since. Whoever finds one can still confirm on the old branch.
-func (d *Desk) replacedDeviceTasks() (list TaskList) {
-	h := d.Coop.History()
-	replacement, ok := h.Find(d.State.Reseated)
+func (v *View) replacedDeviceTasks() (list TaskList) {
+	h := v.Coop.History()
+	replacement, ok := h.Find(v.State.ForcedBy)
 	if !ok {
 		return list
 	}
-	asked := d.removeDeviceTasks().Tasks
-	replaced, _ := d.lastReplacement()
+	asked := v.removeDeviceTasks().Tasks
+	replaced, _ := v.lastReplacement()
 	for _, key := range replaced {
-		mine := slices.Contains(d.Me.Devices, key) && d.State.People.Stands(key)
-		if mine && !d.Holds(key, replacement) && !slices.Contains(d.State.People.Tellers, key) &&
+		mine := slices.Contains(v.Me.Devices, key) && v.State.People.Stands(key)
+		if mine && !v.Holds(key, replacement) && !slices.Contains(v.State.People.Tellers, key) &&
 			!slices.ContainsFunc(asked, func(t Task) bool { return t.Device == key }) {
 			list.add(Task{
 				What: reason.New("task/replaced-device", key), Device: key,
-				Dismiss: dismissKey(TaskReplacedDevice, d.State.Reseated, key),
+				Dismiss: dismissKey(TaskReplacedDevice, v.State.ForcedBy, key),
 			})
 		}
 	}
@@ -124,17 +124,17 @@ const UnsyncedAfter = 7 * 24 * time.Hour
 
 // Unsynced returns a warning if this device is a teller that the members may have replaced without its knowledge, or
 // nil. What it confirms would then be reverted, or could undo the replacement.
-func (d *Desk) Unsynced() *reason.Reason {
-	if d.State == nil || d.Sample || d.Synced.IsZero() || d.Now.Sub(d.Synced) < UnsyncedAfter {
+func (v *View) Unsynced() *reason.Reason {
+	if v.State == nil || v.Sample || v.Synced.IsZero() || v.Now.Sub(v.Synced) < UnsyncedAfter {
 		return nil
 	}
-	people := d.State.Minuted.People
+	people := v.State.Committed.People
 	signers := len(people.Voters())
-	if slices.Contains(people.Voters(), d.Me.ID) && len(d.Me.Devices) == 1 {
+	if slices.Contains(people.Voters(), v.Me.ID) && len(v.Me.Devices) == 1 {
 		signers--
 	}
-	if !slices.Contains(people.Tellers, d.Device) || signers < member.ReseatNeeds(len(people.Voters())) {
+	if !slices.Contains(people.Tellers, v.Device) || signers < member.ForcedChangeNeeds(len(people.Voters())) {
 		return nil
 	}
-	return reason.New("teller/unsynced", int(d.Now.Sub(d.Synced)/day))
+	return reason.New("teller/unsynced", int(v.Now.Sub(v.Synced)/day))
 }

@@ -14,9 +14,9 @@ import (
 // Trouble is a conflict or misbehaviour report, with the time of its record by the author's clock.
 type Trouble struct {
 	coop.Trouble
-	Time    time.Time
-	Minuted bool                // whether that record is committed
-	Fields  []document.Mismatch // for [TroubleAutomerge], the fields that differ
+	Time      time.Time
+	Committed bool                // whether that record is committed
+	Fields    []document.Mismatch // for [TroubleAutomerge], the fields that differ
 }
 
 // TroubleAutomerge reports a document that Automerge reads differently, see [Differing]. It is nobody's fault, and
@@ -32,12 +32,12 @@ type Signed struct {
 }
 
 // Troubles returns the conflict and misbehaviour reports, latest first, and their total number, which may be larger.
-func (d *Desk) Troubles() (found []Trouble, of int) {
-	all, of := d.Coop.Troubles()
-	if own, ok := d.ownFork(); ok {
+func (v *View) Troubles() (found []Trouble, of int) {
+	all, of := v.Coop.Troubles()
+	if own, ok := v.ownFork(); ok {
 		all, of = append([]coop.Trouble{own}, all...), of+1
 	}
-	for _, one := range d.Differ {
+	for _, one := range v.Differ {
 		if len(one.Fields) > 0 {
 			t := coop.Trouble{ID: one.Doc, Kind: TroubleAutomerge, Costs: true}
 			found = append(found, Trouble{t, time.UnixMilli(one.Time), true, one.Fields})
@@ -45,35 +45,35 @@ func (d *Desk) Troubles() (found []Trouble, of int) {
 	}
 	of += len(found)
 	for _, t := range all {
-		if d.isDelegatesRace(t) {
+		if v.isDelegatesRace(t) {
 			of--
 			continue
 		}
-		found = append(found, d.trouble(t))
+		found = append(found, v.trouble(t))
 	}
 	return found, of
 }
 
-func (d *Desk) trouble(t coop.Trouble) Trouble {
-	h := d.Coop.History()
+func (v *View) trouble(t coop.Trouble) Trouble {
+	h := v.Coop.History()
 	ref, held := h.Find(t.ID)
 	if !held {
-		return Trouble{Trouble: t, Time: time.UnixMilli(d.proof(t.ID).Time)}
+		return Trouble{Trouble: t, Time: time.UnixMilli(v.proof(t.ID).Time)}
 	}
 	t.Harmless = t.Harmless && !slices.ContainsFunc(append([]record.ID{t.ID}, t.Others...), func(id record.ID) bool {
-		p, _ := d.State.Problem(id)
+		p, _ := v.State.Problem(id)
 		return missedSettlement(p)
 	})
-	return Trouble{Trouble: t, Time: time.UnixMilli(h.At(ref).Time), Minuted: d.Coop.Minutes().Minuted(ref)}
+	return Trouble{Trouble: t, Time: time.UnixMilli(h.At(ref).Time), Committed: v.Coop.Log().Committed(ref)}
 }
 
 // FindTrouble returns the report that names a record with an ID prefix.
-func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
+func (v *View) FindTrouble(typed string) (found Trouble, err error) {
 	typed = parse.Prefix(typed)
 	if len(typed) < parse.MinPrefix {
 		return found, reason.New("trouble/short-id", typed, parse.MinPrefix)
 	}
-	all, _ := d.Troubles()
+	all, _ := v.Troubles()
 	meant := map[record.ID]bool{}
 	for _, t := range all {
 		for _, id := range append([]record.ID{t.ID}, t.Others...) {
@@ -92,38 +92,38 @@ func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
 	return found, reason.New("trouble/several", typed, len(meant))
 }
 
-// Signed loads the evidence of a report. Each ID must be that of a stored record or of one in [Here.Proof].
-func (d *Desk) Signed(ids []record.ID) (all []Signed) {
+// Signed loads the evidence of a report. Each ID must be that of a stored record or of one in [Local.Proof].
+func (v *View) Signed(ids []record.ID) (all []Signed) {
 	for _, id := range ids {
-		ref, held := d.Coop.History().Find(id)
+		ref, held := v.Coop.History().Find(id)
 		if !held {
-			all = append(all, Signed{Record: d.proof(id)})
+			all = append(all, Signed{Record: v.proof(id)})
 			continue
 		}
-		p, _ := d.State.Problem(id)
-		all = append(all, Signed{Record: d.Load(ref), Held: true, Batch: d.Coop.Place(ref), Problem: p.Reason})
+		p, _ := v.State.Problem(id)
+		all = append(all, Signed{Record: v.Load(ref), Held: true, Batch: v.Coop.Place(ref), Problem: p.Reason})
 	}
 	return all
 }
 
 // ownFork returns a report for the proof of equivocation with which a peer rejected this device. If both records are
 // stored, the co-op's own reports already include it.
-func (d *Desk) ownFork() (coop.Trouble, bool) {
-	if _, _, held := d.Coop.History().Fork(d.Device); held || d.Proof == nil || d.State == nil {
+func (v *View) ownFork() (coop.Trouble, bool) {
+	if _, _, held := v.Coop.History().Fork(v.Device); held || v.Proof == nil || v.State == nil {
 		return coop.Trouble{}, false
 	}
-	device, _ := d.State.People.Devices.Get(d.Device)
-	a, b := d.Proof[0].ID, d.Proof[1].ID
-	if _, held := d.Coop.History().Find(b); held {
+	device, _ := v.State.People.Devices.Get(v.Device)
+	a, b := v.Proof[0].ID, v.Proof[1].ID
+	if _, held := v.Coop.History().Find(b); held {
 		a, b = b, a
 	}
 	return coop.Trouble{
-		ID: b, Kind: coop.TroubleFork, Device: d.Device, Person: device.Member, Evidence: []record.ID{a, b},
+		ID: b, Kind: coop.TroubleFork, Device: v.Device, Person: device.Member, Evidence: []record.ID{a, b},
 		Costs: true,
 	}, true
 }
 
-func (d *Desk) proof(id record.ID) *record.Record {
-	i := slices.IndexFunc(d.Proof, func(r *record.Record) bool { return r.ID == id })
-	return d.Proof[i]
+func (v *View) proof(id record.ID) *record.Record {
+	i := slices.IndexFunc(v.Proof, func(r *record.Record) bool { return r.ID == id })
+	return v.Proof[i]
 }

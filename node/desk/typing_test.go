@@ -18,15 +18,15 @@ type typing struct {
 	edits int
 }
 
-func (w typing) Statements(*wish.Author) ([]wish.Statement, error) {
-	e := document.Edit{Doc: w.draft, Ops: []document.Op{document.Splice("text", 0, 0, "so ")}}
-	return slices.Repeat([]wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, w.edits), nil
+func (cmd typing) Records(*wish.Author) ([]wish.Unsigned, error) {
+	e := document.Edit{Doc: cmd.draft, Ops: []document.Op{document.Splice("text", 0, 0, "so ")}}
+	return slices.Repeat([]wish.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, cmd.edits), nil
 }
 
 func TestLongTypingKeepsTheTaskToCountAgain(t *testing.T) {
 	tier.Long(t)
 	ana, _, apart := twoDevices(t)
-	soap := func(add, counted string) wish.Wish {
+	soap := func(add, counted string) wish.Command {
 		return wish.StockShelf{Items: []wish.ShelfItem{{Name: "Soap", Price: "2", Add: add, Counted: counted}}}
 	}
 	ana.Does(soap("10", ""))
@@ -41,7 +41,7 @@ func TestOfflineTypingIsOneChangeWaitingToSync(t *testing.T) {
 	street.Part(ana)
 	draft := ana.Does(wish.DraftProposal{Title: "Minutes"})
 	ana.Does(typing{draft, 120})
-	if kept := nodetest.Ask(ana, (*desk.Desk).Kept); len(kept) < 2 || kept[1] != draft {
+	if kept := nodetest.Ask(ana, (*desk.View).Kept); len(kept) < 2 || kept[1] != draft {
 		t.Errorf("%d changes wait, want the typing and then its draft", len(kept))
 	}
 }
@@ -52,15 +52,15 @@ func TestLongTypingKeepsOlderNotifications(t *testing.T) {
 	bo := others[0]
 	ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Pears"), Text: new("For @Bo")}})
 	draft := ana.Does(wish.DraftProposal{Title: "Minutes"})
-	countNews := func(d *desk.Desk) int {
-		all, _ := d.News()
+	countNotifications := func(v *desk.View) int {
+		all, _ := v.Notifications()
 		return len(all)
 	}
 	nodetest.AwaitSame(ana, bo)
-	before := nodetest.Ask(bo, countNews)
+	before := nodetest.Ask(bo, countNotifications)
 	ana.Does(typing{draft, 2100})
 	nodetest.AwaitSame(ana, bo)
-	if after := nodetest.Ask(bo, countNews); after != before {
+	if after := nodetest.Ask(bo, countNotifications); after != before {
 		t.Errorf("%d notifications became %d", before, after)
 	}
 }

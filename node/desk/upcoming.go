@@ -10,11 +10,11 @@ import (
 type UpcomingDate struct {
 	What  string // closes, pickup, shift, booking, meeting or vote
 	At    time.Time
-	About Thing
+	About Item
 }
 
 // dateOf returns the date at a time in Unix milliseconds.
-func dateOf(what string, at int64, about Thing) UpcomingDate {
+func dateOf(what string, at int64, about Item) UpcomingDate {
 	return UpcomingDate{what, time.UnixMilli(at), about}
 }
 
@@ -24,10 +24,10 @@ var tieOrder = []string{"shift", "booking", "meeting", "vote"}
 const maxUpcomingPerKind = 2 // so that many orders cannot crowd out the next meeting
 
 // Upcoming returns the user's next dates of each kind, earliest first.
-func (d *Desk) Upcoming() (next []UpcomingDate) {
+func (v *View) Upcoming() (next []UpcomingDate) {
 	var all []UpcomingDate
 	for _, t := range subjects {
-		all = append(all, t.comingDates(d)...)
+		all = append(all, t.comingDates(v)...)
 	}
 	slices.SortStableFunc(all, func(a, b UpcomingDate) int {
 		return cmp.Or(a.At.Compare(b.At), slices.Index(tieOrder, a.What)-slices.Index(tieOrder, b.What))

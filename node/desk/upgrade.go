@@ -14,27 +14,27 @@ import (
 const WorkingRules = 7
 
 // MustUpgrade reports whether the co-op's rules are older than [WorkingRules].
-func (d *Desk) MustUpgrade() bool { return d.State != nil && d.State.People.Rules < WorkingRules }
+func (v *View) MustUpgrade() bool { return v.State != nil && v.State.People.Rules < WorkingRules }
 
-// CheckNewWork returns an error that names the upgrade if [Desk.MustUpgrade].
-func (d *Desk) CheckNewWork() error {
-	if d.MustUpgrade() {
-		return reason.New("rules/upgrade-first", d.NextRules())
+// CheckNewWork returns an error that names the upgrade if [View.MustUpgrade].
+func (v *View) CheckNewWork() error {
+	if v.MustUpgrade() {
+		return reason.New("rules/upgrade-first", v.NextRules())
 	}
 	return nil
 }
 
 // IsUpgradeUnderVote reports whether a co-op that must upgrade is voting on that.
-func (d *Desk) IsUpgradeUnderVote() bool {
-	p, _ := d.upgradeVote()
+func (v *View) IsUpgradeUnderVote() bool {
+	p, _ := v.upgradeVote()
 	return p != nil
 }
 
 // CheckUpgrade returns an error unless enough tellers run a program with the given version of the rules. The others
 // stop signing once it is adopted, and without a quorum nothing could be confirmed any more.
-func (d *Desk) CheckUpgrade(version int64) error {
-	tellers := len(d.State.People.Tellers)
-	behind := d.tellersBehind(version)
+func (v *View) CheckUpgrade(version int64) error {
+	tellers := len(v.State.People.Tellers)
+	behind := v.tellersBehind(version)
 	if missing := consensus.Quorum(tellers) - (tellers - len(behind)); missing > 0 {
 		return reason.New("rules/tellers-behind", missing, behind)
 	}
@@ -42,17 +42,17 @@ func (d *Desk) CheckUpgrade(version int64) error {
 }
 
 // tellersBehind returns the tellers that are not known to have a version of the rules.
-func (d *Desk) tellersBehind(version int64) []record.Key {
-	knows := func(key record.Key) bool { return d.hasRules(key, version) }
-	return slices.DeleteFunc(slices.Clone(d.State.People.Tellers), knows)
+func (v *View) tellersBehind(version int64) []record.Key {
+	knows := func(key record.Key) bool { return v.hasRules(key, version) }
+	return slices.DeleteFunc(slices.Clone(v.State.People.Tellers), knows)
 }
 
 // NextRules returns the version to which the co-op should upgrade. That is the latest one, unless the tellers are only
 // ready for an earlier one that is at least [WorkingRules].
-func (d *Desk) NextRules() int64 {
-	least := max(d.State.People.Rules+1, WorkingRules)
+func (v *View) NextRules() int64 {
+	least := max(v.State.People.Rules+1, WorkingRules)
 	for version := int64(member.Rules); version >= least; version-- {
-		if d.CheckUpgrade(version) == nil {
+		if v.CheckUpgrade(version) == nil {
 			return version
 		}
 	}

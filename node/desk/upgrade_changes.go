@@ -51,14 +51,14 @@ var upgradeSummaries = []struct {
 }
 
 // gains reports whether adopting a version of the rules would give the co-op f.
-func (d *Desk) gains(version int64, f member.Feature) bool {
-	return f.In(version) && !d.State.People.Has(f)
+func (v *View) gains(version int64, f member.Feature) bool {
+	return f.In(version) && !v.State.People.Has(f)
 }
 
-// UpgradeChanges returns what a version of the rules has that the co-op's rules lack. See also [Desk.UpgradeWarnings].
-func (d *Desk) UpgradeChanges(version int64) (changes []*reason.Reason) {
+// UpgradeChanges returns what a version of the rules has that the co-op's rules lack. See also [View.UpgradeWarnings].
+func (v *View) UpgradeChanges(version int64) (changes []*reason.Reason) {
 	for _, s := range upgradeSummaries {
-		if d.gains(version, s.feature) {
+		if v.gains(version, s.feature) {
 			changes = append(changes, s.says)
 		}
 	}
@@ -67,8 +67,8 @@ func (d *Desk) UpgradeChanges(version int64) (changes []*reason.Reason) {
 
 // UpgradeWarnings returns how adopting a version of the rules now would affect the co-op's own bylaws, roles and
 // standing orders.
-func (d *Desk) UpgradeWarnings(version int64) (warnings []*reason.Reason) {
-	before, after := d.State.People, d.State.People.Clone()
+func (v *View) UpgradeWarnings(version int64) (warnings []*reason.Reason) {
+	before, after := v.State.People, v.State.People.Clone()
 	if after.SetRules(version) != nil {
 		return nil // the co-op has that version already
 	}
@@ -78,21 +78,21 @@ func (d *Desk) UpgradeWarnings(version int64) (warnings []*reason.Reason) {
 	if was, will := before.NoticePeriods(), after.NoticePeriods(); was != will && before.Has(member.Bookkeeping) {
 		warnings = append(warnings, reason.New("adopt/share-notice", was, will))
 	}
-	if n := d.State.Orders.Standing.Len(); n > 0 && d.gains(version, member.StandingTerms) {
+	if n := v.State.Orders.Standing.Len(); n > 0 && v.gains(version, member.StandingTerms) {
 		warnings = append(warnings, reason.New("adopt/standing-orders", n))
 	}
-	for o := range d.State.Orders.Repeating() {
-		if other, ok := d.SharesSeries(o); ok && o.Number < other.Number && d.gains(version, member.SettledOrders) {
+	for o := range v.State.Orders.Repeating() {
+		if other, ok := v.SharesSeries(o); ok && o.Number < other.Number && v.gains(version, member.SettledOrders) {
 			warnings = append(warnings, reason.New("adopt/shared-series", o.Title, other.Title))
 		}
 	}
-	if holders := before.Holders(member.Scrutineer); len(holders) > 0 && d.gains(version, member.MeetingVotes) {
+	if holders := before.Holders(member.Scrutineer); len(holders) > 0 && v.gains(version, member.MeetingVotes) {
 		warnings = append(warnings, reason.New("adopt/scrutineers", holders))
 	}
-	if holders := before.Holders(member.Planner); len(holders) > 0 && d.gains(version, member.ClientWork) {
+	if holders := before.Holders(member.Planner); len(holders) > 0 && v.gains(version, member.ClientWork) {
 		warnings = append(warnings, reason.New("adopt/planners", holders))
 	}
-	if len(before.Tellers) == 1 && len(before.Voters()) > 1 && d.gains(version, member.PeriodWitness) {
+	if len(before.Tellers) == 1 && len(before.Voters()) > 1 && v.gains(version, member.PeriodWitness) {
 		warnings = append(warnings, reason.New("adopt/period-witness"))
 	}
 	return warnings

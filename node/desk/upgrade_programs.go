@@ -19,11 +19,11 @@ const (
 )
 
 // updateTasks has at most one task. Once dismissed, it stays so until this program is replaced.
-func (d *Desk) updateTasks() (list TaskList) {
-	if d.Coop.Outdated() != nil || d.Coop.IsPhone(d.Device) { // a banner says so, or the app's host has to update
+func (v *View) updateTasks() (list TaskList) {
+	if v.Coop.Outdated() != nil || v.Coop.IsPhone(v.Device) { // a banner says so, or the app's host has to update
 		return list
 	}
-	if ahead := Derive(d, "newer programs", d.Coop.Changed(), d.peopleAhead); len(ahead) > 0 {
+	if ahead := Derive(v, "newer programs", v.Coop.Changed(), v.peopleAhead); len(ahead) > 0 {
 		list.add(Task{
 			What: reason.New("task/update", ahead), People: ahead, Dismiss: dismissKey(TaskUpdate, member.Rules),
 		})
@@ -33,9 +33,9 @@ func (d *Desk) updateTasks() (list TaskList) {
 
 // peopleAhead returns some owners of devices that announce later rules than this program has. It asks the tellers and
 // the authors of recent acknowledgements, so its cost does not grow with the co-op.
-func (d *Desk) peopleAhead() (who []record.ID) {
-	h := d.Coop.History()
-	devices := slices.Clone(d.State.People.Tellers)
+func (v *View) peopleAhead() (who []record.ID) {
+	h := v.Coop.History()
+	devices := slices.Clone(v.State.People.Tellers)
 	for i := max(0, h.Len()-announcementWindow); i < h.Len(); i++ {
 		at := h.At(history.Ref(i))
 		if at.Kind == coop.KindAck && at.BodyLen > 0 && !slices.Contains(devices, at.Device) {
@@ -43,8 +43,8 @@ func (d *Desk) peopleAhead() (who []record.ID) {
 		}
 	}
 	for _, key := range devices {
-		owner, err := d.State.People.Author(key)
-		if err == nil && !slices.Contains(who, owner.ID) && d.Coop.AnnouncedRules(key) > member.Rules {
+		owner, err := v.State.People.Author(key)
+		if err == nil && !slices.Contains(who, owner.ID) && v.Coop.AnnouncedRules(key) > member.Rules {
 			who = append(who, owner.ID)
 		}
 	}
@@ -52,20 +52,20 @@ func (d *Desk) peopleAhead() (who []record.ID) {
 }
 
 // hasRules reports whether a device is known to run a program with the given version of the rules.
-func (d *Desk) hasRules(device record.Key, version int64) bool {
-	return (device == d.Device && version <= member.Rules) || d.Coop.AnnouncedRules(device) >= version
+func (v *View) hasRules(device record.Key, version int64) bool {
+	return (device == v.Device && version <= member.Rules) || v.Coop.AnnouncedRules(device) >= version
 }
 
 // LockedOutBy names the people who could only read if the co-op adopted a version of the rules now, because none of
 // their devices is known to have it. It returns nil if there are none.
-func (d *Desk) LockedOutBy(version int64) *reason.Reason {
-	if d.Sample {
+func (v *View) LockedOutBy(version int64) *reason.Reason {
+	if v.Sample {
 		return nil
 	}
-	behind := Derive(d, "locked out", [2]uint64{d.Coop.Changed(), uint64(version)}, func() (who []record.ID) {
-		for id, m := range d.State.People.Members.All() {
-			ready := func(key record.Key) bool { return d.State.People.Stands(key) && d.hasRules(key, version) }
-			hasDevice := !m.Gone() && slices.ContainsFunc(m.Devices, d.State.People.Stands)
+	behind := Derive(v, "locked out", [2]uint64{v.Coop.Changed(), uint64(version)}, func() (who []record.ID) {
+		for id, m := range v.State.People.Members.All() {
+			ready := func(key record.Key) bool { return v.State.People.Stands(key) && v.hasRules(key, version) }
+			hasDevice := !m.Gone() && slices.ContainsFunc(m.Devices, v.State.People.Stands)
 			if hasDevice && !slices.ContainsFunc(m.Devices, ready) {
 				who = append(who, id)
 			}

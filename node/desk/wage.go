@@ -24,22 +24,22 @@ const GapPay = "pay"
 // wageSubject is the [subject] for workers' pay.
 type wageSubject struct{ noSubject }
 
-func (wageSubject) taskSources() []taskSource { return []taskSource{{TaskWages, (*Desk).wageTasks}} }
+func (wageSubject) taskSources() []taskSource { return []taskSource{{TaskWages, (*View).wageTasks}} }
 
-func (d *Desk) wageTasks() (list TaskList) {
-	s := d.State
+func (v *View) wageTasks() (list TaskList) {
+	s := v.State
 	for id, l := range s.Wages.Waiting.All() {
-		if l.MaySign(s.People, d.Me.ID) {
+		if l.MaySign(s.People, v.Me.ID) {
 			what := reason.New("task/sign-wages", MonthName(l.Month()))
 			list.add(Task{What: what, About: id, Dismiss: dismissKey(TaskWages, l.Record)})
 		}
 	}
-	if !d.Me.Holds(member.Treasurer) {
+	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
 	const remindedMonths = 3
-	now := year.MonthOf(d.Today())
-	for _, m := range d.monthsWithoutPay(now-remindedMonths, now) {
+	now := year.MonthOf(v.Today())
+	for _, m := range v.monthsWithoutPay(now-remindedMonths, now) {
 		if id := wage.ListID(m); !s.Wages.Waiting.Has(id) {
 			list.add(Task{What: reason.New("task/enter-wages", MonthName(m)), Dismiss: dismissKey(TaskWages, id)})
 		}
@@ -56,19 +56,19 @@ func (d *Desk) wageTasks() (list TaskList) {
 	return list
 }
 
-func (d *Desk) wageGaps(y year.Year) (gaps []Gap) {
-	for _, m := range d.monthsWithoutPay(y.First, y.Until) {
+func (v *View) wageGaps(y year.Year) (gaps []Gap) {
+	for _, m := range v.monthsWithoutPay(y.First, y.Until) {
 		gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay", MonthName(m))})
 	}
 	for m := y.First; m < y.Until; m++ {
-		if d.State.Wages.Booked.Has(wage.ListID(m)) && d.PayList(m).lacksHours() {
+		if v.State.Wages.Booked.Has(wage.ListID(m)) && v.PayList(m).lacksHours() {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-hours", MonthName(m))})
-		} else if d.State.Wages.Booked.Has(wage.ListID(m)) && d.PayList(m).hasHoursAfter(y.LastDay()) {
+		} else if v.State.Wages.Booked.Has(wage.ListID(m)) && v.PayList(m).hasHoursAfter(y.LastDay()) {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-moved", MonthName(m))})
 		}
 	}
-	for id, l := range d.State.Wages.Waiting.All() {
-		booked, _ := d.State.Wages.Booked.Get(id)
+	for id, l := range v.State.Wages.Waiting.All() {
+		booked, _ := v.State.Wages.Booked.Get(id)
 		if y.Contains(l.Before) && earlierCost(l) != earlierCost(booked) {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-unsigned", MonthName(l.Month()))})
 		}
@@ -85,32 +85,32 @@ func earlierCost(l wage.List) (sum int64) {
 }
 
 // identify also takes a debt for its list, so that payments link there.
-func (wageSubject) identify(s *coop.State, id record.ID) Thing {
+func (wageSubject) identify(s *coop.State, id record.ID) Item {
 	if debt, ok := s.Wages.Debts.Get(id); ok {
 		id = wage.ListID(year.MonthOf(debt.Day))
 	}
 	if l, ok := s.Wages.Latest(id); ok {
-		return Thing{Kind: "pay-list", ID: id, Title: MonthName(l.Month())}
+		return Item{Kind: "pay-list", ID: id, Title: MonthName(l.Month())}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (wageSubject) kinds() []thingKind {
-	return []thingKind{{"pay-list", menu.Clients, reminder.Money}}
+func (wageSubject) kinds() []itemKind {
+	return []itemKind{{"pay-list", menu.Clients, reminder.Money}}
 }
 
-func (wageSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
-	return p == menu.Clients && d.State.Ledger.Owners.Has(wage.AccountID(d.Me.ID))
+func (wageSubject) hasHistoryIn(v *View, p menu.Part) bool {
+	return p == menu.Clients && v.State.Ledger.Owners.Has(wage.AccountID(v.Me.ID))
 }
 
-func (wageSubject) searchable(d *Desk) (ids []record.ID) {
-	for _, m := range slices.Backward(listedMonths(d.State)) {
+func (wageSubject) searchable(v *View) (ids []record.ID) {
+	for _, m := range slices.Backward(listedMonths(v.State)) {
 		ids = append(ids, wage.ListID(m))
 	}
 	return ids
 }
 
-func (wageSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (wageSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case wage.KindEnter:
 		return reason.New("wage/says-enter")
@@ -120,16 +120,16 @@ func (wageSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (wageSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (wageSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if label != wage.Label {
 		return nil
 	}
-	debt, _ := d.State.Wages.Debts.Get(p.For)
+	debt, _ := v.State.Wages.Debts.Get(p.For)
 	return describeWage(debt)
 }
 
-// readNews tells workers of pay that was booked or changed, and a signer of a rejection.
-func (wageSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+// addNotifications tells workers of pay that was booked or changed, and a signer of a rejection.
+func (wageSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != wage.KindEnter && kind != wage.KindReview {
 		return
 	}

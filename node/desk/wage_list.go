@@ -30,7 +30,7 @@ type PayList struct {
 	listed []period.Month              // the months that have a list, oldest first
 	salary bool                        // whether any rate is monthly
 	back   func() map[record.ID]int64  // caches [PayList.backPay]
-	stays  func() map[record.ID][]stay // caches [Desk.stays]
+	stays  func() map[record.ID][]stay // caches [View.stays]
 
 	earlierBack func() map[record.ID]int64 // like back, for the lists up to Before
 }
@@ -53,18 +53,18 @@ func daysOf(m period.Month) (first, last bank.Day) {
 }
 
 // FindPayList returns the list of a month that has begun, given as YYYY-MM or by the ID of its list.
-func (d *Desk) FindPayList(typed string) (PayList, error) {
-	now := year.MonthOf(d.Today())
+func (v *View) FindPayList(typed string) (PayList, error) {
+	now := year.MonthOf(v.Today())
 	start, ok := parse.Month(typed)
-	for _, m := range d.PayMonths() {
+	for _, m := range v.PayMonths() {
 		if !ok && parse.MatchesID(wage.ListID(m), typed) {
-			return d.PayList(m), nil
+			return v.PayList(m), nil
 		}
 	}
-	if day := bank.DayOf(start); !ok || day < 1 || day > d.Today() {
+	if day := bank.DayOf(start); !ok || day < 1 || day > v.Today() {
 		return PayList{}, reason.New("wage/month", text.Begin(strings.TrimSpace(typed), 40), MonthName(now))
 	}
-	l := d.PayList(year.MonthOf(bank.DayOf(start)))
+	l := v.PayList(year.MonthOf(bank.DayOf(start)))
 	if l.Unit == "" {
 		return l, reason.New("wage/no-rates")
 	}
@@ -72,9 +72,9 @@ func (d *Desk) FindPayList(typed string) (PayList, error) {
 }
 
 // PayList returns a month's list. A draft is in the unit of the latest rate, and has everyone who has earned anything.
-func (d *Desk) PayList(m period.Month) PayList {
-	s := d.State
-	l, latest := PayList{state: s, listed: listedMonths(s), stays: sync.OnceValue(d.stays)}, wage.Rate{}
+func (v *View) PayList(m period.Month) PayList {
+	s := v.State
+	l, latest := PayList{state: s, listed: listedMonths(s), stays: sync.OnceValue(v.stays)}, wage.Rate{}
 	for _, r := range s.Wages.Rates.All() {
 		l.salary = l.salary || r.Monthly
 		if r.Rank >= latest.Rank {
@@ -88,7 +88,7 @@ func (d *Desk) PayList(m period.Month) PayList {
 		return l
 	}
 	first, last := daysOf(m)
-	l.Day, l.Unit = min(max(d.Today(), first), last), latest.Unit
+	l.Day, l.Unit = min(max(v.Today(), first), last), latest.Unit
 	l.Before, l.Register = max(s.YearEnv().Of(first).FirstDay()-1, 0), member.Row(s.People.Register.Len())
 	for id, worker := range s.People.Members.All() {
 		hasAccount := s.Ledger.Owners.Has(wage.AccountID(id))
@@ -338,10 +338,10 @@ func listedMonths(s *coop.State) []period.Month {
 }
 
 // PayMonths returns the months that have a list or, within the last two years, a rate. The newest comes first.
-func (d *Desk) PayMonths() []period.Month {
+func (v *View) PayMonths() []period.Month {
 	const maxDrafts = 24
-	all, now := listedMonths(d.State), year.MonthOf(d.Today())
-	for m := max(d.firstPayMonth(), now-maxDrafts); m <= now; m++ {
+	all, now := listedMonths(v.State), year.MonthOf(v.Today())
+	for m := max(v.firstPayMonth(), now-maxDrafts); m <= now; m++ {
 		all = append(all, m)
 	}
 	slices.Sort(all)
@@ -350,19 +350,19 @@ func (d *Desk) PayMonths() []period.Month {
 }
 
 // firstPayMonth returns the month of the earliest rate, or the last possible one if there is none.
-func (d *Desk) firstPayMonth() period.Month {
+func (v *View) firstPayMonth() period.Month {
 	first := bank.Day(bank.MaxDay)
-	for _, r := range d.State.Wages.Rates.All() {
+	for _, r := range v.State.Wages.Rates.All() {
 		first = min(first, r.From)
 	}
 	return year.MonthOf(first)
 }
 
 // monthsWithoutPay returns the months of a span that have ended, and whose pay is not booked, oldest first.
-func (d *Desk) monthsWithoutPay(first, until period.Month) (all []period.Month) {
-	wages := &d.State.Wages
-	for m := max(first, d.firstPayMonth()); m < min(until, year.MonthOf(d.Today())); m++ {
-		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(d.PayList(m).Slips) > 0) {
+func (v *View) monthsWithoutPay(first, until period.Month) (all []period.Month) {
+	wages := &v.State.Wages
+	for m := max(first, v.firstPayMonth()); m < min(until, year.MonthOf(v.Today())); m++ {
+		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(v.PayList(m).Slips) > 0) {
 			all = append(all, m)
 		}
 	}

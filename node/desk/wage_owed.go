@@ -148,8 +148,8 @@ func AdvanceOf(s *coop.State, worker record.ID, unit string) int64 {
 
 // UnlistedPayOf returns the gross pay for a worker's confirmed hours that no booked list has. Hours from before the
 // co-op's first list do not count, because they were paid outside Coop.
-func UnlistedPayOf(d *Desk, worker record.ID, unit string) int64 {
-	s := d.State
+func UnlistedPayOf(v *View, worker record.ID, unit string) int64 {
+	s := v.State
 	if s.Wages.Rates.Len() == 0 {
 		return 0
 	}
@@ -158,7 +158,7 @@ func UnlistedPayOf(d *Desk, worker record.ID, unit string) int64 {
 		since, _ = daysOf(months[0])
 	}
 	var hourly, waiting int64
-	for _, item := range payableItems(s, sync.OnceValue(d.stays), worker, since, bank.MaxDay) {
+	for _, item := range payableItems(s, sync.OnceValue(v.stays), worker, since, bank.MaxDay) {
 		if r, ok := s.Wages.RateOn(s.People, worker, item.Day); ok && r.Unit == unit && !r.Monthly {
 			hourly += item.Minutes * r.Amount
 		}

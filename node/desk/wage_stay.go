@@ -19,9 +19,9 @@ type stay struct {
 }
 
 // stays returns each person's stays, oldest first.
-func (d *Desk) stays() map[record.ID][]stay {
-	all, h := map[record.ID][]stay{}, d.Coop.History()
-	for row, c := range d.State.People.Register.All() {
+func (v *View) stays() map[record.ID][]stay {
+	all, h := map[record.ID][]stay{}, v.Coop.History()
+	for row, c := range v.State.People.Register.All() {
 		act, _ := h.Find(c.Act)
 		own := all[c.Member]
 		switch present := len(own) > 0 && own[len(own)-1].end == 0; {
@@ -69,11 +69,11 @@ func leftBefore(s *coop.State, stays func() map[record.ID][]stay, who record.ID,
 }
 
 // AbsentAfterLeaving reports whether a former member has confirmed leave or sickness in some days after they left.
-func (d *Desk) AbsentAfterLeaving(who record.ID, first, last bank.Day) bool {
-	stays := sync.OnceValue(d.stays)
-	for e := range d.State.Hours.Between(who, first, last) {
-		absent := e.Status == hours.Confirmed && d.State.Hours.PurposeOf(e).Kind.Absent()
-		if absent && leftBefore(d.State, stays, who, e.Day) {
+func (v *View) AbsentAfterLeaving(who record.ID, first, last bank.Day) bool {
+	stays := sync.OnceValue(v.stays)
+	for e := range v.State.Hours.Between(who, first, last) {
+		absent := e.Status == hours.Confirmed && v.State.Hours.PurposeOf(e).Kind.Absent()
+		if absent && leftBefore(v.State, stays, who, e.Day) {
 			return true
 		}
 	}

@@ -31,12 +31,12 @@ const (
 type yearSubject struct{ noSubject }
 
 // Today returns the date on this computer. It is the default wherever a date or a year can be left out.
-func (d *Desk) Today() bank.Day { return bank.DayOf(d.Now.Local()) }
+func (v *View) Today() bank.Day { return bank.DayOf(v.Now.Local()) }
 
 // firstOpenDay returns the earliest day that has not ended for the books. A year must end at the same moment for all
 // members, which is midnight in the time zone of the bylaws, or in UTC if they name none.
-func (d *Desk) firstOpenDay() bank.Day {
-	return bank.DayOf(d.Now.In(ZoneOf(d.State.People)))
+func (v *View) firstOpenDay() bank.Day {
+	return bank.DayOf(v.Now.In(ZoneOf(v.State.People)))
 }
 
 // YearID returns the ID by which tasks and notifications refer to a year. It is the co-op's ID with the year's first
@@ -57,21 +57,21 @@ func yearWithID(s *coop.State, id record.ID) (year.Year, bool) {
 }
 
 // FindYear returns the financial year with a name or a [YearID]. Empty text means the current one.
-func (d *Desk) FindYear(typed string) (year.Year, error) {
+func (v *View) FindYear(typed string) (year.Year, error) {
 	if strings.TrimSpace(typed) == "" {
-		return d.State.YearEnv().Of(d.Today()), nil
+		return v.State.YearEnv().Of(v.Today()), nil
 	}
 	id, _ := record.ParseID(parse.Prefix(typed))
-	if y, ok := yearWithID(d.State, id); ok {
+	if y, ok := yearWithID(v.State, id); ok {
 		return y, nil
 	}
-	return d.State.YearEnv().Find(typed)
+	return v.State.YearEnv().Find(typed)
 }
 
 // YearToClose returns the latest year that has ended and is not final, or else the current one.
-func (d *Desk) YearToClose() year.Year {
-	e := d.State.YearEnv()
-	years := e.UpTo(d.firstOpenDay())
+func (v *View) YearToClose() year.Year {
+	e := v.State.YearEnv()
+	years := e.UpTo(v.firstOpenDay())
 	if len(years) > 1 && e.Status(years[1]) != year.Final {
 		return years[1]
 	}
@@ -79,26 +79,26 @@ func (d *Desk) YearToClose() year.Year {
 }
 
 // CheckYearOver returns an error unless a year has ended. The rules read no clock, so commands check that.
-func (d *Desk) CheckYearOver(y year.Year) error {
-	if d.firstOpenDay() <= y.LastDay() {
+func (v *View) CheckYearOver(y year.Year) error {
+	if v.firstOpenDay() <= y.LastDay() {
 		return reason.New("year/not-over", y.Name())
 	}
 	return nil
 }
 
 // MaySignYear returns why the user cannot sign a year now, or nil.
-func (d *Desk) MaySignYear(y year.Year) error {
-	return cmp.Or(d.State.YearEnv().MaySign(d.Me, y), d.CheckYearOver(y))
+func (v *View) MaySignYear(y year.Year) error {
+	return cmp.Or(v.State.YearEnv().MaySign(v.Me, y), v.CheckYearOver(y))
 }
 
 // AdoptionProposal returns an open proposal to adopt a year's current figures, or zero.
-func (d *Desk) AdoptionProposal(y year.Year) record.ID {
-	for _, p := range d.Open() {
+func (v *View) AdoptionProposal(y year.Year) record.ID {
+	for _, p := range v.Open() {
 		for _, e := range p.Effects {
 			if e.Kind != proposal.EffectAccounts {
 				continue
 			}
-			if b := proposal.BodyOf[year.AdoptBody](e); b.Year() == y && b.Digest == d.State.YearEnv().Digest(y) {
+			if b := proposal.BodyOf[year.AdoptBody](e); b.Year() == y && b.Digest == v.State.YearEnv().Digest(y) {
 				return p.ID
 			}
 		}
@@ -106,63 +106,63 @@ func (d *Desk) AdoptionProposal(y year.Year) record.ID {
 	return record.ID{}
 }
 
-func (yearSubject) identify(s *coop.State, id record.ID) Thing {
+func (yearSubject) identify(s *coop.State, id record.ID) Item {
 	if y, ok := yearWithID(s, id); ok {
-		return Thing{Kind: "year", ID: id, Title: y.Name()}
+		return Item{Kind: "year", ID: id, Title: y.Name()}
 	}
-	return Thing{}
+	return Item{}
 }
 
-func (yearSubject) kinds() []thingKind { return []thingKind{{"year", menu.Books, reminder.Money}} }
+func (yearSubject) kinds() []itemKind { return []itemKind{{"year", menu.Books, reminder.Money}} }
 
-func (yearSubject) searchable(d *Desk) (ids []record.ID) {
-	if d.State.Bank.Accounts.Len()+len(d.State.Years.Signed()) == 0 {
+func (yearSubject) searchable(v *View) (ids []record.ID) {
+	if v.State.Bank.Accounts.Len()+len(v.State.Years.Signed()) == 0 {
 		return nil
 	}
-	for _, y := range d.State.YearEnv().UpTo(d.Today()) {
-		ids = append(ids, YearID(d.State, y))
+	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
+		ids = append(ids, YearID(v.State, y))
 	}
 	return ids
 }
 
 func (yearSubject) taskSources() []taskSource {
-	return []taskSource{{TaskSignYear, (*Desk).signYearTasks}, {TaskAdoptYear, (*Desk).adoptYearTasks}}
+	return []taskSource{{TaskSignYear, (*View).signYearTasks}, {TaskAdoptYear, (*View).adoptYearTasks}}
 }
 
 // signYearTasks asks an auditor to sign. A dismissed task returns when a signature is cancelled.
-func (d *Desk) signYearTasks() (list TaskList) {
-	if !d.Me.Holds(member.Auditor) {
+func (v *View) signYearTasks() (list TaskList) {
+	if !v.Me.Holds(member.Auditor) {
 		return list
 	}
-	y, years := d.YearToClose(), &d.State.Years
-	if d.MaySignYear(y) == nil && d.State.YearEnv().Status(y) == year.Open && !years.HasSigned(d.Me.ID, y) {
+	y, years := v.YearToClose(), &v.State.Years
+	if v.MaySignYear(y) == nil && v.State.YearEnv().Status(y) == year.Open && !years.HasSigned(v.Me.ID, y) {
 		list.add(Task{
-			What: reason.New("task/sign-year", y.Name()), About: YearID(d.State, y),
+			What: reason.New("task/sign-year", y.Name()), About: YearID(v.State, y),
 			Dismiss: dismissKey(TaskSignYear, y, years.CancelledOf(y)),
 		})
 	}
 	return list
 }
 
-func (d *Desk) adoptYearTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) || d.State.Years.AuditedUntil(d.State.People) == 0 {
+func (v *View) adoptYearTasks() (list TaskList) {
+	if !v.Me.Holds(member.Treasurer) || v.State.Years.AuditedUntil(v.State.People) == 0 {
 		return list
 	}
-	if y := d.YearToClose(); d.MayAdoptYear(y) && d.AdoptionProposal(y) == (record.ID{}) {
+	if y := v.YearToClose(); v.MayAdoptYear(y) && v.AdoptionProposal(y) == (record.ID{}) {
 		list.add(Task{
-			What: reason.New("task/adopt-year", y.Name()), About: YearID(d.State, y),
-			Dismiss: dismissKey(TaskAdoptYear, y, d.State.Years.SignaturesOf(y)),
+			What: reason.New("task/adopt-year", y.Name()), About: YearID(v.State, y),
+			Dismiss: dismissKey(TaskAdoptYear, y, v.State.Years.SignaturesOf(y)),
 		})
 	}
 	return list
 }
 
 // MayAdoptYear reports whether a year is ready for the members' vote.
-func (d *Desk) MayAdoptYear(y year.Year) bool {
-	return d.State.YearEnv().Status(y) == year.Audited && d.CheckYearOver(y) == nil
+func (v *View) MayAdoptYear(y year.Year) bool {
+	return v.State.YearEnv().Status(y) == year.Audited && v.CheckYearOver(y) == nil
 }
 
-func (yearSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (yearSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != year.KindSign {
 		return nil
 	}
@@ -176,7 +176,7 @@ func (yearSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}
 }
 
-func (yearSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (yearSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
 	for y, s := range r.State.Years.CancelledBy(n.ID) {
 		if !s.Withdrawn && (s.Auditor == r.Me.ID || r.Me.Holds(member.Treasurer)) {
 			r.notify(n, WhyAll, YearID(r.State, y), reason.New("news/year-changed", s.Auditor, y.Name()))

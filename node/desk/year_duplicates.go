@@ -13,12 +13,12 @@ import (
 	"coop/crdt/rules/year"
 )
 
-// gapDuplicate is the kind of what [Desk.YearDuplicates] returns.
+// gapDuplicate is the kind of what [View.YearDuplicates] returns.
 const gapDuplicate = "duplicate"
 
 // YearDuplicates lists what may count twice in a year. None of it is certain, so it keeps no auditor from signing.
-func (d *Desk) YearDuplicates(y year.Year) (all []Gap) {
-	s := d.State
+func (v *View) YearDuplicates(y year.Year) (all []Gap) {
+	s := v.State
 	if s.YearEnv().Status(y) == year.Final {
 		return nil
 	}
@@ -29,16 +29,16 @@ func (d *Desk) YearDuplicates(y year.Year) (all []Gap) {
 			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}
 			what := reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String())
 			listed[lines[0]] = true
-			thing, _ := Identify(s, u.ID)
-			all = append(all, Gap{Kind: gapDuplicate, What: what, About: cmp.Or(thing.ID, lines[0].Account)})
+			item, _ := Identify(s, u.ID)
+			all = append(all, Gap{Kind: gapDuplicate, What: what, About: cmp.Or(item.ID, lines[0].Account)})
 		}
 	}
-	return slices.Concat(all, d.duesBookedAsIncome(y, listed), d.repeatedClaims(y), d.overpaidSuppliers(y))
+	return slices.Concat(all, v.duesBookedAsIncome(y, listed), v.repeatedClaims(y), v.overpaidSuppliers(y))
 }
 
 // overpaidSuppliers lists those who were paid in a year, and have got more than they have invoiced.
-func (d *Desk) overpaidSuppliers(y year.Year) (all []Gap) {
-	s := d.State
+func (v *View) overpaidSuppliers(y year.Year) (all []Gap) {
+	s := v.State
 	for id, o := range s.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerSupplier || s.Clients.Clients.Has(id) || OwedTo(s, o.Unit, id) >= 0 {
 			continue
@@ -68,8 +68,8 @@ func (d *Desk) overpaidSuppliers(y year.Year) (all []Gap) {
 
 // duesBookedAsIncome sums up each account's lines that count as membership fees although Coop charges those. One may
 // pay for several periods, so they need not equal any debt. It skips the lines that are listed already.
-func (d *Desk) duesBookedAsIncome(y year.Year, listed map[bank.Key]bool) (all []Gap) {
-	s := d.State
+func (v *View) duesBookedAsIncome(y year.Year, listed map[bank.Key]bool) (all []Gap) {
+	s := v.State
 	for _, a := range BankAccounts(s) {
 		sum := reason.Amount{Unit: a.Unit}
 		for k := range s.Bank.Posted.From(bank.Key{Account: a.ID, Day: y.FirstDay()}) {
@@ -90,15 +90,15 @@ func (d *Desk) duesBookedAsIncome(y year.Year, listed map[bank.Key]bool) (all []
 }
 
 // repeatedClaims lists the paid claims that have the payee, amount and day of a later one.
-func (d *Desk) repeatedClaims(y year.Year) (all []Gap) {
+func (v *View) repeatedClaims(y year.Year) (all []Gap) {
 	type facts struct {
 		payee record.ID
 		sum   reason.Amount
 		day   bank.Day
 	}
 	seen := map[facts]bool{}
-	for c := range d.State.Funds.AllClaims() {
-		booked, _ := d.State.Bank.Bookings.Get(c.Payment())
+	for c := range v.State.Funds.AllClaims() {
+		booked, _ := v.State.Bank.Bookings.Get(c.Payment())
 		f := facts{c.Payee, reason.Amount{N: c.Amount, Unit: c.Unit}, cmp.Or(booked.Day, dayAt(c.Time))}
 		if c.Status != fund.Paid || booked.Cancelled() || !y.Contains(f.day) {
 			continue
@@ -113,8 +113,8 @@ func (d *Desk) repeatedClaims(y year.Year) (all []Gap) {
 }
 
 // OwnEntries counts the bank lines and the entries between categories of a year that a person has signed.
-func (d *Desk) OwnEntries(y year.Year, who record.ID) (n int) {
-	b := &d.State.Bank
+func (v *View) OwnEntries(y year.Year, who record.ID) (n int) {
+	b := &v.State.Bank
 	for id := range b.Accounts.All() {
 		for k, versions := range b.Posted.Down(bank.Key{Account: id, Day: y.LastDay() + 1, Amount: -1 << 62}) {
 			if k.Account != id || k.Day < y.FirstDay() {

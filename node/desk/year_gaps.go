@@ -21,7 +21,7 @@ import (
 type Gap struct {
 	Kind  string
 	What  *reason.Reason
-	About record.ID // a [Thing], an entry for [GapEntry], or zero
+	About record.ID // a [Item], an entry for [GapEntry], or zero
 	Unit  string    // set for [GapCategory] and [gapSales]
 }
 
@@ -49,25 +49,25 @@ const (
 )
 
 // YearGaps lists what a year's accounts still lack. A final year lacks nothing, because it can no longer change.
-func (d *Desk) YearGaps(y year.Year) []Gap {
-	if d.State.YearEnv().Status(y) == year.Final {
+func (v *View) YearGaps(y year.Year) []Gap {
+	if v.State.YearEnv().Status(y) == year.Final {
 		return nil
 	}
 	last := y.LastDay()
-	gaps := slices.Concat(d.bankGaps(last), d.categoryGaps(y), d.entryGaps(last), d.costGaps(last),
-		d.unbilledGaps(last), d.saleGaps(last), d.duesGaps(y), d.billGaps(y), d.taxGaps(y))
-	if open, ok := d.State.Books.Open(d.State.People); ok && open.Until <= y.Until {
+	gaps := slices.Concat(v.bankGaps(last), v.categoryGaps(y), v.entryGaps(last), v.costGaps(last),
+		v.unbilledGaps(last), v.saleGaps(last), v.duesGaps(y), v.billGaps(y), v.taxGaps(y))
+	if open, ok := v.State.Books.Open(v.State.People); ok && open.Until <= y.Until {
 		gaps = append(gaps, Gap{Kind: GapPeriod, What: reason.New("gap/period", uint32(open.Number)), About: open.ID})
 	}
-	gaps = append(gaps, d.wageGaps(y)...)
-	if len(d.State.Pending) > 0 && d.State.Minuted.YearEnv().Digest(y) != d.State.YearEnv().Digest(y) {
+	gaps = append(gaps, v.wageGaps(y)...)
+	if len(v.State.Pending) > 0 && v.State.Committed.YearEnv().Digest(y) != v.State.YearEnv().Digest(y) {
 		gaps = append(gaps, Gap{Kind: GapPending, What: reason.New("gap/pending")})
 	}
 	return gaps
 }
 
-func (d *Desk) bankGaps(last bank.Day) (gaps []Gap) {
-	b, loose := &d.State.Bank, looseLines(d.State, math.MaxInt)
+func (v *View) bankGaps(last bank.Day) (gaps []Gap) {
+	b, loose := &v.State.Bank, looseLines(v.State, math.MaxInt)
 	for id, a := range b.Accounts.All() {
 		add := func(kind string, what *reason.Reason) { gaps = append(gaps, Gap{Kind: kind, What: what, About: id}) }
 		if first := b.FirstDay(id); a.Reconciled < last && (first <= last || first > bank.MaxDay) {
@@ -80,7 +80,7 @@ func (d *Desk) bankGaps(last bank.Day) (gaps []Gap) {
 			}
 		}
 		for _, l := range loose {
-			switch owner, _ := d.State.Ledger.Owners.Get(id); {
+			switch owner, _ := v.State.Ledger.Owners.Get(id); {
 			case l.Day > last || !l.Posted:
 			case l.to == id:
 				sum := reason.Amount{N: l.Magnitude(), Unit: owner.Unit}
@@ -99,9 +99,9 @@ func (d *Desk) bankGaps(last bank.Day) (gaps []Gap) {
 	return gaps
 }
 
-func (d *Desk) categoryGaps(y year.Year) (gaps []Gap) {
-	for _, unit := range Units(d.State) {
-		if n := d.uncategorized(unit, y); n > 0 {
+func (v *View) categoryGaps(y year.Year) (gaps []Gap) {
+	for _, unit := range Units(v.State) {
+		if n := v.uncategorized(unit, y); n > 0 {
 			gaps = append(gaps, Gap{Kind: GapCategory, What: reason.New("gap/category", n, unit), Unit: unit})
 		}
 	}
@@ -109,8 +109,8 @@ func (d *Desk) categoryGaps(y year.Year) (gaps []Gap) {
 }
 
 // uncategorized counts a year's bank lines, claims and invoices that need a category and have none.
-func (d *Desk) uncategorized(unit string, y year.Year) (n int64) {
-	s := d.State
+func (v *View) uncategorized(unit string, y year.Year) (n int64) {
+	s := v.State
 	for f, total := range s.Years.Flows(unit, y.First, y.Until) {
 		chosen := f.Label == bank.LabelLine || f.Label == bank.LabelReassigned || f.Label == fund.LabelExpense
 		ofFund := s.Ledger.IsFund(s.People, f.From) || s.Ledger.IsFund(s.People, f.To)
@@ -130,8 +130,8 @@ func lacksCategory(v invoice.Invoice) bool {
 	return v.IsDirect() && !v.Withdrawn && v.Direct.Category == ""
 }
 
-func (d *Desk) entryGaps(last bank.Day) (gaps []Gap) {
-	s := d.State
+func (v *View) entryGaps(last bank.Day) (gaps []Gap) {
+	s := v.State
 	for e := range s.Bank.OpenEntries() {
 		if e.Day <= last {
 			what := reason.New("gap/entry", reason.Amount{N: e.Amount, Unit: e.Unit})
@@ -152,8 +152,8 @@ func (d *Desk) entryGaps(last bank.Day) (gaps []Gap) {
 }
 
 // costGaps lists the spending up to a day that is not posted yet.
-func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
-	s, e := d.State, d.State.YearEnv()
+func (v *View) costGaps(last bank.Day) (gaps []Gap) {
+	s, e := v.State, v.State.YearEnv()
 	for c := range s.Funds.OpenClaims() {
 		if purpose, _ := s.Funds.Purposes.Get(c.ID); cmp.Or(purpose.Day, dayAt(c.Time)) <= last {
 			what := reason.New("gap/claim", c.By, reason.Amount{N: c.Amount, Unit: c.Unit})
@@ -184,13 +184,13 @@ func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
 }
 
 // HasWaitingEntries reports whether anything up to the end of a year awaits its second signature.
-func (d *Desk) HasWaitingEntries(y year.Year) bool {
-	for id := range d.State.Bank.Accounts.All() {
-		for l := range d.State.Bank.WaitingLines(id) {
+func (v *View) HasWaitingEntries(y year.Year) bool {
+	for id := range v.State.Bank.Accounts.All() {
+		for l := range v.State.Bank.WaitingLines(id) {
 			if l.Day <= y.LastDay() {
 				return true
 			}
 		}
 	}
-	return len(d.entryGaps(y.LastDay())) > 0
+	return len(v.entryGaps(y.LastDay())) > 0
 }

@@ -15,13 +15,13 @@ const maxClearingDays = 31
 
 // YearUncleared lists the bank accounts whose statement may differ from the books on a year's last day, because only a
 // later balance confirms what was entered by hand. The books are right either way, so it keeps no auditor from signing.
-func (d *Desk) YearUncleared(y year.Year) (all []Gap) {
-	s, last := d.State, y.LastDay()
+func (v *View) YearUncleared(y year.Year) (all []Gap) {
+	s, last := v.State, y.LastDay()
 	for _, a := range BankAccounts(s) {
 		if a.Kind != ledger.OwnerBank || a.Reconciled <= last || !s.People.Has(member.BooksInAnyOrder) {
 			continue
 		}
-		if typed := d.typedSinceAgreed(a, last); typed != 0 {
+		if typed := v.typedSinceAgreed(a, last); typed != 0 {
 			in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: a.Unit} }
 			held := s.Bank.Held(s.Ledger, a.ID, last)
 			what := reason.New("gap/uncleared", a.ID, in(held), in(typed), in(held-typed))
@@ -33,10 +33,10 @@ func (d *Desk) YearUncleared(y year.Year) (all []Gap) {
 
 // typedSinceAgreed sums up the lines that were entered by hand shortly before a day, and that no balance up to that day
 // confirms.
-func (d *Desk) typedSinceAgreed(a BankAccount, last bank.Day) (sum int64) {
-	b, since := &d.State.Bank, last
+func (v *View) typedSinceAgreed(a BankAccount, last bank.Day) (sum int64) {
+	b, since := &v.State.Bank, last
 	for ; since > last-maxClearingDays; since-- {
-		if agreed, ok := b.AgreedOn(a.ID, since); ok && agreed == b.Held(d.State.Ledger, a.ID, since) {
+		if agreed, ok := b.AgreedOn(a.ID, since); ok && agreed == b.Held(v.State.Ledger, a.ID, since) {
 			break
 		}
 	}

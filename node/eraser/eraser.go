@@ -40,7 +40,7 @@ type Eraser struct {
 	Coop    *coop.Coop
 	Device  record.Key // the key of this device
 	Log     *slog.Logger
-	News    func() // called when the view has changed
+	Changed func() // called when the view has changed
 	Recache func() // called after a scrub, which deletes the caches
 
 	pending   bool      // whether a scrub is pending
@@ -83,7 +83,7 @@ func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
 		}
 	}
 	e.pending = true
-	e.News()
+	e.Changed()
 	return e.Store.Replace(positions, rs)
 }
 

@@ -1,9 +1,9 @@
 // Package filesync syncs a node without a network. It writes and reads sync files (bundles), and
 // decides who can decrypt them.
 //
-// [Courier.Write] and [Courier.Read] run outside the node's event loop and enter it for one message
-// at a time, because a large file takes a long time. A note ([Courier.Have]) is a short text that
-// tells the writer what the reader already holds. A parcel ([Courier.Exchange]) is a small sync
+// [Syncer.Write] and [Syncer.Read] run outside the node's event loop and enter it for one message
+// at a time, because a large file takes a long time. A note ([Syncer.Have]) is a short text that
+// tells the writer what the reader already holds. A parcel ([Syncer.Exchange]) is a small sync
 // file that the web UI shows as QR codes.
 //
 // No record is exported before it is durable, and a file is trusted no more than a peer.
@@ -28,16 +28,16 @@ import (
 	"coop/sync/wire"
 )
 
-// Courier holds the parts of a node that sync files need. Replica and Names may be used only inside
+// Syncer holds the parts of a node that sync files need. Replica and Names may be used only inside
 // Do or Ask.
-type Courier struct {
+type Syncer struct {
 	Do      func(context.Context, func() error) error // runs a function in the loop; returns once it is durable
 	Ask     func(context.Context, func()) error       // runs a read-only function in the loop, even if the disk is full
 	Stored  func() int                                // returns the number of durable records
 	Replica *replica.Replica
 	Photos  *photos.Photos
 	Names   func() *photos.Names // returns which photos the current state refers to
-	Home    *keys.Home
+	DataDir *keys.DataDir
 	Now     func() time.Time
 
 	// Unattended is set if the program reads and writes files automatically. See [replica.Import.Unattended].
@@ -98,14 +98,14 @@ type Order struct {
 }
 
 // read runs a read-only function in the event loop.
-func (c Courier) read(ctx context.Context, f func() error) (err error) {
+func (c Syncer) read(ctx context.Context, f func() error) (err error) {
 	asked := c.Ask(ctx, func() { err = f() })
 	return cmp.Or(asked, err)
 }
 
 // Write writes an encrypted sync file. It calls begin with the number of records before it writes
 // anything.
-func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
+func (c Syncer) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
 	var e *replica.Export
 	var devices []record.Key
 	var held int
@@ -158,7 +158,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 }
 
 // messages yields the messages of a sync file. Requests for photos follow the frontier, and photos precede the end.
-func (c Courier) messages(
+func (c Syncer) messages(
 	ctx context.Context, e *replica.Export, o Order, load photoLoad,
 ) iter.Seq2[wire.Message, error] {
 	return func(yield func(wire.Message, error) bool) {
@@ -186,29 +186,29 @@ func (c Courier) messages(
 	}
 }
 
-func (c Courier) seal(to io.Writer, passphrase string, devices []record.Key) (io.WriteCloser, error) {
+func (c Syncer) seal(to io.Writer, passphrase string, devices []record.Key) (io.WriteCloser, error) {
 	if passphrase != "" {
 		return bundle.SealWith(to, passphrase)
 	}
-	return bundle.Seal(to, append(devices, c.Home.Device().Public()))
+	return bundle.Seal(to, append(devices, c.DataDir.Device().Public()))
 }
 
 // joinKey returns the key to which a newcomer encrypts its join request. It is derived from the
 // network secret, so everyone who was ever in the co-op has it. It protects only what a newcomer
 // would send in any handshake.
-func (c Courier) joinKey() *record.Private {
-	network := c.Home.Secrets().Network
+func (c Syncer) joinKey() *record.Private {
+	network := c.DataDir.Secrets().Network
 	return record.NewPrivate(record.DomainBundle.Hash(network[:]))
 }
 
 // recipients returns the other devices of the member of, or of everyone if of is zero. It leaves
 // out a device whose removal is still pending. A newcomer knows no devices, so its only recipient
 // is the join key.
-func (c Courier) recipients(of record.ID) (all []record.Key, err error) {
+func (c Syncer) recipients(of record.ID) (all []record.Key, err error) {
 	if !c.Replica.Joined() {
 		return []record.Key{c.joinKey().Public()}, nil
 	}
-	co, own := c.Replica.Coop(), c.Home.Device().Public()
+	co, own := c.Replica.Coop(), c.DataDir.Device().Public()
 	for key, d := range co.People().Devices.All() {
 		if key != own && (of == record.ID{} || d.Member == of) && co.People().Stands(key) && co.Stands(key) {
 			all = append(all, key)
@@ -230,7 +230,7 @@ func (c Courier) recipients(of record.ID) (all []record.Key, err error) {
 // limitRecipients cuts devices to the number that a file allows besides this device. Members come
 // before guests, everyone's first device before anyone's second, and earlier admissions before
 // later ones. So nobody can crowd others out by adding devices or guests.
-func (c Courier) limitRecipients(devices []record.Key) []record.Key {
+func (c Syncer) limitRecipients(devices []record.Key) []record.Key {
 	const most = bundle.ReadersMost - 1
 	if len(devices) <= most {
 		return devices
@@ -258,7 +258,7 @@ func (c Courier) limitRecipients(devices []record.Key) []record.Key {
 
 // lastRecords returns each device's latest record. The device is known to hold that record and its
 // ancestors.
-func (c Courier) lastRecords(devices []record.Key) (held [][]record.ID) {
+func (c Syncer) lastRecords(devices []record.Key) (held [][]record.ID) {
 	h := c.Replica.Coop().History()
 	for _, device := range devices {
 		ids := []record.ID{}

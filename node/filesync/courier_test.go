@@ -28,7 +28,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m, goleak.Cleanup(nodetest.R
 func writes(t *testing.T, h *nodetest.House, o filesync.Order) (file []byte, records int) {
 	t.Helper()
 	var b bytes.Buffer
-	if err := h.Courier().Write(t.Context(), &b, o, func(n int) { records = n }); err != nil {
+	if err := h.FileSyncer().Write(t.Context(), &b, o, func(n int) { records = n }); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes(), records
@@ -36,7 +36,7 @@ func writes(t *testing.T, h *nodetest.House, o filesync.Order) (file []byte, rec
 
 func reads(t *testing.T, h *nodetest.House, file []byte) *filesync.Came {
 	t.Helper()
-	came, err := h.Courier().Read(t.Context(), bytes.NewReader(file), "", false)
+	came, err := h.FileSyncer().Read(t.Context(), bytes.NewReader(file), "", false)
 	if err != nil || came.Why != nil {
 		t.Fatalf("%s reads: %v, %+v", h.Name, err, came)
 	}
@@ -58,7 +58,7 @@ func TestOnlyRecipientsOpenSyncFile(t *testing.T) {
 	offers(ana, "Bread")
 	forBo, _ := writes(t, ana, filesync.Order{For: bo.See().Me.ID})
 	reads(t, bo, forBo)
-	if _, err := chi.Courier().Read(t.Context(), bytes.NewReader(forBo), "", false); !reason.Is(err, bundle.NotForUs) {
+	if _, err := chi.FileSyncer().Read(t.Context(), bytes.NewReader(forBo), "", false); !reason.Is(err, bundle.NotForUs) {
 		t.Errorf("Chi reads what is for Bo: %v", err)
 	}
 	forAll, _ := writes(t, ana, filesync.Order{})
@@ -69,10 +69,10 @@ func TestOnlyRecipientsOpenSyncFile(t *testing.T) {
 	nodetest.Expel("Dee", ana, bo, chi)
 	forAll, _ = writes(t, ana, filesync.Order{})
 	reads(t, bo, forAll)
-	if _, err := dee.Courier().Read(t.Context(), bytes.NewReader(forAll), "", false); !reason.Is(err, bundle.NotForUs) {
+	if _, err := dee.FileSyncer().Read(t.Context(), bytes.NewReader(forAll), "", false); !reason.Is(err, bundle.NotForUs) {
 		t.Errorf("Dee reads what was written since she was expelled: %v", err)
 	}
-	err := ana.Courier().Write(t.Context(), &bytes.Buffer{}, filesync.Order{For: gone}, func(int) {})
+	err := ana.FileSyncer().Write(t.Context(), &bytes.Buffer{}, filesync.Order{For: gone}, func(int) {})
 	if !reason.Is(err, "bundle/no-device") {
 		t.Errorf("a bundle for Dee alone: %v", err)
 	}
@@ -96,7 +96,7 @@ func TestExtraRecipientsDisplaceNobody(t *testing.T) {
 		{many - 1, member.Member{Status: member.StatusMember}},
 		{many - 1, member.Member{Status: member.StatusAssociate, Since: -1}},
 	} {
-		c := nodetest.Found(t, nodetest.NewStreet(), "Ana").Courier()
+		c := nodetest.Found(t, nodetest.NewStreet(), "Ana").FileSyncer()
 		adds := func(i int, m member.Member) {
 			in, key := c.Replica.Coop().People(), keys[i].Public()
 			in.Members.Put(m.ID, m)
@@ -132,11 +132,11 @@ func TestFileOmitsWhatAllReadersHold(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(chi)
 	holds := func(h *nodetest.House) []record.ID {
-		_, note, err := h.Courier().Have(t.Context())
+		_, note, err := h.FileSyncer().Have(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		held, err := ana.Courier().ReadNote(" " + note + "\n")
+		held, err := ana.FileSyncer().ReadNote(" " + note + "\n")
 		if err != nil || len(held) == 0 {
 			t.Fatalf("the note %s says %v, %v", note, held, err)
 		}
@@ -211,7 +211,7 @@ func TestPreviewImportsNothing(t *testing.T) {
 	offers(ana, "Bread")
 	file, _ := writes(t, ana, filesync.Order{})
 	for range 2 {
-		came, err := bo.Courier().Read(t.Context(), bytes.NewReader(file), "", true)
+		came, err := bo.FileSyncer().Read(t.Context(), bytes.NewReader(file), "", true)
 		if err != nil || came.Records == 0 || came.Known == 0 || came.Kinds["doc/create"] != 1 {
 			t.Errorf("a look: %+v, %v", came, err)
 		}
@@ -222,7 +222,7 @@ func TestPreviewImportsNothing(t *testing.T) {
 func TestCancelledImportLeavesNothingOpen(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	file, _ := writes(t, ana, filesync.Order{})
-	c := others[0].Courier()
+	c := others[0].FileSyncer()
 	ctx, leave := context.WithCancel(t.Context())
 	do, begun, last := c.Do, false, error(nil)
 	c.Do = func(ctx context.Context, f func() error) error {
@@ -251,12 +251,12 @@ func TestFullDiskStillAllowsExport(t *testing.T) {
 	if _, err := ana.Do(t.Context(), wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title}}); err == nil {
 		t.Fatal("it stores something")
 	}
-	if _, note, err := ana.Courier().Have(t.Context()); err != nil || note == "" {
+	if _, note, err := ana.FileSyncer().Have(t.Context()); err != nil || note == "" {
 		t.Errorf("it does not say what it has: %q, %v", note, err)
 	}
 	if err := ana.Node.Close(); err == nil {
 		t.Error("the node closes as if nothing had been wrong")
 	}
 	ana.Node = nil
-	ana.Home.Close()
+	ana.DataDir.Close()
 }

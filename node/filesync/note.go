@@ -24,7 +24,7 @@ const formatVersion = 1
 var noteEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
 // Have returns the co-op's id and a note that describes what this node holds.
-func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err error) {
+func (c Syncer) Have(ctx context.Context) (coop record.ID, note string, err error) {
 	var heads []record.ID
 	err = c.read(ctx, func() error {
 		h := c.Replica.Coop().History()
@@ -33,11 +33,11 @@ func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err err
 		}
 		return nil
 	})
-	return c.Home.Secrets().Coop, c.Note(heads), err
+	return c.DataDir.Secrets().Coop, c.Note(heads), err
 }
 
 // AskingForPhotos returns a note of this node that also asks for its missing photos and attachments.
-func (c Courier) AskingForPhotos(ctx context.Context, note string) (string, error) {
+func (c Syncer) AskingForPhotos(ctx context.Context, note string) (string, error) {
 	held, err := c.ReadNote(note)
 	if err != nil {
 		return "", err
@@ -47,15 +47,15 @@ func (c Courier) AskingForPhotos(ctx context.Context, note string) (string, erro
 }
 
 // Note returns the note for a computer that holds these records and their ancestors.
-func (c Courier) Note(held []record.ID) string {
+func (c Syncer) Note(held []record.ID) string {
 	held = record.SortIDs(append([]record.ID{}, held[:min(len(held), wire.MaxTips)]...))
-	head := wire.Bundle{Coop: c.Home.Secrets().Coop, Assumes: held}
+	head := wire.Bundle{Coop: c.DataDir.Secrets().Coop, Assumes: held}
 	return notePrefix + noteEncoding.EncodeToString(wire.Encode(head))
 }
 
 // ReadNote returns the records that a note lists. It ignores case and white space. An empty note
 // lists no records.
-func (c Courier) ReadNote(note string) ([]record.ID, error) {
+func (c Syncer) ReadNote(note string) ([]record.ID, error) {
 	note = strings.ToLower(strings.Join(strings.Fields(note), ""))
 	if note == "" {
 		return []record.ID{}, nil
@@ -73,7 +73,7 @@ func (c Courier) ReadNote(note string) ([]record.ID, error) {
 	switch {
 	case err != nil || !ok:
 		return nil, reason.New("bundle/note")
-	case said.Coop != c.Home.Secrets().Coop:
+	case said.Coop != c.DataDir.Secrets().Coop:
 		return nil, reason.New("bundle/other-note")
 	}
 	return said.Assumes, nil

@@ -31,7 +31,7 @@ type parcel struct {
 	Bundle []byte      // a sync file, or empty if the parcel is only a request
 }
 
-// Turn is the result of [Courier.Exchange].
+// Turn is the result of [Syncer.Exchange].
 type Turn struct {
 	Taken  int    // number of records accepted
 	Gives  int    // number of records in Answer
@@ -40,15 +40,15 @@ type Turn struct {
 }
 
 // Parcel returns the first parcel of an exchange, which only says what this node holds.
-func (c Courier) Parcel(ctx context.Context) ([]byte, error) { return c.parcel(ctx, []byte{}) }
+func (c Syncer) Parcel(ctx context.Context) ([]byte, error) { return c.parcel(ctx, []byte{}) }
 
-func (c Courier) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
-	p := parcel{Coop: c.Home.Secrets().Coop, Bundle: bundle}
+func (c Syncer) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
+	p := parcel{Coop: c.DataDir.Secrets().Coop, Bundle: bundle}
 	err := c.read(ctx, func() error {
 		if !c.Replica.Joined() {
 			return reason.New("node/not-admitted")
 		}
-		me, _ := c.Replica.Coop().People().Author(c.Home.Device().Public())
+		me, _ := c.Replica.Coop().People().Author(c.DataDir.Device().Public())
 		p.From, p.Holds = me.ID, landmarks(c.Replica.Coop().History())
 		return nil
 	})
@@ -70,7 +70,7 @@ func landmarks(h *history.History) (ids []record.ID) {
 }
 
 // Exchange imports another computer's parcel and prepares the reply.
-func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
+func (c Syncer) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	if version, ok := wire.LeadingVersion(b); ok && version > formatVersion {
 		return t, reason.New("pictures/version", version, formatVersion)
 	}
@@ -78,7 +78,7 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	switch {
 	case record.Unmarshal(b, &p) != nil:
 		return t, reason.New("pictures/foreign")
-	case p.Coop != c.Home.Secrets().Coop:
+	case p.Coop != c.DataDir.Secrets().Coop:
 		return t, reason.New("bundle/other-note")
 	}
 	came := &Came{}
@@ -107,7 +107,7 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 }
 
 // holds reports whether this node has all of the records.
-func (c Courier) holds(ctx context.Context, ids []record.ID) bool {
+func (c Syncer) holds(ctx context.Context, ids []record.ID) bool {
 	here := 0
 	err := c.Ask(ctx, func() {
 		for _, id := range ids {

@@ -23,7 +23,7 @@ const maxWanted = 512
 
 // wanted returns the blobs to ask for. If there are too many it draws a sample, so that blobs which nobody has any
 // more cannot crowd out the others.
-func (c Courier) wanted(ctx context.Context) (ids []record.ID, err error) {
+func (c Syncer) wanted(ctx context.Context) (ids []record.ID, err error) {
 	var names *photos.Names
 	if err = c.Ask(ctx, func() { names = c.Names() }); err != nil || names == nil {
 		return nil, err
@@ -36,7 +36,7 @@ func (c Courier) wanted(ctx context.Context) (ids []record.ID, err error) {
 }
 
 // withoutRecords deletes the IDs of stored records from ids. It runs in the event loop.
-func (c Courier) withoutRecords(ids []record.ID) []record.ID {
+func (c Syncer) withoutRecords(ids []record.ID) []record.ID {
 	return slices.DeleteFunc(ids, func(id record.ID) bool {
 		_, held := c.Replica.Coop().History().Find(id)
 		return held
@@ -44,7 +44,7 @@ func (c Courier) withoutRecords(ids []record.ID) []record.ID {
 }
 
 // askForPhotos yields the list of wanted blobs, if there are any. It returns false if iteration must stop.
-func (c Courier) askForPhotos(ctx context.Context, yield func(wire.Message, error) bool) bool {
+func (c Syncer) askForPhotos(ctx context.Context, yield func(wire.Message, error) bool) bool {
 	ids, err := c.wanted(ctx)
 	if err != nil {
 		yield(nil, err)
@@ -110,7 +110,7 @@ func (l photoLoad) addRecords(rs []*record.Record) {
 }
 
 // photosOf yields the pieces of the blobs that are stored here. It returns false if iteration must stop.
-func (c Courier) photosOf(ctx context.Context, load photoLoad, yield func(wire.Message, error) bool) bool {
+func (c Syncer) photosOf(ctx context.Context, load photoLoad, yield func(wire.Message, error) bool) bool {
 	var names *photos.Names
 	if err := c.Ask(ctx, func() { names = c.Names() }); err != nil {
 		yield(nil, err)

@@ -32,7 +32,7 @@ type Came struct {
 
 	Attachments int // like Photos, for attached files
 
-	Card []byte // the file's join request, or nil; a preview leaves it out
+	JoinRequest []byte // the file's join request, or nil; a preview leaves it out
 
 	// Omits lists the records that the writer held and left out of the file, with their ancestors. Unless the file was
 	// read to its end, it has only those on which the file depends.
@@ -43,8 +43,8 @@ type Came struct {
 
 // Read imports a sync file, or only previews it if look is true. An error means that the file is
 // unusable or the node failed. A file that is usable in part is reported through [Came.Why].
-func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, look bool) (*Came, error) {
-	opened, err := bundle.Open(from, passphrase, c.Home.Device(), c.joinKey())
+func (c Syncer) Read(ctx context.Context, from io.Reader, passphrase string, look bool) (*Came, error) {
+	opened, err := bundle.Open(from, passphrase, c.DataDir.Device(), c.joinKey())
 	if reason.Is(err, bundle.NotForUs) && !look {
 		_ = c.Do(ctx, func() error { call(c.LockedOut); return nil }) // the first error matters more
 	}
@@ -55,7 +55,7 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	if err != nil {
 		return nil, err
 	}
-	u := fileImport{Courier: c, previewOnly: look, result: Came{Kinds: map[string]int{}}}
+	u := fileImport{Syncer: c, previewOnly: look, result: Came{Kinds: map[string]int{}}}
 	u.startsFile = map[record.ID]bool{}
 	u.unseenHeads = map[record.ID]bool{}
 	u.result.Omits = slices.Clone(r.Head().Assumes)
@@ -94,9 +94,9 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	return &u.result, nil
 }
 
-// fileImport is the state of one call to [Courier.Read].
+// fileImport is the state of one call to [Syncer.Read].
 type fileImport struct {
-	Courier
+	Syncer
 	into        *replica.Import
 	previewOnly bool
 	result      Came
@@ -132,7 +132,7 @@ func (u *fileImport) message(ctx context.Context, m wire.Message) error {
 			return nil
 		}
 		if request, joins := m.(wire.Vouch); joins { // approving a join request needs a signature
-			u.result.Card = request.Card
+			u.result.JoinRequest = request.JoinRequest
 			call(u.FileRead)
 			call(u.Resume)
 		}

@@ -11,7 +11,7 @@ import (
 
 // TestLaterVersionsAreReported checks that notes and parcels of a later format are reported as such.
 func TestLaterVersionsAreReported(t *testing.T) {
-	c := nodetest.Found(t, nodetest.NewStreet(), "Ana").Courier()
+	c := nodetest.Found(t, nodetest.NewStreet(), "Ana").FileSyncer()
 	note := c.Note(nil)
 	for text, want := range map[string]string{
 		strings.Replace(note, "have1", "HAVE2", 1):  "bundle/note-version(2, 1)",

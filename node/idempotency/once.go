@@ -3,7 +3,7 @@
 // if the node was killed in between.
 //
 // The caller attaches a key to a context with [With]. The node runs commands
-// through [Wishes.Do], and stores the result of [Wishes.Take] atomically with
+// through [Store.Do], and stores the result of [Store.Take] atomically with
 // their records.
 package idempotency
 
@@ -28,16 +28,16 @@ const maxRemembered = 4096
 // With returns a context that carries the idempotency key token. The argument
 // wish is a hash of the command, so that reusing a key for a different command
 // is an error.
-func With(ctx context.Context, token, wish [32]byte) context.Context {
-	return context.WithValue(ctx, key{}, &request{token: token, wish: wish})
+func With(ctx context.Context, token, cmd [32]byte) context.Context {
+	return context.WithValue(ctx, key{}, &request{token: token, cmd: cmd})
 }
 
 // Redact gives the command in ctx a second hash, which leaves out its secrets. If
 // it writes a record of the given kind, only that hash is remembered, because the
 // secrets could be guessed from the first.
-func Redact(ctx context.Context, kind string, wish [32]byte) {
+func Redact(ctx context.Context, kind string, cmd [32]byte) {
 	if s, ok := ctx.Value(key{}).(*request); ok {
-		s.secretKind, s.redacted = kind, wish
+		s.secretKind, s.redacted = kind, cmd
 	}
 }
 
@@ -63,8 +63,8 @@ type key struct{}
 // A request is a command in progress. It may write in several steps, each with a
 // key of its own.
 type request struct {
-	token, wish [32]byte
-	steps       byte
+	token, cmd [32]byte
+	steps      byte
 
 	secretKind string // see [Redact]
 	redacted   [32]byte
@@ -89,27 +89,27 @@ func (s *request) hashFor(h *history.History, first record.ID) [32]byte {
 	if ref, ok := h.Find(first); ok && h.At(ref).Kind == s.secretKind {
 		return s.redacted
 	}
-	return s.wish
+	return s.cmd
 }
 
 // An entry records an executed command. Its records are the Count consecutive
 // ones that start at First.
 type entry struct {
-	_      struct{} `cbor:",toarray"`
-	Number uint64   // counts the commands of this data directory from 0
-	Token  [32]byte
-	Wish   [32]byte
-	First  record.ID
-	Count  int
+	_       struct{} `cbor:",toarray"`
+	Number  uint64   // counts the commands of this data directory from 0
+	Token   [32]byte
+	Command [32]byte
+	First   record.ID
+	Count   int
 }
 
 // slot returns the name of the entry's small value. The slots form a ring, so a
 // new entry replaces the oldest.
 func (w entry) slot() string { return fmt.Sprintf("once-%04d", w.Number%maxRemembered) }
 
-// Wishes holds the recently executed commands. It must be used from one
+// Store holds the recently executed commands. It must be used from one
 // goroutine.
-type Wishes struct {
+type Store struct {
 	next     uint64
 	byKey    map[[32]byte]entry  // by key
 	numbers  map[uint64][32]byte // keys by entry number
@@ -117,8 +117,8 @@ type Wishes struct {
 }
 
 // Read loads the remembered commands from s.
-func Read(s *store.Store) (*Wishes, error) {
-	all := &Wishes{byKey: map[[32]byte]entry{}, numbers: map[uint64][32]byte{}}
+func Read(s *store.Store) (*Store, error) {
+	all := &Store{byKey: map[[32]byte]entry{}, numbers: map[uint64][32]byte{}}
 	for slot := range uint64(maxRemembered) {
 		b, err := s.Small(entry{Number: slot}.slot())
 		if b == nil || err != nil {
@@ -133,7 +133,7 @@ func Read(s *store.Store) (*Wishes, error) {
 	return all, nil
 }
 
-func (all *Wishes) add(w entry) {
+func (all *Store) add(w entry) {
 	if w.Number >= maxRemembered {
 		old := w.Number - maxRemembered
 		delete(all.byKey, all.numbers[old])
@@ -146,14 +146,14 @@ func (all *Wishes) add(w entry) {
 // Do calls write, unless the command in ctx has already been executed. In both
 // cases it returns the IDs of the command's records. Without a key in ctx it
 // always calls write.
-func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]record.ID, error)) ([]record.ID, error) {
+func (all *Store) Do(ctx context.Context, h *history.History, write func() ([]record.ID, error)) ([]record.ID, error) {
 	s, ok := ctx.Value(key{}).(*request)
 	if !ok {
 		return write()
 	}
 	w := entry{Token: s.nextKey()}
 	if done, ok := all.byKey[w.Token]; ok {
-		if hash := s.hashFor(h, done.First); done.Wish != s.salted(hash) && done.Wish != hash {
+		if hash := s.hashFor(h, done.First); done.Command != s.salted(hash) && done.Command != hash {
 			return nil, reason.New("once/said-before")
 		}
 		return done.recordIDs(h), nil
@@ -162,13 +162,13 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	if err != nil || len(ids) == 0 {
 		return ids, err
 	}
-	w.Number, w.Wish, w.First, w.Count = all.next, s.hashFor(h, ids[0]), ids[0], len(ids)
+	w.Number, w.Command, w.First, w.Count = all.next, s.hashFor(h, ids[0]), ids[0], len(ids)
 	createsDocument := func(id record.ID) bool {
 		ref, ok := h.Find(id)
 		return ok && h.At(ref).Kind == document.KindCreate
 	}
 	if slices.ContainsFunc(ids, createsDocument) {
-		w.Wish = s.salted(w.Wish)
+		w.Command = s.salted(w.Command)
 	}
 	all.add(w)
 	all.unstored = append(all.unstored, store.Small{Name: w.slot(), Value: record.Marshal(w)})
@@ -177,7 +177,7 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 
 // Take returns and clears the entries that must be stored in the same
 // transaction as their records.
-func (all *Wishes) Take() (fresh []store.Small) {
+func (all *Store) Take() (fresh []store.Small) {
 	fresh, all.unstored = all.unstored, nil
 	return fresh
 }

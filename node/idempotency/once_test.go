@@ -18,7 +18,7 @@ func TestRetriedCommandIsRecognizedWhenRepeated(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	wishes, err := idempotency.Read(s)
+	commands, err := idempotency.Read(s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,12 +27,12 @@ func TestRetriedCommandIsRecognizedWhenRepeated(t *testing.T) {
 	write := func() ([]record.ID, error) { writes++; return []record.ID{{1}}, nil }
 
 	first := idempotency.With(t.Context(), [32]byte{1}, [32]byte{2})
-	if _, err := wishes.Do(first, history, reject); err == nil {
+	if _, err := commands.Do(first, history, reject); err == nil {
 		t.Fatal("the rejection is not reported")
 	}
 	idempotency.Rewind(first)
-	_, errRetry := wishes.Do(first, history, write)
-	_, errRepeat := wishes.Do(idempotency.With(t.Context(), [32]byte{1}, [32]byte{2}), history, write)
+	_, errRetry := commands.Do(first, history, write)
+	_, errRepeat := commands.Do(idempotency.With(t.Context(), [32]byte{1}, [32]byte{2}), history, write)
 	if err := errors.Join(errRetry, errRepeat); err != nil || writes != 1 {
 		t.Errorf("the command was executed %d times, %v", writes, err)
 	}

@@ -32,7 +32,7 @@ func TestVerificationCodesMatchVectors(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for _, c := range v.Cards {
-		got := keys.CardWords(key(c.Root), key(c.Device))
+		got := keys.VerificationCode(key(c.Root), key(c.Device))
 		if got != c.Words {
 			t.Errorf("root %s, device %s: %q, want %q", c.Root, c.Device, got, c.Words)
 		}
@@ -53,7 +53,7 @@ func TestVerificationCodeHasFourListedWords(t *testing.T) {
 		"Ana":                          "",
 		"":                             "",
 	} {
-		got, ok := keys.ParseCardWords(typed)
+		got, ok := keys.ParseVerificationCode(typed)
 		if ok != (want != "") || ok && got != want {
 			t.Errorf("%q: %q, %v, want %q", typed, got, ok, want)
 		}

@@ -37,7 +37,7 @@ func verifyChecksum(b []byte) ([]byte, error) {
 // replaceFile atomically and durably writes b and its checksum to the named
 // file. The temporary file is in the data directory, because the system's
 // temporary directory is no place for secrets.
-func (h *Home) replaceFile(name string, b []byte) error {
+func (h *DataDir) replaceFile(name string, b []byte) error {
 	err := files.Replace(h.path(name), 0o600, func(to io.Writer) error {
 		_, err := to.Write(appendChecksum(b))
 		return err

@@ -1,4 +1,4 @@
-// Package keys manages a data directory ([Home]) and the secrets in it: the
+// Package keys manages a data directory ([DataDir]) and the secrets in it: the
 // device key, the transport key, the co-op's network secret, and the recovery
 // phrase for as long as the user leaves it there.
 //

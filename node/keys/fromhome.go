@@ -4,8 +4,8 @@ package keys
 // secrets. No backup has it, so a restored computer asks its user again.
 const fromHomeFile = "from-home"
 
-// FromHome returns what [Home.SetFromHome] has saved, or nil if the file is missing or damaged.
-func (h *Home) FromHome() []byte {
+// FromHome returns what [DataDir.SetFromHome] has saved, or nil if the file is missing or damaged.
+func (h *DataDir) FromHome() []byte {
 	b, err := readOwn(h.path(fromHomeFile))
 	if err == nil {
 		b, err = verifyChecksum(b)
@@ -17,7 +17,7 @@ func (h *Home) FromHome() []byte {
 }
 
 // SetFromHome saves the state of syncing from home, which the caller has encrypted.
-func (h *Home) SetFromHome(sealed []byte) error {
+func (h *DataDir) SetFromHome(sealed []byte) error {
 	if err := h.replaceFile(fromHomeFile, sealed); err != nil {
 		return writeError(h.path(fromHomeFile), err)
 	}

@@ -144,7 +144,7 @@ func isGuardError(err error) bool {
 
 // GuardLike makes an empty directory protect its future secrets in the same way
 // as other. Use it when they will share a recovery phrase.
-func (h *Home) GuardLike(other *Home) {
+func (h *DataDir) GuardLike(other *DataDir) {
 	w := other.currentWrapping()
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -42,10 +42,10 @@ const (
 	mailboxFolder   = "mailbox"
 )
 
-// A Home is an open data directory. Only one process can have it open at a time.
+// A DataDir is an open data directory. Only one process can have it open at a time.
 // Its secrets may be read and changed concurrently, but the marker and the peer
 // addresses must be used from a single goroutine.
-type Home struct {
+type DataDir struct {
 	dir  string
 	lock fileLock
 
@@ -68,16 +68,16 @@ type Home struct {
 }
 
 // Open opens and locks the data directory dir, creating it if necessary. A
-// directory without a co-op is not an error; see [Home.Empty].
+// directory without a co-op is not an error; see [DataDir.Empty].
 //
 // The reason codes of its errors include [InUse], [Foreign], [Exposed],
 // [Damaged], [NoSecrets], [OldFormat] and [OtherVersion]. A directory in another
 // format is left untouched.
-func Open(dir string) (*Home, error) { return OpenWith(dir, "") }
+func Open(dir string) (*DataDir, error) { return OpenWith(dir, "") }
 
 // OpenWith is like [Open], but decrypts the secrets with passphrase if they need
 // one. Further reason codes are [Locked], [OtherPassphrase] and [NoKeyring].
-func OpenWith(dir, passphrase string) (*Home, error) {
+func OpenWith(dir, passphrase string) (*DataDir, error) {
 	if err := CheckFormat(dir); err != nil {
 		return nil, err
 	}
@@ -87,7 +87,7 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 	if err := secureDir(dir); err != nil {
 		return nil, err
 	}
-	h := &Home{dir: dir, lock: newLock(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDONLY)}
+	h := &DataDir{dir: dir, lock: newLock(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDONLY)}
 	ok, err := h.lock.TryLock()
 	if err != nil {
 		return nil, writeError(dir, err)
@@ -104,9 +104,9 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 	return h, nil
 }
 
-// Close releases the directory's lock. After [Home.RemoveOnClose] it deletes the
+// Close releases the directory's lock. After [DataDir.RemoveOnClose] it deletes the
 // directory first.
-func (h *Home) Close() error {
+func (h *DataDir) Close() error {
 	var err error
 	if h.marker != nil {
 		err = errors.Join(h.marker.Sync(), h.marker.Close())
@@ -118,19 +118,19 @@ func (h *Home) Close() error {
 	return errors.Join(err, h.lock.Unlock())
 }
 
-func (h *Home) path(name string) string { return filepath.Join(h.dir, name) }
+func (h *DataDir) path(name string) string { return filepath.Join(h.dir, name) }
 
 // Dir returns the path of the data directory.
-func (h *Home) Dir() string { return h.dir }
+func (h *DataDir) Dir() string { return h.dir }
 
 // StoreDir returns the directory of the record store.
-func (h *Home) StoreDir() string { return StoreDir(h.dir) }
+func (h *DataDir) StoreDir() string { return StoreDir(h.dir) }
 
 // StoreDir returns the directory of the record store in the data directory dir.
 func StoreDir(dir string) string { return filepath.Join(dir, storeFolder) }
 
 // PhotosDir returns the directory of the photos.
-func (h *Home) PhotosDir() string { return h.path(photosFolder) }
+func (h *DataDir) PhotosDir() string { return h.path(photosFolder) }
 
 // CustomersDir returns the folder in which the data directory dir of a seller keeps customers' requests.
 func CustomersDir(dir string) string { return filepath.Join(dir, customersFolder) }
@@ -142,29 +142,29 @@ func MailboxDir(dir string) string { return filepath.Join(dir, mailboxFolder) }
 func RemindersDir(dir string) string { return filepath.Join(dir, remindFolder) }
 
 // AutomergeDir returns the directory of the documents that are shared with Automerge apps.
-func (h *Home) AutomergeDir() string { return h.path(automergeFolder) }
+func (h *DataDir) AutomergeDir() string { return h.path(automergeFolder) }
 
 // PastDir returns the directory of the imported histories of other co-ops.
-func (h *Home) PastDir() string { return h.path(pastFolder) }
+func (h *DataDir) PastDir() string { return h.path(pastFolder) }
 
 // Socket returns the path of the socket on which the node of the data directory
 // dir listens.
 func Socket(dir string) string { return filepath.Join(dir, socketFile) }
 
 // Empty reports whether the directory does not belong to a co-op yet.
-func (h *Home) Empty() bool {
+func (h *DataDir) Empty() bool {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.empty
 }
 
 // Taken returns the [HasCoop] error, for callers that need an empty directory.
-func (h *Home) Taken() error { return reason.New(HasCoop, h.dir) }
+func (h *DataDir) Taken() error { return reason.New(HasCoop, h.dir) }
 
 // Create stores the first secrets of an empty directory. It returns [HasCoop] if
 // the directory is not empty. After any other error the directory is still
 // empty.
-func (h *Home) Create(s Secrets) error {
+func (h *DataDir) Create(s Secrets) error {
 	if !h.Empty() {
 		return h.Taken()
 	}
@@ -185,7 +185,7 @@ func (h *Home) Create(s Secrets) error {
 
 // Renew turns the directory into that of a new device: it applies change, which
 // must replace the device key, and resets the marker.
-func (h *Home) Renew(change func(*Secrets)) error {
+func (h *DataDir) Renew(change func(*Secrets)) error {
 	if err := h.updateSecrets(change); err != nil {
 		return err
 	}
@@ -197,9 +197,9 @@ func (h *Home) Renew(change func(*Secrets)) error {
 	return h.Mark(0, record.ID{})
 }
 
-// Discard undoes [Home.Create] after founding or joining has failed. It is safe
+// Discard undoes [DataDir.Create] after founding or joining has failed. It is safe
 // only if nobody else has learned of the keys.
-func (h *Home) Discard() error {
+func (h *DataDir) Discard() error {
 	if err := h.Unmark(); err != nil {
 		return err
 	}

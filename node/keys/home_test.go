@@ -22,7 +22,7 @@ import (
 	"coop/node/keys"
 )
 
-func open(t testing.TB, dir string) *keys.Home {
+func open(t testing.TB, dir string) *keys.DataDir {
 	t.Helper()
 	h, err := keys.Open(dir)
 	if err != nil {
@@ -35,8 +35,8 @@ func open(t testing.TB, dir string) *keys.Home {
 func secrets() keys.Secrets {
 	return keys.Secrets{
 		Coop: record.ID{1}, Device: keys.Secret{2}, Transport: keys.Secret{3}, Network: keys.Secret{4},
-		Words: fixedPhrase, Invite: "coop1…", Card: []byte{5, 6}, Port: 4711,
-		Kept: keys.Kept{Joined: true, Anchors: []record.ID{{7}}, Copied: true, Reseat: []byte{8}, Fork: [][]byte{{9}, {10}}},
+		Words: fixedPhrase, Invite: "coop1…", JoinRequest: []byte{5, 6}, Port: 4711,
+		Kept: keys.Kept{Joined: true, Anchors: []record.ID{{7}}, Copied: true, ForcedChange: []byte{8}, Fork: [][]byte{{9}, {10}}},
 	}
 }
 
@@ -468,16 +468,16 @@ func TestChangingGuardNeedsOldPassphrase(t *testing.T) {
 	tier.Long(t)
 	h := open(t, filled(t))
 	defer h.Close()
-	latch := keys.NewLatch(h, time.Now)
-	if err := latch.Protect(keys.GuardPassphrase, "a long sentence of ours", ""); err != nil {
+	lock := keys.NewLock(h, time.Now)
+	if err := lock.Protect(keys.GuardPassphrase, "a long sentence of ours", ""); err != nil {
 		t.Fatal(err)
 	}
-	if err := latch.Protect(keys.GuardPassphrase, "a long sentence of theirs", "a guess"); !reason.Is(err, keys.OtherPassphrase) {
+	if err := lock.Protect(keys.GuardPassphrase, "a long sentence of theirs", "a guess"); !reason.Is(err, keys.OtherPassphrase) {
 		t.Errorf("with a wrong passphrase: %v", err)
 	}
 }
 
-func rememberPeer(h *keys.Home, device record.Key, addrs []string) error {
+func rememberPeer(h *keys.DataDir, device record.Key, addrs []string) error {
 	var met []keys.Met
 	for _, addr := range addrs {
 		met = append(met, keys.Met{Addr: addr, Device: device})

@@ -8,17 +8,17 @@ import (
 	"coop/crdt/reason"
 )
 
-// LockAfter is how long a [Latch] stays unlocked after the user last signed
+// LockAfter is how long a [Lock] stays unlocked after the user last signed
 // something.
 const LockAfter = 15 * time.Minute
 
-// A Latch keeps someone at an unattended computer from signing as the user, if
+// A Lock keeps someone at an unattended computer from signing as the user, if
 // the secrets have a passphrase. The keys stay in memory, because the node still
 // has to sign automatic records, so a Latch does not stop a program that can
 // read the process's memory. It is safe for concurrent use.
-type Latch struct {
-	home *Home
-	now  func() time.Time
+type Lock struct {
+	dataDir *DataDir
+	now     func() time.Time
 
 	guessing sync.Mutex // allows one passphrase attempt at a time
 
@@ -26,26 +26,26 @@ type Latch struct {
 	used time.Time // time of the last use, or zero if locked; guarded by mu
 }
 
-// NewLatch returns an unlocked latch for a directory that was just opened.
-func NewLatch(home *Home, now func() time.Time) *Latch {
+// NewLock returns an unlocked latch for a directory that was just opened.
+func NewLock(dataDir *DataDir, now func() time.Time) *Lock {
 	// Use the wall clock, because the monotonic clock stops while a laptop
 	// sleeps.
 	wall := func() time.Time { return now().Round(0) }
-	return &Latch{home: home, now: wall, used: wall()}
+	return &Lock{dataDir: dataDir, now: wall, used: wall()}
 }
 
 // Guard returns [GuardNone], [GuardKeyring] or [GuardPassphrase].
-func (l *Latch) Guard() string { return cmp.Or(l.home.currentWrapping().Guard, GuardNone) }
+func (l *Lock) Guard() string { return cmp.Or(l.dataDir.currentWrapping().Guard, GuardNone) }
 
 // Locked reports whether the passphrase is required. Setting the clock back does
 // not unlock the latch.
-func (l *Latch) Locked() bool {
+func (l *Lock) Locked() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.locked()
 }
 
-func (l *Latch) locked() bool {
+func (l *Lock) locked() bool {
 	if l.now().Sub(l.used).Abs() > LockAfter {
 		l.used = time.Time{}
 	}
@@ -54,7 +54,7 @@ func (l *Latch) locked() bool {
 
 // Pass must be called before acting in the user's name. It returns [Locked] if
 // the latch is locked, and otherwise restarts the idle timer.
-func (l *Latch) Pass() error {
+func (l *Lock) Pass() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.locked() {
@@ -64,14 +64,14 @@ func (l *Latch) Pass() error {
 	return nil
 }
 
-func (l *Latch) set(used time.Time) {
+func (l *Lock) set(used time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.used = used
 }
 
 // Lock locks the latch immediately. It fails if there is no passphrase.
-func (l *Latch) Lock() error {
+func (l *Lock) Lock() error {
 	if l.Guard() != GuardPassphrase {
 		return reason.New("keys/no-passphrase")
 	}
@@ -81,10 +81,10 @@ func (l *Latch) Lock() error {
 
 // Unlock checks passphrase, which takes about a second, and unlocks the latch. A
 // wrong one yields [OtherPassphrase] even if the latch is not locked.
-func (l *Latch) Unlock(passphrase string) error {
+func (l *Lock) Unlock(passphrase string) error {
 	l.guessing.Lock()
 	defer l.guessing.Unlock()
-	if w := l.home.currentWrapping(); w.Guard == GuardPassphrase {
+	if w := l.dataDir.currentWrapping(); w.Guard == GuardPassphrase {
 		if _, err := w.fetchKey(passphrase); err != nil {
 			return reason.New(OtherPassphrase)
 		}
@@ -95,7 +95,7 @@ func (l *Latch) Unlock(passphrase string) error {
 
 // Protect re-encrypts the secrets under a new guard. If they have a passphrase,
 // before must be that passphrase, even while the latch is unlocked.
-func (l *Latch) Protect(guard, passphrase, before string) error {
+func (l *Lock) Protect(guard, passphrase, before string) error {
 	if err := l.Unlock(before); err != nil {
 		return err
 	}
@@ -103,18 +103,18 @@ func (l *Latch) Protect(guard, passphrase, before string) error {
 	if err != nil {
 		return err
 	}
-	l.home.changing.Lock()
-	defer l.home.changing.Unlock()
-	if err := l.home.writeSecrets(l.home.Secrets(), w); err != nil {
+	l.dataDir.changing.Lock()
+	defer l.dataDir.changing.Unlock()
+	if err := l.dataDir.writeSecrets(l.dataDir.Secrets(), w); err != nil {
 		return err
 	}
-	return l.home.purgeSecrets()
+	return l.dataDir.purgeSecrets()
 }
 
 // Words returns the recovery phrase, which must be shown only to the user. It
 // fails while the latch is locked.
-func (l *Latch) Words() (Phrase, error) {
-	words := l.home.Secrets().Words
+func (l *Lock) Words() (Phrase, error) {
+	words := l.dataDir.Secrets().Words
 	if words == "" {
 		return Phrase{}, reason.New("words/forgotten")
 	}

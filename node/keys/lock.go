@@ -20,7 +20,7 @@ type fileLock interface {
 // writePID records this process in the lock file, only for the error message of
 // other processes. It overwrites the file without truncating it, so that a
 // concurrent reader always finds a number.
-func (h *Home) writePID() {
+func (h *DataDir) writePID() {
 	if f, err := openOwn(h.path(lockFile), os.O_WRONLY); err == nil {
 		_, _ = f.WriteAt(fmt.Appendf(nil, "%-10d\n", os.Getpid()), 0)
 		f.Close()
@@ -28,7 +28,7 @@ func (h *Home) writePID() {
 }
 
 // inUseError returns the [InUse] error, with the process that holds the lock.
-func (h *Home) inUseError() error {
+func (h *DataDir) inUseError() error {
 	by := reason.New("process/unknown")
 	if pid, err := readOwn(h.path(lockFile)); err == nil && len(bytes.TrimSpace(pid)) > 0 {
 		by = reason.New("process/number", string(bytes.TrimSpace(pid)))

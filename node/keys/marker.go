@@ -20,7 +20,7 @@ type Marker struct {
 	place [32]byte
 }
 
-// A Verdict is the result of [Home.CheckMarker].
+// A Verdict is the result of [DataDir.CheckMarker].
 type Verdict uint8
 
 const (
@@ -58,7 +58,7 @@ func decodeMarker(b []byte) (Marker, bool) {
 // back from a peer. It ignores a record older than the current marker. Only the
 // first write is synced, so after a power failure the marker may lag behind the
 // store, but it is never ahead of what was signed.
-func (h *Home) Mark(seq uint64, id record.ID) error {
+func (h *DataDir) Mark(seq uint64, id record.ID) error {
 	f, err := h.openMarker()
 	if err != nil {
 		return writeError(h.path(markerFile), err)
@@ -79,14 +79,14 @@ func (h *Home) Mark(seq uint64, id record.ID) error {
 
 // updateWitness copies the marker to the witness. On a system without a witness,
 // every start yields [MarkerUnasked].
-func (h *Home) updateWitness(m Marker) error {
+func (h *DataDir) updateWitness(m Marker) error {
 	if w := h.openWitness(); w != nil {
 		return w.write(m)
 	}
 	return nil
 }
 
-func (h *Home) openWitness() *witness {
+func (h *DataDir) openWitness() *witness {
 	if h.witness == nil && h.Device() != nil {
 		h.witness, _ = openWitness(h.Device().Public())
 	}
@@ -94,7 +94,7 @@ func (h *Home) openWitness() *witness {
 }
 
 // Marked returns the current marker, or false if it is missing or torn.
-func (h *Home) Marked() (Marker, bool) {
+func (h *DataDir) Marked() (Marker, bool) {
 	if h.marked == nil {
 		b, err := readOwn(h.path(markerFile))
 		if err != nil {
@@ -109,9 +109,9 @@ func (h *Home) Marked() (Marker, bool) {
 	return *h.marked, true
 }
 
-// Unmark deletes the marker, so that the next [Home.Mark] can record an older
+// Unmark deletes the marker, so that the next [DataDir.Mark] can record an older
 // record.
-func (h *Home) Unmark() error {
+func (h *DataDir) Unmark() error {
 	if h.marker != nil {
 		h.marker.Close()
 	}
@@ -130,8 +130,8 @@ func (h *Home) Unmark() error {
 //
 // After any verdict but [MarkerOK], the device must not sign until peers have
 // confirmed that they hold nothing newer. After [MarkerMoved] it needs the
-// user's confirmation, whatever peers say. The caller then calls [Home.Mark].
-func (h *Home) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) {
+// user's confirmation, whatever peers say. The caller then calls [DataDir.Mark].
+func (h *DataDir) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) {
 	if h.Empty() {
 		return MarkerOK, 0 // nothing has been signed yet
 	}
@@ -150,7 +150,7 @@ func (h *Home) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) 
 
 // currentPlace returns [placeOf] the marker file, or zero if it cannot be
 // opened.
-func (h *Home) currentPlace() [32]byte {
+func (h *DataDir) currentPlace() [32]byte {
 	if h.marker != nil {
 		return h.place
 	}
@@ -162,7 +162,7 @@ func (h *Home) currentPlace() [32]byte {
 	return placeOf(f)
 }
 
-func (h *Home) openMarker() (*os.File, error) {
+func (h *DataDir) openMarker() (*os.File, error) {
 	if h.marker != nil {
 		return h.marker, nil
 	}

@@ -25,7 +25,7 @@ func upTo(n int) func(record.ID) bool {
 	}
 }
 
-func wantVerdict(t *testing.T, h *keys.Home, held int, want keys.Verdict) {
+func wantVerdict(t *testing.T, h *keys.DataDir, held int, want keys.Verdict) {
 	t.Helper()
 	if got, _ := h.CheckMarker(upTo(held)); got != want {
 		t.Errorf("with %d records held the verdict is %d, want %d", held, got, want)

@@ -12,8 +12,8 @@ type Origin struct {
 	PhraseOnLoan bool `json:"phrase_on_loan,omitempty"`
 }
 
-// Origin returns what [Home.SetOrigin] has saved. Only its first call reads the disk.
-func (h *Home) Origin() Origin {
+// Origin returns what [DataDir.SetOrigin] has saved. Only its first call reads the disk.
+func (h *DataDir) Origin() Origin {
 	if h.origin.Load() == nil {
 		h.origin.CompareAndSwap(nil, new(h.Window().Origin))
 	}
@@ -21,7 +21,7 @@ func (h *Home) Origin() Origin {
 }
 
 // SetOrigin saves how the directory was set up. It is kept with the [Window], which can be read without a passphrase.
-func (h *Home) SetOrigin(o Origin) error {
+func (h *DataDir) SetOrigin(o Origin) error {
 	h.origin.Store(&o)
 	w := h.Window()
 	w.Origin = o

@@ -23,7 +23,7 @@ type Met struct {
 
 // Peers returns the remembered addresses, the most recent last. It returns nil
 // if the file is damaged, since wrong addresses would only waste time.
-func (h *Home) Peers() (all []Met) {
+func (h *DataDir) Peers() (all []Met) {
 	b, err := readOwn(h.path(peersFile))
 	if err == nil {
 		b, err = verifyChecksum(b)
@@ -41,7 +41,7 @@ func (h *Home) Peers() (all []Met) {
 	return all
 }
 
-func (h *Home) setPeers(all []Met) error {
+func (h *DataDir) setPeers(all []Met) error {
 	var b strings.Builder
 	for _, m := range all {
 		fmt.Fprintln(&b, m.Addr, m.Device)
@@ -49,8 +49,8 @@ func (h *Home) setPeers(all []Met) error {
 	return h.replaceFile(peersFile, []byte(b.String()))
 }
 
-// PeerAddrs is like [Home.Peers], but returns only the addresses.
-func (h *Home) PeerAddrs() (addrs []string) {
+// PeerAddrs is like [DataDir.Peers], but returns only the addresses.
+func (h *DataDir) PeerAddrs() (addrs []string) {
 	for _, m := range h.Peers() {
 		addrs = append(addrs, m.Addr)
 	}
@@ -59,7 +59,7 @@ func (h *Home) PeerAddrs() (addrs []string) {
 
 // RememberPeers records the addresses at which devices were seen. When the list is full, the oldest entries are
 // dropped.
-func (h *Home) RememberPeers(met []Met) error {
+func (h *DataDir) RememberPeers(met []Met) error {
 	old := h.Peers()
 	isNew := func(m Met) bool { return !slices.Contains(old[max(0, len(old)-maxPeerAddrs/2):], m) }
 	if !slices.ContainsFunc(met, isNew) {
@@ -86,7 +86,7 @@ func (h *Home) RememberPeers(met []Met) error {
 
 // ForgetPeers removes the addresses of the devices for which isOut is true, and
 // returns them.
-func (h *Home) ForgetPeers(isOut func(device record.Key) bool) (gone []string, err error) {
+func (h *DataDir) ForgetPeers(isOut func(device record.Key) bool) (gone []string, err error) {
 	left := slices.DeleteFunc(h.Peers(), func(m Met) bool {
 		out := isOut(m.Device)
 		if out {
@@ -100,9 +100,9 @@ func (h *Home) ForgetPeers(isOut func(device record.Key) bool) (gone []string, e
 	return gone, h.setPeers(left)
 }
 
-// Addresses returns the lists saved by [Home.SetAddresses]. It returns nil if
+// Addresses returns the lists saved by [DataDir.SetAddresses]. It returns nil if
 // the file is damaged, since peers will send them again.
-func (h *Home) Addresses() (lists [][]byte) {
+func (h *DataDir) Addresses() (lists [][]byte) {
 	b, err := readOwn(h.path(addrsFile))
 	if err == nil {
 		b, err = verifyChecksum(b)
@@ -115,7 +115,7 @@ func (h *Home) Addresses() (lists [][]byte) {
 
 // SetAddresses replaces the saved address lists, which nodes sign to announce
 // where they can be reached.
-func (h *Home) SetAddresses(lists [][]byte) error {
+func (h *DataDir) SetAddresses(lists [][]byte) error {
 	if slices.EqualFunc(lists, h.Addresses(), bytes.Equal) {
 		return nil
 	}

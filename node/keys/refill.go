@@ -16,13 +16,13 @@ func refilling(dir string) bool {
 
 // Refilling reports whether restoring a backup into this directory was
 // interrupted.
-func (h *Home) Refilling() bool { return h.Empty() && refilling(h.dir) }
+func (h *DataDir) Refilling() bool { return h.Empty() && refilling(h.dir) }
 
 // Refill restores a backup into an empty directory. The function fill stores the
 // records and photos and returns the secrets. These are written last, so the
 // directory belongs to no co-op until it is complete. A failed attempt is
 // cleaned up at once, or by the next attempt after a crash.
-func (h *Home) Refill(fill func() (Secrets, error)) error {
+func (h *DataDir) Refill(fill func() (Secrets, error)) error {
 	if !h.Empty() {
 		return h.Taken()
 	}
@@ -42,8 +42,8 @@ func (h *Home) Refill(fill func() (Secrets, error)) error {
 	return os.Remove(h.path(refillFile))
 }
 
-// clearRefill deletes the remains of an incomplete [Home.Refill].
-func (h *Home) clearRefill() error {
+// clearRefill deletes the remains of an incomplete [DataDir.Refill].
+func (h *DataDir) clearRefill() error {
 	for _, name := range []string{storeFolder, photosFolder, refillFile} {
 		if err := os.RemoveAll(h.path(name)); err != nil {
 			return writeError(h.path(name), err)

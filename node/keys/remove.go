@@ -15,12 +15,12 @@ var homeEntries = []string{
 	refillFile, files.FormatFile, lockFile,
 }
 
-// RemoveOnClose makes [Home.Close] delete the data directory, including its
+// RemoveOnClose makes [DataDir.Close] delete the data directory, including its
 // keys. Unrelated files in it are kept. The caller must have warned the user.
-func (h *Home) RemoveOnClose() { h.removed.Store(true) }
+func (h *DataDir) RemoveOnClose() { h.removed.Store(true) }
 
 // remove deletes [homeEntries] without following links.
-func (h *Home) remove() error {
+func (h *DataDir) remove() error {
 	for _, name := range homeEntries {
 		err := os.RemoveAll(h.path(name))
 		if err != nil && name == lockFile { // Windows cannot remove an open file

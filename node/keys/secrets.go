@@ -37,7 +37,7 @@ type Secrets struct {
 	Network       Secret         `json:"network"`   // the co-op's network secret
 	Words         string         `json:"words"`     // the recovery phrase, or "" if it is not stored here
 	Invite        string         `json:"invite"`    // the invitation used to join, or "" if none is needed
-	Card          []byte         `json:"card"`      // the signed join request for Invite
+	JoinRequest   []byte         `json:"card"`      // the signed join request for Invite
 	DeviceInvites []DeviceInvite `json:"device_invites"`
 	Port          int            `json:"port"`            // chosen once, so that firewall rules stay valid
 	Relay         bool           `json:"relay,omitempty"` // whether the user has made the node a relay
@@ -50,11 +50,11 @@ func (Secrets) String() string { return "(secrets)" }
 // Kept is the node state that must survive the loss or rollback of the store. It
 // is not secret, but is stored with the secrets.
 type Kept struct {
-	Joined  bool        `json:"joined"`  // whether the node has joined its co-op
-	Back    bool        `json:"back"`    // whether the user is a former member who is asking to return
-	Anchors []record.ID `json:"anchors"` // the last known anchors of the minutes (the committed log)
-	Copied  bool        `json:"copied"`  // whether another copy of this directory has signed a record
-	Reseat  []byte      `json:"reseat"`  // the encoded forced change of tellers last signed here, or nil
+	Joined       bool        `json:"joined"`  // whether the node has joined its co-op
+	Back         bool        `json:"back"`    // whether the user is a former member who is asking to return
+	Anchors      []record.ID `json:"anchors"` // the last known anchors of the minutes (the committed log)
+	Copied       bool        `json:"copied"`  // whether another copy of this directory has signed a record
+	ForcedChange []byte      `json:"reseat"`  // the encoded forced change of tellers last signed here, or nil
 	// Fork holds two encoded records that prove that this device equivocated, or
 	// nil.
 	Fork [][]byte `json:"fork"`
@@ -68,14 +68,14 @@ type DeviceInvite struct {
 }
 
 // Secrets returns the current secrets. The caller must not modify their slices.
-func (h *Home) Secrets() Secrets {
+func (h *DataDir) Secrets() Secrets {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.secrets
 }
 
 // Device returns the device key, or nil if the directory is empty.
-func (h *Home) Device() *record.Private {
+func (h *DataDir) Device() *record.Private {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.device
@@ -84,7 +84,7 @@ func (h *Home) Device() *record.Private {
 // ForgetWords removes the recovery phrase from this computer. Unless paper is
 // empty, it must contain the words at the positions that [Phrase.Asked] returns,
 // which shows that the user has written the phrase down.
-func (h *Home) ForgetWords(paper string) error {
+func (h *DataDir) ForgetWords(paper string) error {
 	if words := h.Secrets().Words; paper != "" && words != "" {
 		p, err := ParsePhrase(words)
 		if err == nil {
@@ -101,7 +101,7 @@ func (h *Home) ForgetWords(paper string) error {
 }
 
 // purgeSecrets makes the earlier versions of the secrets unrecoverable.
-func (h *Home) purgeSecrets() error {
+func (h *DataDir) purgeSecrets() error {
 	if err := files.Purge(); err != nil {
 		return writeError(h.path(secretsFile), err)
 	}
@@ -110,13 +110,13 @@ func (h *Home) purgeSecrets() error {
 
 // TakeCode replaces the invitation, network secret and join request of a device
 // that is still joining. Its keys stay the same.
-func (h *Home) TakeCode(invite string, network Secret, card []byte) error {
-	return h.updateSecrets(func(s *Secrets) { s.Invite, s.Network, s.Card = invite, network, card })
+func (h *DataDir) TakeCode(invite string, network Secret, request []byte) error {
+	return h.updateSecrets(func(s *Secrets) { s.Invite, s.Network, s.JoinRequest = invite, network, request })
 }
 
 // DropCode forgets the invitation once the node has joined and found a peer.
 // Otherwise the node would keep dialing the inviter, who may be expelled later.
-func (h *Home) DropCode() error {
+func (h *DataDir) DropCode() error {
 	if h.Secrets().Invite == "" {
 		return nil
 	}
@@ -124,22 +124,22 @@ func (h *Home) DropCode() error {
 }
 
 // SetPort saves the port on which the node listens.
-func (h *Home) SetPort(port int) error { return h.updateSecrets(func(s *Secrets) { s.Port = port }) }
+func (h *DataDir) SetPort(port int) error { return h.updateSecrets(func(s *Secrets) { s.Port = port }) }
 
 // SetRelay saves whether the node acts as a relay.
-func (h *Home) SetRelay(on bool) error { return h.updateSecrets(func(s *Secrets) { s.Relay = on }) }
+func (h *DataDir) SetRelay(on bool) error { return h.updateSecrets(func(s *Secrets) { s.Relay = on }) }
 
 // Keep applies change to the [Kept] state and saves it.
-func (h *Home) Keep(change func(*Kept)) error {
+func (h *DataDir) Keep(change func(*Kept)) error {
 	return h.updateSecrets(func(s *Secrets) { change(&s.Kept) })
 }
 
 // DeviceInvites returns the unused invitations for the user's other devices.
-func (h *Home) DeviceInvites() []DeviceInvite { return h.Secrets().DeviceInvites }
+func (h *DataDir) DeviceInvites() []DeviceInvite { return h.Secrets().DeviceInvites }
 
 // AddDeviceInvite saves an invitation for another device, unless it is already
 // saved.
-func (h *Home) AddDeviceInvite(i DeviceInvite) error {
+func (h *DataDir) AddDeviceInvite(i DeviceInvite) error {
 	if slices.ContainsFunc(h.DeviceInvites(), func(has DeviceInvite) bool { return has.Key == i.Key }) {
 		return nil
 	}
@@ -147,7 +147,7 @@ func (h *Home) AddDeviceInvite(i DeviceInvite) error {
 }
 
 // DropDeviceInvite removes an invitation that has been used.
-func (h *Home) DropDeviceInvite(key record.Key) error {
+func (h *DataDir) DropDeviceInvite(key record.Key) error {
 	return h.updateSecrets(func(s *Secrets) {
 		used := func(i DeviceInvite) bool { return i.Key == key }
 		s.DeviceInvites = slices.DeleteFunc(slices.Clone(s.DeviceInvites), used)

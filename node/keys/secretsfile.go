@@ -12,7 +12,7 @@ import (
 )
 
 // readSecrets loads the secrets file. If it is absent, the directory is empty.
-func (h *Home) readSecrets(passphrase string) error {
+func (h *DataDir) readSecrets(passphrase string) error {
 	path := h.path(secretsFile)
 	f, err := openOwn(path, os.O_RDONLY)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -50,7 +50,7 @@ func (h *Home) readSecrets(passphrase string) error {
 
 // checkNeverUsed returns an error if a directory without secrets has a marker,
 // which shows that it once had them.
-func (h *Home) checkNeverUsed() error {
+func (h *DataDir) checkNeverUsed() error {
 	if _, err := os.Lstat(h.path(markerFile)); err == nil {
 		return Missing(h.dir)
 	}
@@ -70,7 +70,7 @@ func Missing(dir string) error {
 var errNewerSecrets = errors.New("unknown fields")
 
 // decodeSecrets verifies, decrypts and parses the contents of the secrets file.
-func (h *Home) decodeSecrets(b []byte, passphrase string) error {
+func (h *DataDir) decodeSecrets(b []byte, passphrase string) error {
 	s := &h.secrets
 	b, err := verifyChecksum(b)
 	if err == nil {
@@ -93,7 +93,7 @@ func (h *Home) decodeSecrets(b []byte, passphrase string) error {
 
 // updateSecrets applies change to the secrets and saves them. Concurrent updates
 // are serialized.
-func (h *Home) updateSecrets(change func(*Secrets)) error {
+func (h *DataDir) updateSecrets(change func(*Secrets)) error {
 	h.changing.Lock()
 	defer h.changing.Unlock()
 	s := h.Secrets()
@@ -103,7 +103,7 @@ func (h *Home) updateSecrets(change func(*Secrets)) error {
 
 // writeSecrets replaces the secrets atomically: a crash leaves the old file or
 // the new one.
-func (h *Home) writeSecrets(s Secrets, w wrapping) error {
+func (h *DataDir) writeSecrets(s Secrets, w wrapping) error {
 	b, err := json.MarshalIndent(s, "", "\t")
 	if err == nil {
 		b, err = w.wrap(b)
@@ -120,7 +120,7 @@ func (h *Home) writeSecrets(s Secrets, w wrapping) error {
 	return nil
 }
 
-func (h *Home) currentWrapping() wrapping {
+func (h *DataDir) currentWrapping() wrapping {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.wrapping
@@ -128,7 +128,7 @@ func (h *Home) currentWrapping() wrapping {
 
 // removeTempSecrets deletes temporary copies of the secrets that a crash left
 // behind. They would stay in plain text when the user turns on encryption.
-func (h *Home) removeTempSecrets() {
+func (h *DataDir) removeTempSecrets() {
 	left, _ := fs.Glob(os.DirFS(h.dir), files.Unfinished(secretsFile)+"*")
 	for _, name := range left {
 		_ = os.Remove(h.path(name)) // the disk may be read-only

@@ -17,15 +17,15 @@ const trusteeFile = "trustee"
 const TrusteeSecretsLost = "trustees/secrets-lost"
 
 // trusteeWrapping encrypts the file under the device key, so that whatever guards that key guards the file too.
-func (h *Home) trusteeWrapping() wrapping {
+func (h *DataDir) trusteeWrapping() wrapping {
 	seed := h.Device().Seed()
 	mac := hmac.New(sha256.New, seed[:])
 	mac.Write([]byte("coop/1 trustee secrets"))
 	return wrapping{key: Secret(mac.Sum(nil))}
 }
 
-// TrusteeSecrets returns what [Home.SetTrusteeSecrets] saved, or nil.
-func (h *Home) TrusteeSecrets() ([]byte, error) {
+// TrusteeSecrets returns what [DataDir.SetTrusteeSecrets] saved, or nil.
+func (h *DataDir) TrusteeSecrets() ([]byte, error) {
 	b, err := readOwn(h.path(trusteeFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -42,7 +42,7 @@ func (h *Home) TrusteeSecrets() ([]byte, error) {
 }
 
 // SetTrusteeSecrets replaces a trustee's secrets atomically and durably.
-func (h *Home) SetTrusteeSecrets(b []byte) error {
+func (h *DataDir) SetTrusteeSecrets(b []byte) error {
 	sealed := h.trusteeWrapping().cipher().Seal(nil, nil, b, nil)
 	if err := h.replaceFile(trusteeFile, sealed); err != nil {
 		return writeError(h.path(trusteeFile), err)

@@ -23,10 +23,10 @@ type Window struct {
 	Origin Origin `json:"origin,omitzero"`
 }
 
-// Window returns the settings saved by [Home.SetWindow]. If they are missing or
+// Window returns the settings saved by [DataDir.SetWindow]. If they are missing or
 // damaged, it returns defaults with a new key, and browsers must authenticate
 // again.
-func (h *Home) Window() Window { return readWindow(h.dir) }
+func (h *DataDir) Window() Window { return readWindow(h.dir) }
 
 func readWindow(dir string) (w Window) {
 	b, err := readOwn(filepath.Join(dir, windowFile))
@@ -41,7 +41,7 @@ func readWindow(dir string) (w Window) {
 }
 
 // Call saves the names of the person and the co-op, if they have changed.
-func (h *Home) Call(person, coop string) error {
+func (h *DataDir) Call(person, coop string) error {
 	w := h.Window()
 	if w.Person == person && w.Coop == coop {
 		return nil
@@ -51,14 +51,14 @@ func (h *Home) Call(person, coop string) error {
 }
 
 // CallAnew records that the co-op is the successor of another.
-func (h *Home) CallAnew() error {
+func (h *DataDir) CallAnew() error {
 	w := h.Window()
 	w.Anew = true
 	return h.SetWindow(w)
 }
 
 // SetWindow saves the settings of the web UI.
-func (h *Home) SetWindow(w Window) error {
+func (h *DataDir) SetWindow(w Window) error {
 	b, err := json.Marshal(w)
 	if err != nil {
 		return err

@@ -154,7 +154,7 @@ func Describe(s *coop.State, p ledger.Payment) *reason.Reason {
 		return nil
 	}
 	if !isRefund {
-		step, _ = s.Minuted.Network.Steps.Get(p.ID)
+		step, _ = s.Committed.Network.Steps.Get(p.ID)
 	}
 	switch peers, at := Peers(&s.Acts), Address(p.For); {
 	case p.Asked:

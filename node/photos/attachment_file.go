@@ -26,7 +26,7 @@ func (a *Attachments) Add(name string, data []byte) (f attachment.File, err erro
 	}
 	f.Name, f.Size = attachment.FileName(name, f.Type), len(data)
 	for chunk := range slices.Chunk(data, blob.MaxLen) {
-		id, err := a.album.Add(chunk)
+		id, err := a.store.Add(chunk)
 		if err != nil {
 			return f, err
 		}
@@ -62,7 +62,7 @@ func reencode(name string, data []byte) ([]byte, error) {
 func (a *Attachments) Read(f attachment.File) ([]byte, error) {
 	var data []byte
 	for i, id := range f.Blobs {
-		switch b := a.album.Read(id); {
+		switch b := a.store.Read(id); {
 		case b == nil:
 			a.request(f)
 			return nil, reason.New("attachment/not-here", f.Name)

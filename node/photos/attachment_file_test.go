@@ -61,7 +61,7 @@ func TestMislabelledAttachmentIsNotServed(t *testing.T) {
 	}
 	long := replica.Blob{ID: blob.Name([]byte("long")), Bytes: []byte("long")}
 	a.sought = map[record.ID]chunk{long.ID: {maxBytes: 3}}
-	if err := a.keep(long); err != nil || a.album.Has(long.ID) {
+	if err := a.keep(long); err != nil || a.store.Has(long.ID) {
 		t.Errorf("a blob that is longer than stated was kept, or: %v", err)
 	}
 }

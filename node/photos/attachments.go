@@ -26,7 +26,7 @@ const (
 // A node keeps its user's own files for good, and a [Names.keepsBooks] node also all booked ones. It caches the newest
 // of the rest. The blobs have their own album, so that bytes that were never validated are never served as a photo.
 type Attachments struct {
-	album      *photostore.Album
+	store      *photostore.Store
 	cacheBytes int64
 	wake       func()
 
@@ -48,12 +48,12 @@ type chunk struct {
 	rank     int // its place in the order of fetching
 }
 
-// Album returns the underlying storage.
-func (a *Attachments) Album() *photostore.Album { return a.album }
+// Store returns the underlying storage.
+func (a *Attachments) Store() *photostore.Store { return a.store }
 
 // Has reports whether all of a file is stored here, without reading the disk.
 func (a *Attachments) Has(f attachment.File) bool {
-	return !slices.ContainsFunc(f.Blobs, func(id record.ID) bool { return !a.album.Has(id) })
+	return !slices.ContainsFunc(f.Blobs, func(id record.ID) bool { return !a.store.Has(id) })
 }
 
 func (a *Attachments) request(f attachment.File) {
@@ -74,7 +74,7 @@ func (a *Attachments) Erase(files []attachment.File, s *coop.State) error {
 			if needed[id].priority != priorityNone {
 				continue
 			}
-			if err := a.album.Erase(id, true); err != nil {
+			if err := a.store.Erase(id, true); err != nil {
 				return err
 			}
 		}
@@ -145,7 +145,7 @@ func (a *Attachments) scan(at *Names, diskHasRoom bool, asked ...record.ID) (sou
 	maps.DeleteFunc(a.oversized, func(id record.ID, limit int) bool { return all[id].maxBytes != limit })
 	a.sought = map[record.ID]chunk{}
 	for id, c := range all {
-		if diskHasRoom && c.priority >= priorityHigh && a.oversized[id] == 0 && !a.album.Has(id) {
+		if diskHasRoom && c.priority >= priorityHigh && a.oversized[id] == 0 && !a.store.Has(id) {
 			a.sought[id] = c
 			sought = append(sought, replica.Sought{ID: id, Pieces: blob.MaxPieces})
 		}
@@ -162,21 +162,21 @@ func (a *Attachments) scan(at *Names, diskHasRoom bool, asked ...record.ID) (sou
 // that nothing refers to, and the oldest unwanted ones while the cache is too full.
 func (a *Attachments) tidy(all map[record.ID]chunk) {
 	var cached []photostore.Photo
-	for _, stored := range a.album.Others() {
+	for _, stored := range a.store.Others() {
 		if all[stored.ID].priority == priorityOwn {
 			a.makePermanent(stored.ID)
 		} else {
 			cached = append(cached, stored)
 		}
 	}
-	evict(a.album, cached, a.cacheBytes, func(id record.ID) priority { return all[id].priority })
+	evict(a.store, cached, a.cacheBytes, func(id record.ID) priority { return all[id].priority })
 }
 
 func (a *Attachments) makePermanent(id record.ID) {
 	a.erasing.Lock()
 	defer a.erasing.Unlock()
-	if b := a.album.Read(id); b != nil {
-		_, _ = a.album.Add(b) // on failure the cached copy stays, and the next scan tries again
+	if b := a.store.Read(id); b != nil {
+		_, _ = a.store.Add(b) // on failure the cached copy stays, and the next scan tries again
 	}
 }
 
@@ -189,25 +189,25 @@ func (a *Attachments) keep(b replica.Blob) error {
 		a.oversized[b.ID] = c.maxBytes
 		return nil
 	}
-	return a.album.Keep(b.Bytes)
+	return a.store.Keep(b.Bytes)
 }
 
 // Taker is like [Photos.Taker] for the blobs of attached files.
 func (a *Attachments) Taker(at *Names) func(b []byte) (kept bool, err error) {
 	all, room := a.wanted(at), a.cacheBytes
-	for _, stored := range a.album.Others() {
+	for _, stored := range a.store.Others() {
 		room -= stored.Len
 	}
 	return func(b []byte) (bool, error) {
 		id := blob.Name(b)
 		c := all[id]
-		if len(b) > c.maxBytes || a.album.Has(id) || (c.priority < priorityHigh && int64(len(b)) > room) {
+		if len(b) > c.maxBytes || a.store.Has(id) || (c.priority < priorityHigh && int64(len(b)) > room) {
 			return false, nil
 		}
 		if c.priority != priorityOwn {
 			room -= int64(len(b))
 		}
 		defer a.wake()
-		return true, a.album.Keep(b)
+		return true, a.store.Keep(b)
 	}
 }

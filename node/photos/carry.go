@@ -13,7 +13,7 @@ func (p *Photos) Carry(ids []record.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, id := range ids {
-		if len(p.peersWant) < replica.SoughtMost && !p.album.Has(id) && !p.Attachments.album.Has(id) {
+		if len(p.peersWant) < replica.SoughtMost && !p.store.Has(id) && !p.Attachments.store.Has(id) {
 			p.peersWant = append(p.peersWant, id)
 			p.wake()
 		}

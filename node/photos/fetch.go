@@ -49,7 +49,7 @@ func (p *Photos) run(n Loop) {
 			p.scan(n)
 			continue
 		case <-n.Records:
-		case <-p.news:
+		case <-p.changed:
 			p.processArrivals(n)
 		}
 		if !looks {
@@ -69,7 +69,7 @@ func (p *Photos) processArrivals(n Loop) {
 		if err := cmp.Or(p.Attachments.keep(b), p.keep(b)); err != nil {
 			n.Log.Info("photo not stored", "name", b.ID, "error", err) // not a warning: there can be thousands
 		}
-		stored := p.album.Has(b.ID) || p.Attachments.album.Has(b.ID)
+		stored := p.store.Has(b.ID) || p.Attachments.store.Has(b.ID)
 		n.Ask(func() {
 			n.Kept()
 			if stored && n.Offer != nil {
@@ -96,7 +96,7 @@ func (p *Photos) keep(b replica.Blob) error {
 		p.rejected[b.ID] = side
 		return err
 	}
-	return p.album.Keep(b.Bytes)
+	return p.store.Keep(b.Bytes)
 }
 
 // scan evicts renditions that are no longer needed, and tells the replica which
@@ -110,7 +110,7 @@ func (p *Photos) scan(n Loop) {
 	all := at.renditions()
 	room := p.evict(all) && n.Room() == nil
 	asked := p.takePeersWant()
-	p.carried = addCarried(slices.DeleteFunc(p.carried, p.album.Has), asked,
+	p.carried = addCarried(slices.DeleteFunc(p.carried, p.store.Has), asked,
 		func(id record.ID) priority { return all[id].priority })
 	sought := alternate(p.choose(all, room), p.Attachments.scan(at, n.Room() == nil, asked...))
 	n.Ask(func() { n.Seek(sought) })
@@ -138,14 +138,14 @@ func alternate(photos, files []replica.Sought) (all []replica.Sought) {
 // quota is exceeded, it also deletes those of low priority, oldest first. It
 // reports whether there is room for more.
 func (p *Photos) evict(all map[record.ID]rendition) (room bool) {
-	return evict(p.album, p.album.Others(), p.quota-reservedBytes, func(id record.ID) priority {
+	return evict(p.store, p.store.Others(), p.quota-reservedBytes, func(id record.ID) priority {
 		return all[id].priority
 	})
 }
 
 // evict is [Photos.evict] for the cached blobs of any album, which may take up to most bytes.
 func evict(
-	from *photostore.Album, cached []photostore.Photo, most int64, priorityOf func(record.ID) priority,
+	from *photostore.Store, cached []photostore.Photo, most int64, priorityOf func(record.ID) priority,
 ) (room bool) {
 	var used int64
 	var little []photostore.Photo
@@ -179,7 +179,7 @@ func (p *Photos) choose(all map[record.ID]rendition, room bool) (sought []replic
 	maps.DeleteFunc(p.rejected, func(id record.ID, _ int) bool { return all[id].priority == priorityNone })
 	p.mu.Lock()
 	p.viewed = slices.DeleteFunc(p.viewed, func(id record.ID) bool {
-		return p.album.Has(id) || all[id].priority == priorityNone
+		return p.store.Has(id) || all[id].priority == priorityNone
 	})
 	looked := map[record.ID]bool{}
 	for _, id := range slices.Concat(p.viewed, p.carried) {
@@ -189,7 +189,7 @@ func (p *Photos) choose(all map[record.ID]rendition, room bool) (sought []replic
 	p.sides = map[record.ID]int{}
 	for id, n := range all {
 		wanted := n.priority == priorityOwn || (room && (n.priority == priorityHigh || looked[id]))
-		if !wanted || p.rejected[id] >= n.side || p.album.Has(id) {
+		if !wanted || p.rejected[id] >= n.side || p.store.Has(id) {
 			continue
 		}
 		if looked[id] {

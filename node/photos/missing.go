@@ -16,11 +16,11 @@ func (p *Photos) Missing(at *Names) []record.ID {
 
 func (p *Photos) missing(at *Names) (ids []record.ID) {
 	room := p.quota - reservedBytes
-	for _, stored := range p.album.Others() {
+	for _, stored := range p.store.Others() {
 		room -= stored.Len
 	}
 	for id, n := range at.renditions() {
-		if !p.album.Has(id) && (n.priority == priorityOwn || room >= blob.MaxLen) {
+		if !p.store.Has(id) && (n.priority == priorityOwn || room >= blob.MaxLen) {
 			ids = append(ids, id)
 		}
 	}
@@ -29,11 +29,11 @@ func (p *Photos) missing(at *Names) (ids []record.ID) {
 
 func (a *Attachments) missing(at *Names) (ids []record.ID) {
 	room := a.cacheBytes
-	for _, stored := range a.album.Others() {
+	for _, stored := range a.store.Others() {
 		room -= stored.Len
 	}
 	for id, c := range a.wanted(at) {
-		if !a.album.Has(id) && (c.priority >= priorityHigh || int64(c.maxBytes) <= room) {
+		if !a.store.Has(id) && (c.priority >= priorityHigh || int64(c.maxBytes) <= room) {
 			ids = append(ids, id)
 			room -= int64(c.maxBytes)
 		}

@@ -45,9 +45,9 @@ const (
 type Photos struct {
 	Attachments *Attachments
 
-	album *photostore.Album
-	quota int64         // the quota for other members' photos, in bytes
-	news  chan struct{} // signalled when a photo arrives or is viewed
+	store   *photostore.Store
+	quota   int64         // the quota for other members' photos, in bytes
+	changed chan struct{} // signalled when a photo arrives or is viewed
 
 	mu        sync.Mutex
 	arrived   []replica.Blob // received but not validated yet; guarded by mu
@@ -70,18 +70,18 @@ func Open(dir string, most int64) (*Photos, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Photos{album: a, quota: most, news: make(chan struct{}, 1), rejected: map[record.ID]int{}}
+	p := &Photos{store: a, quota: most, changed: make(chan struct{}, 1), rejected: map[record.ID]int{}}
 	p.Attachments = &Attachments{
-		album: files, cacheBytes: most / cacheShare, wake: p.wake, oversized: map[record.ID]int{},
+		store: files, cacheBytes: most / cacheShare, wake: p.wake, oversized: map[record.ID]int{},
 	}
 	return p, nil
 }
 
-// Album returns the underlying storage.
-func (p *Photos) Album() *photostore.Album { return p.album }
+// Store returns the underlying storage.
+func (p *Photos) Store() *photostore.Store { return p.store }
 
 // Has reports whether a rendition is stored here.
-func (p *Photos) Has(id record.ID) bool { return p.album.Has(id) }
+func (p *Photos) Has(id record.ID) bool { return p.store.Has(id) }
 
 // Add converts an image file into a photo and stores it, so that a listing can
 // refer to it. The error's reason says what is wrong with an unusable image.
@@ -93,8 +93,8 @@ func (p *Photos) Add(picked []byte) (photo listing.Photo, err error) {
 		return photo, err
 	}
 	photo.Width, photo.Height = made.Width, made.Height
-	if photo.Small, err = p.album.Add(made.Small); err == nil {
-		photo.Large, err = p.album.Add(made.Large)
+	if photo.Small, err = p.store.Add(made.Small); err == nil {
+		photo.Large, err = p.store.Add(made.Large)
 	}
 	return photo, err
 }
@@ -127,7 +127,7 @@ func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID
 		}
 	}
 	for id := range gone {
-		if err := p.album.Erase(id, own); err != nil {
+		if err := p.store.Erase(id, own); err != nil {
 			return err
 		}
 	}
@@ -137,7 +137,7 @@ func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID
 // Read returns a rendition as a JPEG. If it is missing, Read requests it and
 // returns an error.
 func (p *Photos) Read(id record.ID) ([]byte, error) {
-	if b := p.album.Read(id); b != nil {
+	if b := p.store.Read(id); b != nil {
 		return b, nil
 	}
 	p.LookAt(id)
@@ -150,7 +150,7 @@ func (p *Photos) LookAt(ids ...record.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, id := range ids {
-		if !p.album.Has(id) && !slices.Contains(p.viewed, id) {
+		if !p.store.Has(id) && !slices.Contains(p.viewed, id) {
 			p.viewed = append(p.viewed, id)
 			p.wake()
 		}
@@ -160,7 +160,7 @@ func (p *Photos) LookAt(ids ...record.ID) {
 
 func (p *Photos) wake() {
 	select {
-	case p.news <- struct{}{}:
+	case p.changed <- struct{}{}:
 	default:
 	}
 }
@@ -180,9 +180,9 @@ func (p *Photos) Arrived(all []replica.Blob) {
 // is stored here.
 func (p *Photos) Give(want wire.Want) wire.Piece {
 	for _, id := range want.Blobs {
-		b := p.album.Read(id)
+		b := p.store.Read(id)
 		if b == nil {
-			b = p.Attachments.album.Read(id)
+			b = p.Attachments.store.Read(id)
 		}
 		if piece, ok := blob.Cut(b, want.At); ok {
 			return wire.Piece{Piece: piece}
@@ -196,19 +196,19 @@ func (p *Photos) Give(want wire.Want) wire.Piece {
 // it, it is missing, and there is room. It reports whether it kept it.
 func (p *Photos) Taker(at *Names) func(photo []byte) (kept bool, err error) {
 	all, room := at.renditions(), p.quota-reservedBytes
-	for _, photo := range p.album.Others() {
+	for _, photo := range p.store.Others() {
 		room -= photo.Len
 	}
 	return func(b []byte) (bool, error) {
 		id := blob.Name(b)
 		n := all[id]
-		if n.priority == priorityNone || p.album.Has(id) || (int64(len(b)) > room && n.priority != priorityOwn) {
+		if n.priority == priorityNone || p.store.Has(id) || (int64(len(b)) > room && n.priority != priorityOwn) {
 			return false, nil
 		}
 		if err := picture.Check(b, n.side); err != nil {
 			return false, err
 		}
 		room -= int64(len(b))
-		return true, p.album.Keep(b)
+		return true, p.store.Keep(b)
 	}
 }

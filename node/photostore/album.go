@@ -30,8 +30,8 @@ import (
 
 const ownDir = "own"
 
-// An Album is a directory of photos. It is safe for concurrent use.
-type Album struct {
+// A Store is a directory of photos. It is safe for concurrent use.
+type Store struct {
 	dir string
 
 	writing sync.Mutex // held while files change
@@ -49,15 +49,15 @@ type Photo struct {
 }
 
 // Open indexes dir, which need not exist, and removes incomplete files.
-func Open(dir string) (*Album, error) {
-	a := &Album{dir: dir, held: map[record.ID]Photo{}}
+func Open(dir string) (*Store, error) {
+	a := &Store{dir: dir, held: map[record.ID]Photo{}}
 	return a, errors.Join(a.index(false), a.index(true))
 }
 
 // OpenAttachments opens the album for attached files that belongs to the photos in dir.
-func OpenAttachments(dir string) (*Album, error) { return Open(filepath.Join(dir, "attachments")) }
+func OpenAttachments(dir string) (*Store, error) { return Open(filepath.Join(dir, "attachments")) }
 
-func (a *Album) index(own bool) error {
+func (a *Store) index(own bool) error {
 	files, err := os.ReadDir(a.folder(own))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return reason.New("file/unread", a.folder(own), err)
@@ -77,22 +77,22 @@ func (a *Album) index(own bool) error {
 	return nil
 }
 
-func (a *Album) folder(own bool) string {
+func (a *Store) folder(own bool) string {
 	if own {
 		return filepath.Join(a.dir, ownDir)
 	}
 	return a.dir
 }
 
-func (a *Album) path(id record.ID, own bool) string { return filepath.Join(a.folder(own), id.String()) }
+func (a *Store) path(id record.ID, own bool) string { return filepath.Join(a.folder(own), id.String()) }
 
 // Has reports whether a photo is stored, without reading the disk.
-func (a *Album) Has(id record.ID) bool {
+func (a *Store) Has(id record.ID) bool {
 	_, ok := a.lookup(id)
 	return ok
 }
 
-func (a *Album) lookup(id record.ID) (Photo, bool) {
+func (a *Store) lookup(id record.ID) (Photo, bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	p, ok := a.held[id]
@@ -101,7 +101,7 @@ func (a *Album) lookup(id record.ID) (Photo, bool) {
 
 // Read returns a photo's bytes, or nil if it is missing or unreadable. It
 // deletes a damaged file, so that the photo is fetched again.
-func (a *Album) Read(id record.ID) []byte {
+func (a *Store) Read(id record.ID) []byte {
 	for {
 		p, ok := a.lookup(id)
 		if !ok {
@@ -118,15 +118,15 @@ func (a *Album) Read(id record.ID) []byte {
 }
 
 // Add durably stores a photo that the user added, and returns its ID.
-func (a *Album) Add(b []byte) (record.ID, error) { return a.keep(b, true) }
+func (a *Store) Add(b []byte) (record.ID, error) { return a.keep(b, true) }
 
 // Keep stores a photo received from a peer. A power failure may lose it.
-func (a *Album) Keep(b []byte) error {
+func (a *Store) Keep(b []byte) error {
 	_, err := a.keep(b, false)
 	return err
 }
 
-func (a *Album) keep(b []byte, own bool) (record.ID, error) {
+func (a *Store) keep(b []byte, own bool) (record.ID, error) {
 	id := blob.Name(b)
 	a.writing.Lock()
 	defer a.writing.Unlock()
@@ -147,7 +147,7 @@ func (a *Album) keep(b []byte, own bool) (record.ID, error) {
 }
 
 // write creates the photo's file atomically.
-func (a *Album) write(id record.ID, b []byte, own bool) error {
+func (a *Store) write(id record.ID, b []byte, own bool) error {
 	if err := os.MkdirAll(a.folder(own), 0o700); err != nil {
 		return err
 	}
@@ -158,7 +158,7 @@ func (a *Album) write(id record.ID, b []byte, own bool) error {
 }
 
 // Drop deletes a photo, if it is stored.
-func (a *Album) Drop(id record.ID) {
+func (a *Store) Drop(id record.ID) {
 	if p, ok := a.lookup(id); ok {
 		a.drop(p)
 	}
@@ -166,7 +166,7 @@ func (a *Album) Drop(id record.ID) {
 
 // Erase durably deletes a photo, so that a power failure cannot bring it back. A
 // photo that was added on this device is deleted only if own is set.
-func (a *Album) Erase(id record.ID, own bool) error {
+func (a *Store) Erase(id record.ID, own bool) error {
 	p, ok := a.lookup(id)
 	if !ok || (p.Own && !own) {
 		return nil
@@ -180,7 +180,7 @@ func (a *Album) Erase(id record.ID, own bool) error {
 }
 
 // drop deletes p unless it has been replaced, and reports whether it did.
-func (a *Album) drop(p Photo) bool {
+func (a *Store) drop(p Photo) bool {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	if now, ok := a.lookup(p.ID); !ok || now != p {
@@ -194,13 +194,13 @@ func (a *Album) drop(p Photo) bool {
 }
 
 // All returns the stored photos in no particular order.
-func (a *Album) All() []Photo {
+func (a *Store) All() []Photo {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return slices.Collect(maps.Values(a.held))
 }
 
 // Others returns the photos received from peers, in no particular order.
-func (a *Album) Others() []Photo {
+func (a *Store) Others() []Photo {
 	return slices.DeleteFunc(a.All(), func(p Photo) bool { return p.Own })
 }

@@ -12,7 +12,7 @@ import (
 	"coop/node/photostore"
 )
 
-func open(t *testing.T, dir string) *photostore.Album {
+func open(t *testing.T, dir string) *photostore.Store {
 	t.Helper()
 	a, err := photostore.Open(dir)
 	if err != nil {

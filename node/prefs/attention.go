@@ -32,15 +32,15 @@ var Names = []string{hiddenName, seenName, threadsName, searchesName, readMarksN
 
 // A Loop runs a function with a view in the node's event loop, and returns when
 // its effects are durable. It fails if the node has no co-op to show.
-type Loop func(context.Context, func(*desk.Desk) error) error
+type Loop func(context.Context, func(*desk.View) error) error
 
-// Attention holds the preferences of one user. Its methods are safe for
+// Prefs holds the preferences of one user. Its methods are safe for
 // concurrent use unless they say otherwise. Its slices are replaced, never
 // modified, so views can share them.
-type Attention struct {
-	store *store.Store
-	do    Loop
-	news  func()
+type Prefs struct {
+	store   *store.Store
+	do      Loop
+	changed func()
 
 	hidden    []record.ID
 	seen      desk.Seen
@@ -52,8 +52,8 @@ type Attention struct {
 
 // Read loads the preferences from s. The function news is called when pages
 // should refresh.
-func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
-	a := &Attention{store: s, do: do, news: news}
+func Read(s *store.Store, do Loop, changed func()) (*Prefs, error) {
+	a := &Prefs{store: s, do: do, changed: changed}
 	_, noHidden := s.ReadSmall(hiddenName, &a.hidden)
 	_, noSeen := s.ReadSmall(seenName, &a.seen)
 	_, noThreads := s.ReadSmall(threadsName, &a.threads)
@@ -65,11 +65,11 @@ func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
 
 // Hidden returns the sorted IDs of the hidden items. It may only be called from
 // the event loop.
-func (a *Attention) Hidden() []record.ID { return a.hidden }
+func (a *Prefs) Hidden() []record.ID { return a.hidden }
 
 // Lay copies the preferences into a view. It may only be called from the event
 // loop.
-func (a *Attention) Lay(h *desk.Here) {
+func (a *Prefs) Lay(h *desk.Local) {
 	h.Hidden = a.hidden
 	h.Seen = a.seen
 	h.Threads = a.threads
@@ -79,9 +79,9 @@ func (a *Attention) Lay(h *desk.Here) {
 
 // Hide hides the listing or comment named by typed on this device, or shows it
 // again if hide is false.
-func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
-	return a.do(ctx, func(d *desk.Desk) error {
-		id, err := desk.FindContent(d.State, typed)
+func (a *Prefs) Hide(ctx context.Context, typed string, hide bool) error {
+	return a.do(ctx, func(v *desk.View) error {
+		id, err := desk.FindContent(v.State, typed)
 		if err != nil {
 			return err
 		}
@@ -103,25 +103,25 @@ func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
 			return err
 		}
 		a.hidden = ids
-		a.news()
+		a.changed()
 		return nil
 	})
 }
 
 // Saw marks the first place records, in this node's order of admission, as seen.
 // Zero marks all of them.
-func (a *Attention) Saw(ctx context.Context, place int) error {
-	return a.do(ctx, func(d *desk.Desk) error {
+func (a *Prefs) Saw(ctx context.Context, place int) error {
+	return a.do(ctx, func(v *desk.View) error {
 		held := a.store.Count() // later positions may hold other records after a crash
 		if place <= 0 || place > held {
 			place = held
 		}
-		seen := desk.Seen{Place: max(place, a.seen.Place), Time: d.Now.UnixMilli()}
+		seen := desk.Seen{Place: max(place, a.seen.Place), Time: v.Now.UnixMilli()}
 		if err := a.store.SetSmall(seenName, record.Marshal(seen)); err != nil {
 			return err
 		}
 		a.seen = seen
-		a.news() // pages show the number of unseen items
+		a.changed() // pages show the number of unseen items
 		return nil
 	})
 }
@@ -129,13 +129,13 @@ func (a *Attention) Saw(ctx context.Context, place int) error {
 // Hear sets the notifications for the listing or proposal named by typed: "loud"
 // for every comment, "quiet" for none, or "normal" for those that concern the
 // user.
-func (a *Attention) Hear(ctx context.Context, typed, how string) error {
-	return a.hear(ctx, how, func(d *desk.Desk) (record.ID, error) { return desk.FindAbout(d.State, typed) })
+func (a *Prefs) Hear(ctx context.Context, typed, how string) error {
+	return a.hear(ctx, how, func(v *desk.View) (record.ID, error) { return desk.FindAbout(v.State, typed) })
 }
 
-func (a *Attention) hear(ctx context.Context, how string, find func(*desk.Desk) (record.ID, error)) error {
-	return a.do(ctx, func(d *desk.Desk) error {
-		id, err := find(d)
+func (a *Prefs) hear(ctx context.Context, how string, find func(*desk.View) (record.ID, error)) error {
+	return a.do(ctx, func(v *desk.View) error {
+		id, err := find(v)
 		if err != nil {
 			return err
 		}
@@ -154,15 +154,15 @@ func (a *Attention) hear(ctx context.Context, how string, find func(*desk.Desk) 
 			return err
 		}
 		a.threads = threads
-		a.news()
+		a.changed()
 		return nil
 	})
 }
 
 // Dismiss removes the task named by typed from the user's list on this device.
-func (a *Attention) Dismiss(ctx context.Context, typed string) error {
-	return a.do(ctx, func(d *desk.Desk) error {
-		ids, err := d.WithDismissed(typed)
+func (a *Prefs) Dismiss(ctx context.Context, typed string) error {
+	return a.do(ctx, func(v *desk.View) error {
+		ids, err := v.WithDismissed(typed)
 		if err != nil {
 			return err
 		}
@@ -170,7 +170,7 @@ func (a *Attention) Dismiss(ctx context.Context, typed string) error {
 			return err
 		}
 		a.dismissed = ids
-		a.news()
+		a.changed()
 		return nil
 	})
 }

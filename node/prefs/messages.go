@@ -11,13 +11,13 @@ import (
 const readMarksName = "messages-read"
 
 // ReadMessages marks the user's conversation with a person as read on this device.
-func (a *Attention) ReadMessages(ctx context.Context, who string) error {
-	return a.do(ctx, func(d *desk.Desk) error {
-		with, err := d.FindPerson(who)
+func (a *Prefs) ReadMessages(ctx context.Context, who string) error {
+	return a.do(ctx, func(v *desk.View) error {
+		with, err := v.FindPerson(who)
 		if err != nil {
 			return err
 		}
-		n, mark := d.Unread(with.ID)
+		n, mark := v.Unread(with.ID)
 		if n == 0 {
 			return nil
 		}
@@ -27,19 +27,19 @@ func (a *Attention) ReadMessages(ctx context.Context, who string) error {
 			return err
 		}
 		a.readMarks = marks
-		a.news()
+		a.changed()
 		return nil
 	})
 }
 
 // MuteMessages keeps a person's messages off Home and out of the reminders, or ends that. They are not told.
-func (a *Attention) MuteMessages(ctx context.Context, who string, mute bool) error {
+func (a *Prefs) MuteMessages(ctx context.Context, who string, mute bool) error {
 	how := desk.Normal
 	if mute {
 		how = desk.Quiet
 	}
-	return a.hear(ctx, how, func(d *desk.Desk) (record.ID, error) {
-		with, err := desk.FindMember(d.State, who)
+	return a.hear(ctx, how, func(v *desk.View) (record.ID, error) {
+		with, err := desk.FindMember(v.State, who)
 		return desk.ConversationThread(with.ID), err
 	})
 }

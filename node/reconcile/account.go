@@ -12,21 +12,21 @@ import (
 )
 
 // AccountID returns the account that the user named, or else the one that the file is for, or else zero.
-func (in Input) AccountID(d *desk.Desk) record.ID {
-	a, err := desk.FindBankAccount(d.State, in.Account)
+func (in Input) AccountID(v *desk.View) record.ID {
+	a, err := desk.FindBankAccount(v.State, in.Account)
 	if err != nil {
-		a, _, _ = in.pickAccount(d)
+		a, _, _ = in.pickAccount(v)
 	}
 	return a.ID
 }
 
 // pickAccount returns the account in Coop that a file is for, and the file's statement for it.
-func (in Input) pickAccount(d *desk.Desk) (a desk.BankAccount, s statement.Statement, err error) {
-	accounts := slices.DeleteFunc(desk.BankAccounts(d.State), func(a desk.BankAccount) bool {
+func (in Input) pickAccount(v *desk.View) (a desk.BankAccount, s statement.Statement, err error) {
+	accounts := slices.DeleteFunc(desk.BankAccounts(v.State), func(a desk.BankAccount) bool {
 		return a.Kind != ledger.OwnerBank
 	})
 	if in.Account != "" || len(accounts) == 0 {
-		if a, err = desk.FindBankAccount(d.State, in.Account); err != nil {
+		if a, err = desk.FindBankAccount(v.State, in.Account); err != nil {
 			return a, s, err
 		}
 		accounts = []desk.BankAccount{a}
@@ -42,7 +42,7 @@ func (in Input) pickAccount(d *desk.Desk) (a desk.BankAccount, s statement.State
 	var sure, possible []pair
 	for _, s := range statements {
 		for _, a := range accounts {
-			switch known, why := in.fits(d, a, s); {
+			switch known, why := in.fits(v, a, s); {
 			case why != nil:
 				err = why
 			case known:
@@ -85,8 +85,8 @@ func (in Input) statements() (chosen []statement.Statement, numbers []string) {
 
 // fits returns why a statement cannot be for an account. known reports that the statement's number is the account's.
 // Naming the account overrides what this computer remembers, but not the IBAN that the members approved.
-func (in Input) fits(d *desk.Desk, a desk.BankAccount, s statement.Statement) (known bool, err error) {
-	iban, remembered := d.BankDetails(a.Details).IBAN, in.Memory.Numbers[s.Account]
+func (in Input) fits(v *desk.View, a desk.BankAccount, s statement.Statement) (known bool, err error) {
+	iban, remembered := v.BankDetails(a.Details).IBAN, in.Memory.Numbers[s.Account]
 	switch {
 	case !s.CanBeIn(a.Currency):
 		return false, reason.New("bank/currency", cmp.Or(s.Currency, s.Symbol), a.ID, a.Currency)

@@ -26,8 +26,8 @@ func newBankersOnRules2(t *testing.T) bankers {
 func (b bankers) signUnderRules2(in reconcile.Input) reconcile.Plan {
 	b.t.Helper()
 	p := b.plan(b.ana, in)
-	b.do(b.ana, wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) {
-		return []wish.Statement{{Kind: bank.KindBook, Body: record.MarshalFields(p.Body())}}, nil
+	b.do(b.ana, wish.Upkeep(func(*wish.Author) ([]wish.Unsigned, error) {
+		return []wish.Unsigned{{Kind: bank.KindBook, Body: record.MarshalFields(p.Body())}}, nil
 	}))
 	return p
 }

@@ -139,23 +139,23 @@ type Plan struct {
 }
 
 // Make plans an import. If the co-op has no account, it only lists the lines.
-func Make(d *desk.Desk, in Input) (Plan, error) {
-	if d.State.Bank.Accounts.Len() == 0 && in.Account == "" {
+func Make(v *desk.View, in Input) (Plan, error) {
+	if v.State.Bank.Accounts.Len() == 0 && in.Account == "" {
 		return listLines(in), nil
 	}
-	account, s, err := in.pickAccount(d)
+	account, s, err := in.pickAccount(v)
 	if err != nil {
 		return Plan{}, err
 	}
-	unit, _ := d.State.People.Unit(account.Unit)
-	p := planner{Desk: d, Plan: Plan{Account: account, Number: s.Account, Closing: s.Closing},
-		signers: bank.SignersOf(d.State.People), scale: int(unit.Scale), refunded: map[record.ID]int64{}}
+	unit, _ := v.State.People.Unit(account.Unit)
+	p := planner{View: v, Plan: Plan{Account: account, Number: s.Account, Closing: s.Closing},
+		signers: bank.SignersOf(v.State.People), scale: int(unit.Scale), refunded: map[record.ID]int64{}}
 	p.format, p.sheets = in.File.Format, in.File.Sheets
-	p.corrected, p.disputed = in.Memory.corrections(&d.State.Bank, d.Me.ID)
+	p.corrected, p.disputed = in.Memory.corrections(&v.State.Bank, v.Me.ID)
 	in.Memory.correct(p.corrected)
 	p.indexNotes(in.Memory.Notes, s.Lines)
-	p.pairer, p.chosen = desk.NewPairer(d.State, account.Unit, bank.Key{}), map[int][]desk.Unpaid{}
-	m := NewMatcher(d.State, account.Unit, in.Memory)
+	p.pairer, p.chosen = desk.NewPairer(v.State, account.Unit, bank.Key{}), map[int][]desk.Unpaid{}
+	m := NewMatcher(v.State, account.Unit, in.Memory)
 	p.directory = m.directory
 	if err := p.matchLines(m, p.rejoinBatches(s.Lines), in); err != nil {
 		return Plan{}, err
@@ -223,7 +223,7 @@ func listLines(in Input) (p Plan) {
 }
 
 type planner struct {
-	*desk.Desk
+	*desk.View
 	*directory
 	Plan
 	signers bank.Signers

@@ -213,8 +213,8 @@ func TestPartsOfALineInTheFileAreNoBatch(t *testing.T) {
 	b := newBankers(t)
 	divided := []statement.Line{line(2, 100, "a"), line(2, 50, "b")}
 	b.sign(b.ana, linesOf(divided...))
-	for _, id := range nodetest.Ask(b.ana, func(d *desk.Desk) (ids []string) {
-		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+	for _, id := range nodetest.Ask(b.ana, func(v *desk.View) (ids []string) {
+		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
 			ids = append(ids, s.ID.String())
 		}
 		return ids

@@ -46,16 +46,16 @@ func newBankers(t *testing.T) bankers {
 	return b
 }
 
-func (b bankers) do(by *nodetest.House, w wish.Wish) {
+func (b bankers) do(by *nodetest.House, cmd wish.Command) {
 	b.t.Helper()
-	by.Does(w)
+	by.Does(cmd)
 	nodetest.AwaitSame(b.ana, b.bo)
 }
 
-func (b bankers) addAccount(w wish.ProposeBankAccount) { b.pass(w) }
+func (b bankers) addAccount(cmd wish.ProposeBankAccount) { b.pass(cmd) }
 
-func (b bankers) pass(w wish.Wish) {
-	id := b.ana.Does(w)
+func (b bankers) pass(cmd wish.Command) {
+	id := b.ana.Does(cmd)
 	b.ana.Votes(id, "yes")
 	b.bo.Votes(id, "yes")
 	nodetest.AwaitSame(b.ana, b.bo)
@@ -68,8 +68,8 @@ func (b bankers) sign(by *nodetest.House, in reconcile.Input) {
 }
 
 func tryPlan(by *nodetest.House, in reconcile.Input) (p reconcile.Plan, err error) {
-	nodetest.Ask(by, func(d *desk.Desk) bool {
-		p, err = reconcile.Make(d, in)
+	nodetest.Ask(by, func(v *desk.View) bool {
+		p, err = reconcile.Make(v, in)
 		return true
 	})
 	return p, err
@@ -151,9 +151,9 @@ func named(name string, l statement.Line) statement.Line {
 func (b bankers) learn(m *reconcile.Memory, in reconcile.Input) {
 	b.t.Helper()
 	in.Memory = *m
-	w := &wish.ImportStatement{Input: in}
-	b.do(b.ana, w)
-	m.Learn(w.Plan, nil, statement.Layout{})
+	cmd := &wish.ImportStatement{Input: in}
+	b.do(b.ana, cmd)
+	m.Learn(cmd.Plan, nil, statement.Layout{})
 }
 
 // certainty is like match, with a question mark after a guess.

@@ -27,8 +27,8 @@ func (b bankers) current() desk.BankAccount { return desk.BankAccounts(b.ana.See
 // confirmAll has Bo sign all that waits for him.
 func (b bankers) confirmAll() {
 	var lines wish.ConfirmBankEntries
-	nodetest.Ask(b.bo, func(d *desk.Desk) bool {
-		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+	nodetest.Ask(b.bo, func(v *desk.View) bool {
+		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
 			lines.Entries = append(lines.Entries, s.ID.String())
 		}
 		return true

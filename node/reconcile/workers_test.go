@@ -32,11 +32,11 @@ func newEmployers(t *testing.T) bankers {
 
 // bookEqualPay leaves 1197 to transfer to each worker, and 2604 in deductions.
 func (b bankers) bookEqualPay(month string) {
-	w := wish.EnterWages{Month: month}
+	cmd := wish.EnterWages{Month: month}
 	for _, name := range workers {
-		w.Slips = append(w.Slips, wish.WageFigures{Who: name, Gross: "1400", Net: "1197", Employer: "448"})
+		cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: name, Gross: "1400", Net: "1197", Employer: "448"})
 	}
-	b.do(b.ana, w)
+	b.do(b.ana, cmd)
 	b.do(b.bo, wish.ReviewWages{Month: month})
 }
 

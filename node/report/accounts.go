@@ -24,7 +24,7 @@ type Accounts struct {
 	Title  func(Account) (number, name string) // the number is the accountant's, or ""
 }
 
-func (x Accounts) books() Books { return BooksOf(x.State.Minuted, x.Unit) }
+func (x Accounts) books() Books { return BooksOf(x.State.Committed, x.Unit) }
 
 // Entries iterates over the entries by day. If there are opening balances, they come first, with the co-op's ID.
 //

@@ -72,7 +72,7 @@ func compareWithHledger(t *testing.T, x report.Accounts, years ...year.Year) (co
 	for _, y := range years {
 		got, want := hledgerFigures(t, journal, "bs", y, report.Equity), map[string]int64{}
 		maps.Copy(got, hledgerFigures(t, journal, "is", y, report.Result))
-		r := report.BooksOf(x.State.Minuted, x.Unit).Annual(y)
+		r := report.BooksOf(x.State.Committed, x.Unit).Annual(y)
 		r.Equity.Parts, r.Moved, r.Late = nil, report.Figure{}, report.Figure{} // hledger's reports lack these
 		for _, f := range r.Figures() {
 			if isClass := f.IsSum() && f.Class != ""; f.Amount != 0 && !isClass {
@@ -101,7 +101,7 @@ func TestRandomAccountsAgreeWithHledger(t *testing.T) {
 	tier.Long(t)
 	for seed := range *histories {
 		s, compared := randomCoop(seed), 0
-		years := yearsOf(s.Minuted)
+		years := yearsOf(s.Committed)
 		for _, unit := range s.People.Units {
 			compared += compareWithHledger(t, accountsOf(s, unit.Code, report.AllYears()), years...)
 			middle := years[len(years)/2]

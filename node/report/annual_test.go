@@ -38,7 +38,7 @@ func newHandBooks(t *testing.T, upgraded bool) handBooks {
 		v.Upgrade()
 	}
 	s := v.State()
-	s.Minuted = &s.Acts
+	s.Committed = &s.Acts
 	s.Ledger.PutOwner(ledger.Owner{ID: bankID, Kind: ledger.OwnerBank})
 	s.Ledger.PutOwner(ledger.Owner{ID: millID, Kind: ledger.OwnerSupplier})
 	s.Ledger.PutOwner(ledger.Owner{ID: gardenID, Kind: ledger.OwnerFund, Name: "Garden"})
@@ -144,7 +144,7 @@ func yearsOf(a *coop.Acts) []year.Year { return a.YearEnv().UpTo(bank.MaxDay) }
 func TestAnnualAccountsAddUp(t *testing.T) {
 	tier.Long(t)
 	for seed := range *histories {
-		a, entries := randomCoop(seed).Minuted, 0
+		a, entries := randomCoop(seed).Committed, 0
 		for _, unit := range a.People.Units {
 			for _, y := range yearsOf(a) {
 				entries += checkAnnual(t, a, unit.Code, y)

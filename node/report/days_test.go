@@ -21,7 +21,7 @@ import (
 // all entries.
 func TestReportsOfDaysAgreeWithEachEntry(t *testing.T) {
 	tier.Long(t)
-	a, random, busy := randomCoop(0).Minuted, rand.New(rand.NewPCG(1, 1)), 0
+	a, random, busy := randomCoop(0).Committed, rand.New(rand.NewPCG(1, 1)), 0
 	var times []int64
 	isImported := imported(a)
 	for _, e := range a.Ledger.Entries.All() {
@@ -82,7 +82,7 @@ func TestReportsOfDaysAgreeWithEachEntry(t *testing.T) {
 
 func TestCirculationGoesByAccountingDay(t *testing.T) {
 	tier.Long(t)
-	a := randomCoop(0).Minuted
+	a := randomCoop(0).Committed
 	want, isImported := map[period.PeriodNumber]int64{}, imported(a)
 	for _, p := range a.Ledger.Payments.All() {
 		if p.Status != ledger.StatusAccepted || p.Asked || isImported[p.ID] {

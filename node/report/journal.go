@@ -144,7 +144,7 @@ func (e Export) bookings() []booking {
 	var periodEnd, confirmed uint64 // the account's first entry after the period, and its first provisional one
 	for at, entry := range table.Scan(s.Ledger.Entries) {
 		if at.Account != account {
-			account, number, periodEnd, confirmed = at.Account, 0, 0, s.Minuted.Ledger.Account(at.Account).Entries
+			account, number, periodEnd, confirmed = at.Account, 0, 0, s.Committed.Ledger.Account(at.Account).Entries
 		}
 		for at.Number >= periodEnd && number <= s.Books.Closed() {
 			number++

@@ -24,7 +24,7 @@ type monthResult struct {
 // have neither categories nor accounting days.
 func (e Export) monthResults() (all []monthResult) {
 	for _, unit := range e.State.People.Units {
-		b, sums := BooksOf(e.State.Minuted, unit.Code), map[period.Month]map[string]int64{}
+		b, sums := BooksOf(e.State.Committed, unit.Code), map[period.Month]map[string]int64{}
 		b.visitResults(AllYears(), func(m period.Month, p Posting) {
 			if sums[m] == nil {
 				sums[m] = map[string]int64{}

@@ -96,7 +96,7 @@ func TestRandomJournalsPassHledgerAndBeancount(t *testing.T) {
 	for seed := range *histories {
 		s := randomCoop(seed)
 		journal, _ := checkJournals(t, exportOf(s))
-		confirmed := ledgerBalances(s, s.Minuted.Ledger)
+		confirmed := ledgerBalances(s, s.Committed.Ledger)
 		if maps.Equal(confirmed, ledgerBalances(s, s.Ledger)) || s.Books.Closed() == 0 {
 			t.Fatalf("seed %d: the co-op needs a provisional payment and a closed period", seed)
 		}
@@ -104,7 +104,7 @@ func TestRandomJournalsPassHledgerAndBeancount(t *testing.T) {
 
 		surplus := balances{}
 		for _, u := range s.People.Units {
-			surplus.add("net", u.Code, ledger.FormatAmount(report.Surplus(s.Minuted, u.Code, report.AllYears()), u))
+			surplus.add("net", u.Code, ledger.FormatAmount(report.Surplus(s.Committed, u.Code, report.AllYears()), u))
 		}
 		got := balances{}
 		for _, row := range csvRows(t, output(t, "hledger", "-f", journal, "is", "--layout=bare", "-Ocsv")) {

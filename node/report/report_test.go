@@ -20,7 +20,7 @@ import (
 func TestReportsAddUp(t *testing.T) {
 	tier.Long(t)
 	for seed := range *histories {
-		a := randomCoop(seed).Minuted
+		a := randomCoop(seed).Committed
 		whole := report.Build(a, "hour", report.ToDate(a))
 		var before, sum report.Report
 		for n := period.PeriodNumber(1); n <= report.ToDate(a).Last; n++ {
@@ -188,7 +188,7 @@ func parseMinorUnits(decimal string) (n int64) {
 
 func TestRefundsLowerTheTurnover(t *testing.T) {
 	tier.Long(t)
-	a := randomCoop(1).Minuted
+	a := randomCoop(1).Committed
 	turnover := func() int64 { return report.Build(a, "hour", report.ToDate(a)).Circulation.Turnover }
 	before, people := turnover(), a.People.Voters()
 	for _, p := range []ledger.Payment{
@@ -208,7 +208,7 @@ func TestRefundsLowerTheTurnover(t *testing.T) {
 
 func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
 	tier.Long(t)
-	a := randomCoop(1).Minuted
+	a := randomCoop(1).Committed
 	whole := report.ToDate(a)
 	turnovers := func() (all [3]int64) {
 		for i, span := range []report.Span{{First: 1, Last: 1}, {First: whole.Last, Last: whole.Last}, whole} {
@@ -246,7 +246,7 @@ func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
 
 func TestOnlyWhatPeopleChoseToPayEachOtherIsExchanged(t *testing.T) {
 	tier.Long(t)
-	a := randomCoop(1).Minuted
+	a := randomCoop(1).Committed
 	circulation := func() report.Circulation { return report.Build(a, "hour", report.ToDate(a)).Circulation }
 	before, ana, bo, treasury := circulation(), a.People.Voters()[0], a.People.Voters()[1], a.People.Coop
 	ids := []record.ID{{}}

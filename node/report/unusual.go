@@ -65,7 +65,7 @@ type review struct {
 
 // Unusual returns a year's confirmed entries that have a [Flag], oldest first.
 func Unusual(s *coop.State, unit string, y year.Year) (found []Finding) {
-	r, entries := review{s, map[kind][]int64{}, map[transfer]Entry{}}, BooksOf(s.Minuted, unit).entries(y)
+	r, entries := review{s, map[kind][]int64{}, map[transfer]Entry{}}, BooksOf(s.Committed, unit).entries(y)
 	for e := range entries {
 		if e.Postings != nil {
 			r.amounts[e.kind()] = append(r.amounts[e.kind()], e.Amount)
@@ -89,7 +89,7 @@ func (r review) check(e Entry) (flags []Flag) {
 			flags = append(flags, f)
 		}
 	}
-	booking, _ := r.state.Minuted.Bank.Bookings.Get(e.ID)
+	booking, _ := r.state.Committed.Bank.Bookings.Get(e.ID)
 	if e.Postings == nil {
 		flag(Reversed, booking.ReversedBy != record.ID{})
 		return flags
@@ -132,7 +132,7 @@ func (r review) signedByPayee(e Entry, line bank.Key) bool {
 	if paysTreasury || e.kind().debit.Class == Members || slices.Contains(automaticLabels, e.Label) {
 		return false
 	}
-	versions, _ := r.state.Minuted.Bank.Posted.Get(line)
+	versions, _ := r.state.Committed.Bank.Posted.Get(line)
 	return e.Payment.By == payee || slices.ContainsFunc(versions, func(v bank.Version) bool { return v.By == payee })
 }
 
@@ -145,7 +145,7 @@ func (e Entry) isPurchase() bool {
 }
 
 func (r review) hasReceipt(e Entry) bool {
-	documents, photos := e.Receipts(r.state.Minuted)
+	documents, photos := e.Receipts(r.state.Committed)
 	return len(photos) > 0 || slices.ContainsFunc(documents, func(id record.ID) bool {
 		set, _ := r.state.Attached.Get(id)
 		return len(set.Files) > 0
@@ -155,8 +155,8 @@ func (r review) hasReceipt(e Entry) bool {
 // areOthersWages reports whether two bank lines are wages with different descriptions. Equal wages are usual.
 func (r review) areOthersWages(x, y Entry) bool {
 	describe := func(e Entry) string {
-		b, _ := r.state.Minuted.Bank.Bookings.Get(e.ID)
-		set, _ := r.state.Attached.Get(r.state.Minuted.Bank.PurposeOf(b.Line).Document)
+		b, _ := r.state.Committed.Bank.Bookings.Get(e.ID)
+		set, _ := r.state.Attached.Get(r.state.Committed.Bank.PurposeOf(b.Line).Document)
 		return set.Description
 	}
 	return x.kind().debit.Category == "wages" && describe(x) != describe(y)

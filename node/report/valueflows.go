@@ -49,7 +49,7 @@ type graph struct {
 }
 
 func (e Export) writeValueFlows(w io.Writer) error {
-	g := graph{Export: e, acts: e.State.Minuted, w: w, agents: map[record.ID]bool{}, intents: map[record.ID]bool{}}
+	g := graph{Export: e, acts: e.State.Committed, w: w, agents: map[record.ID]bool{}, intents: map[record.ID]bool{}}
 	g.write(`{"@context":`, valueFlowsContext())
 	g.comma = ",\"@graph\":[\n"
 	g.add("Unit", g.unitOne(), object{"label": "one", "symbol": "1", "omUnitIdentifier": "one"})

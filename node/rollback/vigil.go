@@ -3,7 +3,7 @@
 // number would count as equivocation and get the device excluded from the co-op.
 // docs/protocol/node.md, section 18, says which cases can be detected.
 //
-// A node calls [Vigil.ReadFork] and [Vigil.Begin] when it starts, [Vigil.Mark]
+// A node calls [Detector.ReadFork] and [Detector.Begin] when it starts, [Detector.Mark]
 // after each commit, and the other methods as events occur.
 package rollback
 
@@ -23,7 +23,7 @@ import (
 	"coop/node/keys"
 )
 
-// AskMax is how long a node for which [Vigil.Asks] is true looks for a peer.
+// AskMax is how long a node for which [Detector.Asks] is true looks for a peer.
 const AskMax = 15 * time.Second
 
 // A condition says what lets the device sign again. The user's confirmation
@@ -36,42 +36,42 @@ const (
 	untilConfirmed                  // nothing else
 )
 
-// A Vigil withholds the device key from the replica while the data directory may
-// have been copied or rolled back. See [Vigil.Blocked]. Set Home, Coop, Log,
+// A Detector withholds the device key from the replica while the data directory may
+// have been copied or rolled back. See [Detector.Blocked]. Set Home, Coop, Log,
 // Sign and Say before the first call, and use it from one goroutine.
-type Vigil struct {
-	Home *keys.Home
-	Coop *coop.Coop
-	Log  *slog.Logger
-	Sign func(*record.Private) // gives the replica the device key, or withdraws it if nil
-	Say  func(*reason.Reason)  // notifies the user
+type Detector struct {
+	DataDir *keys.DataDir
+	Coop    *coop.Coop
+	Log     *slog.Logger
+	Sign    func(*record.Private) // gives the replica the device key, or withdraws it if nil
+	Say     func(*reason.Reason)  // notifies the user
 
 	suspendedBy *reason.Reason // why signing is suspended, or nil
 	until       condition
 	lastSeq     uint64 // while suspended, the highest sequence number known to be signed
 
-	proof []*record.Record // see [Vigil.Proof]
+	proof []*record.Record // see [Detector.Proof]
 }
 
 // Why returns the reason why signing is suspended, or nil.
-func (v *Vigil) Why() *reason.Reason { return v.suspendedBy }
+func (v *Detector) Why() *reason.Reason { return v.suspendedBy }
 
 // Proof returns the two header-only records that prove that this device
 // equivocated, or nil if there is no such proof.
-func (v *Vigil) Proof() []*record.Record { return v.proof }
+func (v *Detector) Proof() []*record.Record { return v.proof }
 
 // Blocked returns the reason why the device must not sign, either permanently
-// ([Vigil.Never]) or for now ([Vigil.Why]). It returns nil if the device may sign.
-func (v *Vigil) Blocked() *reason.Reason { return cmp.Or(v.Never(), v.suspendedBy) }
+// ([Detector.Never]) or for now ([Detector.Why]). It returns nil if the device may sign.
+func (v *Detector) Blocked() *reason.Reason { return cmp.Or(v.Never(), v.suspendedBy) }
 
 // Excluded returns the reason why the co-op no longer authorizes this device,
 // together with the user's way back in. It returns nil if the device is
 // authorized or has not joined yet.
-func (v *Vigil) Excluded() *reason.Reason {
+func (v *Detector) Excluded() *reason.Reason {
 	if v.Coop.History().Len() == 0 {
 		return nil
 	}
-	people, device := v.Coop.People(), v.Home.Device().Public()
+	people, device := v.Coop.People(), v.DataDir.Device().Public()
 	if _, err := people.Author(device); err != nil && people.Devices.Has(device) {
 		return v.withAdvice(err)
 	}
@@ -79,21 +79,21 @@ func (v *Vigil) Excluded() *reason.Reason {
 }
 
 // Never returns the reason why this device may never sign again, or nil.
-func (v *Vigil) Never() *reason.Reason {
+func (v *Detector) Never() *reason.Reason {
 	if v.proof == nil {
 		return nil
 	}
-	return v.withAdvice(member.Forked(v.Home.Device().Public()))
+	return v.withAdvice(member.Forked(v.DataDir.Device().Public()))
 }
 
 // withAdvice wraps why, the reason why this device may not sign, in advice on how the
 // user can get back in.
-func (v *Vigil) withAdvice(why error) *reason.Reason {
+func (v *Detector) withAdvice(why error) *reason.Reason {
 	if v.Coop.History().Len() == 0 {
 		return reason.Of(why)
 	}
 	people := v.Coop.People()
-	d, ok := people.Devices.Get(v.Home.Device().Public())
+	d, ok := people.Devices.Get(v.DataDir.Device().Public())
 	m, _ := people.Members.Get(d.Member)
 	switch {
 	case ok && m.Status == member.StatusLeft:
@@ -108,8 +108,8 @@ func (v *Vigil) withAdvice(why error) *reason.Reason {
 
 // ReadFork loads the proof of equivocation from the data directory, if there is
 // one.
-func (v *Vigil) ReadFork() error {
-	for _, b := range v.Home.Secrets().Kept.Fork {
+func (v *Detector) ReadFork() error {
+	for _, b := range v.DataDir.Secrets().Kept.Fork {
 		r, err := record.Decode(b)
 		if err != nil {
 			return err
@@ -123,25 +123,25 @@ func (v *Vigil) ReadFork() error {
 // the replica verified. The two records may never arrive by sync, because peers
 // send nothing to such a device. Its records no longer have any effect, so it
 // stops signing.
-func (v *Vigil) Forked(proof [2]*record.Record) {
+func (v *Detector) Forked(proof [2]*record.Record) {
 	v.proof, v.suspendedBy = proof[:], nil
-	err := v.Home.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
+	err := v.DataDir.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
 	v.warnUnsaved("the proof that this device equivocated", err)
 }
 
 // Begin compares the last record that this device signed with the store. If the
 // device may have signed more, it suspends signing. The argument whole reports
 // whether the store reaches the node's last checkpoint.
-func (v *Vigil) Begin(whole bool) {
+func (v *Detector) Begin(whole bool) {
 	if v.proof != nil {
 		return // the device never signs again
 	}
-	kept := v.Home.Secrets().Kept
+	kept := v.DataDir.Secrets().Kept
 	if kept.Copied {
 		v.othersSigned()
 		return
 	}
-	verdict, last := v.Home.CheckMarker(func(id record.ID) bool {
+	verdict, last := v.DataDir.CheckMarker(func(id record.ID) bool {
 		_, held := v.Coop.History().Find(id)
 		return held
 	})
@@ -163,23 +163,23 @@ func (v *Vigil) Begin(whole bool) {
 
 // Trust resumes signing on the user's word that there is no other copy of the
 // data directory, and that the device has signed nothing that is missing here.
-func (v *Vigil) Trust() error {
+func (v *Detector) Trust() error {
 	if v.suspendedBy == nil {
 		return nil
 	}
 	// The marker may be ahead of the store, so start it afresh.
-	if err := errors.Join(v.Home.Unmark(), v.saveCopied(false)); err != nil {
+	if err := errors.Join(v.DataDir.Unmark(), v.saveCopied(false)); err != nil {
 		return err
 	}
 	return v.resume()
 }
 
 // Mark updates the marker after the records in stored have become durable.
-func (v *Vigil) Mark(stored []*record.Record) {
-	own := v.Home.Device().Public()
+func (v *Detector) Mark(stored []*record.Record) {
+	own := v.DataDir.Device().Public()
 	for _, r := range slices.Backward(stored) {
 		if r.Device == own && v.suspendedBy == nil {
-			v.warnUnsaved("the marker", v.Home.Mark(r.Seq, r.ID))
+			v.warnUnsaved("the marker", v.DataDir.Mark(r.Seq, r.ID))
 			return
 		}
 	}
@@ -188,8 +188,8 @@ func (v *Vigil) Mark(stored []*record.Record) {
 // Pulled must be called after each complete pull. If the pull restored exactly
 // the records known to be missing, signing resumes, unless it needs the user's
 // confirmation. If it brought later records of this device, another copy has
-// signed them and may sign again; see [Vigil.Copied].
-func (v *Vigil) Pulled() {
+// signed them and may sign again; see [Detector.Copied].
+func (v *Detector) Pulled() {
 	seq := v.ownSeq()
 	switch {
 	case v.suspendedBy == nil || seq < v.lastSeq:
@@ -204,35 +204,35 @@ func (v *Vigil) Pulled() {
 
 // Asks reports whether signing is suspended only until a peer has been asked
 // what this device signed. If no peer is found within [AskMax], the node calls
-// [Vigil.Alone], because a member must be able to work offline. Rollbacks of a
+// [Detector.Alone], because a member must be able to work offline. Rollbacks of a
 // whole disk are rare, and most nodes reach a peer first.
-func (v *Vigil) Asks() bool { return v.suspendedBy != nil && v.until == untilAsked }
+func (v *Detector) Asks() bool { return v.suspendedBy != nil && v.until == untilAsked }
 
 // Alone resumes signing without a peer's confirmation. Call it only while
-// [Vigil.Asks] is true.
-func (v *Vigil) Alone() { v.warnUnsaved("the marker", v.resume()) }
+// [Detector.Asks] is true.
+func (v *Detector) Alone() { v.warnUnsaved("the marker", v.resume()) }
 
 // Copied suspends signing, also across restarts, because a record arrived that
-// another copy of this device signed. Only [Vigil.Trust] resumes it.
-func (v *Vigil) Copied() {
+// another copy of this device signed. Only [Detector.Trust] resumes it.
+func (v *Detector) Copied() {
 	v.othersSigned()
 	v.warnUnsaved("that the data directory was copied", v.saveCopied(true))
 }
 
-func (v *Vigil) othersSigned() {
+func (v *Detector) othersSigned() {
 	v.lastSeq = math.MaxUint64
 	v.suspend(untilConfirmed, "home/copy-signed")
 }
 
-func (v *Vigil) saveCopied(copied bool) error {
-	if v.Home.Secrets().Kept.Copied == copied {
+func (v *Detector) saveCopied(copied bool) error {
+	if v.DataDir.Secrets().Kept.Copied == copied {
 		return nil
 	}
-	return v.Home.Keep(func(k *keys.Kept) { k.Copied = copied })
+	return v.DataDir.Keep(func(k *keys.Kept) { k.Copied = copied })
 }
 
 // suspend withholds the device key and tells the user why.
-func (v *Vigil) suspend(until condition, code string) {
+func (v *Detector) suspend(until condition, code string) {
 	v.suspendedBy, v.until = reason.New(code), until
 	v.Say(v.suspendedBy)
 	v.Sign(nil)
@@ -240,41 +240,43 @@ func (v *Vigil) suspend(until condition, code string) {
 
 // resume returns the device key to the replica, once all of the device's records
 // are held.
-func (v *Vigil) resume() error {
+func (v *Detector) resume() error {
 	if err := v.markTip(); err != nil {
 		return err
 	}
 	v.suspendedBy = nil
-	v.Sign(v.Home.Device())
+	v.Sign(v.DataDir.Device())
 	v.Say(reason.New("home/signs-again"))
 	return nil
 }
 
 // markTip sets the marker to the latest record of this device that is held.
-func (v *Vigil) markTip() error {
+func (v *Detector) markTip() error {
 	tips := v.ownTips()
 	switch len(tips) {
 	case 0:
-		return v.Home.Mark(0, record.ID{})
+		return v.DataDir.Mark(0, record.ID{})
 	case 1:
 		at := v.Coop.History().At(tips[0])
-		return v.Home.Mark(at.Seq, at.ID)
+		return v.DataDir.Mark(at.Seq, at.ID)
 	}
 	return nil
 }
 
 // ownSeq returns the highest sequence number of this device that is held.
-func (v *Vigil) ownSeq() (seq uint64) {
+func (v *Detector) ownSeq() (seq uint64) {
 	for _, tip := range v.ownTips() {
 		seq = max(seq, v.Coop.History().At(tip).Seq)
 	}
 	return seq
 }
 
-func (v *Vigil) ownTips() []history.Ref { return v.Coop.History().TipsOf(v.Home.Device().Public()) }
+func (v *Detector) ownTips() []history.Ref {
+	return v.Coop.History().TipsOf(v.DataDir.Device().Public())
+}
 
 // warnUnsaved logs a failure to save what.
-func (v *Vigil) warnUnsaved(what string, err error) {
+func (v *Detector) warnUnsaved(what string, err error) {
 	if err != nil {
 		v.Log.Warn("cannot save "+what, "error", err)
 	}

@@ -52,7 +52,7 @@ func (d *directory) keysUnder(people *member.State, root record.Key) []record.Ke
 func (d *directory) ofRoot(root record.Key) []record.Key {
 	keys, known := d.roots[root]
 	if !known {
-		keys = intersection(d.keysUnder(d.state.Minuted.People, root), d.keysUnder(d.state.People, root))
+		keys = intersection(d.keysUnder(d.state.Committed.People, root), d.keysUnder(d.state.People, root))
 		d.roots[root] = keys
 	}
 	return keys
@@ -62,7 +62,7 @@ func (d *directory) ofRoot(root record.Key) []record.Key {
 func (d *directory) ofRole(role sealed.Role) []record.Key {
 	keys, known := d.roles[role]
 	if !known {
-		for _, id := range intersection(d.state.Minuted.RoleHolders(role), d.state.RoleHolders(role)) {
+		for _, id := range intersection(d.state.Committed.RoleHolders(role), d.state.RoleHolders(role)) {
 			m, _ := d.state.People.Members.Get(id)
 			keys = append(keys, d.ofRoot(m.Root)...)
 		}

@@ -2,9 +2,9 @@
 // graph, the state, and the peers' quotas. It also bounds memory, by switching a
 // large co-op from records in the heap to memory-mapped snapshots.
 //
-// A node calls [Cacher.Restore] and [Cacher.Resume] when it starts,
-// [Cacher.Came] for new records, [Cacher.SeeTo] when [Cacher.Due] says so, and
-// [Cacher.SaveAll] when it stops. All calls come from the event loop, which is
+// A node calls [Saver.Restore] and [Saver.Resume] when it starts,
+// [Saver.Came] for new records, [Saver.SeeTo] when [Saver.Due] says so, and
+// [Saver.SaveAll] when it stops. All calls come from the event loop, which is
 // blocked while a snapshot is written.
 package snapshot
 
@@ -49,14 +49,14 @@ func maxInHeap(kept int) int { return max(heaplimit.Records, kept/32) }
 // the co-op until [maxInHeap] takes over, so that all switches together write a few times the final caches.
 func maxActsInHeap(kept int) int { return max(heaplimit.Acts, kept/3) }
 
-// A Cacher manages the caches of one node. Set the exported fields, except
+// A Saver manages the caches of one node. Set the exported fields, except
 // Covers, before the first call. All records of the co-op must be in the store
 // whenever it saves.
-type Cacher struct {
+type Saver struct {
 	Store   *store.Store
 	Coop    *coop.Coop
 	Log     *slog.Logger
-	Home    *keys.Home
+	DataDir *keys.DataDir
 	Load    coop.Source
 	Reading func(done, all int) // if not nil, called before each step of a long start
 	Damaged func()              // if not nil, called when a save has found the caches damaged and replaced them
@@ -85,8 +85,8 @@ func (f *snapshot) retire() {
 // Restore loads the co-op from the caches and replays the records that they do
 // not cover. If there are too many of those for the heap, it first rebuilds the
 // caches step by step.
-func (c *Cacher) Restore() error {
-	s := coop.Stored{Records: c.Store.Count(), Anchors: c.Home.Secrets().Kept.Anchors}
+func (c *Saver) Restore() error {
+	s := coop.Stored{Records: c.Store.Count(), Anchors: c.DataDir.Secrets().Kept.Anchors}
 	if c.Store.Fixed() == nil {
 		s.Most = 2 * maxInHeap(s.Records) // more than a crash can leave uncached
 	}
@@ -100,7 +100,7 @@ func (c *Cacher) Restore() error {
 }
 
 // restore calls [coop.Coop.Restore] with the current caches.
-func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
+func (c *Saver) restore(s coop.Stored) (covers int, err error) {
 	f := &snapshot{c.Store.OpenCache(store.Graph), c.Store.OpenCache(store.Fold)}
 	s.Load = c.Load
 	s.Graph = f.graph.Bytes
@@ -121,7 +121,7 @@ func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 // committed until their records are held. It therefore stops when it reaches
 // anchors or bodies that differ from the stored ones, or when a cache is
 // unusable. The caller replays the rest at once.
-func (c *Cacher) cacheInSteps(stored []record.ID) {
+func (c *Saver) cacheInSteps(stored []record.ID) {
 	all := c.Store.Count()
 	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // progress of an interrupted start
 	for ; done < all; done = c.covers {
@@ -132,7 +132,7 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 			return
 		}
 		c.Coop.Changed() // brings the minutes up to date
-		reached := c.Coop.Minutes().Anchors()
+		reached := c.Coop.Log().Anchors()
 		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
 			return
 		}
@@ -144,49 +144,49 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 }
 
 // Intact reports whether the caches that the co-op reads still match their
-// checksums. If they do not, its state may be wrong until [Cacher.Restore].
-func (c *Cacher) Intact() bool {
+// checksums. If they do not, its state may be wrong until [Saver.Restore].
+func (c *Saver) Intact() bool {
 	return c.current == nil || (c.current.graph.Intact() && c.current.fold.Intact())
 }
 
 // Truncated reports whether the co-op would fault on reading its caches.
-func (c *Cacher) Truncated() bool {
+func (c *Saver) Truncated() bool {
 	return c.current != nil && (c.current.graph.Truncated() || c.current.fold.Truncated())
 }
 
 const quotasCache = "allowances"
 
 // Resume restores the quotas that r's peers had when the node last stopped.
-func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
+func (c *Saver) Resume(r *replica.Replica, now time.Time) {
 	c.replica = r
 	r.ResumeAllowances(now, c.Store.Cache(quotasCache))
 }
 
 // Covers returns the number of records that the caches cover.
-func (c *Cacher) Covers() int { return c.covers }
+func (c *Saver) Covers() int { return c.covers }
 
 // Invalidate marks the caches as unusable, so that the next save rewrites them.
 // The caller must invoke it when the state changes in a way that replaying newer
 // records on top of the caches would not reproduce.
-func (c *Cacher) Invalidate() { c.covers = 0 }
+func (c *Saver) Invalidate() { c.covers = 0 }
 
 // Came notes that records have arrived, which postpones a save.
-func (c *Cacher) Came() { c.lastArrival = time.Now() }
+func (c *Saver) Came() { c.lastArrival = time.Now() }
 
-func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.covers }
+func (c *Saver) uncached() int { return c.Coop.History().Len() - c.covers }
 
 // shouldSwitch reports whether the co-op should switch to new caches when the
 // node is idle, and mustSwitch whether it must do so now.
-func (c *Cacher) shouldSwitch() bool {
+func (c *Saver) shouldSwitch() bool {
 	return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped)/2 || c.mustSwitch()
 }
 
-func (c *Cacher) mustSwitch() bool {
+func (c *Saver) mustSwitch() bool {
 	return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped) || c.countActs() >= maxActsInHeap(c.mapped)
 }
 
 // countActs returns how many operations have arrived since the start or the last switch.
-func (c *Cacher) countActs() int {
+func (c *Saver) countActs() int {
 	for h := c.Coop.History(); c.counted < h.Len(); c.counted++ {
 		kind := h.At(history.Ref(c.counted)).Kind
 		if kind != coop.KindAck && !document.Creates(kind) && !document.Edits(kind) {
@@ -196,9 +196,9 @@ func (c *Cacher) countActs() int {
 	return c.acts
 }
 
-// Due returns the time until [Cacher.SeeTo] should be called, and whether there
+// Due returns the time until [Saver.SeeTo] should be called, and whether there
 // is any work for it.
-func (c *Cacher) Due() (in time.Duration, owed bool) {
+func (c *Saver) Due() (in time.Duration, owed bool) {
 	switch {
 	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.covers/uncachedRatio):
 		c.dueSince = time.Time{}
@@ -214,13 +214,13 @@ func (c *Cacher) Due() (in time.Duration, owed bool) {
 
 // remainingDelay returns how much longer a due save may wait for the node to
 // become idle.
-func (c *Cacher) remainingDelay() time.Duration {
+func (c *Saver) remainingDelay() time.Duration {
 	return min(idleDelay-time.Since(c.lastArrival), maxSaveDelay-time.Since(c.dueSince))
 }
 
 // SeeTo saves the caches, and switches the co-op to them if the heap has grown
 // large. An error comes from [coop.Coop.Restore].
-func (c *Cacher) SeeTo() (err error) {
+func (c *Saver) SeeTo() (err error) {
 	if c.uncached() > 0 {
 		if err := c.saveOrRebuild(); err != nil {
 			return err
@@ -228,7 +228,7 @@ func (c *Cacher) SeeTo() (err error) {
 	}
 	if c.shouldSwitch() {
 		if !c.saveFailed {
-			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
+			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Log().Anchors()})
 		}
 		c.mapped = c.Coop.History().Len() // even after a failure, to avoid an immediate retry
 		c.counted, c.acts = c.mapped, 0
@@ -238,7 +238,7 @@ func (c *Cacher) SeeTo() (err error) {
 
 // SaveAll saves the quotas, and the caches if enough has changed. Quotas that
 // cannot be saved are full at the next start.
-func (c *Cacher) SaveAll() {
+func (c *Saver) SaveAll() {
 	_ = c.Store.PutCache(quotasCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
 	if c.uncached() > c.covers/unsavedRatio {
 		if err := c.saveOrRebuild(); err != nil {
@@ -249,7 +249,7 @@ func (c *Cacher) SaveAll() {
 
 // saveOrRebuild saves the caches, after rebuilding the state from the records if
 // the old caches are damaged.
-func (c *Cacher) saveOrRebuild() error {
+func (c *Saver) saveOrRebuild() error {
 	if c.save() {
 		return nil
 	}
@@ -272,7 +272,7 @@ func (c *Cacher) saveOrRebuild() error {
 //
 // A state that a bug has affected is not saved. The old caches stay, so that a
 // fixed program replays from there.
-func (c *Cacher) save() (intact bool) {
+func (c *Saver) save() (intact bool) {
 	if !c.Intact() {
 		c.saveFailed = true
 		return false

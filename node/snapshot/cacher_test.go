@@ -42,9 +42,9 @@ type past struct {
 func newHistory(t *testing.T, text string) (p past) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	id, _ := ana.Offers("Quinces")
-	p.erased = nodetest.Ask(ana, func(d *desk.Desk) *record.Record {
-		ref, _ := d.Coop.History().Find(id)
-		return d.Load(ref)
+	p.erased = nodetest.Ask(ana, func(v *desk.View) *record.Record {
+		ref, _ := v.Coop.History().Find(id)
+		return v.Load(ref)
 	})
 	for i := range 5 * step / 2 {
 		ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
@@ -54,7 +54,9 @@ func newHistory(t *testing.T, text string) (p past) {
 	nodetest.AwaitSame(ana, others[0])
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
 	ana.Does(wish.OpenProposal{Title: "Salt"})
-	ana.Await("an anchor", func(d *desk.Desk) bool { return len(d.State.Epochs) == 2 && len(ana.Home.Secrets().Kept.Anchors) == 1 })
+	ana.Await("an anchor", func(v *desk.View) bool {
+		return len(v.State.Epochs) == 2 && len(ana.DataDir.Secrets().Kept.Anchors) == 1
+	})
 	others[0].Close()
 	ana.Close()
 	p.House = ana
@@ -62,7 +64,7 @@ func newHistory(t *testing.T, text string) (p past) {
 }
 
 func (p past) read(t *testing.T) past {
-	s, err := store.Open(p.Home.StoreDir())
+	s, err := store.Open(p.DataDir.StoreDir())
 	check(t, err)
 	defer s.Close()
 	for at := range s.Count() {
@@ -70,7 +72,7 @@ func (p past) read(t *testing.T) past {
 		check(t, err)
 		p.records = append(p.records, r)
 	}
-	c, _, err := coop.Restore(coop.Stored{Load: p.load, Records: len(p.records), Anchors: p.Home.Secrets().Kept.Anchors})
+	c, _, err := coop.Restore(coop.Stored{Load: p.load, Records: len(p.records), Anchors: p.DataDir.Secrets().Kept.Anchors})
 	check(t, err)
 	p.want = c.State()
 	return p
@@ -78,18 +80,18 @@ func (p past) read(t *testing.T) past {
 
 func (p past) load(ref history.Ref) *record.Record { return p.records[ref] }
 
-// cacher returns a Cacher for a new store that holds the first records.
-func (p past) cacher(t *testing.T, records int) (c *snapshot.Cacher, dir string) {
-	home, err := keys.Open(p.Home.Dir())
+// saver returns a Cacher for a new store that holds the first records.
+func (p past) saver(t *testing.T, records int) (c *snapshot.Saver, dir string) {
+	dataDir, err := keys.Open(p.DataDir.Dir())
 	check(t, err)
 	dir = t.TempDir()
 	s, err := store.Open(dir)
 	check(t, err)
-	t.Cleanup(func() { check(t, errors.Join(s.Close(), home.Close())) })
+	t.Cleanup(func() { check(t, errors.Join(s.Close(), dataDir.Close())) })
 	if records > 0 {
 		check(t, s.Append(p.records[:records]))
 	}
-	return &snapshot.Cacher{Store: s, Coop: coop.New(p.load), Log: slog.New(slog.DiscardHandler), Home: home, Load: p.load}, dir
+	return &snapshot.Saver{Store: s, Coop: coop.New(p.load), Log: slog.New(slog.DiscardHandler), DataDir: dataDir, Load: p.load}, dir
 }
 
 func check(t *testing.T, err error) {
@@ -104,7 +106,7 @@ func check(t *testing.T, err error) {
 func TestStartKeepsOneStepInHeap(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	c, _ := p.cacher(t, len(p.records))
+	c, _ := p.saver(t, len(p.records))
 	ahead, told := 0, 0
 	c.Reading = func(done, _ int) { told = done }
 	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers()); return p.load(ref) }
@@ -127,7 +129,7 @@ func TestStartKeepsOneStepInHeap(t *testing.T) {
 func TestInterruptedStartResumes(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	c, _ := p.cacher(t, len(p.records))
+	c, _ := p.saver(t, len(p.records))
 	c.Load = func(ref history.Ref) *record.Record {
 		if ref > 2*step {
 			runtime.Goexit()
@@ -153,11 +155,11 @@ func TestInterruptedStartResumes(t *testing.T) {
 // directory, and that the start then completes without them.
 func TestStepsCacheNothingContradictory(t *testing.T) {
 	tier.Long(t)
-	for name, change := range map[string]func(*testing.T, past, *snapshot.Cacher, string){
-		"an anchor that was not stored": func(t *testing.T, _ past, c *snapshot.Cacher, _ string) {
-			check(t, c.Home.Keep(func(k *keys.Kept) { k.Anchors = nil }))
+	for name, change := range map[string]func(*testing.T, past, *snapshot.Saver, string){
+		"an anchor that was not stored": func(t *testing.T, _ past, c *snapshot.Saver, _ string) {
+			check(t, c.DataDir.Keep(func(k *keys.Kept) { k.Anchors = nil }))
 		},
-		"an erased body that is still stored": func(t *testing.T, p past, c *snapshot.Cacher, _ string) {
+		"an erased body that is still stored": func(t *testing.T, p past, c *snapshot.Saver, _ string) {
 			for at, r := range p.records {
 				if r.ID == p.erased.ID {
 					p.records[at] = p.erased
@@ -169,14 +171,14 @@ func TestStepsCacheNothingContradictory(t *testing.T) {
 				}
 			})
 		},
-		"no cache can be written": func(t *testing.T, _ past, _ *snapshot.Cacher, dir string) {
+		"no cache can be written": func(t *testing.T, _ past, _ *snapshot.Saver, dir string) {
 			check(t, os.RemoveAll(filepath.Join(dir, "cache")))
 			check(t, os.WriteFile(filepath.Join(dir, "cache"), nil, 0o600))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newHistory(t, "")
-			c, dir := p.cacher(t, len(p.records))
+			c, dir := p.saver(t, len(p.records))
 			change(t, p, c, dir)
 			check(t, c.Restore())
 			if same := c.Coop.State().Digest() == p.want.Digest(); !same || c.Covers() == len(p.records) {
@@ -188,7 +190,7 @@ func TestStepsCacheNothingContradictory(t *testing.T) {
 
 // stream adds all records without a pause, and returns the state after each
 // switch to new caches.
-func (p past) stream(t *testing.T, c *snapshot.Cacher) (states []*coop.State) {
+func (p past) stream(t *testing.T, c *snapshot.Saver) (states []*coop.State) {
 	for _, r := range p.records {
 		_, _, err := c.Coop.Add(r)
 		check(t, errors.Join(err, c.Store.Append([]*record.Record{r})))
@@ -213,7 +215,7 @@ func (p past) stream(t *testing.T, c *snapshot.Cacher) (states []*coop.State) {
 func TestBusyNodeStillFreesEachStep(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	c, _ := p.cacher(t, 0)
+	c, _ := p.saver(t, 0)
 	if got, want := len(p.stream(t, c)), len(p.records)/step; got != want {
 		t.Errorf("it went on %d times, want %d", got, want)
 	}
@@ -230,7 +232,7 @@ func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
 		t.Skip("it reads /proc")
 	}
 	p := newHistory(t, strings.Repeat("ß", 9000)) // large enough for the caches to be memory-mapped
-	c, dir := p.cacher(t, 0)
+	c, dir := p.saver(t, 0)
 	awaitMapped := func(want int) {
 		t.Helper()
 		for end := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
@@ -259,7 +261,7 @@ func TestLimitOnOperationsGrowsWithTheCoop(t *testing.T) {
 	p := newHistory(t, "")
 	defer func(usual int) { heaplimit.Acts = usual }(heaplimit.Acts)
 	heaplimit.Acts = 5
-	c, _ := p.cacher(t, 0)
+	c, _ := p.saver(t, 0)
 	check(t, c.Restore())
 	states := p.stream(t, c)
 	first, last := states[0].Records, states[len(states)-1].Records-states[len(states)-2].Records

@@ -13,20 +13,20 @@ import (
 )
 
 func TestNewCoopHasLatestRules(t *testing.T) {
-	d := nodetest.Found(t, nodetest.NewStreet(), "Ana").See()
-	if got := d.State.Minuted.People.Rules; got != member.Rules {
+	v := nodetest.Found(t, nodetest.NewStreet(), "Ana").See()
+	if got := v.State.Committed.People.Rules; got != member.Rules {
 		t.Errorf("the confirmed rules are version %d", got)
 	}
-	for _, p := range d.State.Proposals.Proposals.All() {
-		if !desk.PartOfFounding(d.State, p) {
+	for _, p := range v.State.Proposals.Proposals.All() {
+		if !desk.PartOfFounding(v.State, p) {
 			t.Errorf("%q is not recognized as part of the founding", p.Title)
 		}
 	}
 }
 
 func offersUpgrade(h *nodetest.House) bool {
-	return nodetest.Ask(h, func(d *desk.Desk) bool {
-		return slices.ContainsFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskUpgrade })
+	return nodetest.Ask(h, func(v *desk.View) bool {
+		return slices.ContainsFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskUpgrade })
 	})
 }
 
@@ -35,20 +35,20 @@ func offersUpgrade(h *nodetest.House) bool {
 func TestUpgradeIsOfferedOnceTellerAnnouncesIt(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Willow Street", As: "Ana", Rules: 1})
-	d := ana.See()
-	if d.State.Records != 1 || d.State.People.Rules != 1 || !offersUpgrade(ana) {
-		t.Fatalf("%d records, rules %d, offered: %v", d.State.Records, d.State.People.Rules, offersUpgrade(ana))
+	v := ana.See()
+	if v.State.Records != 1 || v.State.People.Rules != 1 || !offersUpgrade(ana) {
+		t.Fatalf("%d records, rules %d, offered: %v", v.State.Records, v.State.People.Rules, offersUpgrade(ana))
 	}
 	ana.Refuses(wish.OpenProposal{Title: "A buyer", Effects: []string{"office:Ana,buyer"}}, "rules/upgrade-first")
-	nodetest.Refuse(t, nodetest.Ask(ana, func(d *desk.Desk) error {
-		return (&desk.Desk{Coop: d.Coop, State: d.State}).CheckUpgrade(2) // as another computer sees it
+	nodetest.Refuse(t, nodetest.Ask(ana, func(v *desk.View) error {
+		return (&desk.View{Coop: v.Coop, State: v.State}).CheckUpgrade(2) // as another computer sees it
 	}), "rules/tellers-behind")
 
 	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
 	street.Meet(ana, bo)
 	bo.Await("joined", nodetest.Joined)
 	ana.Votes(ana.Does(nodetest.AsEarlierRelease(wish.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})), "yes")
-	bo.Await("is a member and has the announcement", func(d *desk.Desk) bool { return d.Me.Full() })
+	bo.Await("is a member and has the announcement", func(v *desk.View) bool { return v.Me.Full() })
 	nodetest.AwaitSame(ana, bo)
 	if !offersUpgrade(bo) {
 		t.Error("Bo is not offered the upgrade")

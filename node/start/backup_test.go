@@ -63,7 +63,7 @@ func TestAnyDamageIsDetected(t *testing.T) {
 func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	root := rootOf(t, ana)
-	as := func(*backup.Home) {}
+	as := func(*backup.Header) {}
 	_, err := readBackup(reseal(t, others[0], root, "2", as), root)
 	nodetest.Refuse(t, err, backup.Foreign)
 	_, err = readBackup(ana.Backup(), rootOf(t, others[0]))
@@ -72,7 +72,7 @@ func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 	if _, err := readBackup(reseal(t, ana, root, "2", as), root); err != nil {
 		t.Errorf("an unchanged backup is refused: %v", err)
 	}
-	_, err = readBackup(reseal(t, ana, root, "2", func(h *backup.Home) {
+	_, err = readBackup(reseal(t, ana, root, "2", func(h *backup.Header) {
 		h.Network[0]++ // a different network from its co-op's
 	}), root)
 	nodetest.Refuse(t, err, backup.Foreign)
@@ -82,7 +82,7 @@ func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 }
 
 // reseal returns a backup of h with another recipient or version, after applying edit to its first part.
-func reseal(t *testing.T, h *nodetest.House, to *record.Private, version string, edit func(*backup.Home)) []byte {
+func reseal(t *testing.T, h *nodetest.House, to *record.Private, version string, edit func(*backup.Header)) []byte {
 	t.Helper()
 	opened := must[io.Reader](t)(bundle.Open(bytes.NewReader(h.Backup()), "", rootOf(t, h)))
 	_, parts, _ := bytes.Cut(must[[]byte](t)(io.ReadAll(opened)), []byte("\n"))
@@ -92,7 +92,7 @@ func reseal(t *testing.T, h *nodetest.House, to *record.Private, version string,
 		Kind  string
 		Value []byte
 	}
-	var home backup.Home
+	var home backup.Header
 	if err := errors.Join(record.Unmarshal(parts[4:end], &first), record.Unmarshal(first.Value, &home)); err != nil {
 		t.Fatal(err)
 	}

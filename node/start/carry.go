@@ -32,8 +32,8 @@ func (o *Old) openProposalTexts(read func(proposal.Proposal) (string, error)) ma
 // the founding record does not hold. The home must have its keys for the
 // successor. The title begins the titles of the proposals that restore earlier
 // decisions. Listings with photos are left to the caller.
-func (o *Old) CarryInto(home *keys.Home, title string, now time.Time) error {
-	shelf := archive.Shelf(home.PastDir())
+func (o *Old) CarryInto(dataDir *keys.DataDir, title string, now time.Time) error {
+	shelf := archive.Shelf(dataDir.PastDir())
 	if err := o.keepHistory(shelf); err != nil {
 		return err
 	}
@@ -41,12 +41,12 @@ func (o *Old) CarryInto(home *keys.Home, title string, now time.Time) error {
 		State: o.State, Me: o.Me.ID, Text: func(p proposal.Proposal) string { return o.texts[p.ID] },
 		Listings: slices.DeleteFunc(o.Drafts(now), func(d listing.Draft) bool { return len(d.Photos) > 0 }),
 	}
-	return successor.NewPlan(from, home.Secrets().Coop, title).Save(shelf)
+	return successor.NewPlan(from, dataDir.Secrets().Coop, title).Save(shelf)
 }
 
 func (o *Old) keepHistory(shelf archive.Shelf) error {
-	if o.Home != nil {
-		earlier := archive.Shelf(o.Home.PastDir())
+	if o.DataDir != nil {
+		earlier := archive.Shelf(o.DataDir.PastDir())
 		for _, label := range earlier.All() {
 			evidence, err := earlier.Evidence(label.ID)
 			if err == nil {

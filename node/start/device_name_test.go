@@ -15,8 +15,8 @@ func TestDefaultDeviceNamesSayNothingAboutTheHost(t *testing.T) {
 		var got [2]string
 		for i, h := range []*nodetest.House{ana, restored} {
 			h.Await("its own device", nodetest.Joined)
-			d := h.See()
-			device, _ := d.State.People.Devices.Get(d.Device)
+			v := h.See()
+			device, _ := v.State.People.Devices.Get(v.Device)
 			got[i] = device.Name
 		}
 		want := [2]string{cmp.Or(typed[0], "computer"), cmp.Or(typed[1], "computer-"+restored.See().Device.Short()[:4])}

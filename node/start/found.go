@@ -53,7 +53,9 @@ func random32() (b [32]byte) {
 
 // Found creates a co-op in an empty data folder. It writes the keys, passes the
 // first records to append, and returns the founder's recovery phrase.
-func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now time.Time) (words string, err error) {
+func Found(
+	dataDir *keys.DataDir, append func(*record.Record) error, in FoundAs, now time.Time,
+) (words string, err error) {
 	template, err := FindTemplate(in.Template)
 	if err != nil {
 		return "", err
@@ -93,12 +95,12 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		}
 	}
 	later := template.adoption(in.Rules)
-	return found(home, append, terms, later, keys.NewPhrase(), in.As, in.Device, now)
+	return found(dataDir, append, terms, later, keys.NewPhrase(), in.As, in.Device, now)
 }
 
 // found signs terms with the owner of phrase as the only founder, and fills the folder.
 func found(
-	home *keys.Home, append func(*record.Record) error, terms member.Founding, later adoption, phrase keys.Phrase,
+	dataDir *keys.DataDir, append func(*record.Record) error, terms member.Founding, later adoption, phrase keys.Phrase,
 	as, computer string, now time.Time,
 ) (words string, err error) {
 	if as, err = member.TidyName(as); err != nil {
@@ -126,7 +128,7 @@ func found(
 	if err != nil {
 		return "", err
 	}
-	err = home.Create(keys.Secrets{
+	err = dataDir.Create(keys.Secrets{
 		Coop: r.ID, Device: device.Seed(), Transport: random32(), Network: random32(),
 		Words: phrase.String(), Kept: keys.Kept{Joined: true},
 	})
@@ -134,16 +136,16 @@ func found(
 		return "", err
 	}
 	if err := append(r); err != nil {
-		return "", errors.Join(err, home.Discard())
+		return "", errors.Join(err, dataDir.Discard())
 	}
 	for _, r := range records[1:] {
 		if append(r) != nil {
 			break // the co-op exists, and its founder will be offered the upgrade
 		}
 	}
-	_ = home.Call(as, terms.Name) // on failure, lists show the folder's name instead
+	_ = dataDir.Call(as, terms.Name) // on failure, lists show the folder's name instead
 	if terms.Succeeds.Coop != (record.ID{}) {
-		_ = home.CallAnew()
+		_ = dataDir.CallAnew()
 	}
 	return phrase.String(), nil
 }

@@ -29,7 +29,7 @@ type JoinAs struct {
 
 // Join prepares an empty data folder to join by invitation. It writes the keys and
 // the signed join request (card). It returns the recovery phrase if it created one.
-func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
+func Join(dataDir *keys.DataDir, in JoinAs, now time.Time) (words string, err error) {
 	if in.As == "" {
 		return "", reason.New("join/no-name")
 	}
@@ -45,13 +45,13 @@ func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 	}
 	in.Kept = cmp.Or(in.Spare, in.Kept)
 	key := record.NewPrivate(random32())
-	card, words, err := newCard(invite, in, key)
+	request, words, err := newJoinRequest(invite, in, key)
 	if err != nil {
 		return "", err
 	}
-	err = home.Create(keys.Secrets{
+	err = dataDir.Create(keys.Secrets{
 		Coop: invite.Coop, Device: key.Seed(), Transport: random32(), Network: invite.Secret,
-		Invite: invite.String(), Words: words, Card: card,
+		Invite: invite.String(), Words: words, JoinRequest: request,
 	})
 	if err != nil {
 		return "", err
@@ -63,15 +63,15 @@ func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 	if invite.ForDevice() || in.Words != "" {
 		called = "" // As names the computer, not the person
 	}
-	_ = home.Call(called, invite.CoopName) // on failure, lists show the folder's name instead
-	noteOrigin(home, invite, in.PhraseOnLoan && cmp.Or(in.Words, in.Kept) != "")
+	_ = dataDir.Call(called, invite.CoopName) // on failure, lists show the folder's name instead
+	noteOrigin(dataDir, invite, in.PhraseOnLoan && cmp.Or(in.Words, in.Kept) != "")
 	return words, nil
 }
 
 // noteOrigin records with which invitation the folder asks to join. If that fails, Home merely asks the user about
 // their other devices and about the phrase.
-func noteOrigin(home *keys.Home, invite member.Invite, phraseOnLoan bool) {
-	_ = home.SetOrigin(keys.Origin{
+func noteOrigin(dataDir *keys.DataDir, invite member.Invite, phraseOnLoan bool) {
+	_ = dataDir.SetOrigin(keys.Origin{
 		Invite: invite.Key().Public(), Added: invite.ForAddition(), PhraseOnLoan: phraseOnLoan,
 	})
 }
@@ -91,9 +91,9 @@ func readCode(code string, now time.Time) (member.Invite, error) {
 	return invite, err
 }
 
-// newCard signs the join request for the device key. It also returns the person's
+// newJoinRequest signs the join request for the device key. It also returns the person's
 // recovery phrase, which is empty if another of their computers holds it.
-func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte, words string, err error) {
+func newJoinRequest(invite member.Invite, in JoinAs, key *record.Private) (request []byte, words string, err error) {
 	tidy := member.TidyName
 	if in.Words != "" || invite.ForDevice() {
 		tidy = member.TidyDeviceName
@@ -103,7 +103,7 @@ func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte,
 	}
 	switch {
 	case in.Words != "":
-		return signDeviceCard(invite, in, key)
+		return signDeviceGrant(invite, in, key)
 	case invite.ForDevice():
 		req, err := member.NewDeviceRequest(invite, in.As, key)
 		return req.Encode(), "", err
@@ -114,22 +114,22 @@ func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte,
 			return nil, "", err
 		}
 	}
-	terms := member.CardTerms{
+	terms := member.JoinRequestTerms{
 		Coop: invite.Coop, Name: in.As, DeviceName: deviceName(in.Device), Agreement: invite.Agreement,
 	}
-	var c member.Card
+	var c member.JoinRequest
 	terms.Recovers = invite.Member
 	if invite.ForRecovery() {
-		c, err = member.NewRecoveryCard(terms, phrase.Root(), key)
+		c, err = member.NewRecoveryRequest(terms, phrase.Root(), key)
 	} else {
-		c, err = member.NewCard(terms, invite.Key(), phrase.Root(), key)
+		c, err = member.NewJoinRequest(terms, invite.Key(), phrase.Root(), key)
 	}
 	return c.Encode(), phrase.String(), err
 }
 
-// signDeviceCard signs the request by which a computer adds itself with its owner's
+// signDeviceGrant signs the request by which a computer adds itself with its owner's
 // recovery phrase. The phrase is returned for storing, as on a first computer.
-func signDeviceCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte, words string, err error) {
+func signDeviceGrant(invite member.Invite, in JoinAs, key *record.Private) (request []byte, words string, err error) {
 	phrase, err := keys.ParsePhrase(in.Words)
 	if err != nil {
 		return nil, "", err
@@ -138,7 +138,7 @@ func signDeviceCard(invite member.Invite, in JoinAs, key *record.Private) (card 
 	if invite.ForDevice() && invite.Root != root.Public() {
 		return nil, "", reason.New("join/words-of-another")
 	}
-	c, err := member.SignDeviceCard(member.DeviceTerms{Coop: invite.Coop, Name: in.As}, root, key)
+	c, err := member.SignDeviceGrant(member.DeviceTerms{Coop: invite.Coop, Name: in.As}, root, key)
 	return c.Encode(), phrase.String(), err
 }
 
@@ -146,13 +146,13 @@ func signDeviceCard(invite member.Invite, in JoinAs, key *record.Private) (card 
 // admitted. The keys stay the same, so if the first code succeeds after all, only
 // one person joins and their recovery phrase remains valid. In the folder of a
 // former member, it prepares their return.
-func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
-	before, err := node.InviteOf(home)
+func JoinAgain(dataDir *keys.DataDir, s *store.Store, in JoinAs, now time.Time) error {
+	before, err := node.InviteOf(dataDir)
 	if err != nil {
 		return err
 	}
 	if before == nil {
-		return rejoin(home, s, in, now)
+		return rejoin(dataDir, s, in, now)
 	}
 	invite, err := readCode(in.Code, now)
 	switch {
@@ -163,7 +163,7 @@ func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error 
 	case before.Coop != invite.Coop:
 		return reason.New("join/other-coop", before.CoopName, invite.CoopName)
 	}
-	if in, err = completeFromCard(home.Secrets(), in); err != nil {
+	if in, err = completeFromJoinRequest(dataDir.Secrets(), in); err != nil {
 		return err
 	}
 	if in.Words == "" && (before.ForDevice() != invite.ForDevice() || before.ForRecovery() != invite.ForRecovery()) {
@@ -172,33 +172,33 @@ func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error 
 	if in.Words == "" && before.Member != invite.Member {
 		return reason.New("join/other-person")
 	}
-	card, _, err := newCard(invite, in, home.Device())
+	request, _, err := newJoinRequest(invite, in, dataDir.Device())
 	if err != nil {
 		return err
 	}
-	if err := home.TakeCode(invite.String(), invite.Secret, card); err != nil {
+	if err := dataDir.TakeCode(invite.String(), invite.Secret, request); err != nil {
 		return err
 	}
-	noteOrigin(home, invite, home.Origin().PhraseOnLoan)
-	return node.ForgetDoor(s) // the stored responses were about the previous code
+	noteOrigin(dataDir, invite, dataDir.Origin().PhraseOnLoan)
+	return node.ForgetHandshakes(s) // the stored responses were about the previous code
 }
 
 // rejoin gives the folder of someone who left or was expelled a new device key and
 // join request for the same person. The old key signs no more. The records stay.
-func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
-	d, err := node.Look(home, s, now)
+func rejoin(dataDir *keys.DataDir, s *store.Store, in JoinAs, now time.Time) error {
+	v, err := node.Look(dataDir, s, now)
 	if err != nil {
 		return err
 	}
-	if d.State == nil {
-		return home.Taken()
+	if v.State == nil {
+		return dataDir.Taken()
 	}
-	device, _ := d.State.People.Devices.Get(d.Device)
-	me, _ := d.State.People.Members.Get(device.Member)
-	if err := checkRejoin(home, d, me, in); err != nil {
+	device, _ := v.State.People.Devices.Get(v.Device)
+	me, _ := v.State.People.Members.Get(device.Member)
+	if err := checkRejoin(dataDir, v, me, in); err != nil {
 		return err
 	}
-	people := d.State.People
+	people := v.State.People
 	invite, err := readCode(in.Code, now)
 	switch {
 	case err != nil:
@@ -208,7 +208,7 @@ func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	case invite.ForDevice() || invite.ForRecovery():
 		return reason.New("join/code-of-a-member", people.Name)
 	}
-	in.Kept = cmp.Or(in.Kept, in.Words, home.Secrets().Words)
+	in.Kept = cmp.Or(in.Kept, in.Words, dataDir.Secrets().Words)
 	in.Words = ""
 	if in.Kept == "" {
 		return reason.New("join/words-gone")
@@ -222,66 +222,68 @@ func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	}
 	in.As = cmp.Or(in.As, me.Name)
 	key := record.NewPrivate(random32())
-	card, words, err := newCard(invite, in, key)
+	request, words, err := newJoinRequest(invite, in, key)
 	if err != nil {
 		return err
 	}
-	err = home.Renew(func(s *keys.Secrets) {
+	err = dataDir.Renew(func(s *keys.Secrets) {
 		s.Device, s.Transport, s.Network = key.Seed(), random32(), invite.Secret
 		s.Invite = invite.String()
-		s.Card = card
+		s.JoinRequest = request
 		s.Words = words
 		s.DeviceInvites = nil
-		s.Kept = keys.Kept{Back: true, Anchors: s.Kept.Anchors, Reseat: s.Kept.Reseat}
+		s.Kept = keys.Kept{Back: true, Anchors: s.Kept.Anchors, ForcedChange: s.Kept.ForcedChange}
 	})
 	if err != nil {
 		return err
 	}
-	noteOrigin(home, invite, false)
-	return node.ForgetDoor(s)
+	noteOrigin(dataDir, invite, false)
+	return node.ForgetHandshakes(s)
 }
 
 // checkRejoin returns an error if the folder's person need not or cannot rejoin from
 // it. An expelled person receives no record of the expulsion, only a refused
 // handshake, or sync files that do not open. So such a folder may rejoin if the user
 // types the recovery phrase.
-func checkRejoin(home *keys.Home, d *desk.Desk, me member.Member, in JoinAs) error {
-	minuted, _ := d.State.Minuted.People.Members.Get(me.ID)
-	_, out := d.State.People.Author(d.Device)
+func checkRejoin(dataDir *keys.DataDir, v *desk.View, me member.Member, in JoinAs) error {
+	committed, _ := v.State.Committed.People.Members.Get(me.ID)
+	_, out := v.State.People.Author(v.Device)
 	switch {
-	case me.Status == member.StatusLeft && !minuted.Gone() && d.ShutOut == nil && !d.LockedOut:
+	case me.Status == member.StatusLeft && !committed.Gone() && v.ShutOut == nil && !v.LockedOut:
 		return reason.New("join/leaving-unheard", me.Name)
 	case me.Gone():
 		return nil
-	case d.Broken != nil && (d.Proof != nil || (out != nil && me.ID != (record.ID{}))):
-		return d.Broken
-	case d.LockedOut && in.Kept != "" && !d.State.People.IsTeller(me.ID): // the file may merely be old
+	case v.Broken != nil && (v.Proof != nil || (out != nil && me.ID != (record.ID{}))):
+		return v.Broken
+	case v.LockedOut && in.Kept != "" && !v.State.People.IsTeller(me.ID): // the file may merely be old
 		return nil
-	case d.ShutOut == nil:
-		return home.Taken()
+	case v.ShutOut == nil:
+		return dataDir.Taken()
 	case in.Kept == "":
-		return reason.New("join/shut-out", d.ShutOut.Args[1].Reason()) // this folder cannot look up who refused
+		return reason.New("join/shut-out", v.ShutOut.Args[1].Reason()) // this folder cannot look up who refused
 	}
 	return nil
 }
 
-// completeFromCard fills in missing input from the folder's existing join request.
+// completeFromJoinRequest fills in missing input from the folder's existing join request.
 // The person must stay the same, so a different recovery phrase is an error.
-func completeFromCard(secrets keys.Secrets, in JoinAs) (JoinAs, error) {
+func completeFromJoinRequest(secrets keys.Secrets, in JoinAs) (JoinAs, error) {
 	words := cmp.Or(in.Words, in.Kept, in.Spare, secrets.Words)
 	in.Words, in.Kept = "", ""
 	var root record.Key
-	if own, err := member.ParseDeviceCard(secrets.Card); err == nil { // first, because it parses as a request too
+	// first, because it parses as a request too
+	if own, err := member.ParseDeviceGrant(secrets.JoinRequest); err == nil {
 		in.As = cmp.Or(in.As, own.Name)
 		in.Words = words
 		root = own.Root
-	} else if req, err := member.ParseDeviceRequest(secrets.Card); err == nil {
+	} else if req, err := member.ParseDeviceRequest(secrets.JoinRequest); err == nil {
 		in.As = cmp.Or(in.As, req.Name)
 		if words == "" {
 			return in, nil
 		}
-	} else if card, err := member.ParseCard(secrets.Card); err == nil {
-		in.As, in.Device, in.Kept, root = cmp.Or(in.As, card.Name), cmp.Or(in.Device, card.DeviceName), words, card.Root
+	} else if request, err := member.ParseJoinRequest(secrets.JoinRequest); err == nil {
+		in.As, in.Device, in.Kept, root = cmp.Or(in.As, request.Name), cmp.Or(in.Device, request.DeviceName),
+			words, request.Root
 	}
 	if words == "" {
 		return in, reason.New("join/words-gone-here")

@@ -18,7 +18,7 @@ import (
 func timeOf(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC) }
 
 // knowsWaitReason reports whether a peer has told the newcomer why admission is pending.
-func knowsWaitReason(d *desk.Desk) bool { return d.Waits != nil }
+func knowsWaitReason(v *desk.View) bool { return v.Waits != nil }
 
 // TestExpiredCodeAdmitsNobody checks that no node admits automatically with an expired code, and that a
 // newcomer whose clock shows the expiry does not try it.
@@ -29,9 +29,9 @@ func TestExpiredCodeAdmitsNobody(t *testing.T) {
 	bo := nodetest.Join(t, street, code, "Bo")
 	ana.Sleep(2 * time.Hour)
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool {
-		cards, _ := d.AwaitingAdmission()
-		return len(d.AtDoor()) == 1 && len(cards) == 1
+	ana.Await("Bo at the door", func(v *desk.View) bool {
+		requests, _ := v.AwaitingAdmission()
+		return len(v.PendingJoins()) == 1 && len(requests) == 1
 	})
 	if nodetest.Joined(bo.See()) {
 		t.Fatal("Bo was admitted by a code that has ended")
@@ -40,9 +40,9 @@ func TestExpiredCodeAdmitsNobody(t *testing.T) {
 	ana.Does(wish.Admit{Who: "Bo"}) // a membership admin may approve explicitly
 	bo.Await("joined", nodetest.Joined)
 
-	_, err := start.Join(bo.Home, start.JoinAs{Code: code, As: "Bo"}, ana.Now())
+	_, err := start.Join(bo.DataDir, start.JoinAs{Code: code, As: "Bo"}, ana.Now())
 	nodetest.Refuse(t, err, "join/code-ended", "Willow Street")
-	_, err = start.Join(bo.Home, start.JoinAs{Code: code}, ana.Now())
+	_, err = start.Join(bo.DataDir, start.JoinAs{Code: code}, ana.Now())
 	nodetest.Refuse(t, err, "join/no-name")
 }
 
@@ -56,14 +56,14 @@ func TestSecondCodeKeepsNewcomersKeys(t *testing.T) {
 	bo, cleo := nodetest.Join(t, street, first, "Bo"), nodetest.Join(t, street, first, "Cleo")
 	ana.Sleep(2 * time.Hour)
 	street.Meet(ana, bo)
-	bo.Await("a reason to wait", func(d *desk.Desk) bool { return nodetest.Says(d.Waits, "sponsor") })
+	bo.Await("a reason to wait", func(v *desk.View) bool { return nodetest.Says(v.Waits, "sponsor") })
 	street.Part(bo)
 	if bo.Reopen(); !nodetest.Says(bo.See().Waits, "sponsor") {
 		t.Errorf("after a restart Bo waits for %v", bo.See().Waits)
 	}
 	ana.Does(wish.Admit{Who: "Bo"}) // Bo does not learn of this
 	street.Meet(ana, cleo)
-	cleo.Await("a closed door", func(d *desk.Desk) bool { return nodetest.Says(d.ShutOut, "used-up") })
+	cleo.Await("a closed door", func(v *desk.View) bool { return nodetest.Says(v.ShutOut, "used-up") })
 
 	invited, err := ana.Invite(t.Context(), 2, 0, false)
 	if err != nil {
@@ -74,13 +74,13 @@ func TestSecondCodeKeepsNewcomersKeys(t *testing.T) {
 		if err := h.JoinAgain(invited.Code); err != nil {
 			t.Fatal(err)
 		}
-		if d := h.See(); d.Waits != nil || d.ShutOut != nil {
-			t.Errorf("of the first code is left: %v, %v", d.Waits, d.ShutOut)
+		if v := h.See(); v.Waits != nil || v.ShutOut != nil {
+			t.Errorf("of the first code is left: %v, %v", v.Waits, v.ShutOut)
 		}
 		street.Meet(ana, h)
-		d := h.Await("joined", nodetest.Joined)
-		if d.Me.Name != h.Name || d.Device != device || h.Phrase() != words {
-			t.Errorf("%s came as %s, or with other keys", h.Name, d.Me.Name)
+		v := h.Await("joined", nodetest.Joined)
+		if v.Me.Name != h.Name || v.Device != device || h.Phrase() != words {
+			t.Errorf("%s came as %s, or with other keys", h.Name, v.Me.Name)
 		}
 		nodetest.Refuse(t, h.JoinAgain(invited.Code), keys.HasCoop)
 	}
@@ -120,21 +120,21 @@ func TestManualApprovalUsesSecondCode(t *testing.T) {
 		nodetest.AwaitSame(ana, chi)
 		bo, cleo := nodetest.Join(t, street, first, "Bo"), nodetest.Join(t, street, first, "Cleo")
 		ana.Sleep(2 * time.Hour)
-		atDoor := func(h *nodetest.House) {
+		pending := func(h *nodetest.House) {
 			street.Meet(h, bo)
-			h.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 && len(d.Peers) > 1 })
+			h.Await("Bo at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 && len(v.Peers) > 1 })
 			bo.Await("a reason to wait", knowsWaitReason)
 		}
 		if carried {
-			atDoor(chi)
+			pending(chi)
 			chi.Does(wish.Admit{Who: "Bo"})
-			ana.Await("the card", func(d *desk.Desk) bool { return d.State.People.Carried.Len() == 1 })
+			ana.Await("the card", func(v *desk.View) bool { return v.State.People.Carried.Len() == 1 })
 		} else {
-			atDoor(ana)
+			pending(ana)
 		}
 		street.Part(bo)
 		street.Meet(ana, cleo)
-		ana.Await("Cleo at the door", func(*desk.Desk) bool {
+		ana.Await("Cleo at the door", func(*desk.View) bool {
 			_, err := ana.Do(t.Context(), wish.Admit{Who: "Cleo"})
 			return err == nil
 		})
@@ -162,9 +162,9 @@ func TestRecoveryPhraseAloneAddsComputer(t *testing.T) {
 	table := nodetest.Return(t, street, code, words, "desk")
 	street.Part(chi)
 	street.Meet(ana, table)
-	d := table.Await("joined", nodetest.Joined)
-	if d.Me.Name != "Bo" || d.Me.Status != member.StatusMember || len(d.Me.Devices) != 2 || !d.Words {
-		t.Errorf("the desk is %s's, %s, with %d devices", d.Me.Name, d.Me.Status, len(d.Me.Devices))
+	v := table.Await("joined", nodetest.Joined)
+	if v.Me.Name != "Bo" || v.Me.Status != member.StatusMember || len(v.Me.Devices) != 2 || !v.Words {
+		t.Errorf("the desk is %s's, %s, with %d devices", v.Me.Name, v.Me.Status, len(v.Me.Devices))
 	}
 	nodetest.AwaitSame(ana, table)
 
@@ -172,22 +172,22 @@ func TestRecoveryPhraseAloneAddsComputer(t *testing.T) {
 	street.Part(table)
 	table.Reopen()
 	street.Meet(table, chi)
-	chi.Await("the desk is Bo's", func(d *desk.Desk) bool { return d.State.People.Stands(table.See().Device) })
+	chi.Await("the desk is Bo's", func(v *desk.View) bool { return v.State.People.Stands(table.See().Device) })
 	table.Does(wish.RevokeDevice{Device: "laptop"})
 	street.Meet(ana, table)
 	nodetest.AwaitSame(ana, table, chi)
-	if n := len(ana.See().AtDoor()); n > 0 {
+	if n := len(ana.See().PendingJoins()); n > 0 {
 		t.Errorf("%d cards wait at the door", n)
 	}
 
 	// A phrase that belongs to no one, and one that does not match the code.
-	_, err := start.Join(table.Home, start.JoinAs{Code: code, As: "x", Words: "one two"}, ana.Now())
+	_, err := start.Join(table.DataDir, start.JoinAs{Code: code, As: "x", Words: "one two"}, ana.Now())
 	nodetest.Refuse(t, err, "phrase/length", "24, 2")
-	_, err = start.Join(table.Home, start.JoinAs{Code: ana.DeviceCode(0), As: "x", Words: words}, ana.Now())
+	_, err = start.Join(table.DataDir, start.JoinAs{Code: ana.DeviceCode(0), As: "x", Words: words}, ana.Now())
 	nodetest.Refuse(t, err, "join/words-of-another")
 	stranger := nodetest.Return(t, street, code, strings.Repeat("abandon ", 23)+"art", "x")
 	street.Meet(ana, stranger)
-	stranger.Await("a closed door", func(d *desk.Desk) bool { return nodetest.Says(d.ShutOut, replica.DoorUnknownCode) })
+	stranger.Await("a closed door", func(v *desk.View) bool { return nodetest.Says(v.ShutOut, replica.HandshakeUnknownCode) })
 }
 
 // TestDebtorReturnsToSameAccount checks that someone who left in debt returns to the same account once a membership
@@ -203,22 +203,22 @@ func TestDebtorReturnsToSameAccount(t *testing.T) {
 	street.Meet(ana, bo)
 	me, old := bo.Await("joined", nodetest.Joined).Me.ID, bo.Phrase()
 	bo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Bo left", func(d *desk.Desk) bool { m, _ := d.State.People.Members.Get(me); return m.Gone() })
+	ana.Await("Bo left", func(v *desk.View) bool { m, _ := v.State.People.Members.Get(me); return m.Gone() })
 	street.Part(bo)
 
 	back := nodetest.JoinWith(t, street, start.JoinAs{Code: invited.Code, As: "Robert", Device: "new desk", Kept: old})
 	street.Meet(ana, back)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
-	wants := nodetest.Ask(ana, func(d *desk.Desk) string { return d.Wants(d.AtDoor()[0]).Error() })
+	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
+	wants := nodetest.Ask(ana, func(v *desk.View) string { return v.Wants(v.PendingJoins()[0]).Error() })
 	wasHere := "newcomer/was-here(Robert, Bo, gone/left)"
 	if !strings.HasPrefix(wants, "newcomer/joins-doubted(Robert") || !strings.Contains(wants, wasHere) {
 		t.Errorf("Ana is told: %s", wants)
 	}
-	back.Await("a reason to wait", func(d *desk.Desk) bool { return nodetest.Says(d.Waits, replica.WaitByHand) })
+	back.Await("a reason to wait", func(v *desk.View) bool { return nodetest.Says(v.Waits, replica.WaitByHand) })
 	ana.Refuses(wish.Admit{Who: "Robert"}, "newcomer/doubted", wasHere)
-	ana.Does(wish.Admit{Who: back.See().Card(), Sure: true})
-	if d := back.Await("joined", nodetest.Joined); d.Me.ID != me || d.Me.Status != member.StatusAssociate {
-		t.Errorf("Bo came back as %s, %s", d.Me.ID.Short(), d.Me.Status)
+	ana.Does(wish.Admit{Who: back.See().VerificationCode(), Sure: true})
+	if v := back.Await("joined", nodetest.Joined); v.Me.ID != me || v.Me.Status != member.StatusAssociate {
+		t.Errorf("Bo came back as %s, %s", v.Me.ID.Short(), v.Me.Status)
 	}
 }
 
@@ -233,7 +233,7 @@ func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
 	bo.Does(wish.Leave{Coop: "Willow Street"})
 	nodetest.Refuse(t, bo.JoinAgain(code), "join/leaving-unheard", "Bo")
 	street.Meet(ana, bo)
-	bo.Await("a closed door", func(d *desk.Desk) bool { return d.ShutOut != nil })
+	bo.Await("a closed door", func(v *desk.View) bool { return v.ShutOut != nil })
 
 	nodetest.Refuse(t, bo.JoinAgain(chi.DeviceCode(0)), "join/code-of-a-member", "Willow Street")
 	nodetest.Refuse(t, bo.JoinAgain(nodetest.Found(t, street, "Zoe").Code(0)), "join/other-coop")
@@ -241,14 +241,14 @@ func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
 	if err := bo.JoinAgain(code); err != nil {
 		t.Fatal(err)
 	}
-	d := bo.See()
-	if d.Device == device || bo.Phrase() != words || d.Joined || !d.Known || d.State.People.Members.Len() != 3 {
-		t.Errorf("Bo waits with the device of before (%t), or cannot read (%t)", d.Device == device, d.Known)
+	v := bo.See()
+	if v.Device == device || bo.Phrase() != words || v.Joined || !v.Known || v.State.People.Members.Len() != 3 {
+		t.Errorf("Bo waits with the device of before (%t), or cannot read (%t)", v.Device == device, v.Known)
 	}
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
-	ana.Does(wish.Admit{Who: bo.See().Card(), Sure: true})
-	if d := bo.Await("joined", nodetest.Joined); d.Me.Name != "Bo" || d.Me.Status != member.StatusAssociate {
-		t.Errorf("Bo came back as %s, %s", d.Me.Name, d.Me.Status)
+	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
+	ana.Does(wish.Admit{Who: bo.See().VerificationCode(), Sure: true})
+	if v := bo.Await("joined", nodetest.Joined); v.Me.Name != "Bo" || v.Me.Status != member.StatusAssociate {
+		t.Errorf("Bo came back as %s, %s", v.Me.Name, v.Me.Status)
 	}
 }

@@ -25,10 +25,10 @@ import (
 // Old is a predecessor co-op, as a data folder on this computer has it. The
 // folder's person continues from it into the successor.
 type Old struct {
-	State *coop.State
-	Me    member.Member     // the folder's person
-	Album *photostore.Album // the folder's photos; nil in format 0
-	Home  *keys.Home        // the closed folder, for [keys.Home.GuardLike]; nil in format 0
+	State      *coop.State
+	Me         member.Member     // the folder's person
+	PhotoStore *photostore.Store // the folder's photos; nil in format 0
+	DataDir    *keys.DataDir     // the closed folder, for [keys.DataDir.GuardLike]; nil in format 0
 
 	// Incomplete says why State may lack the effect of some records, because of a
 	// bug in this program. The user must be told. It is usually nil.
@@ -46,29 +46,29 @@ type Old struct {
 
 // ReadOld reads the co-op of an open data folder on which no node runs. It writes
 // only caches. It fails unless the folder's person is still in the co-op.
-func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
-	d, err := node.Look(home, s, now)
+func ReadOld(dataDir *keys.DataDir, s *store.Store, now time.Time) (*Old, error) {
+	v, err := node.Look(dataDir, s, now)
 	if err != nil {
 		return nil, err
 	}
-	photos, err := photostore.Open(home.PhotosDir())
+	photos, err := photostore.Open(dataDir.PhotosDir())
 	if err != nil {
 		return nil, err
 	}
 	switch {
-	case !d.Known:
+	case !v.Known:
 		return nil, reason.New("refound/never-admitted")
-	case d.Coop.Outdated() != nil: // this version cannot compute the current balances
-		return nil, d.Coop.Outdated()
+	case v.Coop.Outdated() != nil: // this version cannot compute the current balances
+		return nil, v.Coop.Outdated()
 	}
-	old := &Old{State: d.State, words: home.Secrets().Words, Album: photos, Home: home,
-		Incomplete: d.Coop.Incomplete()}
-	if err := old.identify(d.Device); err != nil {
+	old := &Old{State: v.State, words: dataDir.Secrets().Words, PhotoStore: photos, DataDir: dataDir,
+		Incomplete: v.Coop.Incomplete()}
+	if err := old.identify(v.Device); err != nil {
 		return nil, err
 	}
-	old.texts = old.openProposalTexts(func(p proposal.Proposal) (string, error) { return desk.TextOf(d.Coop, p) })
-	old.evidence, old.latest = d.Coop.Evidence(evidenceSubject), lastCommit(d.State, d.Coop.History())
-	return old, old.findAwaited(d.Load(0))
+	old.texts = old.openProposalTexts(func(p proposal.Proposal) (string, error) { return desk.TextOf(v.Coop, p) })
+	old.evidence, old.latest = v.Coop.Evidence(evidenceSubject), lastCommit(v.State, v.Coop.History())
+	return old, old.findAwaited(v.Load(0))
 }
 
 // identify finds the owner of the folder's device, who must be able to continue.
@@ -202,7 +202,7 @@ func rescaleOpening(f member.Founding, units []member.Unit) (member.Founding, er
 // the recovery phrase words. Empty fields of in keep their old values, and its units
 // and bylaws are ignored. Call [Old.CarryInto] afterwards.
 func Refound(
-	home *keys.Home, append func(*record.Record) error, old *Old, in FoundAs, words string, now time.Time,
+	dataDir *keys.DataDir, append func(*record.Record) error, old *Old, in FoundAs, words string, now time.Time,
 ) error {
 	phrase, err := keys.ParsePhrase(words)
 	if err != nil {
@@ -214,7 +214,7 @@ func Refound(
 	}
 	terms.Name, terms.Purpose = cmp.Or(in.Name, terms.Name), cmp.Or(in.Purpose, terms.Purpose)
 	later := adoption{rules: in.Rules, parts: old.State.Menus.Choice()}
-	_, err = found(home, append, terms, later, phrase, cmp.Or(in.As, old.Me.Name), in.Device, now)
+	_, err = found(dataDir, append, terms, later, phrase, cmp.Or(in.As, old.Me.Name), in.Device, now)
 	return err
 }
 

@@ -15,8 +15,8 @@ func TestOtherTypesOfPollDoNotReturnAsYesNoVotes(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Does(wish.OpenProposal{Title: "Soup"})
 	ana.Votes(ana.Does(wish.OpenProposal{Title: "Shed", Type: "consent"}), "consent")
-	d := ana.See()
-	from := successor.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
+	v := ana.See()
+	from := successor.Source{State: v.State, Me: v.Me.ID, Text: func(proposal.Proposal) string { return "" }}
 	plan := successor.NewPlan(from, record.ID{1}, "Carried")
 	if len(plan.Proposals) != 1 || plan.Proposals[0].Title != "Soup" || len(plan.Lost) != 1 {
 		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
@@ -28,8 +28,8 @@ func TestSecretPollDoesNotReturnAsPublicVote(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy"}, append(rest, ana)...)
 	ana.Does(wish.OpenProposal{Title: "Soup", Secret: true})
-	d := ana.See()
-	from := successor.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
+	v := ana.See()
+	from := successor.Source{State: v.State, Me: v.Me.ID, Text: func(proposal.Proposal) string { return "" }}
 	if plan := successor.NewPlan(from, record.ID{1}, "Carried"); len(plan.Proposals) != 0 || len(plan.Lost) != 1 {
 		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
 	}

@@ -31,11 +31,11 @@ func must[T any](t *testing.T) func(T, error) T {
 func readOld(t *testing.T, h *nodetest.House) (*start.Old, error) {
 	t.Helper()
 	h.Close()
-	home := must[*keys.Home](t)(keys.Open(filepath.Dir(h.Home.StoreDir())))
-	defer home.Close()
-	s := must[*store.Store](t)(store.Open(home.StoreDir()))
+	dataDir := must[*keys.DataDir](t)(keys.Open(filepath.Dir(h.DataDir.StoreDir())))
+	defer dataDir.Close()
+	s := must[*store.Store](t)(store.Open(dataDir.StoreDir()))
 	defer s.Close()
-	return start.ReadOld(home, s, h.Now())
+	return start.ReadOld(dataDir, s, h.Now())
 }
 
 // TestDeviationsFromSuccessorTermsAreReported checks the successor's founding terms, and that an old folder reports
@@ -51,8 +51,8 @@ func TestDeviationsFromSuccessorTermsAreReported(t *testing.T) {
 	cleo.Does(wish.Pay{Who: member.Treasury, Amount: "2"})
 	nodetest.AwaitSame(ana, bo, cleo)
 	cleo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Cleo has left", func(d *desk.Desk) bool {
-		m, err := desk.FindMember(d.State, "Cleo")
+	ana.Await("Cleo has left", func(v *desk.View) bool {
+		m, err := desk.FindMember(v.State, "Cleo")
 		return err == nil && m.Gone()
 	})
 	nodetest.AwaitSame(ana, bo) // a member who has left may not receive the last records

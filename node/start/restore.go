@@ -18,69 +18,70 @@ import (
 // of the same person and adds itself with their recovery phrase. The original computer
 // can therefore keep running without equivocation. The folder counts as empty until
 // the whole backup has been verified, even after a crash.
-func Restore(home *keys.Home, from io.Reader, words, computer string) (held backup.Held, err error) {
+func Restore(dataDir *keys.DataDir, from io.Reader, words, computer string) (held backup.Held, err error) {
 	phrase, err := keys.ParsePhrase(words)
 	if err != nil {
 		return held, err
 	}
-	if err := checkVacant(home); err != nil {
+	if err := checkVacant(dataDir); err != nil {
 		return held, err
 	}
-	err = home.Refill(func() (keys.Secrets, error) {
+	err = dataDir.Refill(func() (keys.Secrets, error) {
 		root, device := phrase.Root(), record.NewPrivate(random32())
-		if held, err = unpack(home, from, root); err != nil {
+		if held, err = unpack(dataDir, from, root); err != nil {
 			return keys.Secrets{}, err
 		}
 		terms := member.DeviceTerms{Coop: held.Coop, Name: furtherDeviceName(computer, device.Public())}
-		card, err := member.SignDeviceCard(terms, root, device)
+		grant, err := member.SignDeviceGrant(terms, root, device)
 		return keys.Secrets{
 			Coop: held.Coop, Device: device.Seed(), Transport: random32(), Network: held.Network,
-			Words: phrase.String(), Card: card.Encode(),
-			Kept: keys.Kept{Joined: true, Anchors: held.Anchors, Reseat: slices.Concat(held.Reseat)}, // nil: none
+			Words: phrase.String(), JoinRequest: grant.Encode(),
+			// nil: none
+			Kept: keys.Kept{Joined: true, Anchors: held.Anchors, ForcedChange: slices.Concat(held.ForcedChange)},
 		}, err
 	})
 	if err != nil {
 		return held, err
 	}
 	// These may fail: peers are then found more slowly, and lists show the folder's name.
-	_ = home.RememberPeers(held.Peers)
-	_ = home.SetAddresses(held.Addresses)
-	_ = home.Call(held.Person, held.CoopName)
+	_ = dataDir.RememberPeers(held.Peers)
+	_ = dataDir.SetAddresses(held.Addresses)
+	_ = dataDir.Call(held.Person, held.CoopName)
 	return held, nil
 }
 
 // checkVacant returns an error if the folder has secrets, or has records that do not
 // come from an interrupted restore.
-func checkVacant(home *keys.Home) error {
-	if !home.Empty() {
-		return home.Taken()
+func checkVacant(dataDir *keys.DataDir) error {
+	if !dataDir.Empty() {
+		return dataDir.Taken()
 	}
-	if home.Refilling() {
+	if dataDir.Refilling() {
 		return nil
 	}
-	s, err := store.Open(home.StoreDir())
+	s, err := store.Open(dataDir.StoreDir())
 	if err != nil {
 		return err
 	}
 	defer s.Close()
 	if s.Count() > 0 {
-		return keys.Missing(filepath.Dir(home.StoreDir()))
+		return keys.Missing(filepath.Dir(dataDir.StoreDir()))
 	}
 	return nil
 }
 
 // unpack writes a backup's records, settings, photos and attached files into the folder.
-func unpack(home *keys.Home, from io.Reader, root *record.Private) (held backup.Held, err error) {
-	s, err := store.Open(home.StoreDir())
+func unpack(dataDir *keys.DataDir, from io.Reader, root *record.Private) (held backup.Held, err error) {
+	s, err := store.Open(dataDir.StoreDir())
 	if err != nil {
 		return held, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	photos, err := photostore.Open(home.PhotosDir())
+	photos, err := photostore.Open(dataDir.PhotosDir())
 	if err != nil {
 		return held, err
 	}
-	attached, err := photostore.OpenAttachments(home.PhotosDir())
+	attached, err := photostore.OpenAttachments(dataDir.PhotosDir())
 	if err != nil {
 		return held, err
 	}
@@ -97,7 +98,7 @@ func unpack(home *keys.Home, from io.Reader, root *record.Private) (held backup.
 	})
 }
 
-func restoreInto(a *photostore.Album) func(b []byte, own bool) error {
+func restoreInto(a *photostore.Store) func(b []byte, own bool) error {
 	return func(b []byte, own bool) error {
 		if own {
 			_, err := a.Add(b)
@@ -109,4 +110,4 @@ func restoreInto(a *photostore.Album) func(b []byte, own bool) error {
 
 // LoanPhrase has the node of a restored folder delete the recovery phrase once it is not needed. If that cannot be
 // saved, Home asks the user to delete it instead.
-func LoanPhrase(home *keys.Home) { _ = home.SetOrigin(keys.Origin{PhraseOnLoan: true}) }
+func LoanPhrase(dataDir *keys.DataDir) { _ = dataDir.SetOrigin(keys.Origin{PhraseOnLoan: true}) }

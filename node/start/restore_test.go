@@ -31,7 +31,7 @@ func TestRestoredFolderIsNewDevice(t *testing.T) {
 	}
 	street.Part(bo)
 	kept := bo.Backup()
-	for _, secret := range []keys.Secret{bo.Home.Secrets().Device, bo.Home.Secrets().Transport} {
+	for _, secret := range []keys.Secret{bo.DataDir.Secrets().Device, bo.DataDir.Secrets().Transport} {
 		if bytes.Contains(kept, secret[:]) {
 			t.Error("a backup has a secret key in it")
 		}
@@ -39,12 +39,12 @@ func TestRestoredFolderIsNewDevice(t *testing.T) {
 	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"}) // not in the backup
 
 	phone := nodetest.Restore(t, street, kept, bo.Phrase(), "phone")
-	d := phone.Await("a computer of Bo's", nodetest.Joined)
-	if d.Me.Name != "Bo" || d.Device == bo.See().Device {
-		t.Errorf("%s came back, with the key %v", d.Me.Name, d.Device)
+	v := phone.Await("a computer of Bo's", nodetest.Joined)
+	if v.Me.Name != "Bo" || v.Device == bo.See().Device {
+		t.Errorf("%s came back, with the key %v", v.Me.Name, v.Device)
 	}
-	if len(d.Hidden) != 1 || d.Hidden[0] != bread || !d.HasPhoto(photos[0].Small) || !d.State.Listings.Has(soup) {
-		t.Errorf("hidden %v, a photo %t", d.Hidden, d.HasPhoto(photos[0].Small))
+	if len(v.Hidden) != 1 || v.Hidden[0] != bread || !v.HasPhoto(photos[0].Small) || !v.State.Listings.Has(soup) {
+		t.Errorf("hidden %v, a photo %t", v.Hidden, v.HasPhoto(photos[0].Small))
 	}
 	phone.Does(wish.Pay{Who: "Ana", Amount: "2", Unit: "hour"})
 	street.Meet(ana, bo, phone)
@@ -53,7 +53,7 @@ func TestRestoredFolderIsNewDevice(t *testing.T) {
 		h.Does(wish.Pay{Who: "Ana", Amount: "0.50", Unit: "hour"})
 	}
 	nodetest.AwaitSame(ana, bo, phone)
-	if all := nodetest.Ask(ana, func(d *desk.Desk) int { _, of := d.Coop.Troubles(); return of }); all != 0 {
+	if all := nodetest.Ask(ana, func(v *desk.View) int { _, of := v.Coop.Troubles(); return of }); all != 0 {
 		t.Errorf("%d troubles", all)
 	}
 	if me := ana.See().State.People; len(bo.See().Me.Devices) != 2 || me.Members.Len() != 2 {
@@ -68,16 +68,16 @@ func TestFailedRestoreCanBeRetried(t *testing.T) {
 	ana.Offers("Soup", nodetest.Picture(color.White))
 	kept, words := ana.Backup(), ana.Phrase()
 	dir := filepath.Join(t.TempDir(), "new")
-	home, err := keys.Open(dir)
+	dataDir, err := keys.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { home.Close() }()
+	defer func() { dataDir.Close() }()
 	refused := func(b []byte, words, code string) {
 		t.Helper()
-		_, err := start.Restore(home, bytes.NewReader(b), words, "")
+		_, err := start.Restore(dataDir, bytes.NewReader(b), words, "")
 		nodetest.Refuse(t, err, code)
-		if files, _ := filepath.Glob(filepath.Join(dir, "[^l]*")); !home.Empty() || len(files) > 0 {
+		if files, _ := filepath.Glob(filepath.Join(dir, "[^l]*")); !dataDir.Empty() || len(files) > 0 {
 			t.Errorf("%s leaves behind %v", code, files)
 		}
 	}
@@ -88,7 +88,7 @@ func TestFailedRestoreCanBeRetried(t *testing.T) {
 
 	lost := filepath.Join(t.TempDir(), "lost") // the data directory as a power failure would leave it
 	cut := errors.New("the power is gone")
-	err = home.Refill(func() (keys.Secrets, error) {
+	err = dataDir.Refill(func() (keys.Secrets, error) {
 		return keys.Secrets{}, errors.Join(cut, os.CopyFS(lost, os.DirFS(dir)))
 	})
 	if !errors.Is(err, cut) {
@@ -96,9 +96,9 @@ func TestFailedRestoreCanBeRetried(t *testing.T) {
 	}
 	nodetest.Refuse(t, keys.Missing(lost), keys.Unfinished)
 
-	if _, err := start.Restore(home, bytes.NewReader(kept), words, ""); err != nil {
+	if _, err := start.Restore(dataDir, bytes.NewReader(kept), words, ""); err != nil {
 		t.Fatal(err)
 	}
-	_, err = start.Restore(home, bytes.NewReader(kept), words, "")
+	_, err = start.Restore(dataDir, bytes.NewReader(kept), words, "")
 	nodetest.Refuse(t, err, keys.HasCoop)
 }

@@ -67,7 +67,7 @@ func IsUnfinished(dir string) bool {
 // members compute the same one, so that two of them do not each found a successor.
 func (o *Old) FirstToUpgrade() (name, computer string, here bool) {
 	people := o.State.People
-	tellers := o.State.Minuted.People.Tellers
+	tellers := o.State.Committed.People.Tellers
 	if i := slices.IndexFunc(tellers, people.Stands); i > 0 {
 		tellers = tellers[i:]
 	}
@@ -162,37 +162,38 @@ func beginUpgrade(dir string) error {
 }
 
 func (o *Old) fillUpgrade(dir string, in UpgradeAs, now time.Time) (err error) {
-	home, err := keys.Open(dir)
+	dataDir, err := keys.Open(dir)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, home.Close()) }()
+	defer func() { err = errors.Join(err, dataDir.Close()) }()
 	invite, _ := member.ParseInvite(in.Code) // checked before, unless it is empty
 	switch {
 	case in.Code == "":
-		err = o.foundSuccessor(home, in.Words, now)
+		err = o.foundSuccessor(dataDir, in.Words, now)
 	case invite.ForDevice():
-		_, err = Join(home, JoinAs{Code: in.Code, As: deviceName(o.device.Name)}, now)
+		_, err = Join(dataDir, JoinAs{Code: in.Code, As: deviceName(o.device.Name)}, now)
 	default:
-		_, err = Join(home, JoinAs{Code: in.Code, As: o.Me.Name, Device: o.device.Name, Kept: in.Words}, now)
+		_, err = Join(dataDir, JoinAs{Code: in.Code, As: o.Me.Name, Device: o.device.Name, Kept: in.Words}, now)
 	}
 	if err == nil {
-		err = errors.Join(home.SetPort(o.port), home.Call(o.Me.Name, o.State.People.Name)) // firewalls know the port
+		// firewalls know the port
+		err = errors.Join(dataDir.SetPort(o.port), dataDir.Call(o.Me.Name, o.State.People.Name))
 	}
 	switch {
 	case err != nil:
 		return err
 	case invite.ForDevice(): // the person's first computer carries everything else
-		return o.keepHistory(archive.Shelf(home.PastDir()))
+		return o.keepHistory(archive.Shelf(dataDir.PastDir()))
 	}
-	return o.CarryInto(home, in.Title, now)
+	return o.CarryInto(dataDir, in.Title, now)
 }
 
-func (o *Old) foundSuccessor(home *keys.Home, words string, now time.Time) error {
-	s, err := store.Open(home.StoreDir())
+func (o *Old) foundSuccessor(dataDir *keys.DataDir, words string, now time.Time) error {
+	s, err := store.Open(dataDir.StoreDir())
 	if err != nil {
 		return err
 	}
 	first := func(r *record.Record) error { return s.Append([]*record.Record{r}) }
-	return errors.Join(Refound(home, first, o, FoundAs{Device: o.device.Name}, words, now), s.Close())
+	return errors.Join(Refound(dataDir, first, o, FoundAs{Device: o.device.Name}, words, now), s.Close())
 }

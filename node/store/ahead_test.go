@@ -28,7 +28,7 @@ func TestReadAheadReturnsCurrentRecords(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if r, err := a.Record(pos); err != nil || r.ID != all[pos].ID || r.Hollow != (pos == 100) {
+		if r, err := a.Record(pos); err != nil || r.ID != all[pos].ID || r.HeaderOnly != (pos == 100) {
 			t.Fatalf("at %d: %+v, %v", pos, r, err)
 		}
 	}

@@ -45,7 +45,7 @@ func (s *Store) overwrite(positions []int, rs []*record.Record) error {
 func replace(txn transaction, positions []int, rs []*record.Record) (err error) {
 	for i, r := range rs {
 		mark := erasedKey(key(positions[i], bodyPart))
-		if r.Hollow {
+		if r.HeaderOnly {
 			err = txn.Set(mark, nil)
 		} else {
 			err = txn.Delete(mark)

@@ -46,8 +46,8 @@ func (entries *block) encode() []byte {
 func encodeEntry(pos int, r *record.Record) []byte {
 	b := make([]byte, crc32.Size, crc32.Size+1+len(r.Sig)+3+len(r.Raw)+len(r.Body))
 	state, body := bodyStored, r.Body
-	if r.Hollow {
-		state, body = bodyHollow, nil
+	if r.HeaderOnly {
+		state, body = bodyHeaderOnly, nil
 	}
 	b = append(appendPrefixed(append(append(b, state), r.Sig[:]...), r.Raw), body...)
 	binary.BigEndian.PutUint32(b, entryChecksum(pos, b[crc32.Size:]))
@@ -60,10 +60,10 @@ func decodeEntry(pos int, b []byte) (r Raw, ok bool) {
 	if len(b) < headerAt || binary.BigEndian.Uint32(b) != entryChecksum(pos, b[crc32.Size:]) {
 		return Raw{}, false
 	}
-	r.Hollow = b[crc32.Size] == bodyHollow
+	r.HeaderOnly = b[crc32.Size] == bodyHeaderOnly
 	r.Sig = record.Sig(b[crc32.Size+1 : headerAt])
 	r.Header, r.Body, ok = cutPrefixed(b[headerAt:])
-	if r.Hollow {
+	if r.HeaderOnly {
 		r.Body = nil
 	}
 	return r, ok

@@ -18,7 +18,7 @@ func (s *kvStore) overwrite(positions []int, rs []*record.Record, changes ...kv.
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	defer s.replaced.Add(1)
-	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.Hollow }) {
+	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.HeaderOnly }) {
 		changes = append(changes, s.set(kvUnscrubbedFile, nil))
 	}
 	const maxRecords = 16 // each may rewrite a whole block

@@ -39,7 +39,7 @@ func kvRecords(n, padding int) (rs []*record.Record) {
 		r := &record.Record{Raw: fmt.Appendf(nil, "header %d", i), Sig: record.Sig{byte(i)}}
 		switch i % 7 {
 		case 3:
-			r.Hollow = true
+			r.HeaderOnly = true
 		case 5:
 			r.Body = []byte{}
 		default:
@@ -56,7 +56,7 @@ func expectKV(t *testing.T, s *kvStore, want []*record.Record) {
 		t.Fatalf("the store has %d records, want %d", s.Count(), len(want))
 	}
 	mustKV(t, s.Read(span(0, len(want)), func(pos int, r Raw) error {
-		if !bytes.Equal(r.Encode(), want[pos].Encode()) || r.Hollow != (r.Body == nil) {
+		if !bytes.Equal(r.Encode(), want[pos].Encode()) || r.HeaderOnly != (r.Body == nil) {
 			return fmt.Errorf("the record at %d differs", pos)
 		}
 		return nil
@@ -101,7 +101,7 @@ func TestKVAppendSurvivesCrashes(t *testing.T) {
 func TestKVEraseSurvivesCrashes(t *testing.T) {
 	rs := kvRecords(100, 0)
 	secret, erased := rs[70].Body, slices.Clone(rs)
-	erased[70] = &record.Record{Raw: rs[70].Raw, Sig: rs[70].Sig, Hollow: true}
+	erased[70] = &record.Record{Raw: rs[70].Raw, Sig: rs[70].Sig, HeaderOnly: true}
 	for steps, crashed := 0, true; crashed; steps++ {
 		host := &kv.Memory{}
 		s := reopenKV(t, host)

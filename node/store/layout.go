@@ -30,8 +30,8 @@ func key(pos int, part byte) []byte {
 func put(txn transaction, pos int, r *record.Record) error {
 	where := bodyStored
 	switch {
-	case r.Hollow:
-		where = bodyHollow
+	case r.HeaderOnly:
+		where = bodyHeaderOnly
 	case len(r.Body) == 0:
 		where = bodyEmpty
 	default:

@@ -63,9 +63,9 @@ func childCheck(dir string) {
 // numbered is an unsigned stand-in for the record at a position; its size and
 // content follow from the position.
 func numbered(pos int) *record.Record {
-	r := &record.Record{Raw: fill("header", pos, 150), Sig: record.Sig(fill("sig", pos, 64)), Hollow: pos%11 == 3}
+	r := &record.Record{Raw: fill("header", pos, 150), Sig: record.Sig(fill("sig", pos, 64)), HeaderOnly: pos%11 == 3}
 	switch {
-	case r.Hollow:
+	case r.HeaderOnly:
 	case pos%5 == 2:
 		r.Body = []byte{}
 	case pos%13 == 0:
@@ -89,7 +89,7 @@ func check(s *store.Store) error {
 	}
 	return s.Read(all, func(pos int, r store.Raw) error {
 		want := numbered(pos)
-		if !bytes.Equal(r.Header, want.Raw) || r.Sig != want.Sig || r.Hollow != want.Hollow || !bytes.Equal(r.Body, want.Body) || (r.Body == nil) != r.Hollow {
+		if !bytes.Equal(r.Header, want.Raw) || r.Sig != want.Sig || r.HeaderOnly != want.HeaderOnly || !bytes.Equal(r.Body, want.Body) || (r.Body == nil) != r.HeaderOnly {
 			return fmt.Errorf("record %d is not what was written", pos)
 		}
 		return nil

@@ -81,7 +81,9 @@ func (s *Store) header(it *badger.Iterator, pos int) (Raw, byte, error) {
 		return Raw{}, 0, s.readError(pos, err)
 	}
 	where := it.Item().UserMeta()
-	return Raw{Header: v[len(record.Sig{}):], Sig: record.Sig(v[:len(record.Sig{})]), Hollow: where == bodyHollow},
+	return Raw{
+			Header: v[len(record.Sig{}):], Sig: record.Sig(v[:len(record.Sig{})]), HeaderOnly: where == bodyHeaderOnly,
+		},
 		where, nil
 }
 

@@ -76,7 +76,7 @@ func (s *Store) copyTo(dir string) (err error) {
 		var rs []*record.Record
 		err := s.read(span(to.Count(), min(s.Count(), to.Count()+1<<blockBits)), func(_ int, r Raw) error {
 			rs = append(rs, &record.Record{
-				Raw: bytes.Clone(r.Header), Sig: r.Sig, Body: bytes.Clone(r.Body), Hollow: r.Hollow,
+				Raw: bytes.Clone(r.Header), Sig: r.Sig, Body: bytes.Clone(r.Body), HeaderOnly: r.HeaderOnly,
 			})
 			return nil
 		})

@@ -50,7 +50,7 @@ func (d *damage) add(positions []int) {
 func (s *Store) Scan(from, to int, id func(pos int) record.ID) error {
 	for from < to {
 		err := s.Read(span(from, min(to, from+maxScanRecords)), func(pos int, raw Raw) error {
-			r, err := record.Trusted(raw.Header, raw.Sig, raw.Body, raw.Hollow)
+			r, err := record.Trusted(raw.Header, raw.Sig, raw.Body, raw.HeaderOnly)
 			if err != nil || r.ID != id(pos) || !isBodyIntact(r) {
 				s.noteDamage(pos)
 			}
@@ -67,7 +67,7 @@ func (s *Store) Scan(from, to int, id func(pos int) record.ID) error {
 }
 
 // isBodyIntact reports whether r has the body that its header names, or is header-only.
-func isBodyIntact(r *record.Record) bool { return r.Hollow || sha256.Sum256(r.Body) == r.BodyHash }
+func isBodyIntact(r *record.Record) bool { return r.HeaderOnly || sha256.Sum256(r.Body) == r.BodyHash }
 
 // span returns the positions from from up to to.
 func span(from, to int) []int {

@@ -41,7 +41,7 @@ func openOn(files *kvfs.FS, dir string) (*Store, error) {
 
 // Replace overwrites the records at positions, whose bodies have arrived or were erased.
 func (s *Store) Replace(positions []int, rs []*record.Record) error {
-	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.Hollow }) {
+	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.HeaderOnly }) {
 		kvfs.BeforeErasing()
 	}
 	return s.kvStore.Replace(positions, rs)

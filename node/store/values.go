@@ -10,27 +10,27 @@ import (
 // Raw is a record in its stored form. Its slices are valid only during the
 // callback that receives it.
 type Raw struct {
-	Header []byte // the signed bytes
-	Sig    record.Sig
-	Body   []byte // nil if Hollow
-	Hollow bool   // whether the record is header-only
+	Header     []byte // the signed bytes
+	Sig        record.Sig
+	Body       []byte // nil if Hollow
+	HeaderOnly bool   // whether the record is header-only
 }
 
 // Encode returns the record's canonical encoding.
 func (r Raw) Encode() []byte {
-	return (&record.Record{Raw: r.Header, Sig: r.Sig, Body: r.Body, Hollow: r.Hollow}).Encode()
+	return (&record.Record{Raw: r.Header, Sig: r.Sig, Body: r.Body, HeaderOnly: r.HeaderOnly}).Encode()
 }
 
 // Record decodes r into a record that owns its memory.
 func (r Raw) Record() (*record.Record, error) {
-	return record.Trusted(bytes.Clone(r.Header), r.Sig, bytes.Clone(r.Body), r.Hollow)
+	return record.Trusted(bytes.Clone(r.Header), r.Sig, bytes.Clone(r.Body), r.HeaderOnly)
 }
 
 // States of a record's body, as they are stored.
 const (
 	bodyStored byte = iota
 	bodyEmpty
-	bodyHollow
+	bodyHeaderOnly
 )
 
 // Record returns the record at pos.

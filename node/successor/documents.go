@@ -21,23 +21,23 @@ func ListingFields(d listing.Draft) wish.Listing {
 
 func listingTask(d listing.Draft) task {
 	bring := wish.BringListings{Listings: []wish.Listing{ListingFields(d)}}
-	return task{kind: KindListing, name: d.Title, statements: bring.Statements, once: true}
+	return task{kind: KindListing, name: d.Title, records: bring.Records, once: true}
 }
 
 func draftTask(d draft) task {
 	long := len(d.Text) > maxFirstText
 	t := task{kind: KindDraft, name: d.Title, once: !long}
-	t.statements = func(a *wish.Author) ([]wish.Statement, error) {
+	t.records = func(a *wish.Author) ([]wish.Unsigned, error) {
 		found, ok := findDraft(a, d)
 		switch {
 		case ok && (found.Text == d.Text || (long && len(found.Text) > maxFirstText)):
 			return nil, nil
 		case ok && long && found.Text == "":
-			return wish.EditText{Draft: found.ID.String(), Text: d.Text}.Statements(a)
+			return wish.EditText{Draft: found.ID.String(), Text: d.Text}.Records(a)
 		case long:
-			return wish.DraftProposal{Title: d.Title}.Statements(a)
+			return wish.DraftProposal{Title: d.Title}.Records(a)
 		}
-		return wish.DraftProposal{Title: d.Title, Text: d.Text}.Statements(a)
+		return wish.DraftProposal{Title: d.Title, Text: d.Text}.Records(a)
 	}
 	return t
 }

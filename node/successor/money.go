@@ -16,17 +16,17 @@ import (
 // balanceTask signs nothing. It reports a person whose opening balances differ
 // from those that this folder computed.
 func balanceTask(who person) task {
-	return task{kind: KindBalance, name: who.Name, statements: func(a *wish.Author) ([]wish.Statement, error) {
-		return nil, checkOpening(a.Desk, who)
+	return task{kind: KindBalance, name: who.Name, records: func(a *wish.Author) ([]wish.Unsigned, error) {
+		return nil, checkOpening(a.View, who)
 	}}
 }
 
-func checkOpening(d *desk.Desk, who person) error {
+func checkOpening(v *desk.View, who person) error {
 	var f member.FoundBody // the state machine has checked it
-	if err := record.Unmarshal(d.Load(0).Body, &f); err != nil {
+	if err := record.Unmarshal(v.Load(0).Body, &f); err != nil {
 		return err
 	}
-	people := d.State.People
+	people := v.State.People
 	for _, o := range f.Terms.Opening {
 		if member.MemberID(people.Coop, o.Root) != who.ID {
 			continue
@@ -53,15 +53,15 @@ func ruleTask(accepts []ledger.Accept) task {
 	return task{
 		kind:   KindRule,
 		isDone: func(a *wish.Author, s *coop.Acts) bool { return s.Ledger.Rules.Has(a.Me.ID) },
-		statements: func(*wish.Author) ([]wish.Statement, error) {
-			return statement(ledger.KindRule, ledger.RuleBody{Accepts: accepts}), nil
+		records: func(*wish.Author) ([]wish.Unsigned, error) {
+			return unsignedRecord(ledger.KindRule, ledger.RuleBody{Accepts: accepts}), nil
 		},
 	}
 }
 
 // paymentTask repeats a pending payment or request. It is the nth with these terms.
-func (p *Plan) paymentTask(d *desk.Desk, pay payment, nth int) task {
-	t := task{kind: KindPayment, name: describeAmount(d.State.People, pay.Amount, pay.Unit, pay.Note)}
+func (p *Plan) paymentTask(v *desk.View, pay payment, nth int) task {
+	t := task{kind: KindPayment, name: describeAmount(v.State.People, pay.Amount, pay.Unit, pay.Note)}
 	t.isDone = func(a *wish.Author, s *coop.Acts) bool {
 		if !s.People.Members.Has(pay.Other) {
 			return false // and no scan is needed
@@ -74,21 +74,21 @@ func (p *Plan) paymentTask(d *desk.Desk, pay payment, nth int) task {
 		}
 		return n >= nth
 	}
-	t.statements = func(a *wish.Author) ([]wish.Statement, error) {
-		if err := p.checkJoined(a.Desk, pay.Other); err != nil {
+	t.records = func(a *wish.Author) ([]wish.Unsigned, error) {
+		if err := p.checkJoined(a.View, pay.Other); err != nil {
 			return nil, err
 		}
 		// If the founder saw other balances, they may already include this payment.
 		for _, id := range []record.ID{a.Me.ID, pay.Other} {
-			if who := p.person(id); who == nil || checkOpening(a.Desk, *who) != nil {
+			if who := p.person(id); who == nil || checkOpening(a.View, *who) != nil {
 				return nil, reason.New("carry/maybe-paid")
 			}
 		}
 		if pay.Request {
-			return statement(ledger.KindRequest,
+			return unsignedRecord(ledger.KindRequest,
 				ledger.RequestBody{From: pay.Other, Unit: pay.Unit, Amount: pay.Amount, Note: pay.Note}), nil
 		}
-		return statement(ledger.KindTransfer,
+		return unsignedRecord(ledger.KindTransfer,
 			ledger.TransferBody{To: pay.Other, Unit: pay.Unit, Amount: pay.Amount, Note: pay.Note}), nil
 	}
 	return t

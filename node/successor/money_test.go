@@ -24,11 +24,11 @@ func TestPaymentIsNotPaidTwice(t *testing.T) {
 		founding := record.Marshal(member.FoundBody{Terms: member.Founding{Opening: []member.Opening{
 			{Root: record.Key{1}, Balances: []int64{-counted}}, {Root: record.Key{2}, Balances: []int64{counted}},
 		}}})
-		d := &desk.Desk{
+		v := &desk.View{
 			State: &coop.State{Acts: coop.Acts{People: people}}, Me: member.Member{ID: ana},
 			Load: func(history.Ref) *record.Record { return &record.Record{Body: founding} },
 		}
-		got, err := plan.paymentTask(d, payment{Other: bo, Unit: "hour", Amount: 3}, 1).statements(&wish.Author{Desk: d})
+		got, err := plan.paymentTask(v, payment{Other: bo, Unit: "hour", Amount: 3}, 1).records(&wish.Author{View: v})
 		if repeated := len(got) == 1; repeated != (counted == 0) || !repeated && !reason.Is(err, "carry/maybe-paid") {
 			t.Errorf("with %d counted: %d statements, %v", counted, len(got), err)
 		}

@@ -159,12 +159,12 @@ func (p *Plan) motionTask(kind string, m motion, nth int) task {
 		found := m.find(s)
 		return m.isObsolete(s.People) || (len(found) >= nth && !m.mayVote(a, s, found))
 	}
-	t.statements = func(a *wish.Author) ([]wish.Statement, error) {
+	t.records = func(a *wish.Author) ([]wish.Unsigned, error) {
 		if found := m.find(&a.State.Acts); len(found) >= nth {
-			return statement(proposal.KindCast,
+			return unsignedRecord(proposal.KindCast,
 				proposal.CastBody{Proposal: found[0].ID, Option: m.Vote, Reason: m.Reason}), nil
 		}
-		if err := p.checkJoined(a.Desk, append([]record.ID{m.Author}, m.Needs...)...); err != nil {
+		if err := p.checkJoined(a.View, append([]record.ID{m.Author}, m.Needs...)...); err != nil {
 			return nil, err
 		}
 		if m.Author != a.Me.ID {
@@ -177,7 +177,7 @@ func (p *Plan) motionTask(kind string, m motion, nth int) task {
 }
 
 // open returns the statement that opens the motion with a new voting period.
-func (m motion) open(a *wish.Author) ([]wish.Statement, error) {
+func (m motion) open(a *wish.Author) ([]wish.Unsigned, error) {
 	if a.ClockBlocked {
 		return nil, a.Clock
 	}
@@ -200,5 +200,5 @@ func (m motion) open(a *wish.Author) ([]wish.Statement, error) {
 		b.Doc, b.Version = d.ID, a.Coop.Library().Version(d.ID)
 	}
 	kind, body, err := proposal.OpenRecord(people, a.Me.ID, b)
-	return []wish.Statement{{Kind: kind, Body: body}}, err
+	return []wish.Unsigned{{Kind: kind, Body: body}}, err
 }

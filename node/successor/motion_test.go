@@ -43,7 +43,7 @@ func TestVotesOnlyForWhatWasDecided(t *testing.T) {
 			p.ID = record.ID{9, byte(i)}
 			s.Proposals.Proposals.Put(p.ID, p)
 		}
-		a := &wish.Author{Desk: &desk.Desk{Me: member.Member{ID: me}}}
+		a := &wish.Author{View: &desk.View{Me: member.Member{ID: me}}}
 		if got := m.mayVote(a, s, m.find(s)); got != c.want {
 			t.Errorf("%s: votes is %v, want %v", name, got, c.want)
 		}

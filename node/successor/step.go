@@ -28,18 +28,18 @@ type task struct {
 	// isDone reports whether the given state already has the task's result. It is
 	// nil for a document, whose statements are empty once it exists.
 	isDone func(*wish.Author, *coop.Acts) bool
-	// statements returns the next records to sign, or the reason to wait.
-	statements func(*wish.Author) ([]wish.Statement, error)
+	// records returns the next records to sign, or the reason to wait.
+	records func(*wish.Author) ([]wish.Unsigned, error)
 	// once marks a task that one successful write completes.
 	once bool
 }
 
-// Statements implements [wish.Wish].
-func (t task) Statements(a *wish.Author) ([]wish.Statement, error) {
+// Records implements [wish.Command].
+func (t task) Records(a *wish.Author) ([]wish.Unsigned, error) {
 	if t.isDone != nil && t.isDone(a, &a.State.Acts) {
 		return nil, nil
 	}
-	return t.statements(a)
+	return t.records(a)
 }
 
 // Step signs everything in the node's plan that is possible now, and returns what
@@ -56,7 +56,7 @@ func Step(ctx context.Context, n *node.Node) ([]Item, error) {
 	for range maxPasses {
 		var ready map[string]task
 		var keys []string
-		if err := n.Read(ctx, func(d *desk.Desk) { keys, ready, finished = p.review(d) }); err != nil {
+		if err := n.Read(ctx, func(v *desk.View) { keys, ready, finished = p.review(v) }); err != nil {
 			return nil, err
 		}
 		if !p.sign(ctx, n, keys, ready) {
@@ -75,30 +75,30 @@ func Step(ctx context.Context, n *node.Node) ([]Item, error) {
 // review sorts the tasks into done, waiting and ready, and returns the ready ones
 // with their keys in order. An operation is done only once it is committed, because
 // a pending one can still fail when it is ordered.
-func (p *Plan) review(d *desk.Desk) (keys []string, ready map[string]task, finished bool) {
-	if !d.Joined || d.State == nil || d.Me.ID == (record.ID{}) {
+func (p *Plan) review(v *desk.View) (keys []string, ready map[string]task, finished bool) {
+	if !v.Joined || v.State == nil || v.Me.ID == (record.ID{}) {
 		return nil, nil, false
 	}
 	p.Waiting = nil
-	if people := d.State.People; people.Succeeds.Coop != p.Predecessor {
+	if people := v.State.People; people.Succeeds.Coop != p.Predecessor {
 		p.wait(task{kind: KindCoop, name: people.Name}, reason.New("carry/other-coop"))
 		return nil, nil, false
 	}
-	p.rescale(d.State.People)
-	a, ready, finished := &wish.Author{Desk: d}, map[string]task{}, true
-	for i, t := range p.tasks(d) {
+	p.rescale(v.State.People)
+	a, ready, finished := &wish.Author{View: v}, map[string]task{}, true
+	for i, t := range p.tasks(v) {
 		key := fmt.Sprintf("%s/%d", t.kind, i)
 		if p.Done[key] {
 			continue
 		}
-		if t.isDone != nil && t.isDone(a, d.State.Minuted) {
+		if t.isDone != nil && t.isDone(a, v.State.Committed) {
 			p.Done[key] = true
 			continue
 		}
-		switch statements, err := a.Permitted(t); {
+		switch records, err := a.Permitted(t); {
 		case err != nil:
 			p.wait(t, err)
-		case len(statements) > 0:
+		case len(records) > 0:
 			keys, ready[key] = append(keys, key), t
 		case t.isDone == nil:
 			p.Done[key] = true
@@ -131,11 +131,11 @@ func (p *Plan) wait(t task, why error) {
 
 // tasks lists all tasks. Their positions are their keys, so the list depends only
 // on the plan and on who founded the successor.
-func (p *Plan) tasks(d *desk.Desk) (all []task) {
+func (p *Plan) tasks(v *desk.View) (all []task) {
 	for _, who := range p.People {
 		all = append(all, balanceTask(who))
 	}
-	for _, m := range p.restorations(founderOf(d.State.People)) {
+	for _, m := range p.restorations(founderOf(v.State.People)) {
 		all = append(all, p.motionTask(KindDecision, m, 1))
 	}
 	if len(p.Rule) > 0 {
@@ -150,7 +150,7 @@ func (p *Plan) tasks(d *desk.Desk) (all []task) {
 	same := map[any]int{} // counts the tasks that the state cannot tell apart
 	for _, pay := range p.Payments {
 		same[pay]++
-		all = append(all, p.paymentTask(d, pay, same[pay]))
+		all = append(all, p.paymentTask(v, pay, same[pay]))
 	}
 	for _, m := range p.Proposals {
 		key := m.Author.String() + m.Title
@@ -161,10 +161,10 @@ func (p *Plan) tasks(d *desk.Desk) (all []task) {
 }
 
 // checkJoined returns the reason to wait unless all these people have joined.
-func (p *Plan) checkJoined(d *desk.Desk, ids ...record.ID) error {
+func (p *Plan) checkJoined(v *desk.View, ids ...record.ID) error {
 	var names []string
 	for _, who := range p.People {
-		if slices.Contains(ids, who.ID) && !d.State.People.Members.Has(who.ID) {
+		if slices.Contains(ids, who.ID) && !v.State.People.Members.Has(who.ID) {
 			names = append(names, who.Name)
 		}
 	}
@@ -175,6 +175,6 @@ func (p *Plan) checkJoined(d *desk.Desk, ids ...record.ID) error {
 	return nil
 }
 
-func statement(kind string, body any) []wish.Statement {
-	return []wish.Statement{{Kind: kind, Body: record.Marshal(body)}}
+func unsignedRecord(kind string, body any) []wish.Unsigned {
+	return []wish.Unsigned{{Kind: kind, Body: record.Marshal(body)}}
 }

@@ -16,12 +16,12 @@ type ApproveCosts struct {
 	Note  string   `json:"note,omitempty"`
 }
 
-func (w ApproveCosts) Statements(a *Author) ([]Statement, error) {
-	b, err := reviewBody(a, w.Costs, w.Note)
+func (cmd ApproveCosts) Records(a *Author) ([]Unsigned, error) {
+	b, err := reviewBody(a, cmd.Costs, cmd.Note)
 	if err != nil {
 		return nil, err
 	}
-	if w.Spent {
+	if cmd.Spent {
 		for _, c := range a.CostsToReview(allowance.Spent) {
 			b.Costs = append(b.Costs, c.ID)
 		}
@@ -31,7 +31,7 @@ func (w ApproveCosts) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("allowance/nothing")
 	}
 	b.Costs = record.SortIDs(b.Costs)
-	return fieldStatement(allowance.KindReview, b), nil
+	return fieldRecord(allowance.KindReview, b), nil
 }
 
 // DeclineCost declines a cost that is waiting, as a second signer or as its author.
@@ -40,10 +40,10 @@ type DeclineCost struct {
 	Note string `json:"note,omitempty"`
 }
 
-func (w DeclineCost) Statements(a *Author) ([]Statement, error) {
-	b, err := reviewBody(a, []string{w.Cost}, w.Note)
+func (cmd DeclineCost) Records(a *Author) ([]Unsigned, error) {
+	b, err := reviewBody(a, []string{cmd.Cost}, cmd.Note)
 	b.Decline = true
-	return fieldStatement(allowance.KindReview, b), err
+	return fieldRecord(allowance.KindReview, b), err
 }
 
 func reviewBody(a *Author, costs []string, note string) (allowance.ReviewBody, error) {

@@ -23,7 +23,7 @@ func TestDurationsAreAcceptedAsAmounts(t *testing.T) {
 	w.join(ana, "Bo")
 	w.commitAll()
 	for _, typed := range []string{"90 min", "1 h 30 min", "1:30"} {
-		for _, command := range []wish.Wish{
+		for _, command := range []wish.Command{
 			wish.Pay{Who: "Bo", Amount: typed}, wish.Pay{Who: "Bo", Amount: typed, Unit: "hour"},
 			wish.Request{Who: "Bo", Amount: typed},
 		} {
@@ -56,7 +56,7 @@ func TestPaymentsRoundMinutesToTheNearestAmount(t *testing.T) {
 	w.join(ana, "Bo")
 	w.commitAll()
 	for typed, want := range map[string]int64{"20 min": 33, "40 min": 67, "1:20": 133, "1 h 10 min": 117, "1 min": 2} {
-		for _, command := range []wish.Wish{wish.Pay{Who: "Bo", Amount: typed}, wish.Request{Who: "Bo", Amount: typed}} {
+		for _, command := range []wish.Command{wish.Pay{Who: "Bo", Amount: typed}, wish.Request{Who: "Bo", Amount: typed}} {
 			id := ana.mustRun(command)
 			if p, _ := w.state().Ledger.Payments.Get(id); p.Amount != want || p.Unit != "hour" {
 				t.Errorf("%+v is %d of %s, want %d", command, p.Amount, p.Unit, want)

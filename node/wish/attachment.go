@@ -54,7 +54,7 @@ func hasFile(set attachment.Set, f attachment.File) bool {
 // nothing, zero if nothing is left, and otherwise a new document, whose statement comes first.
 func (a *Author) withAttached(
 	w Attached, was record.ID, kind string, body func(doc record.ID) any,
-) ([]Statement, error) {
+) ([]Unsigned, error) {
 	before, _ := a.State.Attached.Get(was)
 	set, err := w.Apply(before)
 	if err != nil {
@@ -67,9 +67,9 @@ func (a *Author) withAttached(
 	}
 	ops := set.Ops()
 	if slices.Equal(ops, before.Ops()) {
-		return fieldStatement(kind, body(was)), nil
+		return fieldRecord(kind, body(was)), nil
 	}
-	act := fieldStatement(kind, body(record.ID{}))
+	act := fieldRecord(kind, body(record.ID{}))
 	if len(ops) == 0 {
 		return act, nil
 	}
@@ -83,15 +83,15 @@ type Attach struct {
 	Attached
 }
 
-func (w Attach) Statements(a *Author) ([]Statement, error) {
-	to, err := desk.FindAttachable(a.State, w.To)
+func (cmd Attach) Records(a *Author) ([]Unsigned, error) {
+	to, err := desk.FindAttachable(a.State, cmd.To)
 	if err != nil {
 		return nil, err
 	}
-	if w.Attachments == nil || len(*w.Attachments) == 0 {
+	if cmd.Attachments == nil || len(*cmd.Attachments) == 0 {
 		return nil, reason.New("attachment/no-file")
 	}
-	return a.withAttached(w.Attached, record.ID{}, attachment.KindAdd, func(doc record.ID) any {
+	return a.withAttached(cmd.Attached, record.ID{}, attachment.KindAdd, func(doc record.ID) any {
 		return attachment.AddBody{To: to.ID, Doc: doc}
 	})
 }

@@ -32,26 +32,26 @@ type ProposeBankAccount struct {
 	Title    string `json:"title,omitempty"`  // the proposal's title; defaults to the name
 }
 
-func (w ProposeBankAccount) Statements(a *Author) ([]Statement, error) {
+func (cmd ProposeBankAccount) Records(a *Author) ([]Unsigned, error) {
 	kind := ledger.OwnerBank
-	if w.Cash {
+	if cmd.Cash {
 		kind = ledger.OwnerCash
 	}
-	if w.Unit == "" && w.Currency != "" {
-		w.Unit = a.firstUnit(func(unit string) bool { return strings.EqualFold(a.currencyOf(unit), w.Currency) })
+	if cmd.Unit == "" && cmd.Currency != "" {
+		cmd.Unit = a.firstUnit(func(unit string) bool { return strings.EqualFold(a.currencyOf(unit), cmd.Currency) })
 	}
-	fields := Values{"name": {w.Name}, "kind": {string(kind)}, "unit": {w.Unit}, "currency": {w.Currency}}
+	fields := Values{"name": {cmd.Name}, "kind": {string(kind)}, "unit": {cmd.Unit}, "currency": {cmd.Currency}}
 	terms, err := OpenProposal{
-		Title: cmp.Or(w.Title, w.Name), Changes: []Change{{Kind: proposal.EffectOutside, Fields: fields}},
+		Title: cmp.Or(cmd.Title, cmd.Name), Changes: []Change{{Kind: proposal.EffectOutside, Fields: fields}},
 	}.terms(a)
 	if err != nil {
 		return nil, err
 	}
 	opening, err := a.openWithText(terms, "")
-	if err != nil || strings.TrimSpace(w.IBAN+w.BIC+w.Number) == "" {
+	if err != nil || strings.TrimSpace(cmd.IBAN+cmd.BIC+cmd.Number) == "" {
 		return opening, err
 	}
-	details, err := w.details(a)
+	details, err := cmd.details(a)
 	opening[0].Naming = func(doc record.ID) []byte {
 		editBody(&terms.Effects[0], func(b *bank.AccountBody) { b.Details = doc })
 		_, body, _ := terms.Record(a.State.People, a.Me.ID) // already validated without the details
@@ -61,21 +61,21 @@ func (w ProposeBankAccount) Statements(a *Author) ([]Statement, error) {
 }
 
 // details returns the content of the document. Its salt keeps anyone from guessing it once it is erased.
-func (w ProposeBankAccount) details(a *Author) ([]document.Op, error) {
-	iban, bic := statement.NormalizeAccount(w.IBAN), statement.NormalizeAccount(w.BIC)
-	number := text.Line(w.Number)
+func (cmd ProposeBankAccount) details(a *Author) ([]document.Op, error) {
+	iban, bic := statement.NormalizeAccount(cmd.IBAN), statement.NormalizeAccount(cmd.BIC)
+	number := text.Line(cmd.Number)
 	switch {
-	case w.Cash:
+	case cmd.Cash:
 		return nil, reason.New("bank/cash-has-no-iban")
 	case number != "" && (iban != "" || !statement.ValidNationalNumber(number)):
-		return nil, reason.New("bank/national-number", w.Number)
+		return nil, reason.New("bank/national-number", cmd.Number)
 	case number == "" && !statement.ValidIBAN(iban):
-		return nil, reason.New("bank/iban", w.IBAN)
+		return nil, reason.New("bank/iban", cmd.IBAN)
 	case bic != "" && !bicForm.MatchString(bic):
-		return nil, reason.New("bank/bic", w.BIC)
+		return nil, reason.New("bank/bic", cmd.BIC)
 	}
 	return []document.Op{
-		document.Put("holder", cmp.Or(text.Line(w.Holder), a.State.People.Name)), document.Put("iban", iban+number),
+		document.Put("holder", cmp.Or(text.Line(cmd.Holder), a.State.People.Name)), document.Put("iban", iban+number),
 		document.Put("bic", bic), document.Put("salt", rand.Text()),
 	}, nil
 }
@@ -86,17 +86,18 @@ type RequestPayout struct {
 	Unit   string `json:"unit,omitempty"` // defaults to the unit named in the amount, or else that of the bank account
 }
 
-func (w RequestPayout) Statements(a *Author) ([]Statement, error) {
+func (cmd RequestPayout) Records(a *Author) ([]Unsigned, error) {
 	accounts := desk.BankAccounts(a.State)
 	if len(accounts) == 0 {
 		return nil, reason.New("bank/no-accounts")
 	}
-	u, n, err := readPositiveAmount(a.State, w.Amount, cmp.Or(w.Unit, namedUnit(a.State, w.Amount), accounts[0].Unit))
+	u, n, err := readPositiveAmount(a.State, cmd.Amount,
+		cmp.Or(cmd.Unit, namedUnit(a.State, cmd.Amount), accounts[0].Unit))
 	if err != nil {
 		return nil, err
 	}
-	request := fieldStatement(bank.KindPayout, bank.PayoutBody{Unit: u.Code, Amount: n})
-	if err := a.checkStatement(request[0]); err != nil {
+	request := fieldRecord(bank.KindPayout, bank.PayoutBody{Unit: u.Code, Amount: n})
+	if err := a.checkRecord(request[0]); err != nil {
 		return nil, err
 	}
 	return request, a.Offline(u.Code, n)
@@ -107,7 +108,7 @@ type DeclinePayout struct {
 	Payout string `json:"payout"` // its ID or a prefix of it
 }
 
-func (w DeclinePayout) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindPayout(a.State, w.Payout)
-	return fieldStatement(bank.KindPayoutDecline, bank.DeclineBody{Payout: p.ID}), err
+func (cmd DeclinePayout) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindPayout(a.State, cmd.Payout)
+	return fieldRecord(bank.KindPayoutDecline, bank.DeclineBody{Payout: p.ID}), err
 }

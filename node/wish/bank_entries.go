@@ -15,8 +15,8 @@ import (
 	"coop/node/reconcile"
 )
 
-// bookStatements splits a body into records. The closing balance goes into the last one.
-func bookStatements(b bank.BookBody) []Statement {
+// bookRecords splits a body into records. The closing balance goes into the last one.
+func bookRecords(b bank.BookBody) []Unsigned {
 	var lines []lineToBook
 	for i, l := range b.Lines {
 		lines = append(lines, lineToBook{LineBody: l, Purpose: b.Purpose(i)})
@@ -30,23 +30,23 @@ type ImportStatement struct {
 	Plan reconcile.Plan // set by Statements
 }
 
-func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
-	if w.Plan, err = reconcile.Make(a.Desk, w.Input); err != nil {
+func (cmd *ImportStatement) Records(a *Author) (all []Unsigned, err error) {
+	if cmd.Plan, err = reconcile.Make(a.View, cmd.Input); err != nil {
 		return nil, err
 	}
-	if w.Plan.Account.ID == (record.ID{}) {
+	if cmd.Plan.Account.ID == (record.ID{}) {
 		return nil, reason.New("bank/no-accounts")
 	}
 	var lines []lineToBook
-	for l := range w.Plan.Signed {
+	for l := range cmd.Plan.Signed {
 		lines = append(lines, lineToBook{l.Body(), l.Purpose(), l.Description})
 	}
 	unsigned := func(l reconcile.Line) bool { return l.Status == reconcile.New || l.Status == reconcile.Unmatched }
-	undoable := slices.ContainsFunc(w.Plan.Lines, unsigned)
+	undoable := slices.ContainsFunc(cmd.Plan.Lines, unsigned)
 	for first := 0; first == 0 || first < len(lines); first += bank.MaxImportLines {
-		head, end := bank.BookBody{Account: w.Plan.Account.ID}, min(first+bank.MaxImportLines, len(lines))
+		head, end := bank.BookBody{Account: cmd.Plan.Account.ID}, min(first+bank.MaxImportLines, len(lines))
 		if end == len(lines) {
-			head.Closing = w.Plan.Closes()
+			head.Closing = cmd.Plan.Closes()
 		}
 		if undoable {
 			head.Import = ledger.PartyOf(a.Device, head.Account, a.State.Records, a.Now.UnixMilli(), first)
@@ -57,11 +57,11 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 			return nil, err
 		}
 	}
-	for _, change := range w.Plan.Corrects {
-		all = append(all, fieldStatement(bank.KindCorrect, change)...)
+	for _, change := range cmd.Plan.Corrects {
+		all = append(all, fieldRecord(bank.KindCorrect, change)...)
 	}
 	if err = bank.SignersOf(a.State.People).Check(a.Me.ID); err == nil && all == nil &&
-		slices.ContainsFunc(w.Plan.Lines, unsigned) {
+		slices.ContainsFunc(cmd.Plan.Lines, unsigned) {
 		err = reason.New("bank/treasurer-first")
 	}
 	return all, err
@@ -81,37 +81,37 @@ type EnterBankLine struct {
 	EntryPurpose
 }
 
-func (w EnterBankLine) Statements(a *Author) ([]Statement, error) {
-	all, _, err := w.statementsAfter(a, nil)
+func (cmd EnterBankLine) Records(a *Author) ([]Unsigned, error) {
+	all, _, err := cmd.recordsAfter(a, nil)
 	return all, err
 }
 
-// statementsAfter also returns the line's key. taken has those of the lines that the same command signs before it.
-func (w EnterBankLine) statementsAfter(a *Author, taken []bank.Key) (all []Statement, k bank.Key, err error) {
-	if k, err = w.freeKey(a, taken); err != nil {
+// recordsAfter also returns the line's key. taken has those of the lines that the same command signs before it.
+func (cmd EnterBankLine) recordsAfter(a *Author, taken []bank.Key) (all []Unsigned, k bank.Key, err error) {
+	if k, err = cmd.freeKey(a, taken); err != nil {
 		return nil, k, err
 	}
-	if w.Opening {
-		w.Other = member.Treasury
+	if cmd.Opening {
+		cmd.Other = member.Treasury
 	}
-	s, err := a.readSide(k, side{}, w.Other, w.EntryPurpose)
+	s, err := a.readSide(k, side{}, cmd.Other, cmd.EntryPurpose)
 	if err != nil {
 		return nil, k, err
 	}
 	if s.purpose.Shares == "" && s.purpose.Sale == (record.ID{}) {
 		s.Other = desk.TopUpOwner(a.State, k, s.Other)
 	}
-	all, err = a.bookLine(k.Account, k.Signed(s.Version), s.purpose, w.Attached)
+	all, err = a.bookLine(k.Account, k.Signed(s.Version), s.purpose, cmd.Attached)
 	return all, k, err
 }
 
 // freeKey returns a key for the line that is neither in the books nor taken.
-func (w EnterBankLine) freeKey(a *Author, taken []bank.Key) (k bank.Key, err error) {
-	account, err := desk.FindBankAccount(a.State, w.Account)
+func (cmd EnterBankLine) freeKey(a *Author, taken []bank.Key) (k bank.Key, err error) {
+	account, err := desk.FindBankAccount(a.State, cmd.Account)
 	if err != nil {
 		return k, err
 	}
-	if k, err = w.key(a, account); err != nil {
+	if k, err = cmd.key(a, account); err != nil {
 		return k, err
 	}
 	for slices.Contains(taken, k) || (k.N > 0 && (a.State.Bank.Posted.Has(k) || a.State.Bank.Waiting.Has(k))) {
@@ -120,26 +120,26 @@ func (w EnterBankLine) freeKey(a *Author, taken []bank.Key) (k bank.Key, err err
 	return k, nil
 }
 
-func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err error) {
+func (cmd EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err error) {
 	read := readPositiveAmount
-	if w.Opening && account.Opened != 0 {
-		w.Day, read = cmp.Or(w.Day, account.Opened.String()), ReadAmount
+	if cmd.Opening && account.Opened != 0 {
+		cmd.Day, read = cmp.Or(cmd.Day, account.Opened.String()), ReadAmount
 	}
-	_, amount, wrongAmount := read(a.State, w.Amount, account.Unit)
-	day, wrongDay := a.readEntryDay(w.Day)
+	_, amount, wrongAmount := read(a.State, cmd.Amount, account.Unit)
+	day, wrongDay := a.readEntryDay(cmd.Day)
 	k = (bank.Key{Account: account.ID, Day: day, Amount: amount})
-	if w.Out {
+	if cmd.Out {
 		k.Amount = -amount
 	}
 	switch err := cmp.Or(wrongAmount, wrongDay); {
 	case err != nil:
 		return k, err
-	case w.Opening && a.State.Bank.Posted.Has(k):
+	case cmd.Opening && a.State.Bank.Posted.Has(k):
 		return k, reason.New("entry/unchanged")
-	case w.Opening:
+	case cmd.Opening:
 		return k, nil
 	}
-	k.N = w.firstNumber(a, account.ID)
+	k.N = cmd.firstNumber(a, account.ID)
 	for _, l := range a.State.Bank.Alike(k) {
 		if l.N == k.N {
 			k.N++
@@ -150,12 +150,12 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 
 // firstNumber returns the lowest number that the line can have. Cash for a sale counts from the sale's
 // [bank.SaleNumber]. Other lines count from the device's, so that equal amounts that are typed concurrently both count.
-func (w EnterBankLine) firstNumber(a *Author, account record.ID) uint32 {
-	x, referenced := desk.ReferencedSale(a.State, statement.Line{Reference: w.Other})
-	if (!referenced && w.Sale == "") || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
+func (cmd EnterBankLine) firstNumber(a *Author, account record.ID) uint32 {
+	x, referenced := desk.ReferencedSale(a.State, statement.Line{Reference: cmd.Other})
+	if (!referenced && cmd.Sale == "") || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
 		return bank.SaleNumber(record.ID(a.Device))
 	} else if !referenced {
-		x, _ = desk.FindSale(a.State, w.Sale) // readSide reports an unknown one
+		x, _ = desk.FindSale(a.State, cmd.Sale) // readSide reports an unknown one
 	}
 	return bank.SaleNumber(x.ID)
 }
@@ -167,18 +167,18 @@ type StateBankBalance struct {
 	Day     string `json:"day,omitempty"`     // a date; defaults to today
 }
 
-func (w StateBankBalance) Statements(a *Author) ([]Statement, error) {
-	account, err := desk.FindBankAccount(a.State, w.Account)
+func (cmd StateBankBalance) Records(a *Author) ([]Unsigned, error) {
+	account, err := desk.FindBankAccount(a.State, cmd.Account)
 	if err != nil {
 		return nil, err
 	}
-	balance, wrongAmount := a.readSignedAmount(w.Balance, account.Unit)
-	day, err := a.readEntryDay(w.Day)
+	balance, wrongAmount := a.readSignedAmount(cmd.Balance, account.Unit)
+	day, err := a.readEntryDay(cmd.Day)
 	if err == nil && day < account.Reconciled {
 		err = reason.New("bank/day-closed", day.String())
 	}
 	body := bank.BookBody{Account: account.ID, Closing: bank.ClosingBody{Day: day, Balance: balance}}
-	return bookStatements(body), cmp.Or(wrongAmount, err)
+	return bookRecords(body), cmp.Or(wrongAmount, err)
 }
 
 // ConfirmBankEntries gives the second signature for waiting entries and balances.
@@ -186,8 +186,8 @@ type ConfirmBankEntries struct {
 	Entries []string `json:"entries"` // their IDs or prefixes of them
 }
 
-func (w ConfirmBankEntries) Statements(a *Author) ([]Statement, error) {
-	all, err := a.signEach(w.Entries, func(s desk.BankSignature) (bank.Version, error) {
+func (cmd ConfirmBankEntries) Records(a *Author) ([]Unsigned, error) {
+	all, err := a.signEach(cmd.Entries, func(s desk.BankSignature) (bank.Version, error) {
 		if !s.Confirmable {
 			return s.Version, reason.New("bank/cannot-confirm", s.ID)
 		}
@@ -209,35 +209,35 @@ type AssignBankEntry struct {
 	EntryPurpose
 }
 
-func (w AssignBankEntry) Statements(a *Author) ([]Statement, error) {
-	s, err := a.FindAssignableLine(w.Entry)
+func (cmd AssignBankEntry) Records(a *Author) ([]Unsigned, error) {
+	s, err := a.FindAssignableLine(cmd.Entry)
 	if err != nil {
 		return nil, err
 	}
 	if s.Closing {
 		return nil, reason.New("bank/is-balance", s.ID)
 	}
-	if w.Among != nil {
-		return w.divideAmong(a, s)
+	if cmd.Among != nil {
+		return cmd.divideAmong(a, s)
 	}
-	if strings.TrimSpace(w.Other) == "" && w.EntryPurpose == (EntryPurpose{}) {
+	if strings.TrimSpace(cmd.Other) == "" && cmd.EntryPurpose == (EntryPurpose{}) {
 		return nil, reason.New("bank/which-other")
 	}
-	if strings.TrimSpace(w.Part) != "" {
+	if strings.TrimSpace(cmd.Part) != "" {
 		account, _ := a.State.Ledger.Owners.Get(s.Account)
-		_, amount, err := readPositiveAmount(a.State, w.Part, account.Unit)
+		_, amount, err := readPositiveAmount(a.State, cmd.Part, account.Unit)
 		if err != nil {
 			return nil, err
 		}
 		if amount != s.Magnitude() {
-			return w.divide(a, s, amount)
+			return cmd.divide(a, s, amount)
 		}
 	}
-	to, err := a.readSide(s.Key, side{s.Version, a.SignedPurpose(s)}, w.Other, w.EntryPurpose)
+	to, err := a.readSide(s.Key, side{s.Version, a.SignedPurpose(s)}, cmd.Other, cmd.EntryPurpose)
 	if err != nil {
 		return nil, err
 	}
-	return a.bookLine(s.Account, s.Sign(to.Version), to.purpose, w.Attached)
+	return a.bookLine(s.Account, s.Sign(to.Version), to.purpose, cmd.Attached)
 }
 
 // DiscardBankEntries removes waiting entries that are wrong. Only a treasurer may.
@@ -245,8 +245,8 @@ type DiscardBankEntries struct {
 	Entries []string `json:"entries"` // their IDs or prefixes of them
 }
 
-func (w DiscardBankEntries) Statements(a *Author) ([]Statement, error) {
-	return a.signEach(w.Entries, func(s desk.BankSignature) (none bank.Version, err error) {
+func (cmd DiscardBankEntries) Records(a *Author) ([]Unsigned, error) {
+	return a.signEach(cmd.Entries, func(s desk.BankSignature) (none bank.Version, err error) {
 		if s.Closing {
 			err = reason.New("bank/is-balance", s.ID)
 		}
@@ -268,7 +268,7 @@ func (a *Author) signerToDiscard(s desk.BankSignature) record.ID {
 }
 
 // signEach signs, for each of the typed entries, the version that choose returns. Lines come before balances.
-func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.Version, error)) ([]Statement, error) {
+func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.Version, error)) ([]Unsigned, error) {
 	if len(typed) == 0 {
 		return nil, reason.New("bank/nothing-selected")
 	}
@@ -276,7 +276,7 @@ func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.
 	if err != nil {
 		return nil, err
 	}
-	var lines, balances []Statement
+	var lines, balances []Unsigned
 	byAccount := map[record.ID][]lineToBook{}
 	// A new opening balance must come before the lines that the old one included, and a payment before its refund.
 	rank := func(s desk.BankSignature) uint32 {
@@ -293,7 +293,7 @@ func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.
 		}
 		if s.Closing {
 			closing := bank.ClosingBody{Day: s.Day, Balance: s.Amount}
-			balances = append(balances, bookStatements(bank.BookBody{Account: s.Account, Closing: closing})...)
+			balances = append(balances, bookRecords(bank.BookBody{Account: s.Account, Closing: closing})...)
 		} else {
 			line := lineToBook{LineBody: s.Sign(v), Purpose: a.SignedPurpose(s)}
 			if v == (bank.Version{}) {

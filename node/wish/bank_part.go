@@ -12,7 +12,7 @@ import (
 )
 
 // divide signs two parts in place of the line s: one of this amount as the user has chosen, and the rest.
-func (w AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) ([]Statement, error) {
+func (cmd AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) ([]Unsigned, error) {
 	if amount > s.Magnitude() || s.N == 0 {
 		return nil, reason.New("bank/no-part")
 	}
@@ -22,12 +22,12 @@ func (w AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) (
 	part := s.Part(0, amount)
 	rest := s.Part(1, s.Amount-amount)
 	was := a.SignedPurpose(s)
-	to, err := a.readSide(part, side{purpose: bank.Purpose{Document: was.Document}}, w.Other, w.EntryPurpose)
+	to, err := a.readSide(part, side{purpose: bank.Purpose{Document: was.Document}}, cmd.Other, cmd.EntryPurpose)
 	if err != nil {
 		return nil, err
 	}
 	kept := a.sideOfRest(s, was, rest)
-	return a.withAttached(w.Attached, was.Document, bank.KindBook, func(doc record.ID) any {
+	return a.withAttached(cmd.Attached, was.Document, bank.KindBook, func(doc record.ID) any {
 		b := bank.BookBody{Account: s.Account}
 		to.purpose.Document = doc
 		b.Add(part.Signed(to.Version), to.purpose)
@@ -40,12 +40,12 @@ func (w AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) (
 }
 
 // divideAmong signs a part for each row of a table in place of the line s, as for a batch of direct debits.
-func (w AssignBankEntry) divideAmong(a *Author, s desk.BankSignature) ([]Statement, error) {
-	rows, err := w.Among.rows(billColumns...)
+func (cmd AssignBankEntry) divideAmong(a *Author, s desk.BankSignature) ([]Unsigned, error) {
+	rows, err := cmd.Among.rows(billColumns...)
 	if err != nil {
 		return nil, err
 	}
-	if w.Other+w.Part+w.Sale != "" {
+	if cmd.Other+cmd.Part+cmd.Sale != "" {
 		return nil, reason.New("bank/among-alone")
 	}
 	account, _ := a.State.Ledger.Owners.Get(s.Account)
@@ -64,7 +64,8 @@ func (w AssignBankEntry) divideAmong(a *Author, s desk.BankSignature) ([]Stateme
 			return cmp.Or[error](err, reason.New("bill/one-unit", account.Unit, u.Code))
 		}
 		part := s.Part(len(lines), sign*n)
-		to, err := a.readSide(part, side{}, r.text(columnPayer), EntryPurpose{Returned: w.Returned, Shares: w.Shares})
+		to, err := a.readSide(part, side{}, r.text(columnPayer),
+			EntryPurpose{Returned: cmd.Returned, Shares: cmd.Shares})
 		if err == nil && slices.ContainsFunc(lines, func(l lineToBook) bool { return l.Other == to.Other }) {
 			return reason.New("bank/part-twice", to.Other) // both would name the same debt
 		}

@@ -133,7 +133,7 @@ func (a *Author) readOther(k bank.Key, unit, typed string, returned bool) (bank.
 }
 
 // bookLine signs one line, after the document with its description and receipts.
-func (a *Author) bookLine(account record.ID, line bank.LineBody, p bank.Purpose, w Attached) ([]Statement, error) {
+func (a *Author) bookLine(account record.ID, line bank.LineBody, p bank.Purpose, w Attached) ([]Unsigned, error) {
 	return a.withAttached(w, p.Document, bank.KindBook, func(doc record.ID) any {
 		b := bank.BookBody{Account: account}
 		p.Document = doc
@@ -152,9 +152,9 @@ type lineToBook struct {
 // bookLines signs lines under the account and import of head, and then its closing balance if it has one. Lines with
 // the same new description share a document and a record, because a record can only name the document directly
 // before it.
-func (a *Author) bookLines(head bank.BookBody, lines []lineToBook) ([]Statement, error) {
+func (a *Author) bookLines(head bank.BookBody, lines []lineToBook) ([]Unsigned, error) {
 	const maxDescribed = 100 // lines with a document that fit a record; each debt that they name counts as one more
-	var all []Statement
+	var all []Unsigned
 	bare, done := bank.BookBody{Account: head.Account, Import: head.Import}, make([]bool, len(lines))
 	var run []lineToBook
 	for i, l := range lines {
@@ -188,14 +188,14 @@ func (a *Author) bookLines(head bank.BookBody, lines []lineToBook) ([]Statement,
 }
 
 // packLines puts lines into as few records like head as hold them. The closing balance goes into the last one.
-func packLines(head bank.BookBody, lines []lineToBook) (all []Statement) {
+func packLines(head bank.BookBody, lines []lineToBook) (all []Unsigned) {
 	const maxBytes = member.MaxFieldsLen - 128 // leaves room for the body's other fields
 	bare := bank.BookBody{Account: head.Account, Import: head.Import}
 	b, size := bare, 0
 	for _, l := range lines {
 		n := len(record.MarshalFields(l.LineBody)) + len(record.MarshalFields(l.Purpose))
 		if size += n; size > maxBytes || len(b.Lines) == bank.MaxLines {
-			all = append(all, fieldStatement(bank.KindBook, b)...)
+			all = append(all, fieldRecord(bank.KindBook, b)...)
 			b, size = bare, n
 		}
 		b.Add(l.LineBody, l.Purpose)
@@ -203,5 +203,5 @@ func packLines(head bank.BookBody, lines []lineToBook) (all []Statement) {
 	if b.Closing = head.Closing; len(b.Lines) == 0 && b.Closing == (bank.ClosingBody{}) {
 		return all
 	}
-	return append(all, fieldStatement(bank.KindBook, b)...)
+	return append(all, fieldRecord(bank.KindBook, b)...)
 }

@@ -58,7 +58,7 @@ type PreparedInvoice struct {
 	Problem *reason.Reason // why it cannot be issued yet, or nil
 }
 
-func (p PreparedInvoice) statements() ([]Statement, error) {
+func (p PreparedInvoice) records() ([]Unsigned, error) {
 	if p.Problem != nil {
 		return nil, p.Problem
 	}
@@ -66,16 +66,16 @@ func (p PreparedInvoice) statements() ([]Statement, error) {
 	return append(createDocument(invoice.DetailsSchemaName, p.Details.Ops()), act), nil
 }
 
-func (w IssueInvoice) Statements(a *Author) ([]Statement, error) {
-	return a.issue(w.Prepare(a.Desk))
+func (cmd IssueInvoice) Records(a *Author) ([]Unsigned, error) {
+	return a.issue(cmd.Prepare(a.View))
 }
 
 // issue returns the statements of an invoice or a credit note. A missing role takes precedence over err.
-func (a *Author) issue(p PreparedInvoice, err error) ([]Statement, error) {
+func (a *Author) issue(p PreparedInvoice, err error) ([]Unsigned, error) {
 	if err := cmp.Or(a.checkBiller(), err); err != nil {
 		return nil, err
 	}
-	return p.statements()
+	return p.records()
 }
 
 func (a *Author) checkBiller() error {
@@ -86,32 +86,32 @@ func (a *Author) checkBiller() error {
 }
 
 // Prepare returns the invoice that w would issue. It fails only for what the user typed.
-func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
-	if err := w.checkLineCount(); err != nil {
+func (cmd IssueInvoice) Prepare(v *desk.View) (p PreparedInvoice, err error) {
+	if err := cmd.checkLineCount(); err != nil {
 		return p, err
 	}
-	c, unknown := d.FindClient(w.Client)
-	through := d.UsualBillingDay()
-	if w.Extra {
-		through = d.Today()
+	c, unknown := v.FindClient(cmd.Client)
+	through := v.UsualBillingDay()
+	if cmd.Extra {
+		through = v.Today()
 	}
-	through, err = readDayOrMonth(w.Through, through)
+	through, err = readDayOrMonth(cmd.Through, through)
 	if err := cmp.Or(unknown, err); err != nil {
 		return p, err
 	}
 	var later []record.ID
-	for _, typed := range w.Later {
-		e, err := desk.FindHours(d.State, typed)
+	for _, typed := range cmd.Later {
+		e, err := desk.FindHours(v.State, typed)
 		if err != nil {
 			return p, err
 		}
 		later = append(later, e.ID)
 	}
-	x := d.DraftInvoice(c, through, later...)
-	if until, err := readDayOr(w.Until, through); err == nil && (w.Extra || w.Until != "") {
-		x = d.PriceDraft(x, min(until, through))
+	x := v.DraftInvoice(c, through, later...)
+	if until, err := readDayOr(cmd.Until, through); err == nil && (cmd.Extra || cmd.Until != "") {
+		x = v.PriceDraft(x, min(until, through))
 	}
-	if w.Extra {
+	if cmd.Extra {
 		x.Lines = nil
 		x.Hours = nil
 		x.Months = nil
@@ -120,13 +120,13 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 		x.Typed = nil
 		x.Doubts = nil
 	}
-	if w.Seen != "" && w.Seen != x.Digest().String() {
+	if cmd.Seen != "" && cmd.Seen != x.Digest().String() {
 		return p, reason.New("billing/draft-changed")
 	}
-	p, err = w.prepare(&Author{Desk: d}, x)
-	if w.Extra {
-		whole := d.DraftInvoice(c, max(through, p.Body.Bill.Last)) // a deposit is for later work
-		ids, warning := d.RepeatedBy(whole, p.Body.Bill)
+	p, err = cmd.prepare(&Author{View: v}, x)
+	if cmd.Extra {
+		whole := v.DraftInvoice(c, max(through, p.Body.Bill.Last)) // a deposit is for later work
+		ids, warning := v.RepeatedBy(whole, p.Body.Bill)
 		p.Body.Bill.Replaces = ids
 		if warning != nil {
 			p.Draft.Doubts = append(p.Draft.Doubts, warning)
@@ -136,10 +136,10 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 }
 
 // checkLineCount refuses too many lines before any is read in full. Those that are omitted do not count.
-func (w IssueInvoice) checkLineCount() error {
+func (cmd IssueInvoice) checkLineCount() error {
 	count := 0
-	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
-		if !w.Lines[i].isOmitted() {
+	for i := 0; i < len(cmd.Lines) && !cmd.Waive; i++ {
+		if !cmd.Lines[i].isOmitted() {
 			count++
 		}
 		if count > invoice.MaxLines {
@@ -154,32 +154,32 @@ func (w InvoiceLine) isOmitted() bool {
 	return n == 0 && err == nil
 }
 
-func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice, err error) {
-	p = a.newInvoice(x, w.Note)
+func (cmd IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice, err error) {
+	p = a.newInvoice(x, cmd.Note)
 	b := &p.Body.Bill
 	b.Replaces = x.Replaces
-	if !w.Replace && !w.Waive {
+	if !cmd.Replace && !cmd.Waive {
 		for _, was := range x.Cancelled {
 			p.Details.Note = cmp.Or(p.Details.Note, a.InvoiceDetails(was).Note)
 		}
 		b.Lines, p.Problem = slices.Clone(x.Lines), x.Problem
 		b.Lines = slices.DeleteFunc(b.Lines, func(l invoice.Line) bool {
 			retyped := func(o InvoiceLine) bool { return text.Same(text.Line(o.Text), l.Text) }
-			return slices.Contains(x.Typed, l) && slices.ContainsFunc(w.Lines, retyped)
+			return slices.Contains(x.Typed, l) && slices.ContainsFunc(cmd.Lines, retyped)
 		})
 		if len(b.Lines) < len(x.Lines) {
 			p.Draft.Doubts = append(p.Draft.Doubts, reason.New("billing/line-replaced"))
 		}
 	}
-	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
-		if w.Lines[i].isOmitted() {
+	for i := 0; i < len(cmd.Lines) && !cmd.Waive; i++ {
+		if cmd.Lines[i].isOmitted() {
 			continue
 		}
 		defaults := x
-		if len(x.Cancelled) > 0 && w.isBesideRetyped(x, i) {
+		if len(x.Cancelled) > 0 && cmd.isBesideRetyped(x, i) {
 			defaults.Cancelled = nil
 		}
-		l, err := w.Lines[i].read(a, defaults)
+		l, err := cmd.Lines[i].read(a, defaults)
 		if err != nil {
 			return p, err
 		}
@@ -187,21 +187,21 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 			return p, reason.New("billing/many-lines", invoice.MaxLines)
 		}
 	}
-	day, doubt, wrongDay := a.readDraftDay(w.Day)
+	day, doubt, wrongDay := a.readDraftDay(cmd.Day)
 	p.Body.Day, p.Problem = day, cmp.Or(doubt, p.Problem)
-	chosen, err := desk.FindCategory(a.State, cmp.Or(w.Category, "services"))
-	if err := cmp.Or(err, wrongDay, w.readDays(x, &p.Body)); err != nil {
+	chosen, err := desk.FindCategory(a.State, cmp.Or(cmd.Category, "services"))
+	if err := cmp.Or(err, wrongDay, cmd.readDays(x, &p.Body)); err != nil {
 		return p, err
 	}
 	p.Body.Category, b.Series = chosen.Code, a.InvoiceSeries(p.Body.Day)
 	switch total := b.Total(); {
-	case total == 0 && !b.CancelsOut() && (!w.Waive || len(x.Hours)+len(x.Months)+len(x.Typed) == 0):
+	case total == 0 && !b.CancelsOut() && (!cmd.Waive || len(x.Hours)+len(x.Months)+len(x.Typed) == 0):
 		p.Problem = cmp.Or(p.Problem, reason.New("billing/nothing", x.Client.ID, x.Through.String()))
 	case total < 0:
 		b.Corrects = a.invoiceReducedBy(x, -total)
 		b.Series, _ = a.CreditSeries(p.Body.Day, "") // it fails only for a typed number
 	}
-	if !w.Waive {
+	if !cmd.Waive {
 		p.Problem = cmp.Or(p.Problem, a.writeOffProblem(x), a.billingSetupProblem())
 	}
 	return p, nil
@@ -209,15 +209,15 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 
 // isBesideRetyped reports whether line i is new, because another with its text stands for the cancelled one. That is
 // the first with the cancelled quantity, or else the first.
-func (w IssueInvoice) isBesideRetyped(x desk.InvoiceDraft, i int) bool {
-	description := text.Line(w.Lines[i].Text)
+func (cmd IssueInvoice) isBesideRetyped(x desk.InvoiceDraft, i int) bool {
+	description := text.Line(cmd.Lines[i].Text)
 	same := func(o InvoiceLine) bool { return text.Same(text.Line(o.Text), description) }
-	retyped := slices.IndexFunc(w.Lines, func(o InvoiceLine) bool {
+	retyped := slices.IndexFunc(cmd.Lines, func(o InvoiceLine) bool {
 		n, _, _ := readBilledQuantity(o.Quantity)
 		equal := func(l invoice.Line) bool { return l.Quantity == n && text.Same(l.Text, description) }
 		return same(o) && slices.ContainsFunc(x.Typed, equal)
 	})
-	return i != max(retyped, slices.IndexFunc(w.Lines, same))
+	return i != max(retyped, slices.IndexFunc(cmd.Lines, same))
 }
 
 // billingSetupProblem says what the co-op's own details lack, because an invoice cannot be completed afterwards.
@@ -251,7 +251,7 @@ func (a *Author) readDraftDay(typed string) (day bank.Day, doubt *reason.Reason,
 }
 
 // readDays sets the period and due date of an invoice that has its date and lines.
-func (w IssueInvoice) readDays(x desk.InvoiceDraft, body *invoice.IssueBody) error {
+func (cmd IssueInvoice) readDays(x desk.InvoiceDraft, body *invoice.IssueBody) error {
 	var days []bank.Day
 	isDated := func(l invoice.Line) bool { return l.First != 0 }
 	for _, b := range x.Cancelled {
@@ -265,22 +265,22 @@ func (w IssueInvoice) readDays(x desk.InvoiceDraft, body *invoice.IssueBody) err
 			days = append(days, l.First, l.Last)
 		}
 	}
-	byQuantity := len(x.Counted) > 0 && !w.Extra
+	byQuantity := len(x.Counted) > 0 && !cmd.Extra
 	unrelated := byQuantity && len(body.Bill.Lines) > 0 && !x.Counts(body.Bill) // such as a deposit
 	first, last, worked := x.WorkedMonths()
 	switch month, _ := desk.MonthAround(x.Through); {
 	case byQuantity && worked:
 		days = append(days, first, last)
-	case len(days) == 0 && (unrelated || (w.Extra && w.Through == "")):
+	case len(days) == 0 && (unrelated || (cmd.Extra && cmd.Through == "")):
 		days = append(days, body.Day)
 	case len(days) == 0 || (byQuantity && (len(x.Typed) == 0 || len(body.Bill.Lines) > len(x.Typed))):
 		days = append(days, month, x.Through)
 	}
 	var errs [3]error
 	b := &body.Bill
-	b.First, errs[0] = readDayOr(w.From, slices.Min(days))
-	b.Last, errs[1] = readDayOr(w.Until, max(b.First, slices.Max(days)))
-	b.Due, errs[2] = readDayOr(w.Due, body.Day+bank.Day(x.Client.Days))
+	b.First, errs[0] = readDayOr(cmd.From, slices.Min(days))
+	b.Last, errs[1] = readDayOr(cmd.Until, max(b.First, slices.Max(days)))
+	b.Due, errs[2] = readDayOr(cmd.Due, body.Day+bank.Day(x.Client.Days))
 	switch err := cmp.Or(errs[:]...); {
 	case err != nil:
 		return err
@@ -382,15 +382,15 @@ type PreparedInvoices struct {
 }
 
 // Prepare returns all drafts. Those that w leaves out have a problem.
-func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
-	a := &Author{Desk: d}
-	out.Through, err = readDayOrMonth(w.Through, d.UsualBillingDay())
-	_, doubt, wrongDay := a.readDraftDay(w.Day)
+func (cmd IssueInvoices) Prepare(v *desk.View) (out PreparedInvoices, err error) {
+	a := &Author{View: v}
+	out.Through, err = readDayOrMonth(cmd.Through, v.UsualBillingDay())
+	_, doubt, wrongDay := a.readDraftDay(cmd.Day)
 	if err := cmp.Or(err, wrongDay); err != nil {
 		return out, err
 	}
-	for _, x := range d.InvoiceDrafts(out.Through) {
-		p, err := IssueInvoice{Day: w.Day}.prepare(a, x)
+	for _, x := range v.InvoiceDrafts(out.Through) {
+		p, err := IssueInvoice{Day: cmd.Day}.prepare(a, x)
 		switch p.Problem = cmp.Or(x.Problem, a.writeOffProblem(x), cmp.Or(x.Doubts...)); {
 		case err != nil:
 			return out, err
@@ -399,8 +399,8 @@ func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
 			p.Problem = reason.New("billing/needs-quantities")
 		case p.Body.Bill.Total() <= 0:
 			p.Problem = reason.New("billing/only-corrections")
-		case d.YearProblem(p.Body.Bill) != nil:
-			p.Problem = d.YearProblem(p.Body.Bill)
+		case v.YearProblem(p.Body.Bill) != nil:
+			p.Problem = v.YearProblem(p.Body.Bill)
 		case len(x.Cancelled) > 0 && x.CancelledTotal() != p.Body.Bill.Total():
 			p.Problem = reason.New("billing/again", reason.Amount{N: x.CancelledTotal(), Unit: x.Client.Unit})
 		default:
@@ -412,19 +412,19 @@ func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
 	return out, nil
 }
 
-func (w IssueInvoices) Statements(a *Author) (all []Statement, err error) {
-	drafts, err := w.Prepare(a.Desk)
+func (cmd IssueInvoices) Records(a *Author) (all []Unsigned, err error) {
+	drafts, err := cmd.Prepare(a.View)
 	switch err := cmp.Or(a.checkBiller(), err); {
 	case err != nil:
 		return nil, err
 	case drafts.Problem != nil:
 		return nil, drafts.Problem
-	case w.Seen != "" && w.Seen != drafts.Digest.String():
+	case cmd.Seen != "" && cmd.Seen != drafts.Digest.String():
 		return nil, reason.New("billing/draft-changed")
 	}
 	for _, p := range drafts.All {
-		if statements, problem := p.statements(); problem == nil {
-			all = append(all, statements...)
+		if records, problem := p.records(); problem == nil {
+			all = append(all, records...)
 		}
 	}
 	if len(all) == 0 {

@@ -27,58 +27,58 @@ type CreditInvoice struct {
 	WriteOff bool `json:"write_off,omitempty"` // books it as spending, without a document for the client
 }
 
-func (w CreditInvoice) Statements(a *Author) ([]Statement, error) {
-	return a.issue(w.Prepare(a.Desk))
+func (cmd CreditInvoice) Records(a *Author) ([]Unsigned, error) {
+	return a.issue(cmd.Prepare(a.View))
 }
 
 // Prepare returns the credit note that w would issue.
-func (w CreditInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
-	a := &Author{Desk: d}
-	v, unknown := desk.FindInvoice(d.State, w.Invoice)
-	day, wrongDay := a.readEntryDay(w.Day)
-	of, _ := d.State.Invoices.Bills.Get(v.ID)
+func (cmd CreditInvoice) Prepare(v *desk.View) (p PreparedInvoice, err error) {
+	a := &Author{View: v}
+	inv, unknown := desk.FindInvoice(v.State, cmd.Invoice)
+	day, wrongDay := a.readEntryDay(cmd.Day)
+	of, _ := v.State.Invoices.Bills.Get(inv.ID)
 	switch err := cmp.Or(unknown, wrongDay); {
 	case err != nil:
 		return p, err
 	case !of.Creditable():
 		return p, reason.New("billing/not-creditable")
-	case day < v.Day:
-		return p, reason.New("billing/credit-day", v.Day.String())
-	case w.Rebill && w.WriteOff:
+	case day < inv.Day:
+		return p, reason.New("billing/credit-day", inv.Day.String())
+	case cmd.Rebill && cmd.WriteOff:
 		return p, reason.New("billing/frees-part")
 	}
-	c, _ := d.State.Clients.Clients.Get(v.Supplier)
-	c.ID, c.Unit = v.Supplier, v.Unit
-	p = a.newInvoice(desk.InvoiceDraft{Client: c}, w.Note)
-	if was := d.InvoiceDetails(of); was.Buyer.Name != "" { // it must name whom the invoice named
+	c, _ := v.State.Clients.Clients.Get(inv.Supplier)
+	c.ID, c.Unit = inv.Supplier, inv.Unit
+	p = a.newInvoice(desk.InvoiceDraft{Client: c}, cmd.Note)
+	if was := v.InvoiceDetails(of); was.Buyer.Name != "" { // it must name whom the invoice named
 		p.Details.Buyer = was.Buyer
 		p.Details.Reference = was.Reference
 		p.Details.Exemption = was.Exemption
 	}
-	b := invoice.Bill{First: of.First, Last: of.Last, Due: day, Corrects: v.ID}
-	if b.Series, err = d.CreditSeries(day, strings.TrimSpace(w.Number)); err != nil {
+	b := invoice.Bill{First: of.First, Last: of.Last, Due: day, Corrects: inv.ID}
+	if b.Series, err = v.CreditSeries(day, strings.TrimSpace(cmd.Number)); err != nil {
 		return p, err
 	}
 	p.Body.Day = day
-	p.Body.Category = v.Direct.Category
-	b.Frees = w.Rebill
-	if w.WriteOff {
+	p.Body.Category = inv.Direct.Category
+	b.Frees = cmd.Rebill
+	if cmd.WriteOff {
 		p.Body.Category = category.OtherSpending
 		b.First = day
 		b.Last = day
 		b.Series = ""
 	}
-	b.Lines, b.Inclusive, err = w.readLines(a, v, of)
+	b.Lines, b.Inclusive, err = cmd.readLines(a, inv, of)
 	p.Body.Bill = b
 	return p, err
 }
 
 // readLines mirrors the lines of an invoice that is credited whole. Otherwise it returns one line for each rate.
-func (w CreditInvoice) readLines(
+func (cmd CreditInvoice) readLines(
 	a *Author, v invoice.Invoice, of invoice.Bill,
 ) (lines []invoice.Line, inclusive bool, err error) {
 	if of.CancelsOut() {
-		if w.WriteOff || strings.TrimSpace(w.Amount+w.Tax) != "" {
+		if cmd.WriteOff || strings.TrimSpace(cmd.Amount+cmd.Tax) != "" {
 			return nil, false, reason.New("billing/zero-whole")
 		}
 		if len(slices.Collect(a.State.Invoices.CreditsOf(v.ID))) == 0 {
@@ -86,21 +86,21 @@ func (w CreditInvoice) readLines(
 		}
 	}
 	byRate, rest := a.uncredited(v)
-	if strings.TrimSpace(w.Tax) != "" {
-		rate, err := desk.FindTaxRate(a.State, w.Tax)
+	if strings.TrimSpace(cmd.Tax) != "" {
+		rate, err := desk.FindTaxRate(a.State, cmd.Tax)
 		if err != nil {
 			return nil, false, err
 		}
 		byRate, rest = map[int64]int64{rate: byRate[rate]}, byRate[rate]
 	}
 	n, most := rest, rest
-	if w.WriteOff {
+	if cmd.WriteOff {
 		debt, _ := desk.Debt(a.State, v.ID)
 		most = min(rest, new(desk.OwedCache).Settlement(a.State, debt, v.ID).Left)
 		n = most
 	}
-	if strings.TrimSpace(w.Amount) != "" {
-		n, err = a.readSignedAmount(w.Amount, v.Unit)
+	if strings.TrimSpace(cmd.Amount) != "" {
+		n, err = a.readSignedAmount(cmd.Amount, v.Unit)
 	}
 	switch n = max(n, -n); {
 	case err != nil:

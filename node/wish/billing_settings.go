@@ -25,22 +25,22 @@ type SetUpBilling struct {
 	Paper     string  `json:"paper,omitempty"`     // a4 or letter
 }
 
-func (w SetUpBilling) Statements(a *Author) ([]Statement, error) {
+func (cmd SetUpBilling) Records(a *Author) ([]Unsigned, error) {
 	s := a.State.Invoices.Setup()
-	setLineIfGiven(&s.Name, w.Name)
-	setLineIfGiven(&s.TaxNumber, w.TaxNumber)
-	setLineIfGiven(&s.Series, w.Next)
-	setBlockIfGiven(&s.Address, w.Address)
-	setBlockIfGiven(&s.Footer, w.Footer)
-	setBlockIfGiven(&s.Exemption, w.Exemption)
-	switch paper := strings.ToLower(strings.TrimSpace(w.Paper)); paper {
+	setLineIfGiven(&s.Name, cmd.Name)
+	setLineIfGiven(&s.TaxNumber, cmd.TaxNumber)
+	setLineIfGiven(&s.Series, cmd.Next)
+	setBlockIfGiven(&s.Address, cmd.Address)
+	setBlockIfGiven(&s.Footer, cmd.Footer)
+	setBlockIfGiven(&s.Exemption, cmd.Exemption)
+	switch paper := strings.ToLower(strings.TrimSpace(cmd.Paper)); paper {
 	case "":
 	case "a4", "letter":
 		s.Letter = paper == "letter"
 	default:
 		return nil, reason.New("request/field", "paper")
 	}
-	return fieldStatement(invoice.KindSetup, s), s.Check()
+	return fieldRecord(invoice.KindSetup, s), s.Check()
 }
 
 func setBlockIfGiven(field, given *string) {
@@ -58,15 +58,15 @@ type SetBillingTerms struct {
 	Exemption *string `json:"exemption,omitempty"` // why they pay no tax
 }
 
-func (w SetBillingTerms) Statements(a *Author) ([]Statement, error) {
-	t, _, err := a.findBillingTerms(w.Client)
-	if err == nil && w.Tax != nil {
-		t.Tax, err = a.readTaxChoice(*w.Tax)
+func (cmd SetBillingTerms) Records(a *Author) ([]Unsigned, error) {
+	t, _, err := a.findBillingTerms(cmd.Client)
+	if err == nil && cmd.Tax != nil {
+		t.Tax, err = a.readTaxChoice(*cmd.Tax)
 	}
-	setLineIfGiven(&t.Service, w.Service)
-	setIfGiven(&t.Inclusive, w.Inclusive)
-	setBlockIfGiven(&t.Exemption, w.Exemption)
-	return fieldStatement(invoice.KindTerms, t), err
+	setLineIfGiven(&t.Service, cmd.Service)
+	setIfGiven(&t.Inclusive, cmd.Inclusive)
+	setBlockIfGiven(&t.Exemption, cmd.Exemption)
+	return fieldRecord(invoice.KindTerms, t), err
 }
 
 func (a *Author) findBillingTerms(typed string) (t invoice.Terms, unit string, err error) {
@@ -103,30 +103,32 @@ type SetClientPrice struct {
 	Who []string `json:"who,omitzero"`
 }
 
-func (w SetClientPrice) Statements(a *Author) ([]Statement, error) {
-	t, unit, err := a.findBillingTerms(w.Client)
+func (cmd SetClientPrice) Records(a *Author) ([]Unsigned, error) {
+	t, unit, err := a.findBillingTerms(cmd.Client)
 	if err != nil {
 		return nil, err
 	}
 	var p invoice.Price
-	same := func(o invoice.Price) bool { return text.Same(o.Text, text.Line(w.Text)) }
+	same := func(o invoice.Price) bool { return text.Same(o.Text, text.Line(cmd.Text)) }
 	for _, o := range t.Prices {
 		if same(o) {
 			p = o
 		}
 	}
 	t.Prices = slices.Clone(t.Prices)
-	if w.Remove {
-		day, err := readDayOrMonth(w.From, 0)
+	if cmd.Remove {
+		day, err := readDayOrMonth(cmd.From, 0)
 		first, last := desk.MonthAround(day)
-		chosen := func(o invoice.Price) bool { return same(o) && (w.From == "" || (first <= o.From && o.From <= last)) }
+		chosen := func(o invoice.Price) bool {
+			return same(o) && (cmd.From == "" || (first <= o.From && o.From <= last))
+		}
 		had := len(t.Prices)
 		if t.Prices = slices.DeleteFunc(t.Prices, chosen); len(t.Prices) == had && err == nil {
-			err = reason.New("billing/no-price", t.Client, text.Line(w.Text))
+			err = reason.New("billing/no-price", t.Client, text.Line(cmd.Text))
 		}
-		return fieldStatement(invoice.KindTerms, t), err
+		return fieldRecord(invoice.KindTerms, t), err
 	}
-	if err := w.read(a, &p, unit); err != nil {
+	if err := cmd.read(a, &p, unit); err != nil {
 		return nil, err
 	}
 	if p.Monthly && a.State.Invoices.HasBilled(t.Client, p.From) {
@@ -134,23 +136,23 @@ func (w SetClientPrice) Statements(a *Author) ([]Statement, error) {
 	}
 	t.Prices = append(slices.DeleteFunc(t.Prices, func(o invoice.Price) bool { return same(o) && o.From == p.From }), p)
 	slices.SortStableFunc(t.Prices, func(a, b invoice.Price) int { return cmp.Compare(a.From, b.From) })
-	return fieldStatement(invoice.KindTerms, t), nil
+	return fieldRecord(invoice.KindTerms, t), nil
 }
 
 // read changes p, which is the latest price with the same text, or zero.
-func (w SetClientPrice) read(a *Author, p *invoice.Price, unit string) (err error) {
-	switch w.Per {
+func (cmd SetClientPrice) read(a *Author, p *invoice.Price, unit string) (err error) {
+	switch cmd.Per {
 	case "":
 	case "each", "hour", "month", "retainer":
-		p.Hourly, p.Covers = w.Per == "hour", w.Per == "retainer"
-		p.Monthly = p.Covers || w.Per == "month"
+		p.Hourly, p.Covers = cmd.Per == "hour", cmd.Per == "retainer"
+		p.Monthly = p.Covers || cmd.Per == "month"
 	default:
-		return reason.New("billing/per", text.Begin(w.Per, 30))
+		return reason.New("billing/per", text.Begin(cmd.Per, 30))
 	}
-	if w.Who != nil || !p.Hourly {
+	if cmd.Who != nil || !p.Hourly {
 		p.Workers = nil
 	}
-	for _, typed := range w.Who {
+	for _, typed := range cmd.Who {
 		m, err := desk.FindMember(a.State, typed)
 		if err != nil || !p.Hourly {
 			return cmp.Or[error](err, reason.New("billing/who-not-hourly"))
@@ -161,16 +163,16 @@ func (w SetClientPrice) read(a *Author, p *invoice.Price, unit string) (err erro
 	if p.Text == "" && !p.Monthly {
 		from = 1
 	}
-	if from, err = readDayOrMonth(w.From, from); err != nil {
+	if from, err = readDayOrMonth(cmd.From, from); err != nil {
 		return err
 	}
 	from, _ = desk.MonthAround(from)
-	if p.Text, p.From = text.Line(w.Text), max(from, 1); p.Text == "" {
+	if p.Text, p.From = text.Line(cmd.Text), max(from, 1); p.Text == "" {
 		return reason.New("billing/no-text")
 	}
-	tax, wrongTax := a.readTaxChoice(w.Tax)
+	tax, wrongTax := a.readTaxChoice(cmd.Tax)
 	p.Tax = cmp.Or(tax, p.Tax)
-	p.Amount, p.Fine, err = a.readUnitPrice(w.Amount, unit)
+	p.Amount, p.Fine, err = a.readUnitPrice(cmd.Amount, unit)
 	return cmp.Or(err, wrongTax)
 }
 

@@ -34,12 +34,12 @@ func RoleName(typed string) string {
 }
 
 // ChairRole suggests a name for the post of a board's chair. Where there are several boards, each gets its own.
-func ChairRole(d *desk.Desk, board string) string {
+func ChairRole(v *desk.View, board string) string {
 	const chair = "chair"
-	people := d.State.People
-	_, _, taken := d.State.Proposals.OtherBoardsChoice(people, board, chair)
+	people := v.State.People
+	_, _, taken := v.State.Proposals.OtherBoardsChoice(people, board, chair)
 	isOwn := slices.ContainsFunc(people.Appointed(chair), func(holder record.ID) bool {
-		_, byBoard := d.State.Proposals.ChoosingBoard(people, chair, holder)
+		_, byBoard := v.State.Proposals.ChoosingBoard(people, chair, holder)
 		return byBoard
 	})
 	if !taken && (isOwn || people.Boards.Len() == 1) {
@@ -61,9 +61,9 @@ func seatRole(name string) string {
 }
 
 // decider returns the name of the board that decides t, or "". A board's meeting decides whatever a board can.
-func (w OpenProposal) decider(a *Author, t proposal.Terms) string {
-	if w.Board != "" || w.ByMembers || (!t.Type.Motion() && !fills(t)) {
-		return w.Board
+func (cmd OpenProposal) decider(a *Author, t proposal.Terms) string {
+	if cmd.Board != "" || cmd.ByMembers || (!t.Type.Motion() && !fills(t)) {
+		return cmd.Board
 	}
 	return a.State.Proposals.BoardOfMeeting(t.Meeting)
 }

@@ -35,8 +35,8 @@ func boardField() field {
 		FormField: FormField{
 			Name: "name", Input: InputOne, Label: reason.New("form/board"), Empty: reason.New("form/no-board"),
 		},
-		choices: func(d *desk.Desk) (choices []Choice) {
-			for _, b := range d.State.People.Boards.All() {
+		choices: func(v *desk.View) (choices []Choice) {
+			for _, b := range v.State.People.Boards.All() {
 				choices = append(choices, Choice{Value: b.Name, Name: b.Name})
 			}
 			return choices
@@ -78,8 +78,8 @@ func charterSeatsField() field {
 	f := bodyField(FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/board-seats")}, ",SEATS",
 		readSeats)
 	f.scan = scanSeats
-	f.family = func(d *desk.Desk) (more []FormField) {
-		for _, c := range d.Classes() {
+	f.family = func(v *desk.View) (more []FormField) {
+		for _, c := range v.Classes() {
 			name, label := SeatsField(c.Name), reason.New("form/board-class-seats", c.Name)
 			if !c.NoVote {
 				more = append(more, FormField{Name: name, Input: InputNumber, Optional: true, Label: label})
@@ -172,7 +172,7 @@ func powerFields() []field {
 	}
 }
 
-func powerChoices(*desk.Desk) (choices []Choice) {
+func powerChoices(*desk.View) (choices []Choice) {
 	for _, kind := range proposal.Powers() {
 		choices = append(choices, Choice{Value: kind, Label: proposal.PowerName(kind)})
 	}
@@ -203,8 +203,8 @@ func readPowers(_ *Author, _ string, v Values, c *member.Charter) error {
 }
 
 // seatRoleChoices offers the roles of boards' seats, for a form that assigns a role or calls an election.
-func seatRoleChoices(d *desk.Desk) (choices []Choice) {
-	for _, b := range d.State.People.Boards.All() {
+func seatRoleChoices(v *desk.View) (choices []Choice) {
+	for _, b := range v.State.People.Boards.All() {
 		for _, g := range b.Seats {
 			choices = append(choices, Choice{Value: g.Role, Name: b.Name, Note: g.Class})
 		}

@@ -27,20 +27,20 @@ type ProposePeriods struct {
 // and charges the dues.
 const maxOverduePeriods = 12
 
-func (w ProposePeriods) Statements(a *Author) ([]Statement, error) {
-	first, ok := parse.Month(w.First)
+func (cmd ProposePeriods) Records(a *Author) ([]Unsigned, error) {
+	first, ok := parse.Month(cmd.First)
 	if !ok {
-		return nil, reason.New("period/month", w.First)
+		return nil, reason.New("period/month", cmd.First)
 	}
-	if w.Months > 0 && first.AddDate(0, (maxOverduePeriods+1)*w.Months, 0).Before(a.Now) {
-		return nil, reason.New("period/long-ago", w.First, maxOverduePeriods)
+	if cmd.Months > 0 && first.AddDate(0, (maxOverduePeriods+1)*cmd.Months, 0).Before(a.Now) {
+		return nil, reason.New("period/long-ago", cmd.First, maxOverduePeriods)
 	}
 	clause := func(name, value string) Change {
 		return Change{Kind: proposal.EffectBylaw, Fields: Values{"clause": {name}, "value": {value}}}
 	}
-	return OpenProposal{Title: w.Title, Changes: []Change{
-		clause(member.PeriodMonths, strconv.Itoa(w.Months)), clause(member.PeriodFirst, first.Format("200601")),
-	}}.Statements(a)
+	return OpenProposal{Title: cmd.Title, Changes: []Change{
+		clause(member.PeriodMonths, strconv.Itoa(cmd.Months)), clause(member.PeriodFirst, first.Format("200601")),
+	}}.Records(a)
 }
 
 // ClosePeriod states, as a teller, that the open period is over. A running node does that by itself when the time
@@ -50,13 +50,13 @@ type ClosePeriod struct {
 	Early  bool   `json:"early,omitempty"`  // whether to do so before its last month has ended
 }
 
-func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
+func (cmd ClosePeriod) Records(a *Author) ([]Unsigned, error) {
 	open, ok := a.State.Books.Open(a.State.People)
 	if !ok {
 		return nil, reason.New("period/unset")
 	}
-	if w.Period != "" {
-		named, err := desk.FindPeriod(a.State, w.Period)
+	if cmd.Period != "" {
+		named, err := desk.FindPeriod(a.State, cmd.Period)
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +67,7 @@ func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
 	if begin := a.Coop.MonthStart(open.First); begin.After(a.Now) {
 		return nil, reason.New("period/not-begun", uint32(open.Number), begin.Add(12*time.Hour))
 	}
-	if !w.Early {
+	if !cmd.Early {
 		if err := a.checkClock(); err != nil {
 			return nil, err
 		}
@@ -75,7 +75,7 @@ func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
 			return nil, reason.New("period/not-over", uint32(open.Number), end.Add(-12*time.Hour))
 		}
 	}
-	return fieldStatement(period.KindEnd, a.Coop.PeriodEnd(open)), nil
+	return fieldRecord(period.KindEnd, a.Coop.PeriodEnd(open)), nil
 }
 
 // SignPeriod approves a closed period and all earlier ones, as an auditor.
@@ -85,16 +85,16 @@ type SignPeriod struct {
 	Note   string `json:"note,omitempty"`
 }
 
-func (w SignPeriod) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindPeriod(a.State, w.Period)
+func (cmd SignPeriod) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindPeriod(a.State, cmd.Period)
 	if err != nil {
 		return nil, err
 	}
-	if w.Digest != "" && w.Digest != p.Digest.String() {
+	if cmd.Digest != "" && cmd.Digest != p.Digest.String() {
 		return nil, reason.New("period/other-digest", uint32(p.Number))
 	}
-	b := period.SignBody{Period: p.Number, Digest: p.Digest, Note: text.Line(w.Note)}
-	return fieldStatement(period.KindSign, b), nil
+	b := period.SignBody{Period: p.Number, Digest: p.Digest, Note: text.Line(cmd.Note)}
+	return fieldRecord(period.KindSign, b), nil
 }
 
 // BuyShares buys member shares from the co-op.
@@ -104,16 +104,16 @@ type BuyShares struct {
 	Price string `json:"price,omitempty"` // if given, a share must still cost this much
 }
 
-func (w BuyShares) Statements(a *Author) ([]Statement, error) {
-	c, count, err := a.readShares(w.Class, w.Count)
+func (cmd BuyShares) Records(a *Author) ([]Unsigned, error) {
+	c, count, err := a.readShares(cmd.Class, cmd.Count)
 	if err != nil {
 		return nil, err
 	}
 	b := period.BuyBody{Code: c.Code, Count: count, Price: c.Price}
-	if u, _ := a.State.People.Unit(c.Unit); w.Price != "" && w.Price != ledger.FormatAmount(c.Price, u) {
+	if u, _ := a.State.People.Unit(c.Unit); cmd.Price != "" && cmd.Price != ledger.FormatAmount(c.Price, u) {
 		return nil, reason.New("share/other-price", reason.Amount{N: c.Price, Unit: c.Unit})
 	}
-	return fieldStatement(period.KindShareBuy, b), a.Offline(c.Unit, count*c.Price)
+	return fieldRecord(period.KindShareBuy, b), a.Offline(c.Unit, count*c.Price)
 }
 
 // ReturnShares gives notice to have shares redeemed.
@@ -126,14 +126,14 @@ type ReturnShares struct {
 	Holder string `json:"holder,omitempty"`
 }
 
-func (w ReturnShares) Statements(a *Author) ([]Statement, error) {
-	k, count, err := a.readHolding(w.Holder, w.Class, w.Count)
+func (cmd ReturnShares) Records(a *Author) ([]Unsigned, error) {
+	k, count, err := a.readHolding(cmd.Holder, cmd.Class, cmd.Count)
 	if err != nil {
 		return nil, err
 	}
-	b := period.ReturnBody{Code: k.Code, Count: count, Gift: w.Gift, Holder: k.Holder}
+	b := period.ReturnBody{Code: k.Code, Count: count, Gift: cmd.Gift, Holder: k.Holder}
 	b.Confirms = a.State.Books.Awaits(period.Instruction{Code: k.Code, Holder: k.Holder, Count: count})
-	return fieldStatement(period.KindShareReturn, b), nil
+	return fieldRecord(period.KindShareReturn, b), nil
 }
 
 // TransferShares gives shares to another member, without payment.
@@ -146,15 +146,15 @@ type TransferShares struct {
 	Holder string `json:"holder,omitempty"`
 }
 
-func (w TransferShares) Statements(a *Author) ([]Statement, error) {
-	k, count, err := a.readHolding(w.Holder, w.Class, w.Count)
-	to, unknown := desk.FindMember(a.State, w.Who)
+func (cmd TransferShares) Records(a *Author) ([]Unsigned, error) {
+	k, count, err := a.readHolding(cmd.Holder, cmd.Class, cmd.Count)
+	to, unknown := desk.FindMember(a.State, cmd.Who)
 	if err := cmp.Or(err, unknown); err != nil {
 		return nil, err
 	}
 	b := period.TransferBody{Code: k.Code, Count: count, To: to.ID, Holder: k.Holder}
 	b.Confirms = a.State.Books.Awaits(period.Instruction{Code: k.Code, Holder: k.Holder, To: to.ID, Count: count})
-	return fieldStatement(period.KindShareTransfer, b), nil
+	return fieldRecord(period.KindShareTransfer, b), nil
 }
 
 // readHolding is like [Author.readShares], and also resolves their holder, who is zero for the user.

@@ -61,27 +61,27 @@ func dividendFields() []field {
 }
 
 // yearOfPeriod returns the financial year in which a closed period ends.
-func yearOfPeriod(d *desk.Desk, n period.PeriodNumber) year.Year {
-	p, _ := d.State.Books.Periods.Get(n)
-	return d.State.YearEnv().Of(bank.DayOf(p.Until.Start()) - 1)
+func yearOfPeriod(v *desk.View, n period.PeriodNumber) year.Year {
+	p, _ := v.State.Books.Periods.Get(n)
+	return v.State.YearEnv().Of(bank.DayOf(p.Until.Start()) - 1)
 }
 
 // dividendStarts offers each financial year as its first audited period, and then the other periods. It selects the
 // earliest of the latest year that has had no dividend.
-func dividendStarts(d *desk.Desk) []Choice {
-	last := d.State.BooksEnv().LastAudited()
+func dividendStarts(v *desk.View) []Choice {
+	last := v.State.BooksEnv().LastAudited()
 	var paid period.PeriodNumber
-	for _, dividend := range d.State.Books.Dividends.All() {
+	for _, dividend := range v.State.Books.Dividends.All() {
 		paid = max(paid, dividend.Terms.To)
 	}
-	opensYear := func(n period.PeriodNumber) bool { return n == 1 || yearOfPeriod(d, n-1) != yearOfPeriod(d, n) }
+	opensYear := func(n period.PeriodNumber) bool { return n == 1 || yearOfPeriod(v, n-1) != yearOfPeriod(v, n) }
 	selected := last
 	for selected > paid+1 && !opensYear(selected) {
 		selected--
 	}
 	var years, parts []Choice
-	for n, p := range d.State.Books.Periods.Down(last) {
-		c, name := Choice{Value: strconv.Itoa(int(n)), Selected: n == selected}, yearOfPeriod(d, n).Name()
+	for n, p := range v.State.Books.Periods.Down(last) {
+		c, name := Choice{Value: strconv.Itoa(int(n)), Selected: n == selected}, yearOfPeriod(v, n).Name()
 		if opensYear(n) {
 			c.Name = name
 			years = append(years, c)
@@ -94,8 +94,8 @@ func dividendStarts(d *desk.Desk) []Choice {
 }
 
 // dividendEnds offers the audited periods by their last months.
-func dividendEnds(d *desk.Desk) (choices []Choice) {
-	for n, p := range d.State.Books.Periods.Down(d.State.BooksEnv().LastAudited()) {
+func dividendEnds(v *desk.View) (choices []Choice) {
+	for n, p := range v.State.Books.Periods.Down(v.State.BooksEnv().LastAudited()) {
 		month := reason.New("form/month", desk.MonthName(p.Until-1))
 		choices = append(choices, Choice{Value: strconv.Itoa(int(n)), Label: month})
 	}
@@ -110,7 +110,7 @@ func readDividendEnd(a *Author, typed string, _ Values, b *period.DividendBody) 
 		return err
 	}
 	audited := a.State.BooksEnv().LastAudited()
-	for b.To = b.From; b.To < audited && yearOfPeriod(a.Desk, b.To+1) == yearOfPeriod(a.Desk, b.From); {
+	for b.To = b.From; b.To < audited && yearOfPeriod(a.View, b.To+1) == yearOfPeriod(a.View, b.From); {
 		b.To++
 	}
 	return nil
@@ -120,8 +120,8 @@ func readDividendEnd(a *Author, typed string, _ Values, b *period.DividendBody) 
 func basisField() field {
 	form := FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}
 	f := offering(basisChoices, bodyField(form, "[,BASIS", readBasis))
-	f.family = func(d *desk.Desk) []FormField {
-		if d.State.Hours.Entries.Len() == 0 {
+	f.family = func(v *desk.View) []FormField {
+		if v.State.Hours.Entries.Len() == 0 {
 			return nil
 		}
 		return []FormField{{
@@ -138,8 +138,8 @@ func basisField() field {
 	return f
 }
 
-func basisChoices(d *desk.Desk) []Choice {
-	byHours := d.State.Menus.Choice().Job() == menu.Hours
+func basisChoices(v *desk.View) []Choice {
+	byHours := v.State.Menus.Choice().Job() == menu.Hours
 	return []Choice{
 		{Value: "orders", Label: reason.New("form/basis-orders"), Selected: !byHours},
 		{Value: "deals", Label: reason.New("form/basis-deals")},
@@ -177,7 +177,7 @@ const (
 	aboveSurplus  = "above-surplus"
 )
 
-func surplusChoices(*desk.Desk) []Choice {
+func surplusChoices(*desk.View) []Choice {
 	return []Choice{
 		{Value: withinSurplus, Label: reason.New("form/within-surplus"), Selected: true},
 		{Value: aboveSurplus, Label: reason.New("form/above-surplus")},

@@ -29,15 +29,15 @@ var booksEffects = []effectSpec{
 }
 
 // accountChoices offers the people that keep selects, the treasury, and the co-op's accounts of the given kinds.
-func accountChoices(keep func(member.Member) bool, kinds ...ledger.OwnerKind) func(*desk.Desk) []Choice {
-	return func(d *desk.Desk) []Choice {
+func accountChoices(keep func(member.Member) bool, kinds ...ledger.OwnerKind) func(*desk.View) []Choice {
+	return func(v *desk.View) []Choice {
 		choices := []Choice{{Value: member.Treasury, Label: reason.New("form/the-treasury")}}
-		for id, o := range d.State.Ledger.Owners.All() {
+		for id, o := range v.State.Ledger.Owners.All() {
 			if slices.Contains(kinds, o.Kind) {
 				choices = append(choices, Choice{Value: id.String(), Name: o.Name})
 			}
 		}
-		return append(choices, personChoices(d, keep)...)
+		return append(choices, personChoices(v, keep)...)
 	}
 }
 
@@ -138,7 +138,7 @@ func (a *Author) knowsLevy(name string) bool {
 	return a.State.Ledger.Levies.Has(ledger.LevyName(name))
 }
 
-func levyKindChoices(d *desk.Desk) []Choice {
+func levyKindChoices(v *desk.View) []Choice {
 	choices := []Choice{
 		{Value: ledger.LevyDues, Label: reason.New("form/levy-dues")},
 		{Value: ledger.LevyTrade, Label: reason.New("form/levy-trade")},
@@ -146,13 +146,13 @@ func levyKindChoices(d *desk.Desk) []Choice {
 		{Value: ledger.LevyDemurrage, Label: reason.New("form/levy-demurrage")},
 		{Value: ledger.LevyDebit, Label: reason.New("form/levy-debit")},
 	}
-	for _, c := range d.State.People.Classes.All() {
+	for _, c := range v.State.People.Classes.All() {
 		if c.OwnDues {
 			choices = slices.Insert(choices, 1, Choice{Value: classDues, Label: reason.New("form/levy-class")})
 			break
 		}
 	}
-	if d.State.Ledger.Levies.Len() > 0 {
+	if v.State.Ledger.Levies.Len() > 0 {
 		choices = append(choices, Choice{Value: endLevy, Label: reason.New("form/levy-end")})
 	}
 	return choices
@@ -255,8 +255,8 @@ func adjustFields() []field {
 	}
 }
 
-func categoryChoices(d *desk.Desk) (all []Choice) {
-	for _, c := range desk.Categories(d.State) {
+func categoryChoices(v *desk.View) (all []Choice) {
+	for _, c := range desk.Categories(v.State) {
 		all = append(all, Choice{Value: string(c.Code), Label: c.Title()})
 	}
 	return all
@@ -306,12 +306,12 @@ func scanCorrection(a *Author, name, typed string, values Values) (rest string, 
 const writeOff = "write-off"
 
 // leaverChoices leaves out the empty guest accounts of members who were linked to their first device.
-func leaverChoices(d *desk.Desk) []Choice {
-	return personChoices(d, func(m member.Member) bool {
+func leaverChoices(v *desk.View) []Choice {
+	return personChoices(v, func(m member.Member) bool {
 		holds := func(u member.Unit) bool {
-			return d.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: m.ID}).Balance != 0
+			return v.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: m.ID}).Balance != 0
 		}
-		people := d.State.People
+		people := v.State.People
 		return people.HasLeft(m) && (!people.Linked(m.ID) || slices.ContainsFunc(people.Units, holds))
 	})
 }
@@ -329,9 +329,9 @@ func estateFields() []field {
 				b.Member = m.ID
 				return err
 			})),
-		offering(func(d *desk.Desk) (choices []Choice) {
-			for _, u := range d.State.People.Units {
-				choices = append(choices, Choice{Value: u.Code, Name: u.Code, Selected: len(d.State.People.Units) == 1})
+		offering(func(v *desk.View) (choices []Choice) {
+			for _, u := range v.State.People.Units {
+				choices = append(choices, Choice{Value: u.Code, Name: u.Code, Selected: len(v.State.People.Units) == 1})
 			}
 			return choices
 		}, bodyField(FormField{Name: "unit", Input: InputSelect, Label: reason.New("form/estate-unit")}, ",UNIT",
@@ -340,8 +340,8 @@ func estateFields() []field {
 				b.Unit = u.Code
 				return err
 			})),
-		offering(func(d *desk.Desk) []Choice {
-			return append([]Choice{{Value: writeOff, Label: reason.New("form/write-off")}}, recipients(d)...)
+		offering(func(v *desk.View) []Choice {
+			return append([]Choice{{Value: writeOff, Label: reason.New("form/write-off")}}, recipients(v)...)
 		}, bodyField(FormField{Name: "to", Input: InputSelect, Label: reason.New("form/estate-to")}, ",write-off|TO",
 			func(a *Author, typed string, _ Values, b *period.EstateBody) (err error) {
 				switch typed {

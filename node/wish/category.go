@@ -20,8 +20,10 @@ type AddCategory struct {
 	Number string `json:"number,omitempty"` // the number that the co-op's accountant uses
 }
 
-func (w AddCategory) Statements(a *Author) ([]Statement, error) {
-	c := category.Category{Kind: category.Kind(w.Kind), Name: text.Line(w.Name), Number: strings.TrimSpace(w.Number)}
+func (cmd AddCategory) Records(a *Author) ([]Unsigned, error) {
+	c := category.Category{
+		Kind: category.Kind(cmd.Kind), Name: text.Line(cmd.Name), Number: strings.TrimSpace(cmd.Number),
+	}
 	c.Code = a.newCategoryCode(c.Name)
 	if was, err := desk.FindCategory(a.State, c.Name); err == nil && text.Same(was.Name, c.Name) {
 		if desk.OffersCategory(a.State, was.Code) {
@@ -29,7 +31,7 @@ func (w AddCategory) Statements(a *Author) ([]Statement, error) {
 		}
 		c.Code, c.Number = was.Code, cmp.Or(c.Number, was.Number) // a hidden one is offered again
 	}
-	return fieldStatement(category.KindPut, c), nil
+	return fieldRecord(category.KindPut, c), nil
 }
 
 // newCategoryCode returns an unused code. It spells out the name if it can, and is otherwise a hash, so that
@@ -50,22 +52,22 @@ type EditCategory struct {
 	Hidden   *bool   `json:"hidden,omitempty"` // whether forms stop offering it; its entries keep it
 }
 
-func (w EditCategory) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindCategory(a.State, w.Category)
+func (cmd EditCategory) Records(a *Author) ([]Unsigned, error) {
+	c, err := desk.FindCategory(a.State, cmd.Category)
 	if err != nil {
 		return nil, err
 	}
 	c.Hidden = !desk.OffersCategory(a.State, c.Code)
 	was := c
-	setLineIfGiven(&c.Name, w.Name)
-	if w.Number != nil {
-		c.Number = strings.TrimSpace(*w.Number)
+	setLineIfGiven(&c.Name, cmd.Name)
+	if cmd.Number != nil {
+		c.Number = strings.TrimSpace(*cmd.Number)
 	}
-	setIfGiven(&c.Hidden, w.Hidden)
+	setIfGiven(&c.Hidden, cmd.Hidden)
 	if c == was {
 		return nil, reason.New("entry/unchanged")
 	}
-	return fieldStatement(category.KindPut, c), nil
+	return fieldRecord(category.KindPut, c), nil
 }
 
 // readCategories divides total among categories that are typed as "rent" or "rent=300". The one without an amount

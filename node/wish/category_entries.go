@@ -20,23 +20,23 @@ type AddBookEntry struct {
 	Attached
 }
 
-func (w AddBookEntry) Statements(a *Author) ([]Statement, error) {
-	code := cmp.Or(w.Unit, namedUnit(a.State, w.Amount))
+func (cmd AddBookEntry) Records(a *Author) ([]Unsigned, error) {
+	code := cmp.Or(cmd.Unit, namedUnit(a.State, cmd.Amount))
 	if accounts := desk.BankAccounts(a.State); code == "" && len(accounts) > 0 {
 		code = accounts[0].Unit
 	}
-	from, wrongFrom := desk.FindCategory(a.State, w.From)
-	to, wrongTo := desk.FindCategory(a.State, w.To)
-	unit, amount, wrongAmount := readPositiveAmount(a.State, w.Amount, code)
-	day, wrongDay := a.readEntryDay(w.Day)
-	fund, wrongFund := desk.FindFund(a.State, w.Fund)
+	from, wrongFrom := desk.FindCategory(a.State, cmd.From)
+	to, wrongTo := desk.FindCategory(a.State, cmd.To)
+	unit, amount, wrongAmount := readPositiveAmount(a.State, cmd.Amount, code)
+	day, wrongDay := a.readEntryDay(cmd.Day)
+	fund, wrongFund := desk.FindFund(a.State, cmd.Fund)
 	if fund == a.State.People.Coop {
 		fund = record.ID{}
 	}
 	if err := cmp.Or(wrongFrom, wrongTo, wrongAmount, wrongDay, wrongFund); err != nil {
 		return nil, err
 	}
-	return a.withAttached(w.Attached, record.ID{}, bank.KindEntry, func(doc record.ID) any {
+	return a.withAttached(cmd.Attached, record.ID{}, bank.KindEntry, func(doc record.ID) any {
 		return bank.EntryBody{
 			Day: day, Unit: unit.Code, Debit: to.Code, Credit: from.Code, Amount: amount, Document: doc, Fund: fund,
 		}
@@ -50,34 +50,34 @@ type CorrectBookEntry struct {
 	EntryPurpose
 }
 
-func (w CorrectBookEntry) Statements(a *Author) ([]Statement, error) {
-	id, err := a.FindEntry(w.Entry)
+func (cmd CorrectBookEntry) Records(a *Author) ([]Unsigned, error) {
+	id, err := a.FindEntry(cmd.Entry)
 	if err != nil {
 		return nil, err
 	}
-	s, err := w.newSide(a, id)
+	s, err := cmd.newSide(a, id)
 	if err != nil {
 		return nil, err
 	}
-	return a.withAttached(w.Attached, s.purpose.Document, bank.KindCorrect, func(doc record.ID) any {
+	return a.withAttached(cmd.Attached, s.purpose.Document, bank.KindCorrect, func(doc record.ID) any {
 		s.purpose.Document = doc
 		return bank.CorrectBody{Target: id, Other: s.Other, Payout: s.Payout, Purpose: s.purpose}
 	})
 }
 
-func (w CorrectBookEntry) newSide(a *Author, id record.ID) (s side, err error) {
+func (cmd CorrectBookEntry) newSide(a *Author, id record.ID) (s side, err error) {
 	if l, ok := a.State.Bank.LineOf(id); ok {
-		return a.readSide(l.Key, side{l.Versions[0], a.State.Bank.PurposeOf(l.Key)}, w.Other, w.EntryPurpose)
+		return a.readSide(l.Key, side{l.Versions[0], a.State.Bank.PurposeOf(l.Key)}, cmd.Other, cmd.EntryPurpose)
 	}
 	p, isPayment := a.State.Ledger.Payments.Get(id)
 	booked, _ := a.State.Bank.Bookings.Get(id)
 	s.purpose = bank.Purpose{Split: booked.Split, Document: booked.Document}
 	switch {
 	case !isPayment || booked.Cancelled(): // the rules say why not
-	case w.Other != "" || w.Shares != "" || w.Returned || w.Sale != "":
+	case cmd.Other != "" || cmd.Shares != "" || cmd.Returned || cmd.Sale != "":
 		err = reason.New("entry/category-only")
-	case w.Categories != nil:
-		s.purpose.Split, err = a.changeSplit(booked.Split, *w.Categories, p.Unit, p.Amount)
+	case cmd.Categories != nil:
+		s.purpose.Split, err = a.changeSplit(booked.Split, *cmd.Categories, p.Unit, p.Amount)
 	}
 	return s, err
 }
@@ -88,12 +88,12 @@ type ReverseBookEntry struct {
 	Reason string `json:"reason,omitempty"`
 }
 
-func (w ReverseBookEntry) Statements(a *Author) ([]Statement, error) {
-	id, err := a.FindEntry(w.Entry)
+func (cmd ReverseBookEntry) Records(a *Author) ([]Unsigned, error) {
+	id, err := a.FindEntry(cmd.Entry)
 	if err != nil {
 		return nil, err
 	}
-	return a.withAttached(Described(w.Reason), record.ID{}, bank.KindCorrect, func(doc record.ID) any {
+	return a.withAttached(Described(cmd.Reason), record.ID{}, bank.KindCorrect, func(doc record.ID) any {
 		return bank.CorrectBody{Target: id, Reverse: true, Purpose: bank.Purpose{Document: doc}}
 	})
 }
@@ -104,9 +104,9 @@ type ReviewBookEntry struct {
 	Discard bool   `json:"discard,omitempty"` // only a treasurer may
 }
 
-func (w ReviewBookEntry) Statements(a *Author) ([]Statement, error) {
-	id, err := desk.FindEntryOrCorrection(a.State, w.ID)
-	return fieldStatement(bank.KindReview, bank.AnswerBody{ID: id, Agree: !w.Discard}), err
+func (cmd ReviewBookEntry) Records(a *Author) ([]Unsigned, error) {
+	id, err := desk.FindEntryOrCorrection(a.State, cmd.ID)
+	return fieldRecord(bank.KindReview, bank.AnswerBody{ID: id, Agree: !cmd.Discard}), err
 }
 
 // AnswerEntryCorrection accepts a correction that debits the user, or objects to it.
@@ -115,7 +115,7 @@ type AnswerEntryCorrection struct {
 	Object bool   `json:"object,omitempty"`
 }
 
-func (w AnswerEntryCorrection) Statements(a *Author) ([]Statement, error) {
-	id, err := desk.FindEntryOrCorrection(a.State, w.ID)
-	return fieldStatement(bank.KindConsent, bank.AnswerBody{ID: id, Agree: !w.Object}), err
+func (cmd AnswerEntryCorrection) Records(a *Author) ([]Unsigned, error) {
+	id, err := desk.FindEntryOrCorrection(a.State, cmd.ID)
+	return fieldRecord(bank.KindConsent, bank.AnswerBody{ID: id, Agree: !cmd.Object}), err
 }

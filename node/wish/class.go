@@ -16,16 +16,16 @@ type ConsentToClass struct {
 	Class string `json:"class"` // its name
 }
 
-func (w ConsentToClass) Statements(a *Author) ([]Statement, error) {
-	c, err := a.State.People.Class(text.Line(w.Class))
-	return fieldStatement(member.KindClassConsent, member.ClassConsentBody{Class: c.Name}), err
+func (cmd ConsentToClass) Records(a *Author) ([]Unsigned, error) {
+	c, err := a.State.People.Class(text.Line(cmd.Class))
+	return fieldRecord(member.KindClassConsent, member.ClassConsentBody{Class: c.Name}), err
 }
 
 // WithdrawClassConsent takes back a [ConsentToClass] that has not been used.
 type WithdrawClassConsent struct{}
 
-func (WithdrawClassConsent) Statements(*Author) ([]Statement, error) {
-	return fieldStatement(member.KindClassConsent, member.ClassConsentBody{}), nil
+func (WithdrawClassConsent) Records(*Author) ([]Unsigned, error) {
+	return fieldRecord(member.KindClassConsent, member.ClassConsentBody{}), nil
 }
 
 // classEffects describes the effects that concern classes. Those that need a class are offered only on their page.
@@ -48,8 +48,8 @@ func classField() field {
 		FormField: FormField{
 			Name: "name", Input: InputOne, Label: reason.New("form/class"), Empty: reason.New("form/no-class"),
 		},
-		choices: func(d *desk.Desk) (choices []Choice) {
-			for _, c := range d.Classes() {
+		choices: func(v *desk.View) (choices []Choice) {
+			for _, c := range v.Classes() {
 				choices = append(choices, Choice{Value: c.Name, Name: c.Name})
 			}
 			return choices
@@ -78,7 +78,7 @@ func classTermFields() []field {
 				c.Name = text.Line(typed)
 				return member.CheckGroupName(c.Name)
 			}),
-		offering(func(*desk.Desk) []Choice {
+		offering(func(*desk.View) []Choice {
 			return []Choice{
 				{Value: Voting, Label: reason.New("form/class-voting")},
 				{Value: NonVoting, Label: reason.New("form/class-non-voting")},

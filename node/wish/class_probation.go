@@ -17,25 +17,25 @@ type ProposeProbation struct {
 	End   bool   `json:"end,omitempty"`   // propose that they get a vote
 }
 
-func (w ProposeProbation) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMember(a.State, w.Who)
+func (cmd ProposeProbation) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMember(a.State, cmd.Who)
 	if err != nil {
 		return nil, err
 	}
 	classes := slices.DeleteFunc(a.Classes(), func(c member.Class) bool {
-		return (w.End && !c.Default) || (!w.End && !c.NoVote)
+		return (cmd.End && !c.Default) || (!cmd.End && !c.NoVote)
 	})
 	switch {
-	case w.End && !a.State.People.Voteless(m.ID):
+	case cmd.End && !a.State.People.Voteless(m.ID):
 		return nil, reason.New("class/has-vote", m.ID)
-	case w.Class == "" && len(classes) != 1:
+	case cmd.Class == "" && len(classes) != 1:
 		return nil, reason.New("class/which-probation", len(classes))
-	case w.Class == "":
-		w.Class = classes[0].Name
+	case cmd.Class == "":
+		cmd.Class = classes[0].Name
 	}
-	effects := []string{"class-move:" + w.Class + "," + m.ID.String()} // first, so that a guest has no vote to lose
-	if !w.End {
+	effects := []string{"class-move:" + cmd.Class + "," + m.ID.String()} // first, so that a guest has no vote to lose
+	if !cmd.End {
 		effects = append(effects, "members:"+m.ID.String())
 	}
-	return OpenProposal{Title: w.Title, Effects: effects}.Statements(a)
+	return OpenProposal{Title: cmd.Title, Effects: effects}.Records(a)
 }

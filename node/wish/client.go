@@ -36,70 +36,70 @@ type SaveClient struct {
 	Reference   *string `json:"reference,omitempty"` // what the client wants on every invoice
 }
 
-func (w SaveClient) Statements(a *Author) ([]Statement, error) {
+func (cmd SaveClient) Records(a *Author) ([]Unsigned, error) {
 	switch {
-	case w.Language != nil && !slices.Contains([]string{"", "en", "de", "es"}, *w.Language):
+	case cmd.Language != nil && !slices.Contains([]string{"", "en", "de", "es"}, *cmd.Language):
 		return nil, reason.New("client/language")
-	case w.From != "" && (w.Rate == "" || w.New):
+	case cmd.From != "" && (cmd.Rate == "" || cmd.New):
 		return nil, reason.New("client/from")
-	case w.New:
-		return w.add(a)
+	case cmd.New:
+		return cmd.add(a)
 	}
-	return w.edit(a)
+	return cmd.edit(a)
 }
 
-func (w SaveClient) add(a *Author) ([]Statement, error) {
-	code := namedUnit(a.State, w.Rate)
+func (cmd SaveClient) add(a *Author) ([]Unsigned, error) {
+	code := namedUnit(a.State, cmd.Rate)
 	if banked := a.TopUpUnits(); code == "" && len(banked) > 0 { // clients pay money, whichever unit comes first
 		code = banked[0]
 	}
-	unit, rate, err := ReadAmount(a.State, cmp.Or(w.Rate, "0"), code)
+	unit, rate, err := ReadAmount(a.State, cmp.Or(cmd.Rate, "0"), code)
 	b := client.AddBody{
-		Name: strings.TrimSpace(text.Line(w.Client)), Unit: unit.Code, Rate: rate,
-		Days: int64(*cmp.Or(w.Days, new(DefaultDaysToPay))), Language: *cmp.Or(w.Language, new("")),
+		Name: strings.TrimSpace(text.Line(cmd.Client)), Unit: unit.Code, Rate: rate,
+		Days: int64(*cmp.Or(cmd.Days, new(DefaultDaysToPay))), Language: *cmp.Or(cmd.Language, new("")),
 	}
-	return withClientDetails(w.details(client.Details{}), client.KindAdd, &b, &b.Details), err
+	return withClientDetails(cmd.details(client.Details{}), client.KindAdd, &b, &b.Details), err
 }
 
-func (w SaveClient) edit(a *Author) ([]Statement, error) {
-	c, err := a.FindClient(w.Client)
+func (cmd SaveClient) edit(a *Author) ([]Unsigned, error) {
+	c, err := a.FindClient(cmd.Client)
 	if err != nil {
 		return nil, err
 	}
 	b := client.EditBody{Client: c.ID}
-	if err := w.readRates(a, c, &b); err != nil {
+	if err := cmd.readRates(a, c, &b); err != nil {
 		return nil, err
 	}
-	if b.SetDays = w.Days != nil && int64(*w.Days) != c.Days; b.SetDays {
-		b.Days = int64(*w.Days)
+	if b.SetDays = cmd.Days != nil && int64(*cmd.Days) != c.Days; b.SetDays {
+		b.Days = int64(*cmd.Days)
 	}
-	if b.SetLanguage = w.Language != nil && *w.Language != c.Language; b.SetLanguage {
-		b.Language = *w.Language
+	if b.SetLanguage = cmd.Language != nil && *cmd.Language != c.Language; b.SetLanguage {
+		b.Language = *cmd.Language
 	}
-	if b.SetArchived = w.Archived != nil && *w.Archived != c.Archived; b.SetArchived {
-		b.Archived = *w.Archived
+	if b.SetArchived = cmd.Archived != nil && *cmd.Archived != c.Archived; b.SetArchived {
+		b.Archived = *cmd.Archived
 	}
 	was := a.ClientDetails(c)
-	switch b.SetDetails = w.details(was) != was; {
+	switch b.SetDetails = cmd.details(was) != was; {
 	case b.Archived && len(slices.Collect(a.State.Clients.JobsOf(c.ID, a.Today()+1))) > 0:
 		return nil, reason.New("client/has-jobs", c.Name)
 	case b.SetDetails:
-		return withClientDetails(w.details(was), client.KindEdit, &b, &b.Details), nil
+		return withClientDetails(cmd.details(was), client.KindEdit, &b, &b.Details), nil
 	case reflect.DeepEqual(b, client.EditBody{Client: c.ID}):
 		return nil, reason.New("client/unchanged")
 	}
-	return fieldStatement(client.KindEdit, b), nil
+	return fieldRecord(client.KindEdit, b), nil
 }
 
-func (w SaveClient) readRates(a *Author, c client.Client, b *client.EditBody) error {
-	if w.DropRate != "" {
-		day, err := readPlannedDay(w.DropRate, 0)
+func (cmd SaveClient) readRates(a *Author, c client.Client, b *client.EditBody) error {
+	if cmd.DropRate != "" {
+		day, err := readPlannedDay(cmd.DropRate, 0)
 		if !slices.ContainsFunc(c.Rates, func(r client.Rate) bool { return r.From == day }) || err != nil {
-			return cmp.Or[error](err, reason.New("client/no-rate", w.DropRate))
+			return cmp.Or[error](err, reason.New("client/no-rate", cmd.DropRate))
 		}
 		b.Dropped = []bank.Day{day}
 	}
-	if w.Rate == "" {
+	if cmd.Rate == "" {
 		return nil
 	}
 	var r client.Rate
@@ -107,8 +107,8 @@ func (w SaveClient) readRates(a *Author, c client.Client, b *client.EditBody) er
 		r = c.Rates[n-1]
 	}
 	var badDay, badAmount error
-	r.From, badDay = readPlannedDay(w.From, r.From)
-	_, r.Amount, badAmount = ReadAmount(a.State, w.Rate, c.Unit)
+	r.From, badDay = readPlannedDay(cmd.From, r.From)
+	_, r.Amount, badAmount = ReadAmount(a.State, cmd.Rate, c.Unit)
 	b.Rates = []client.Rate{r}
 	return cmp.Or(badAmount, badDay)
 }
@@ -125,25 +125,25 @@ func readPlannedDay(typed string, byDefault bank.Day) (bank.Day, error) {
 	return 0, cmp.Or[error](parse.Or(err, reason.New("job/day")), reason.New("job/day"))
 }
 
-func (w SaveClient) details(d client.Details) client.Details {
+func (cmd SaveClient) details(d client.Details) client.Details {
 	return client.Details{
-		Name: *cmp.Or(w.BillingName, &d.Name), Address: *cmp.Or(w.Address, &d.Address),
-		TaxNumber: *cmp.Or(w.TaxNumber, &d.TaxNumber), Email: *cmp.Or(w.Email, &d.Email),
-		Reference: *cmp.Or(w.Reference, &d.Reference),
+		Name: *cmp.Or(cmd.BillingName, &d.Name), Address: *cmp.Or(cmd.Address, &d.Address),
+		TaxNumber: *cmp.Or(cmd.TaxNumber, &d.TaxNumber), Email: *cmp.Or(cmd.Email, &d.Email),
+		Reference: *cmp.Or(cmd.Reference, &d.Reference),
 	}.Clean()
 }
 
 // withClientDetails returns a document with d, unless that is empty, and an act whose body names it in field.
-func withClientDetails(d client.Details, kind string, body any, field *record.ID) []Statement {
+func withClientDetails(d client.Details, kind string, body any, field *record.ID) []Unsigned {
 	if d == (client.Details{}) {
-		return fieldStatement(kind, body)
+		return fieldRecord(kind, body)
 	}
 	return append(createDocument(client.SchemaName, d.Ops()), namingInField(kind, body, field))
 }
 
 // namingInField returns an act whose body gets the ID of the preceding statement in field.
-func namingInField(kind string, body any, field *record.ID) Statement {
-	return Statement{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
+func namingInField(kind string, body any, field *record.ID) Unsigned {
+	return Unsigned{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
 		*field = doc
 		return record.MarshalFields(body)
 	}}
@@ -156,14 +156,14 @@ type OfferService struct {
 	Off     bool   `json:"off,omitempty"` // make it its owner's offer again
 }
 
-func (w OfferService) Statements(a *Author) ([]Statement, error) {
-	l, err := desk.FindListing(a.State, w.Listing)
+func (cmd OfferService) Records(a *Author) ([]Unsigned, error) {
+	l, err := desk.FindListing(a.State, cmd.Listing)
 	switch owner, _ := a.State.People.Person(l.Owner); {
 	case err != nil:
-	case a.State.Clients.Services.Has(l.ID) != w.Off:
+	case a.State.Clients.Services.Has(l.ID) != cmd.Off:
 		err = reason.New("client/unchanged")
-	case !w.Off && owner.ID != a.Me.ID:
+	case !cmd.Off && owner.ID != a.Me.ID:
 		err = reason.New("client/not-own-offer")
 	}
-	return fieldStatement(client.KindService, client.ServiceBody{Listing: l.ID, Off: w.Off}), err
+	return fieldRecord(client.KindService, client.ServiceBody{Listing: l.ID, Off: cmd.Off}), err
 }

@@ -19,19 +19,19 @@ type Booked struct {
 }
 
 // FindBooking returns the first line of a sale that has yet to become a job.
-func FindBooking(d *desk.Desk, typed string) (out Booked, err error) {
-	x, err := desk.FindSale(d.State, typed)
+func FindBooking(v *desk.View, typed string) (out Booked, err error) {
+	x, err := desk.FindSale(v.State, typed)
 	if err != nil {
 		return out, err
 	}
-	open := d.UnplannedBookings()
+	open := v.UnplannedBookings()
 	i := slices.IndexFunc(open, func(b client.Booking) bool { return b.Sale == x.ID })
 	if i < 0 {
 		return out, reason.New("job/booked")
 	}
 	const titleLen = 36 // characters that always fit a job's title
 	line := x.Lines[open[i].Line]
-	out.booking, out.Job.Title = open[i], text.Begin(desk.SaleLineTitle(d.State, line), titleLen)
+	out.booking, out.Job.Title = open[i], text.Begin(desk.SaleLineTitle(v.State, line), titleLen)
 	from, until := time.UnixMilli(line.Goods.From), time.UnixMilli(line.Goods.Until)
 	if line.Goods.From != 0 {
 		out.Job.From = from.Format("2006-01-02 15:04")
@@ -39,10 +39,10 @@ func FindBooking(d *desk.Desk, typed string) (out Booked, err error) {
 			out.Job.Until = until.Format("15:04")
 		}
 	}
-	request, _ := d.FindRequest(x.Source.String())
+	request, _ := v.FindRequest(x.Source.String())
 	out.Customer = request.Customer
-	known := slices.DeleteFunc(d.Clients(), func(c client.Client) bool {
-		return out.Customer.Contact == "" || !strings.EqualFold(d.ClientDetails(c).Email, out.Customer.Contact)
+	known := slices.DeleteFunc(v.Clients(), func(c client.Client) bool {
+		return out.Customer.Contact == "" || !strings.EqualFold(v.ClientDetails(c).Email, out.Customer.Contact)
 	})
 	if len(known) == 1 {
 		out.Job.Client = known[0].ID.String()

@@ -31,25 +31,25 @@ type PlanJob struct {
 	Booking  string    `json:"booking,omitempty"` // a sale of the co-op's own offer, which gives the title and times
 }
 
-func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
+func (cmd PlanJob) Records(a *Author) (all []Unsigned, err error) {
 	var b client.JobBody
 	j := client.Job{Last: bank.MaxDay}
-	if w.Job != "" {
-		j, err = a.FindJob(w.Job)
-	} else if w.Booking != "" {
+	if cmd.Job != "" {
+		j, err = a.FindJob(cmd.Job)
+	} else if cmd.Booking != "" {
 		var booked Booked
-		booked, err = FindBooking(a.Desk, w.Booking)
-		b.Booking, w.Title = booked.booking, cmp.Or(w.Title, booked.Job.Title)
-		w.From, w.Until = cmp.Or(w.From, booked.Job.From), cmp.Or(w.Until, booked.Job.Until)
+		booked, err = FindBooking(a.View, cmd.Booking)
+		b.Booking, cmd.Title = booked.booking, cmp.Or(cmd.Title, booked.Job.Title)
+		cmd.From, cmd.Until = cmp.Or(cmd.From, booked.Job.From), cmp.Or(cmd.Until, booked.Job.Until)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(w.readHead(a, j, &b), w.readPlan(a, j, &b)); err != nil {
+	if err := cmp.Or(cmd.readHead(a, j, &b), cmd.readPlan(a, j, &b)); err != nil {
 		return nil, err
 	}
 	switch {
-	case w.Job == "" && b.Last != 0 && b.Last < b.Plan.First:
+	case cmd.Job == "" && b.Last != 0 && b.Last < b.Plan.First:
 		return nil, reason.New("job/ends-early")
 	case sameFields(b, client.JobBody{}):
 		return nil, reason.New("client/unchanged")
@@ -59,7 +59,7 @@ func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
 	plans, follow := keepLaterPlans(j, b.Plan), a.followPlan(j, b.Plan)
 	b.Slot = a.slotAfter(cmp.Or(j.Booking, b.Booking), j, plans[0])
 	for _, b.Plan = range plans {
-		all, b = append(all, fieldStatement(client.KindJob, b)...), client.JobBody{Job: j.ID}
+		all, b = append(all, fieldRecord(client.KindJob, b)...), client.JobBody{Job: j.ID}
 	}
 	return append(all, follow...), nil
 }
@@ -98,9 +98,9 @@ func keepLaterPlans(j client.Job, p client.Plan) (all []client.Plan) {
 func sameFields(a, b any) bool { return bytes.Equal(record.MarshalFields(a), record.MarshalFields(b)) }
 
 // readHead stores in b the client, title and last day that differ from j's.
-func (w PlanJob) readHead(a *Author, j client.Job, b *client.JobBody) (err error) {
-	if w.Job == "" || w.Client != "" {
-		switch c, err := a.FindClient(w.Client); {
+func (cmd PlanJob) readHead(a *Author, j client.Job, b *client.JobBody) (err error) {
+	if cmd.Job == "" || cmd.Client != "" {
+		switch c, err := a.FindClient(cmd.Client); {
 		case err != nil:
 			return err
 		case c.ID != j.Client && c.Archived:
@@ -109,11 +109,11 @@ func (w PlanJob) readHead(a *Author, j client.Job, b *client.JobBody) (err error
 			b.Client = c.ID
 		}
 	}
-	if title := strings.TrimSpace(text.Line(w.Title)); title != j.Title {
+	if title := strings.TrimSpace(text.Line(cmd.Title)); title != j.Title {
 		b.Title = title
 	}
-	if w.Last != nil {
-		if b.Last, err = readPlannedDay(*w.Last, bank.MaxDay); b.Last == j.Last {
+	if cmd.Last != nil {
+		if b.Last, err = readPlannedDay(*cmd.Last, bank.MaxDay); b.Last == j.Last {
 			b.Last = 0
 		}
 	}
@@ -121,14 +121,15 @@ func (w PlanJob) readHead(a *Author, j client.Job, b *client.JobBody) (err error
 }
 
 // readPlan stores in b the plan that w states, unless j has it already.
-func (w PlanJob) readPlan(a *Author, j client.Job, b *client.JobBody) error {
+func (cmd PlanJob) readPlan(a *Author, j client.Job, b *client.JobBody) error {
 	was := j.PlanOn(bank.MaxDay)
 	p := was
-	since, badSince := readPlannedDay(w.Since, max(a.Today(), was.Since))
-	if err := cmp.Or(badSince, readVisitTimes(w.From, w.Until, &p), a.readWorkers(w.Workers, &p.Workers)); err != nil {
+	since, badSince := readPlannedDay(cmd.Since, max(a.Today(), was.Since))
+	if err := cmp.Or(badSince, readVisitTimes(cmd.From, cmd.Until, &p),
+		a.readWorkers(cmd.Workers, &p.Workers)); err != nil {
 		return err
 	}
-	if err := w.readPattern(&p, p.First != was.First); err != nil {
+	if err := cmd.readPattern(&p, p.First != was.First); err != nil {
 		return err
 	}
 	switch {
@@ -147,13 +148,13 @@ func (w PlanJob) readPlan(a *Author, j client.Job, b *client.JobBody) error {
 }
 
 // readPattern reads how p repeats. If its first day was moved, a single weekday moves with it.
-func (w PlanJob) readPattern(p *client.Plan, moved bool) error {
-	if len(w.Weekdays) > 0 {
+func (cmd PlanJob) readPattern(p *client.Plan, moved bool) error {
+	if len(cmd.Weekdays) > 0 {
 		p.Weekdays, p.Every = 0, max(p.Every, 1)
 	} else if p.Weekdays == 0 || (moved && p.Weekdays&(p.Weekdays-1) == 0) {
 		p.Weekdays = 1 << client.Weekday(p.First)
 	}
-	for _, typed := range w.Weekdays {
+	for _, typed := range cmd.Weekdays {
 		day, ok := readWeekday(typed)
 		if !ok {
 			return reason.New("job/weekday", typed)
@@ -161,15 +162,15 @@ func (w PlanJob) readPattern(p *client.Plan, moved bool) error {
 		p.Weekdays |= 1 << day
 	}
 	switch {
-	case w.Monthly && w.Every != nil:
+	case cmd.Monthly && cmd.Every != nil:
 		return reason.New("job/monthly-weeks")
-	case w.Monthly:
+	case cmd.Monthly:
 		p.Every, p.Monthly = 1, true
-	case w.Every != nil:
-		p.Every, p.Monthly = int64(*w.Every), false
+	case cmd.Every != nil:
+		p.Every, p.Monthly = int64(*cmd.Every), false
 	}
 	if p.Every == 0 {
-		if p.Weekdays = 0; len(w.Weekdays) > 0 {
+		if p.Weekdays = 0; len(cmd.Weekdays) > 0 {
 			return reason.New("job/once-weekdays")
 		}
 	}
@@ -230,7 +231,7 @@ func (a *Author) readWorkers(names *[]string, workers *[]record.ID) error {
 }
 
 // followPlan returns the act that applies a new plan to a job's only visit, whose own changes would otherwise prevail.
-func (a *Author) followPlan(j client.Job, p client.Plan) []Statement {
+func (a *Author) followPlan(j client.Job, p client.Plan) []Unsigned {
 	was := j.PlanOn(bank.MaxDay)
 	v, ok := a.State.Clients.VisitOf(j, p.First)
 	if !ok || was.Every != 0 || j.Edits == 0 {
@@ -243,5 +244,5 @@ func (a *Author) followPlan(j client.Job, p client.Plan) []Statement {
 	if b.SetWorkers = !slices.Equal(p.Workers, was.Workers); b.SetWorkers {
 		b.Workers = p.Workers
 	}
-	return fieldStatement(client.KindVisit, b)
+	return fieldRecord(client.KindVisit, b)
 }

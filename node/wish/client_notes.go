@@ -13,13 +13,13 @@ type SetClientNotes struct {
 	Text   string `json:"text"` // empty to erase them
 }
 
-func (w SetClientNotes) Statements(a *Author) ([]Statement, error) {
-	c, err := a.FindClient(w.Client)
+func (cmd SetClientNotes) Records(a *Author) ([]Unsigned, error) {
+	c, err := a.FindClient(cmd.Client)
 	b := client.NotesBody{Client: c.ID}
-	if err != nil || strings.TrimSpace(w.Text) == "" {
-		return fieldStatement(client.KindNotes, b), err
+	if err != nil || strings.TrimSpace(cmd.Text) == "" {
+		return fieldRecord(client.KindNotes, b), err
 	}
 	readers := sealed.Role{Name: client.ReaderRole, Of: client.ReadersID(c.ID, a.Today())}
-	doc, err := a.seal(sealed.Address{Purpose: client.ReaderRole, About: c.ID, Roles: []sealed.Role{readers}}, w.Text)
+	doc, err := a.seal(sealed.Address{Purpose: client.ReaderRole, About: c.ID, Roles: []sealed.Role{readers}}, cmd.Text)
 	return append(doc, namingInField(client.KindNotes, &b, &b.Notes)), err
 }

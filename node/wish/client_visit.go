@@ -20,9 +20,9 @@ type JobVisit struct {
 }
 
 // Find returns the visit that w names.
-func (w JobVisit) Find(d *desk.Desk) (client.Visit, error) {
-	j, err := d.FindJob(w.Job)
-	date := d.Today()
+func (w JobVisit) Find(v *desk.View) (client.Visit, error) {
+	j, err := v.FindJob(w.Job)
+	date := v.Today()
 	if p := j.PlanOn(bank.MaxDay); p.Every == 0 {
 		date = p.First
 	}
@@ -30,7 +30,7 @@ func (w JobVisit) Find(d *desk.Desk) (client.Visit, error) {
 	if err := cmp.Or(err, badDate); err != nil {
 		return client.Visit{}, err
 	}
-	return d.Visit(j, date)
+	return v.Visit(j, date)
 }
 
 // ChangeVisit moves, reassigns, cancels or restores one visit, and keeps whatever it leaves out.
@@ -42,10 +42,10 @@ type ChangeVisit struct {
 	Cancelled *bool     `json:"cancelled,omitempty"`
 }
 
-func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
-	v, err := w.Find(a.Desk)
+func (cmd ChangeVisit) Records(a *Author) ([]Unsigned, error) {
+	v, err := cmd.Find(a.View)
 	p := client.Plan{First: v.Day, Start: v.Start, Minutes: v.Minutes, Workers: v.Workers}
-	if err := cmp.Or(err, readVisitTimes(w.From, w.Until, &p), a.readWorkers(w.Workers, &p.Workers)); err != nil {
+	if err := cmp.Or(err, readVisitTimes(cmd.From, cmd.Until, &p), a.readWorkers(cmd.Workers, &p.Workers)); err != nil {
 		return nil, err
 	}
 	var b client.VisitBody
@@ -55,11 +55,11 @@ func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
 	if p.Start != v.Start || p.Minutes != v.Minutes {
 		b.Start, b.Minutes = p.Start, p.Minutes
 	}
-	if b.SetWorkers = !slices.Equal(p.Workers, v.Workers) || (w.Workers != nil && len(v.Declined) > 0); b.SetWorkers {
+	if b.SetWorkers = !slices.Equal(p.Workers, v.Workers) || (cmd.Workers != nil && len(v.Declined) > 0); b.SetWorkers {
 		b.Workers, b.Again = p.Workers, v.Declined
 	}
-	if b.SetCancelled = w.Cancelled != nil && *w.Cancelled != v.Cancelled; b.SetCancelled {
-		b.Cancelled = *w.Cancelled
+	if b.SetCancelled = cmd.Cancelled != nil && *cmd.Cancelled != v.Cancelled; b.SetCancelled {
+		b.Cancelled = *cmd.Cancelled
 	}
 	if sameFields(b, client.VisitBody{}) {
 		return nil, reason.New("client/unchanged")
@@ -70,7 +70,7 @@ func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
 	b.Job = v.Job.ID
 	b.Date = v.Date
 	b.Told = v.Workers
-	return fieldStatement(client.KindVisit, b), nil
+	return fieldRecord(client.KindVisit, b), nil
 }
 
 // DeclineVisit tells the planners that the user cannot come to a visit.
@@ -79,9 +79,9 @@ type DeclineVisit struct {
 	Undo bool `json:"undo,omitempty"` // they can come after all
 }
 
-func (w DeclineVisit) Statements(a *Author) ([]Statement, error) {
-	v, err := w.Find(a.Desk)
-	return fieldStatement(client.KindDecline, client.DeclineBody{Job: v.Job.ID, Date: v.Date, Undo: w.Undo}), err
+func (cmd DeclineVisit) Records(a *Author) ([]Unsigned, error) {
+	v, err := cmd.Find(a.View)
+	return fieldRecord(client.KindDecline, client.DeclineBody{Job: v.Job.ID, Date: v.Date, Undo: cmd.Undo}), err
 }
 
 // RecordVisit records a worker's hours for a visit. See [AddHours].
@@ -92,23 +92,23 @@ type RecordVisit struct {
 	Note  string `json:"note,omitempty"`  // defaults to the job's title
 }
 
-func (w RecordVisit) Statements(a *Author) ([]Statement, error) {
-	v, err := w.Find(a.Desk)
-	worker, noWorker := desk.FindMember(a.State, cmp.Or(w.Who, a.Me.ID.String()))
+func (cmd RecordVisit) Records(a *Author) ([]Unsigned, error) {
+	v, err := cmd.Find(a.View)
+	worker, noWorker := desk.FindMember(a.State, cmp.Or(cmd.Who, a.Me.ID.String()))
 	from, _ := desk.VisitTimes(v)
 	l := hours.Line{
 		Worker: worker.ID, Day: v.Day, Minutes: desk.VisitMinutes(v), Shift: v.Job.ID,
-		Slot: uint32(v.Date), Note: cmp.Or(text.Line(w.Note), v.Job.Title),
+		Slot: uint32(v.Date), Note: cmp.Or(text.Line(cmd.Note), v.Job.Title),
 		Purpose: hours.Purpose{Client: v.Job.Client, Price: a.PriceForHours(v.Job.Client, v.Job.Title, v.Day).Text},
 	}
 	switch err = cmp.Or(err, noWorker); {
 	case err != nil:
 	case v.Day > a.Today():
 		err = reason.New("job/not-begun", from)
-	case w.Hours != "":
-		l.Minutes, err = input.Minutes(w.Hours)
+	case cmd.Hours != "":
+		l.Minutes, err = input.Minutes(cmd.Hours)
 	case v.Cancelled:
 		err = reason.New("job/cancelled")
 	}
-	return fieldStatement(hours.KindAdd, hours.AddBody{Lines: []hours.Line{l}}), err
+	return fieldRecord(hours.KindAdd, hours.AddBody{Lines: []hours.Line{l}}), err
 }

@@ -21,7 +21,7 @@ func TestOnlyDatesThatDependOnNowNeedATrustedClock(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	doubt := reason.New("clock/set-back")
 	for _, c := range []struct {
-		wish.Wish
+		wish.Command
 		want error
 	}{
 		{wish.AddHours{Hours: "1"}, doubt},
@@ -34,13 +34,13 @@ func TestOnlyDatesThatDependOnNowNeedATrustedClock(t *testing.T) {
 		{wish.OpenNextOrder{Order: weekly}, doubt},
 		{wish.EditOrder{Order: weekly, Closes: new(day(3))}, nil},
 	} {
-		got := nodetest.Ask(ana, func(d *desk.Desk) error {
-			d.Clock, d.ClockBlocked = doubt, true
-			_, err := c.Statements(&wish.Author{Desk: d})
+		got := nodetest.Ask(ana, func(v *desk.View) error {
+			v.Clock, v.ClockBlocked = doubt, true
+			_, err := c.Records(&wish.Author{View: v})
 			return err
 		})
 		if got != c.want {
-			t.Errorf("%#v: got %v, want %v", c.Wish, got, c.want)
+			t.Errorf("%#v: got %v, want %v", c.Command, got, c.want)
 		}
 	}
 }

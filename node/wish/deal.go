@@ -32,18 +32,18 @@ type RequestDeal struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w RequestDeal) Statements(a *Author) ([]Statement, error) {
-	b, err := w.Body(a.Desk)
+func (cmd RequestDeal) Records(a *Author) ([]Unsigned, error) {
+	b, err := cmd.Body(a.View)
 	if err == nil && a.State.Clients.Services.Has(b.Listing) { // a deal would pay the listing's owner
 		err = reason.New("client/not-a-deal")
 	}
-	if err == nil && w.Expect != "" {
-		err = checkTotal(a.State, w.Expect, reason.Amount{N: b.Amount, Unit: b.Unit})
+	if err == nil && cmd.Expect != "" {
+		err = checkTotal(a.State, cmd.Expect, reason.Amount{N: b.Amount, Unit: b.Unit})
 	}
 	if err == nil && !b.Provides {
 		err = a.checkOffline(b.Unit, a.StillNeeded(b.Deal(a.Me.ID)))
 	}
-	return fieldStatement(deal.KindRequest, b), err
+	return fieldRecord(deal.KindRequest, b), err
 }
 
 // checkTotal fails unless typed is the amount total.
@@ -56,47 +56,48 @@ func checkTotal(s *coop.State, typed string, total reason.Amount) error {
 }
 
 // Body returns the terms that the request would sign.
-func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
-	l, err := desk.FindListing(d.State, w.Listing)
-	if err := cmp.Or(err, refuseCopy(d, &l)); err != nil {
+func (cmd RequestDeal) Body(v *desk.View) (b deal.RequestBody, err error) {
+	l, err := desk.FindListing(v.State, cmd.Listing)
+	if err := cmp.Or(err, refuseCopy(v, &l)); err != nil {
 		return b, err
 	}
-	if l.Over(d.Now.UnixMilli()) {
+	if l.Over(v.Now.UnixMilli()) {
 		return b, reason.New("deal/listing-over", l.ID)
 	}
-	if person, ok := desk.ListedFor(d.State, &l); ok { // the deal would be with their helper
+	if person, ok := desk.ListedFor(v.State, &l); ok { // the deal would be with their helper
 		return b, reason.New("deal/listed-for", person)
 	}
-	stock, _ := d.State.Deals.Stocks.Get(l.ID)
+	stock, _ := v.State.Deals.Stocks.Get(l.ID)
 	b = deal.RequestBody{ // without the title, which must go when the listing is erased
-		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), With: desk.OwnerOf(d.State, l),
-		Provides: l.Kind == listing.Need, Loan: w.Loan || stock.Loan, Count: 1, Note: text.Line(w.Note),
+		Listing: l.ID, Version: v.Coop.Library().Version(l.ID), With: desk.OwnerOf(v.State, l),
+		Provides: l.Kind == listing.Need, Loan: cmd.Loan || stock.Loan, Count: 1, Note: text.Line(cmd.Note),
 	}
-	setIfGiven(&b.Count, w.Count)
-	if b.With == d.Me.ID {
+	setIfGiven(&b.Count, cmd.Count)
+	if b.With == v.Me.ID {
 		return b, reason.New("deal/own-listing")
 	}
 	if b.Count < 1 || b.Count > deal.MaxCount {
 		return b, reason.New("deal/count", b.Count, 1, deal.MaxCount)
 	}
-	if w.From == "" && w.Until != "" && d.ClockBlocked { // the period would start now
-		return b, d.Clock
+	if cmd.From == "" && cmd.Until != "" && v.ClockBlocked { // the period would start now
+		return b, v.Clock
 	}
-	if b.From, b.Until, err = readDealPeriod(w.From, w.Until, desk.BookingRate(d.State, l), d.Now); err != nil {
+	if b.From, b.Until, err = readDealPeriod(cmd.From, cmd.Until, desk.BookingRate(v.State, l), v.Now); err != nil {
 		return b, err
 	}
-	if _, err := d.State.Deals.Available(b.Deal(d.Me.ID)); err != nil && stock.Mode == deal.Bookable {
+	if _, err := v.State.Deals.Available(b.Deal(v.Me.ID)); err != nil && stock.Mode == deal.Bookable {
 		return b, err // the owner could not accept it
 	}
-	total, err := w.total(d.State, l, b.Deal(d.Me.ID))
+	total, err := cmd.total(v.State, l, b.Deal(v.Me.ID))
 	b.Unit, b.Amount = total.Unit, total.N
 	return b, err
 }
 
 // total returns the amount of a request.
-func (w RequestDeal) total(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, error) {
-	if w.Amount != "" {
-		return ReadDealAmount(s, w.Amount, cmp.Or(w.Unit, namedUnit(s, w.Amount), desk.UnitCalled(s, l.Price.Unit)))
+func (cmd RequestDeal) total(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, error) {
+	if cmd.Amount != "" {
+		return ReadDealAmount(s, cmd.Amount,
+			cmp.Or(cmd.Unit, namedUnit(s, cmd.Amount), desk.UnitCalled(s, l.Price.Unit)))
 	}
 	return desk.ListedTotal(s, l, x)
 }
@@ -149,9 +150,9 @@ type DealNote struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w DealNote) statements(a *Author, kind string) ([]Statement, error) {
+func (w DealNote) records(a *Author, kind string) ([]Unsigned, error) {
 	d, err := desk.FindDeal(a.State, w.Deal)
-	return fieldStatement(kind, deal.AnswerBody{Deal: d.ID, Note: text.Line(w.Note)}), err
+	return fieldRecord(kind, deal.AnswerBody{Deal: d.ID, Note: text.Line(w.Note)}), err
 }
 
 type (
@@ -167,13 +168,13 @@ type (
 	DisputeDeal DealNote
 )
 
-func (w AcceptDeal) Statements(a *Author) ([]Statement, error) {
-	statements, err := DealNote(w).statements(a, deal.KindAccept)
+func (cmd AcceptDeal) Records(a *Author) ([]Unsigned, error) {
+	records, err := DealNote(cmd).records(a, deal.KindAccept)
 	if err != nil {
 		return nil, err
 	}
-	d, _ := desk.FindDeal(a.State, w.Deal)
-	if err := a.checkStatement(statements[0]); err != nil {
+	d, _ := desk.FindDeal(a.State, cmd.Deal)
+	if err := a.checkRecord(records[0]); err != nil {
 		if short := a.Shortfall(d.Account(), a.StillNeeded(d)); short != nil && reason.Is(err, ledger.Short) {
 			return nil, short // the ledger's message is worded for the payer
 		}
@@ -182,23 +183,23 @@ func (w AcceptDeal) Statements(a *Author) ([]Statement, error) {
 	if d.Recipient() == a.Me.ID {
 		err = a.checkOffline(d.Unit, a.StillNeeded(d))
 	}
-	return statements, err
+	return records, err
 }
 
-func (w DeclineDeal) Statements(a *Author) ([]Statement, error) {
-	return DealNote(w).statements(a, deal.KindDecline)
+func (cmd DeclineDeal) Records(a *Author) ([]Unsigned, error) {
+	return DealNote(cmd).records(a, deal.KindDecline)
 }
 
-func (w CancelDeal) Statements(a *Author) ([]Statement, error) {
-	return DealNote(w).statements(a, deal.KindCancel)
+func (cmd CancelDeal) Records(a *Author) ([]Unsigned, error) {
+	return DealNote(cmd).records(a, deal.KindCancel)
 }
 
-func (w ReturnLoan) Statements(a *Author) ([]Statement, error) {
-	return DealNote(w).statements(a, deal.KindReturn)
+func (cmd ReturnLoan) Records(a *Author) ([]Unsigned, error) {
+	return DealNote(cmd).records(a, deal.KindReturn)
 }
 
-func (w DisputeDeal) Statements(a *Author) ([]Statement, error) {
-	return DealNote(w).statements(a, deal.KindDispute)
+func (cmd DisputeDeal) Records(a *Author) ([]Unsigned, error) {
+	return DealNote(cmd).records(a, deal.KindDispute)
 }
 
 // findWithAmount returns a deal, and an amount in its unit that defaults to the one that is due.
@@ -222,20 +223,20 @@ type DeliverDeal struct {
 	Note   string `json:"note,omitempty"`
 }
 
-func (w DeliverDeal) Statements(a *Author) ([]Statement, error) {
-	d, amount, err := a.findWithAmount(w.Deal, w.Amount)
+func (cmd DeliverDeal) Records(a *Author) ([]Unsigned, error) {
+	d, amount, err := a.findWithAmount(cmd.Deal, cmd.Amount)
 	if err != nil {
 		return nil, err
 	}
-	b := deal.DeliverBody{Deal: d.ID, Amount: amount, Day: d.Day, Note: text.Line(w.Note)}
-	if w.Day != "" || d.Day == 0 { // a correction keeps the date
-		day, err := a.readPastDay(w.Day, reason.New("deal/day"))
+	b := deal.DeliverBody{Deal: d.ID, Amount: amount, Day: d.Day, Note: text.Line(cmd.Note)}
+	if cmd.Day != "" || d.Day == 0 { // a correction keeps the date
+		day, err := a.readPastDay(cmd.Day, reason.New("deal/day"))
 		if err != nil {
-			return nil, parse.Or(err, reason.New("request/day", w.Day))
+			return nil, parse.Or(err, reason.New("request/day", cmd.Day))
 		}
 		b.Day = int64(day)
 	}
-	return fieldStatement(deal.KindDeliver, b), nil
+	return fieldRecord(deal.KindDeliver, b), nil
 }
 
 // ReceiveDeal confirms that the user got the goods or the work, and pays for it.
@@ -245,12 +246,12 @@ type ReceiveDeal struct {
 	Note   string `json:"note,omitempty"`
 }
 
-func (w ReceiveDeal) Statements(a *Author) ([]Statement, error) {
-	d, amount, err := a.findWithAmount(w.Deal, w.Amount)
+func (cmd ReceiveDeal) Records(a *Author) ([]Unsigned, error) {
+	d, amount, err := a.findWithAmount(cmd.Deal, cmd.Amount)
 	if err == nil && d.Recipient() == a.Me.ID && d.Is(deal.Accepted, deal.Delivered) {
 		err = a.checkOffline(d.Unit, a.StillNeeded(d))
 	}
-	return fieldStatement(deal.KindReceive, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(w.Note)}), err
+	return fieldRecord(deal.KindReceive, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(cmd.Note)}), err
 }
 
 // SettleDeal proposes what is paid for a disputed deal. It is paid once both parties name the same amount.
@@ -260,13 +261,13 @@ type SettleDeal struct {
 	Note   string `json:"note,omitempty"`
 }
 
-func (w SettleDeal) Statements(a *Author) ([]Statement, error) {
-	d, amount, err := a.findWithAmount(w.Deal, w.Amount)
-	if err == nil && w.Amount == "" {
+func (cmd SettleDeal) Records(a *Author) ([]Unsigned, error) {
+	d, amount, err := a.findWithAmount(cmd.Deal, cmd.Amount)
+	if err == nil && cmd.Amount == "" {
 		var offered bool
 		if amount, offered = d.Offer(d.Other(a.Me.ID)); !offered && d.Status == deal.Disputed && d.Reserved > 0 {
 			err = reason.New("deal/no-offer", d.Sum(d.Reserved))
 		}
 	}
-	return fieldStatement(deal.KindSettle, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(w.Note)}), err
+	return fieldRecord(deal.KindSettle, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(cmd.Note)}), err
 }

@@ -26,11 +26,11 @@ func disputeField() field {
 		}))
 }
 
-func disputeChoices(d *desk.Desk) (choices []Choice) {
-	for x := range d.State.Deals.AllOpen() {
+func disputeChoices(v *desk.View) (choices []Choice) {
+	for x := range v.State.Deals.AllOpen() {
 		if x.Status == deal.Disputed {
 			choices = append(choices, Choice{
-				Value: x.ID.String(), Name: d.RequestedTitle(x),
+				Value: x.ID.String(), Name: v.RequestedTitle(x),
 				Detail: reason.New("form/dispute-parties", x.Recipient(), x.Provider()),
 			})
 		}

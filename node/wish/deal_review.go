@@ -25,12 +25,12 @@ type ReviewDeal struct {
 	Text       string `json:"text,omitempty"` // up to 1,000 characters
 }
 
-func (w ReviewDeal) Statements(a *Author) ([]Statement, error) {
-	d, err := desk.FindDeal(a.State, w.Deal)
+func (cmd ReviewDeal) Records(a *Author) ([]Unsigned, error) {
+	d, err := desk.FindDeal(a.State, cmd.Deal)
 	if err != nil {
 		return nil, err
 	}
-	review := deal.Review{Recommends: w.Recommends, Text: text.Lines(w.Text)}
+	review := deal.Review{Recommends: cmd.Recommends, Text: text.Lines(cmd.Text)}
 	if n := utf8.RuneCountInString(review.Text); n > deal.MaxReviewLen {
 		return nil, reason.New("review/long", n, deal.MaxReviewLen)
 	}
@@ -42,7 +42,7 @@ func (w ReviewDeal) Statements(a *Author) ([]Statement, error) {
 	commit := func(doc record.ID) []byte {
 		return record.MarshalFields(deal.ReviewBody{Deal: d.ID, Hash: review.Hash(d.ID, a.Me.ID), Doc: doc})
 	}
-	return append(draft, Statement{Kind: deal.KindReview, Body: commit(record.ID{}), Naming: commit}), nil
+	return append(draft, Unsigned{Kind: deal.KindReview, Body: commit(record.ID{}), Naming: commit}), nil
 }
 
 // reviewCipher returns the cipher with which this device seals its reviews. A sealed review is kept in its own
@@ -59,14 +59,14 @@ func (a *Author) reviewCipher() cipher.AEAD {
 // PublishReviews publishes the reviews that this device sealed and that are due. The node runs it automatically.
 type PublishReviews struct{}
 
-func (PublishReviews) Statements(a *Author) (edits []Statement, _ error) {
+func (PublishReviews) Records(a *Author) (edits []Unsigned, _ error) {
 	for _, c := range a.ReviewsToPublish() {
 		v, _ := a.Coop.Library().Value(c.Doc)
 		sealed, _ := base64.RawStdEncoding.DecodeString(v.Text("sealed"))
 		plain, err := a.reviewCipher().Open(nil, nil, sealed, nil)
 		var review deal.Review
 		if err == nil && record.Unmarshal(plain, &review) == nil { // another program may have sealed it differently
-			edits = append(edits, a.editStatement(c.Doc, review.Ops()))
+			edits = append(edits, a.editRecord(c.Doc, review.Ops()))
 		}
 	}
 	return edits, nil

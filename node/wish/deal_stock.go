@@ -24,8 +24,8 @@ type SetStock struct {
 	Taken *int64 `json:"taken,omitempty"`
 }
 
-func (w SetStock) Statements(a *Author) ([]Statement, error) {
-	l, err := desk.FindListing(a.State, w.Listing)
+func (cmd SetStock) Records(a *Author) ([]Unsigned, error) {
+	l, err := desk.FindListing(a.State, cmd.Listing)
 	if err != nil {
 		return nil, err
 	}
@@ -33,22 +33,22 @@ func (w SetStock) Statements(a *Author) ([]Statement, error) {
 	if !counted {
 		stock.Count = 1
 	}
-	mode := slices.Index(StockModes, cmp.Or(w.Mode, StockModes[stock.Mode]))
+	mode := slices.Index(StockModes, cmp.Or(cmd.Mode, StockModes[stock.Mode]))
 	price, exact := desk.ItemPrice(a.State, l)
 	switch {
 	case mode < 0:
-		return nil, reason.New("stock/mode", w.Mode)
+		return nil, reason.New("stock/mode", cmd.Mode)
 	case deal.Mode(mode) == deal.FirstCome && (!exact || l.Kind != listing.Offer):
 		return nil, reason.New("stock/no-price")
 	case !exact:
 		price = reason.Amount{}
 	}
 	taken, _ := a.State.Deals.Taken.Get(l.ID)
-	if w.Count != nil {
-		setIfGiven(&taken, w.Taken)
+	if cmd.Count != nil {
+		setIfGiven(&taken, cmd.Taken)
 	}
-	return fieldStatement(deal.KindStock, deal.StockBody{
-		Listing: l.ID, Count: *cmp.Or(w.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
-		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken, HasTaken: true,
+	return fieldRecord(deal.KindStock, deal.StockBody{
+		Listing: l.ID, Count: *cmp.Or(cmd.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
+		Loan: *cmp.Or(cmd.Loan, &stock.Loan), Taken: taken, HasTaken: true,
 	}), nil
 }

@@ -57,36 +57,36 @@ type OpenProposal struct {
 	Continues string `json:"continues,omitempty"`
 }
 
-func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
-	w, err := w.withTemplate(a.Desk)
+func (cmd OpenProposal) Records(a *Author) ([]Unsigned, error) {
+	cmd, err := cmd.withTemplate(a.View)
 	if err != nil {
 		return nil, err
 	}
-	if w.Draft != "" && w.Text != "" {
+	if cmd.Draft != "" && cmd.Text != "" {
 		return nil, reason.New("draft/has-text")
 	}
-	d, err := w.terms(a)
+	d, err := cmd.terms(a)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkAgreementText(w, d.Effects); err != nil {
+	if err := checkAgreementText(cmd, d.Effects); err != nil {
 		return nil, err
 	}
-	all, err := a.openWithText(d, w.Text)
+	all, err := a.openWithText(d, cmd.Text)
 	if err != nil {
 		return nil, err
 	}
-	return a.continueThread(all, thread.Vote, w.Continues)
+	return a.continueThread(all, thread.Vote, cmd.Continues)
 }
 
 // openWithText returns the statement that opens t, after one that creates its text if there is any.
-func (a *Author) openWithText(t proposal.Terms, text string) ([]Statement, error) {
+func (a *Author) openWithText(t proposal.Terms, text string) ([]Unsigned, error) {
 	kind, body, err := t.Record(a.State.People, a.Me.ID)
-	opening := Statement{Kind: kind, Body: body}
+	opening := Unsigned{Kind: kind, Body: body}
 	if err != nil || text == "" {
-		return []Statement{opening}, err
+		return []Unsigned{opening}, err
 	}
-	draft, err := DraftProposal{Title: t.Title, Text: text}.Statements(a)
+	draft, err := DraftProposal{Title: t.Title, Text: text}.Records(a)
 	opening.Naming = func(doc record.ID) []byte {
 		t.Doc, t.Version = doc, []record.ID{doc}
 		_, body, _ := t.Record(a.State.People, a.Me.ID) // already validated without the text
@@ -96,25 +96,25 @@ func (a *Author) openWithText(t proposal.Terms, text string) ([]Statement, error
 }
 
 // Terms returns the body that w would sign now, except that a new text is left out.
-func (w OpenProposal) Terms(d *desk.Desk) (proposal.OpenBody, error) {
-	t, err := w.PollTerms(d)
+func (cmd OpenProposal) Terms(v *desk.View) (proposal.OpenBody, error) {
+	t, err := cmd.PollTerms(v)
 	return t.OpenBody, err
 }
 
 // PollTerms is like [OpenProposal.Terms], and includes the type and the options.
-func (w OpenProposal) PollTerms(d *desk.Desk) (proposal.Terms, error) {
-	w, err := w.withTemplate(d)
+func (cmd OpenProposal) PollTerms(v *desk.View) (proposal.Terms, error) {
+	cmd, err := cmd.withTemplate(v)
 	if err != nil {
 		return proposal.Terms{}, err
 	}
-	return w.terms(&Author{Desk: d})
+	return cmd.terms(&Author{View: v})
 }
 
 // terms resolves everything in w except a new text.
-func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
-	d.OpenBody = proposal.OpenBody{Title: text.Line(w.Title), Rule: proposal.Rule(w.Rule)}
-	if w.Draft != "" {
-		draft, err := desk.FindText(a.State, w.Draft)
+func (cmd OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
+	d.OpenBody = proposal.OpenBody{Title: text.Line(cmd.Title), Rule: proposal.Rule(cmd.Rule)}
+	if cmd.Draft != "" {
+		draft, err := desk.FindText(a.State, cmd.Draft)
 		if err != nil {
 			return d, err
 		}
@@ -126,13 +126,13 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 			d.Title = text.Line(draft.Title)
 		}
 	}
-	if d.Effects, err = a.readEffects(w.Effects, w.Changes); err != nil {
+	if d.Effects, err = a.readEffects(cmd.Effects, cmd.Changes); err != nil {
 		return d, err
 	}
-	if err := a.readPoll(w, &d); err != nil {
+	if err := a.readPoll(cmd, &d); err != nil {
 		return d, err
 	}
-	if err := a.fitToBoard(w.decider(a, d), &d); err != nil {
+	if err := a.fitToBoard(cmd.decider(a, d), &d); err != nil {
 		return d, err
 	}
 	if err := a.checkEffectsApply(d.Effects); err != nil {
@@ -142,10 +142,10 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	if d.Rule == "" {
 		d.Rule = proposal.RuleFor(proposal.AllEffects(d.Effects, d.Choices))
 	}
-	if err = a.setDeadline(&d, w.Days); err == nil && w.Closes != "" {
-		d.ClosesAt, err = a.readDeadline(w, d)
+	if err = a.setDeadline(&d, cmd.Days); err == nil && cmd.Closes != "" {
+		d.ClosesAt, err = a.readDeadline(cmd, d)
 	}
-	if w.Days == 0 && w.Closes == "" {
+	if cmd.Days == 0 && cmd.Closes == "" {
 		a.lastUntilMeeting(&d)
 	}
 	return d, err
@@ -181,11 +181,11 @@ func (a *Author) setDeadline(t *proposal.Terms, typed int) error {
 }
 
 // readDeadline returns the moment that w names. It refuses one that the tellers would not honour.
-func (a *Author) readDeadline(w OpenProposal, t proposal.Terms) (int64, error) {
-	at, err := input.Deadline(w.Closes)
+func (a *Author) readDeadline(cmd OpenProposal, t proposal.Terms) (int64, error) {
+	at, err := input.Deadline(cmd.Closes)
 	over := proposal.Proposal{Effects: t.Effects, ClosesAt: at}.Over(a.State.People, a.Now.UnixMilli())
 	switch {
-	case w.Days != 0:
+	case cmd.Days != 0:
 		return 0, reason.New("deadline/days-or-time")
 	case err != nil:
 		return 0, err
@@ -248,11 +248,11 @@ func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 		case removes(e) && a.State.People.IsTeller(e.Member):
 			return reason.New("effect/of-a-teller", why, a.ChangeTellers(e.Member))
 		case e.Kind == proposal.EffectRecover && a.State.People.IsTeller(e.Member):
-			card, err := member.ParseCard(e.Card)
+			request, err := member.ParseJoinRequest(e.Body)
 			if err != nil {
 				return err
 			}
-			return reason.New("effect/of-a-teller", why, a.NewKeys(card))
+			return reason.New("effect/of-a-teller", why, a.NewKeys(request))
 		}
 		return why
 	}
@@ -272,13 +272,13 @@ type Vote struct {
 }
 
 // Ballot returns the command for which w is short.
-func (w Vote) Ballot() CastBallot {
-	return CastBallot{Proposal: w.Proposal, Choices: []string{w.Option}, Reason: w.Reason, Revision: w.Revision}
+func (cmd Vote) Ballot() CastBallot {
+	return CastBallot{Proposal: cmd.Proposal, Choices: []string{cmd.Option}, Reason: cmd.Reason, Revision: cmd.Revision}
 }
 
-func (w Vote) MarshalJSON() ([]byte, error) { return json.Marshal(w.Ballot()) }
+func (cmd Vote) MarshalJSON() ([]byte, error) { return json.Marshal(cmd.Ballot()) }
 
-func (w Vote) Statements(a *Author) ([]Statement, error) { return w.Ballot().Statements(a) }
+func (cmd Vote) Records(a *Author) ([]Unsigned, error) { return cmd.Ballot().Records(a) }
 
 // CloseProposal records that a proposal's deadline has passed. Only a teller can give
 // this command, and voting closes once more than half of the tellers have. A sole
@@ -287,8 +287,8 @@ type CloseProposal struct {
 	Proposal string `json:"proposal"`
 }
 
-func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd CloseProposal) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
@@ -307,12 +307,12 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	if a.Key == nil && !poll.ClosesInBatch() {
 		return nil, reason.New("keys/locked")
 	}
-	var statements []Statement
+	var records []Unsigned
 	if _, waits := a.VoterWait(p); waits {
-		statements = append(statements, Statement{Kind: coop.KindAck, Body: coop.EarlyCloseBody(p.ID)})
+		records = append(records, Unsigned{Kind: coop.KindAck, Body: coop.EarlyCloseBody(p.ID)})
 	}
 	kind, body := poll.CloseRecord(a.Key)
-	return append(statements, Statement{Kind: kind, Body: body}), nil
+	return append(records, Unsigned{Kind: kind, Body: body}), nil
 }
 
 // WithdrawProposal withdraws one of this member's open proposals, if nobody else has
@@ -321,12 +321,12 @@ type WithdrawProposal struct {
 	Proposal string `json:"proposal"`
 }
 
-func (w WithdrawProposal) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd WithdrawProposal) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
-	return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
+	return singleRecord(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
 }
 
 // WithdrawPoll is like [WithdrawProposal], also after others have voted. If the proposal
@@ -336,15 +336,15 @@ type WithdrawPoll struct {
 	Note     string `json:"note,omitempty"` // an explanation that all members can read
 }
 
-func (w WithdrawPoll) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd WithdrawPoll) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
-	plain, note := singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), text.Line(w.Note)
+	plain, note := singleRecord(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), text.Line(cmd.Note)
 	votedOn := reason.Is(a.Coop.Try(a.Device, plain[0].Kind, plain[0].Body), "proposal/voted-on")
 	if note != "" || (votedOn && a.State.People.Has(member.ManagedPolls)) {
-		return fieldStatement(proposal.KindWithdrawPoll, proposal.WithdrawBody{Poll: p.ID, Note: note}), nil
+		return fieldRecord(proposal.KindWithdrawPoll, proposal.WithdrawBody{Poll: p.ID, Note: note}), nil
 	}
 	return plain, nil
 }
@@ -357,14 +357,14 @@ type DraftProposal struct {
 	Continues string `json:"continues,omitempty"`
 }
 
-func (w DraftProposal) Statements(a *Author) ([]Statement, error) {
-	title := text.Line(w.Title)
+func (cmd DraftProposal) Records(a *Author) ([]Unsigned, error) {
+	title := text.Line(cmd.Title)
 	if err := proposal.CheckTitle(title); err != nil { // the proposal will use this title
 		return nil, err
 	}
-	made := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, w.Text)}
-	creation := []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}
-	return a.continueThread(creation, thread.Draft, w.Continues)
+	made := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, cmd.Text)}
+	creation := []Unsigned{{Kind: document.KindCreateText, Body: made.Encode()}}
+	return a.continueThread(creation, thread.Draft, cmd.Continues)
 }
 
 // EditText changes the text of a draft or proposal. A vote in progress stays on the
@@ -384,32 +384,32 @@ type EditText struct {
 	Keep []int `json:"keep,omitempty"`
 }
 
-func (w EditText) Statements(a *Author) (all []Statement, err error) {
-	t, err := desk.FindText(a.State, w.Draft)
+func (cmd EditText) Records(a *Author) (all []Unsigned, err error) {
+	t, err := desk.FindText(a.State, cmd.Draft)
 	if err != nil {
 		return nil, err
 	}
 	library := a.Coop.Library()
-	if w.Restore != "" {
-		if w.Text, err = a.restoredText(t.ID, w.Restore, w.Base, w.Keep); err != nil {
+	if cmd.Restore != "" {
+		if cmd.Text, err = a.restoredText(t.ID, cmd.Restore, cmd.Base, cmd.Keep); err != nil {
 			return nil, err
 		}
 	}
-	e, err := library.Rewrite(a.Device, t.ID, w.Base, "text", w.Text)
+	e, err := library.Rewrite(a.Device, t.ID, cmd.Base, "text", cmd.Text)
 	switch {
 	case err != nil:
 		return nil, err
 	case len(e.Ops) == 0:
 		return nil, reason.New("document/nothing-changed")
 	}
-	if err := a.checkConflictsKept(t.ID, w.Base, e.Ops); err != nil {
+	if err := a.checkConflictsKept(t.ID, cmd.Base, e.Ops); err != nil {
 		return nil, err
 	}
 	if err := library.CheckEdit(a.Device, a.Owner(), e); err != nil { // check the whole edit before splitting it
 		return nil, err
 	}
 	for _, part := range e.Parts() {
-		all = append(all, Statement{Kind: document.KindEditText, Body: part.Encode()})
+		all = append(all, Unsigned{Kind: document.KindEditText, Body: part.Encode()})
 	}
 	return all, nil
 }

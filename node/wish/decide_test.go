@@ -261,7 +261,7 @@ func TestSilentMemberIsInactiveUntilActing(t *testing.T) {
 	}
 	status := func(want member.Status) {
 		t.Helper()
-		if m, _ := ana.state().Minuted.People.Members.Get(chi.id()); m.Status != want {
+		if m, _ := ana.state().Committed.People.Members.Get(chi.id()); m.Status != want {
 			t.Errorf("Chi is %s, want %s", m.Status, want)
 		}
 	}

@@ -22,7 +22,7 @@ var departureEffects = []effectSpec{
 func causeField() field {
 	return field{
 		FormField: FormField{Name: "cause", Input: InputOne, Label: reason.New("form/cause")},
-		choices: func(*desk.Desk) []Choice {
+		choices: func(*desk.View) []Choice {
 			return []Choice{
 				{Value: member.ChangeResigned, Label: reason.New("form/resigned")},
 				{Value: member.ChangeDied, Label: reason.New("form/died")},

@@ -29,13 +29,13 @@ type SavePrivateDetails struct {
 	Notes     *string `json:"notes,omitempty"`
 }
 
-func (w SavePrivateDetails) Statements(a *Author) ([]Statement, error) {
-	person, err := a.findDetailsOwner(w.Who)
+func (cmd SavePrivateDetails) Records(a *Author) ([]Unsigned, error) {
+	person, err := a.findDetailsOwner(cmd.Who)
 	if err != nil {
 		return nil, err
 	}
 	before, unreadable := a.PrivateDetails(person.ID)
-	after, given := before, []*string{w.LegalName, w.Address, w.Phone, w.Email, w.Notes}
+	after, given := before, []*string{cmd.LegalName, cmd.Address, cmd.Phone, cmd.Email, cmd.Notes}
 	for i, field := range []*string{&after.LegalName, &after.Address, &after.Phone, &after.Email, &after.Notes} {
 		setIfGiven(field, given[i])
 	}
@@ -55,8 +55,8 @@ type ErasePrivateDetails struct {
 	Who string `json:"who,omitempty"` // default: the user; only a membership admin can name someone else
 }
 
-func (w ErasePrivateDetails) Statements(a *Author) ([]Statement, error) {
-	person, err := a.findDetailsOwner(w.Who)
+func (cmd ErasePrivateDetails) Records(a *Author) ([]Unsigned, error) {
+	person, err := a.findDetailsOwner(cmd.Who)
 	all := a.eraseDetails(person.ID)
 	if err == nil && len(all) == 0 {
 		err = reason.New("details/none", person.ID)
@@ -73,14 +73,14 @@ func (a *Author) findDetailsOwner(typed string) (member.Member, error) {
 	return person, err
 }
 
-func (a *Author) eraseDetails(person record.ID) []Statement {
+func (a *Author) eraseDetails(person record.ID) []Unsigned {
 	if _, has := a.State.DetailsOf(person); !has {
 		return nil
 	}
-	return fieldStatement(coop.KindDetails, coop.DetailsBody{Person: person})
+	return fieldRecord(coop.KindDetails, coop.DetailsBody{Person: person})
 }
 
-func (a *Author) replaceDetails(person record.ID, p desk.PrivateDetails) ([]Statement, error) {
+func (a *Author) replaceDetails(person record.ID, p desk.PrivateDetails) ([]Unsigned, error) {
 	if p = p.Tidy(); p == (desk.PrivateDetails{}) {
 		return a.eraseDetails(person), nil
 	}
@@ -101,7 +101,7 @@ func (a *Author) replaceDetails(person record.ID, p desk.PrivateDetails) ([]Stat
 
 // moveDetails saves the contact details of the matched rows, also for people whose admission is only proposed. It
 // replaces nobody's details.
-func (a *Author) moveDetails(balances []movein.Balance, out *Move) (all []Statement, err error) {
+func (a *Author) moveDetails(balances []movein.Balance, out *Move) (all []Unsigned, err error) {
 	people := a.State.People
 	if err := coop.CheckSetsDetails(a.Me, record.ID{}); err != nil {
 		return nil, err

@@ -21,13 +21,13 @@ type ProposeWithoutDevice struct {
 	Powers
 }
 
-func (w ProposeWithoutDevice) Statements(a *Author) (_ []Statement, err error) {
+func (cmd ProposeWithoutDevice) Records(a *Author) (_ []Unsigned, err error) {
 	var b member.DevicelessBody
-	if b.Helpers, err = a.readHelpers(w.Helpers, w.Powers); err != nil {
+	if b.Helpers, err = a.readHelpers(cmd.Helpers, cmd.Powers); err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
-	for _, typed := range w.Names {
+	for _, typed := range cmd.Names {
 		name, err := member.TidyName(text.Line(typed))
 		if err != nil {
 			return nil, err
@@ -41,14 +41,14 @@ func (w ProposeWithoutDevice) Statements(a *Author) (_ []Statement, err error) {
 	if err := b.Check(); err != nil {
 		return nil, err
 	}
-	title := text.Line(cmp.Or(w.Title, w.Titled("New members without a device").Title))
+	title := text.Line(cmp.Or(cmd.Title, cmd.Titled("New members without a device").Title))
 	return a.proposeEach(title, [][]proposal.Effect{{proposal.NewEffect(proposal.EffectDeviceless, b)}})
 }
 
 // Titled returns w with a title of a heading and as many of the names as fit.
-func (w ProposeWithoutDevice) Titled(heading string) ProposeWithoutDevice {
-	w.Title = text.Begin(heading+": "+strings.Join(w.Names, ", "), proposal.MaxTitleLen-1)
-	return w
+func (cmd ProposeWithoutDevice) Titled(heading string) ProposeWithoutDevice {
+	cmd.Title = text.Begin(heading+": "+strings.Join(cmd.Names, ", "), proposal.MaxTitleLen-1)
+	return cmd
 }
 
 // readHelpers returns the terms of the helpers of new members without a device.
@@ -75,14 +75,14 @@ type ChangeMember struct {
 	Name  string `json:"name,omitempty"`  // for name, the correct name
 }
 
-func (w ChangeMember) Statements(a *Author) ([]Statement, error) {
-	m, err := a.FindPerson(w.Who)
+func (cmd ChangeMember) Records(a *Author) ([]Unsigned, error) {
+	m, err := a.FindPerson(cmd.Who)
 	if err != nil {
 		return nil, err
 	}
-	c := member.DevicelessChange{Member: m.ID, What: w.What, Name: text.Line(w.Name)}
-	if w.What == member.ChangeLink {
-		if c.Guest, err = a.findGuest(m, w.Guest); err != nil {
+	c := member.DevicelessChange{Member: m.ID, What: cmd.What, Name: text.Line(cmd.Name)}
+	if cmd.What == member.ChangeLink {
+		if c.Guest, err = a.findGuest(m, cmd.Guest); err != nil {
 			return nil, err
 		}
 	}
@@ -90,7 +90,7 @@ func (w ChangeMember) Statements(a *Author) ([]Statement, error) {
 	if h.Change == c && h.ChangeBy == a.Me.ID && !a.State.People.Completes(a.Me, c) {
 		return nil, reason.New("deviceless/signed")
 	}
-	return fieldStatement(member.KindDevicelessChange, c), nil
+	return fieldRecord(member.KindDevicelessChange, c), nil
 }
 
 // findGuest returns the guest whom typed names, or else the one who waits to be linked to m.
@@ -114,14 +114,14 @@ func (a *Author) findGuest(m member.Member, typed string) (record.ID, error) {
 
 // withLink returns an admission, followed by the user's signature of a link if the newcomer has the name of a member
 // without a device. The user has been asked about that.
-func (a *Author) withLink(admission Statement, card member.Card) []Statement {
-	all := []Statement{admission}
-	m, named := a.State.People.NamedWithoutDevice(card.Name)
+func (a *Author) withLink(admission Unsigned, request member.JoinRequest) []Unsigned {
+	all := []Unsigned{admission}
+	m, named := a.State.People.NamedWithoutDevice(request.Name)
 	if !named {
 		return all
 	}
-	c := member.DevicelessChange{Member: m.ID, What: member.ChangeLink, Guest: card.Member()}
-	both, trial := append(all, fieldStatement(member.KindDevicelessChange, c)...), a.Coop.Trial(a.Device)
+	c := member.DevicelessChange{Member: m.ID, What: member.ChangeLink, Guest: request.Member()}
+	both, trial := append(all, fieldRecord(member.KindDevicelessChange, c)...), a.Coop.Trial(a.Device)
 	for _, s := range both {
 		if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
 			return all
@@ -136,9 +136,9 @@ type ObjectToLink struct {
 	Withdraw bool   `json:"withdraw,omitempty"` // takes the user's objection back
 }
 
-func (w ObjectToLink) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMember(a.State, w.Who)
-	return fieldStatement(member.KindLinkObject, member.LinkBody{Member: m.ID, Withdraw: w.Withdraw}), err
+func (cmd ObjectToLink) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMember(a.State, cmd.Who)
+	return fieldRecord(member.KindLinkObject, member.LinkBody{Member: m.ID, Withdraw: cmd.Withdraw}), err
 }
 
 // linkEffects describes the effect that confirms links. It is offered only on the page of a link.
@@ -148,8 +148,8 @@ var linkEffects = []effectSpec{
 
 func linkedField() field {
 	f := peopleField(members)
-	f.choices = func(d *desk.Desk) []Choice {
-		return personChoices(d, func(m member.Member) bool { return d.State.People.Links.Has(m.ID) })
+	f.choices = func(v *desk.View) []Choice {
+		return personChoices(v, func(m member.Member) bool { return v.State.People.Links.Has(m.ID) })
 	}
 	return f
 }

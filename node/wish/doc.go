@@ -1,5 +1,5 @@
 // Package wish defines the commands that a member can give. Each command is a
-// value that implements [Wish], and the CLI, the JSON API and the web forms all
+// value that implements [Command], and the CLI, the JSON API and the web forms all
 // produce the same values.
 //
 // [Author.Permitted] turns a command into statements, the unsigned bodies of

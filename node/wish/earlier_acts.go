@@ -14,13 +14,13 @@ const maxRecentBodies = 2000
 
 // recentBodies iterates over the bodies of the latest acts of a kind that were not rejected, the newest first. A
 // correction finds in them what an act stated beyond what the state keeps.
-func recentBodies[B any](d *desk.Desk, kind string) iter.Seq[B] {
+func recentBodies[B any](v *desk.View, kind string) iter.Seq[B] {
 	return func(yield func(B) bool) {
-		refs := d.Coop.History().OfKind(kind)
+		refs := v.Coop.History().OfKind(kind)
 		for _, ref := range slices.Backward(refs[max(0, len(refs)-maxRecentBodies):]) {
 			var b B
-			r := d.Coop.Record(ref)
-			if d.State.People.DecodeBody(r, &b) == nil && !d.State.Acts.Problems.Has(r.ID) && !yield(b) {
+			r := v.Coop.Record(ref)
+			if v.State.People.DecodeBody(r, &b) == nil && !v.State.Acts.Problems.Has(r.ID) && !yield(b) {
 				return
 			}
 		}
@@ -28,16 +28,16 @@ func recentBodies[B any](d *desk.Desk, kind string) iter.Seq[B] {
 }
 
 // acceptedActs iterates over all acts of some kinds that were not rejected, in the order of their arrival.
-func acceptedActs(d *desk.Desk, kinds ...string) iter.Seq[*record.Record] {
+func acceptedActs(v *desk.View, kinds ...string) iter.Seq[*record.Record] {
 	return func(yield func(*record.Record) bool) {
 		var refs []history.Ref
-		log := d.Coop.History()
+		log := v.Coop.History()
 		for _, kind := range kinds {
 			refs = append(refs, log.OfKind(kind)...)
 		}
 		slices.Sort(refs)
 		for _, ref := range refs {
-			if _, rejected := d.State.Problem(log.ID(ref)); !rejected && !yield(d.Load(ref)) {
+			if _, rejected := v.State.Problem(log.ID(ref)); !rejected && !yield(v.Load(ref)) {
 				return
 			}
 		}

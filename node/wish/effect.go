@@ -22,7 +22,7 @@ type effectSpec struct {
 	// before names an effect that may have to precede this one in the same
 	// proposal. The form includes its fields while needsBefore returns a reason.
 	before      string
-	needsBefore func(*desk.Desk) *reason.Reason
+	needsBefore func(*desk.View) *reason.Reason
 }
 
 // Membership statuses that effects may target.
@@ -78,7 +78,7 @@ var firstEffects = []effectSpec{
 	},
 	{
 		kind: proposal.EffectRecover, group: peopleGroup, title: reason.New("propose/recover"),
-		fields: []field{personField(members).textOnly(), cardField()},
+		fields: []field{personField(members).textOnly(), joinRequestField()},
 		before: proposal.EffectTellers, needsBefore: tellerLostKeys,
 	},
 	{

@@ -37,7 +37,7 @@ const (
 	InputSelect      Input = "select"       // one of many choices
 	InputOne         Input = "one"          // one of a few choices
 	InputMany        Input = "many"         // any number of choices
-	InputCard        Input = "card"         // one recovery request; each note is a verification code
+	InputJoinRequest Input = "card"         // one recovery request; each note is a verification code
 	InputAmount      Input = "amount"       // an amount, with its unit in the field "unit"
 	InputLine        Input = "line"         // a line of text
 	inputText        Input = "text"         // several lines of text
@@ -74,31 +74,31 @@ type Choice struct {
 
 // EffectForm returns the fields of the form for a kind of effect, and whether
 // the kind exists. Choices that preset names start out selected.
-func EffectForm(d *desk.Desk, kind string, preset Values) (fields []FormField, ok bool) {
+func EffectForm(v *desk.View, kind string, preset Values) (fields []FormField, ok bool) {
 	spec, ok := findEffectSpec(kind)
 	for _, f := range spec.fields {
 		if f.Input != "" {
-			fields = append(fields, f.formField(d, preset[f.Name]))
+			fields = append(fields, f.formField(v, preset[f.Name]))
 		}
 		if f.family != nil {
-			fields = append(fields, f.family(d)...)
+			fields = append(fields, f.family(v)...)
 		}
 	}
 	if spec.before == "" {
 		return fields, ok
 	}
-	if why := spec.needsBefore(d); why != nil {
-		more, _ := EffectForm(d, spec.before, preset)
+	if why := spec.needsBefore(v); why != nil {
+		more, _ := EffectForm(v, spec.before, preset)
 		more[0].Intro = why
 		fields = append(fields, more...)
 	}
 	return fields, ok
 }
 
-func (f field) formField(d *desk.Desk, preset []string) FormField {
+func (f field) formField(v *desk.View, preset []string) FormField {
 	out := f.FormField
 	if f.choices != nil {
-		out.Choices = f.choices(d)
+		out.Choices = f.choices(v)
 	}
 	for i, c := range out.Choices {
 		if slices.Contains(preset, c.Value) || (c.alias != "" && slices.Contains(preset, c.alias)) {

@@ -14,11 +14,11 @@ func withChange(kind string, fields wish.Values) wish.OpenProposal {
 	return wish.OpenProposal{Title: "T", Changes: []wish.Change{{Kind: kind, Fields: fields}}}
 }
 
-func (p *person) effectsOf(w wish.OpenProposal) []proposal.Effect {
+func (p *person) effectsOf(cmd wish.OpenProposal) []proposal.Effect {
 	p.t.Helper()
-	terms, err := w.Terms(p.desk())
+	terms, err := cmd.Terms(p.desk())
 	if err != nil {
-		p.t.Fatalf("%+v: %v", w, err)
+		p.t.Fatalf("%+v: %v", cmd, err)
 	}
 	return terms.Effects
 }

@@ -17,8 +17,8 @@ func personField(statuses []member.Status) field {
 		FormField: FormField{
 			Name: "who", Input: InputSelect, Label: reason.New("form/person"), Empty: reason.New("form/no-person"),
 		},
-		choices: func(d *desk.Desk) []Choice {
-			return personChoices(d, func(m member.Member) bool { return slices.Contains(statuses, m.Status) })
+		choices: func(v *desk.View) []Choice {
+			return personChoices(v, func(m member.Member) bool { return slices.Contains(statuses, m.Status) })
 		},
 		syntax: []string{",NAME"},
 		scan:   scanItem,
@@ -47,7 +47,7 @@ func peopleField(statuses []member.Status) field {
 func officeField() field {
 	return field{
 		FormField: FormField{Name: "office", Input: InputOne, Label: reason.New("form/office")},
-		choices: func(d *desk.Desk) (choices []Choice) {
+		choices: func(v *desk.View) (choices []Choice) {
 			labels := map[string]*reason.Reason{
 				member.Moderator: reason.New("form/office-moderator"),
 				member.Sponsor:   reason.New("form/office-sponsor"),
@@ -58,10 +58,10 @@ func officeField() field {
 				member.Scrutineer: reason.New("form/office-scrutineer"),
 				member.Planner:    reason.New("form/office-planner"),
 			}
-			for _, office := range d.OfferedOffices() {
+			for _, office := range v.OfferedOffices() {
 				choices = append(choices, Choice{Value: office, Label: labels[office]})
 			}
-			return append(choices, seatRoleChoices(d)...)
+			return append(choices, seatRoleChoices(v)...)
 		},
 		syntax: []string{",OFFICE", "," + removal + "OFFICE"},
 		scan:   scanOffice,
@@ -85,7 +85,7 @@ const removal = "-"
 func removalField() field {
 	return field{
 		FormField: FormField{Name: "taken", Input: InputOne, Optional: true, Label: reason.New("form/action")},
-		choices: func(*desk.Desk) []Choice {
+		choices: func(*desk.View) []Choice {
 			return []Choice{
 				{Value: "", Label: reason.New("form/assign"), Selected: true},
 				{Value: removal, Label: reason.New("form/remove")},
@@ -100,43 +100,45 @@ func removalField() field {
 	}
 }
 
-// cardField is a recovery request. After a [personField] it is the request's
+// joinRequestField is a recovery request. After a [personField] it is the request's
 // verification code or id. Otherwise it is a choice, which names the person too.
-func cardField() field {
+func joinRequestField() field {
 	return field{
 		FormField: FormField{
-			Name: "card", Input: InputCard, Label: reason.New("form/card"), Empty: reason.New("form/no-card"),
+			Name: "card", Input: InputJoinRequest, Label: reason.New("form/card"), Empty: reason.New("form/no-card"),
 		},
-		choices: func(d *desk.Desk) (choices []Choice) {
-			labels := d.Labels()
-			for _, c := range recoveryRequests(d) {
+		choices: func(v *desk.View) (choices []Choice) {
+			labels := v.Labels()
+			for _, c := range recoveryRequests(v) {
 				choices = append(choices, Choice{
-					Value: cardChoiceValue(c), Name: labels.Name(c.Card.Recovers), Note: c.Words(),
-					alias: c.Card.Device.String(),
+					Value: joinRequestChoiceValue(c), Name: labels.Name(c.Request.Recovers), Note: c.Words(),
+					alias: c.Request.Device.String(),
 				})
 			}
 			return choices
 		},
 		syntax: []string{",CARD"},
 		scan:   scanLastItem,
-		read:   readCard,
+		read:   readJoinRequest,
 	}
 }
 
-// cardChoiceValue identifies both the member and the new keys. The verification
+// joinRequestChoiceValue identifies both the member and the new keys. The verification
 // code covers only the keys, so with the code alone a request could be replaced
 // by one for another member between the preview and the vote.
-func cardChoiceValue(c desk.Card) string { return c.Card.Recovers.String() + " " + c.Words() }
+func joinRequestChoiceValue(c desk.PendingJoin) string {
+	return c.Request.Recovers.String() + " " + c.Words()
+}
 
-func readCard(a *Author, v Values, e *proposal.Effect) error {
+func readJoinRequest(a *Author, v Values, e *proposal.Effect) error {
 	if v.get("who") != "" {
-		card, err := a.FindCard(v.get("card"))
-		e.Card = card.Bytes
+		request, err := a.FindPendingJoin(v.get("card"))
+		e.Body = request.Bytes
 		return err
 	}
-	for _, c := range a.AtDoor() {
-		if c.Recovers() && cardChoiceValue(c) == v.get("card") {
-			e.Member, e.Card = c.Card.Recovers, c.Bytes
+	for _, c := range a.PendingJoins() {
+		if c.Recovers() && joinRequestChoiceValue(c) == v.get("card") {
+			e.Member, e.Body = c.Request.Recovers, c.Bytes
 			return nil
 		}
 	}
@@ -144,17 +146,17 @@ func readCard(a *Author, v Values, e *proposal.Effect) error {
 }
 
 // recoveryRequests returns the waiting requests for new keys that are shown to users.
-func recoveryRequests(d *desk.Desk) []desk.Card {
-	shown, _ := desk.Shown(d.AtDoor())
-	return slices.DeleteFunc(shown, func(c desk.Card) bool { return !c.Recovers() })
+func recoveryRequests(v *desk.View) []desk.PendingJoin {
+	shown, _ := desk.Shown(v.PendingJoins())
+	return slices.DeleteFunc(shown, func(c desk.PendingJoin) bool { return !c.Recovers() })
 }
 
 // tellerLostKeys explains that the tellers must change, if one of them is asking
 // for new keys. Otherwise it returns nil.
-func tellerLostKeys(d *desk.Desk) *reason.Reason {
-	for _, c := range recoveryRequests(d) {
-		if d.State.People.IsTeller(c.Card.Recovers) {
-			return reason.New("form/replace-teller", c.Card.Recovers)
+func tellerLostKeys(v *desk.View) *reason.Reason {
+	for _, c := range recoveryRequests(v) {
+		if v.State.People.IsTeller(c.Request.Recovers) {
+			return reason.New("form/replace-teller", c.Request.Recovers)
 		}
 	}
 	return nil
@@ -167,7 +169,7 @@ func seatsField(statuses []member.Status) field {
 		FormField: FormField{
 			Name: "seat", Input: InputMany, Label: reason.New("form/seats"), Empty: reason.New("form/no-person"),
 		},
-		choices: func(d *desk.Desk) []Choice { return seatChoices(d, statuses) },
+		choices: func(v *desk.View) []Choice { return seatChoices(v, statuses) },
 		syntax:  []string{",NAME,NAME"},
 		scan:    scanList,
 		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
@@ -179,27 +181,27 @@ func seatsField(statuses []member.Status) field {
 
 // seatChoices lists the computers that could be tellers. It selects those that
 // the node recommends, or the current tellers if it recommends no change.
-func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
-	people, labels, requests := d.State.People, d.Labels(), recoveryRequests(d)
-	selected := recommendedTellers(d.Advice())
+func seatChoices(v *desk.View, statuses []member.Status) (choices []Choice) {
+	people, labels, requests := v.State.People, v.Labels(), recoveryRequests(v)
+	selected := recommendedTellers(v.Advice())
 	if selected == nil {
 		selected = people.Tellers
 	}
 	for _, m := range people.Members.All() {
-		lostKeys := slices.ContainsFunc(requests, func(c desk.Card) bool { return c.Card.Recovers == m.ID })
+		lostKeys := slices.ContainsFunc(requests, func(c desk.PendingJoin) bool { return c.Request.Recovers == m.ID })
 		archive := m.Status == member.StatusArchive && people.MayBeTeller(m)
 		if lostKeys || (!archive && !slices.Contains(statuses, m.Status)) {
 			continue
 		}
 		for _, key := range m.Devices {
-			if d.Coop.IsPhone(key) && !slices.Contains(people.Tellers, key) {
+			if v.Coop.IsPhone(key) && !slices.Contains(people.Tellers, key) {
 				continue
 			}
 			device, _ := people.Devices.Get(key)
 			if people.Stands(key) {
 				choices = append(choices, Choice{
 					Value: m.ID.String() + "/" + key.String(), Name: labels.Name(m.ID), Note: device.Name,
-					Detail: d.LastSeen(key), Selected: slices.Contains(selected, key),
+					Detail: v.LastSeen(key), Selected: slices.Contains(selected, key),
 				})
 			}
 		}
@@ -277,9 +279,9 @@ func (a *Author) askWhichComputer(m member.Member, usual record.Key) error {
 	return reason.New("seat/which", m.ID, usual, a.LastSeen(usual), desk.TypedSeat(a.State, usual))
 }
 
-func personChoices(d *desk.Desk, keep func(member.Member) bool) (choices []Choice) {
-	labels := d.Labels()
-	for id, m := range d.State.People.Members.All() {
+func personChoices(v *desk.View, keep func(member.Member) bool) (choices []Choice) {
+	labels := v.Labels()
+	for id, m := range v.State.People.Members.All() {
 		if keep != nil && keep(m) {
 			choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})
 		}

@@ -149,23 +149,23 @@ func withoutTotal(s *coop.State, rows []batchRow) []batchRow {
 }
 
 // TableWarnings returns what was guessed about the bill's file.
-func (w SendBill) TableWarnings() []*reason.Reason {
-	t, _ := w.read(billColumns) // Body reports the error
+func (cmd SendBill) TableWarnings() []*reason.Reason {
+	t, _ := cmd.read(billColumns) // Body reports the error
 	return t.Warnings
 }
 
 // TableWarnings returns what was guessed about the entry's file.
-func (w ProposeJournal) TableWarnings() []*reason.Reason {
-	t, _ := w.read(journalColumns) // Body reports the error
+func (cmd ProposeJournal) TableWarnings() []*reason.Reason {
+	t, _ := cmd.read(journalColumns) // Body reports the error
 	return t.Warnings
 }
 
 // TableWarnings returns what was guessed about the table of people.
-func (w AssignBankEntry) TableWarnings() []*reason.Reason {
-	if w.Among == nil {
+func (cmd AssignBankEntry) TableWarnings() []*reason.Reason {
+	if cmd.Among == nil {
 		return nil
 	}
-	return SendBill{BatchFile: *w.Among}.TableWarnings()
+	return SendBill{BatchFile: *cmd.Among}.TableWarnings()
 }
 
 // eachRow calls read for every row, and returns the errors together, each with its row's number.

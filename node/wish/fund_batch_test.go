@@ -51,9 +51,9 @@ func FuzzBatchFile(f *testing.F) {
 	f.Add([]byte("from,to,amount (euro),unit\nAna,Bo,1.50,\n"))
 	f.Add([]byte("Ana;Bo;1,50;euro\n"))
 	_, ana, _ := nodetest.Willow(f, true, "Bo")
-	d := ana.See()
+	v := ana.See()
 	f.Fuzz(func(t *testing.T, file []byte) {
-		b, err := wish.ProposeJournal{BatchFile: wish.BatchFile{Table: file}}.Body(d)
+		b, err := wish.ProposeJournal{BatchFile: wish.BatchFile{Table: file}}.Body(v)
 		wholly := err != nil && nodetest.Within(reason.Of(err), "import/row") == nil
 		if wholly && len(b.Legs) > 0 || len(b.Legs) > fund.MaxBillLines {
 			t.Errorf("%d legs, %v", len(b.Legs), err)

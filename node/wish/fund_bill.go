@@ -35,69 +35,69 @@ type BillLine struct {
 	Note   string `json:"note,omitempty"` // replaces the bill's note
 }
 
-func (w SendBill) Statements(a *Author) ([]Statement, error) {
-	b, err := w.Body(a.Desk)
-	return fieldStatement(fund.KindBill, b), err
+func (cmd SendBill) Records(a *Author) ([]Unsigned, error) {
+	b, err := cmd.Body(a.View)
+	return fieldRecord(fund.KindBill, b), err
 }
 
 // Body resolves the bill's names and amounts.
-func (w SendBill) Body(d *desk.Desk) (b fund.BillBody, err error) {
-	b.Note = text.Line(w.Note)
-	b.Source = w.source(b.Note)
-	if strings.TrimSpace(w.To) != "" {
-		if b.To, err = desk.FindFund(d.State, w.To); err != nil {
+func (cmd SendBill) Body(v *desk.View) (b fund.BillBody, err error) {
+	b.Note = text.Line(cmd.Note)
+	b.Source = cmd.source(b.Note)
+	if strings.TrimSpace(cmd.To) != "" {
+		if b.To, err = desk.FindFund(v.State, cmd.To); err != nil {
 			return b, err
 		}
 	}
-	if w.For != "" {
-		if b.For, err = desk.FindAbout(d.State, w.For); err != nil {
+	if cmd.For != "" {
+		if b.For, err = desk.FindAbout(v.State, cmd.For); err != nil {
 			return b, err
 		}
 	}
-	if err := w.readBooking(&Author{Desk: d}, &b); err != nil {
+	if err := cmd.readBooking(&Author{View: v}, &b); err != nil {
 		return b, err
 	}
-	rows, err := w.rows(billColumns...)
+	rows, err := cmd.rows(billColumns...)
 	if err != nil {
 		return b, err
 	}
-	rows = withoutTotal(d.State, rows)
-	for _, l := range w.Lines {
+	rows = withoutTotal(v.State, rows)
+	for _, l := range cmd.Lines {
 		rows = append(rows, typedRow(map[batchColumn]string{
 			columnPayer: l.Who, columnAmount: l.Amount, columnNote: l.Note,
 		}))
 	}
-	payee, named := cmp.Or(b.To, d.Me.ID), cmp.Or(w.Unit, namedUnit(d.State, w.Amount))
+	payee, named := cmp.Or(b.To, v.Me.ID), cmp.Or(cmd.Unit, namedUnit(v.State, cmd.Amount))
 	for _, r := range rows {
-		named = cmp.Or(named, r.unit(d.State))
+		named = cmp.Or(named, r.unit(v.State))
 	}
-	u, err := desk.FindUnit(d.State, named)
+	u, err := desk.FindUnit(v.State, named)
 	if err != nil {
 		return b, err
 	}
 	b.Unit = u.Code
-	err = eachRow(rows, func(r batchRow) error { return w.addLine(d, &b, r) })
-	for id, m := range d.State.People.Members.All() {
-		if err == nil && w.Everyone && m.Full() && id != payee && !billsPerson(b, id) {
-			err = w.addLine(d, &b, typedRow(map[batchColumn]string{columnPayer: id.String()}))
+	err = eachRow(rows, func(r batchRow) error { return cmd.addLine(v, &b, r) })
+	for id, m := range v.State.People.Members.All() {
+		if err == nil && cmd.Everyone && m.Full() && id != payee && !billsPerson(b, id) {
+			err = cmd.addLine(v, &b, typedRow(map[batchColumn]string{columnPayer: id.String()}))
 		}
 	}
 	return b, err
 }
 
 // readBooking sets the day and the category of b.
-func (w SendBill) readBooking(a *Author, b *fund.BillBody) error {
-	if strings.TrimSpace(w.Day) != "" {
-		day, err := a.readPaymentDay(w.Day)
+func (cmd SendBill) readBooking(a *Author, b *fund.BillBody) error {
+	if strings.TrimSpace(cmd.Day) != "" {
+		day, err := a.readPaymentDay(cmd.Day)
 		b.Day = int64(day)
 		if err != nil {
 			return err
 		}
 	}
-	if strings.TrimSpace(w.Category) == "" {
+	if strings.TrimSpace(cmd.Category) == "" {
 		return nil
 	}
-	c, err := desk.FindCategory(a.State, w.Category)
+	c, err := desk.FindCategory(a.State, cmd.Category)
 	b.Category = c.Code
 	return err
 }
@@ -106,26 +106,26 @@ func billsPerson(b fund.BillBody, who record.ID) bool {
 	return slices.ContainsFunc(b.Lines, func(l fund.BillLine) bool { return l.From == who })
 }
 
-func (w SendBill) addLine(d *desk.Desk, b *fund.BillBody, r batchRow) error {
-	m, err := desk.FindMember(d.State, r.text(columnPayer))
+func (cmd SendBill) addLine(v *desk.View, b *fund.BillBody, r batchRow) error {
+	m, err := desk.FindMember(v.State, r.text(columnPayer))
 	switch {
 	case err != nil:
 		return err
-	case m.ID == cmp.Or(b.To, d.Me.ID):
+	case m.ID == cmp.Or(b.To, v.Me.ID):
 		return reason.New("bill/to-oneself")
 	case billsPerson(*b, m.ID):
 		return reason.New("bill/person-twice", m.ID)
-	case r.text(columnAmount) == "" && strings.TrimSpace(w.Amount) == "":
+	case r.text(columnAmount) == "" && strings.TrimSpace(cmd.Amount) == "":
 		return reason.New("bill/no-amount", m.ID)
 	case r.text(columnAmount) == "":
-		r.cells[columnAmount] = sheet.Text(w.Amount)
+		r.cells[columnAmount] = sheet.Text(cmd.Amount)
 	}
-	u, n, err := r.amount(d.State, b.Unit)
+	u, n, err := r.amount(v.State, b.Unit)
 	if err == nil && u.Code != b.Unit {
 		err = reason.New("bill/one-unit", b.Unit, u.Code)
 	}
 	b.Lines = append(b.Lines, fund.BillLine{From: m.ID, Amount: n, Note: text.Line(r.text(columnNote))})
-	return cmp.Or(err, ledger.CheckPerson(d.State.People, m.ID))
+	return cmp.Or(err, ledger.CheckPerson(v.State.People, m.ID))
 }
 
 // CancelBill cancels the requests of the user's bill that are still unanswered.
@@ -133,11 +133,11 @@ type CancelBill struct {
 	Bill string `json:"bill"` // an ID prefix
 }
 
-func (w CancelBill) Statements(a *Author) (all []Statement, err error) {
-	b, err := desk.FindBill(a.State, w.Bill)
+func (cmd CancelBill) Records(a *Author) (all []Unsigned, err error) {
+	b, err := desk.FindBill(a.State, cmd.Bill)
 	for _, id := range b.Requests {
 		if p, _ := a.State.Ledger.Payments.Get(id); p.Status == ledger.StatusPending {
-			all = append(all, singleStatement(ledger.KindCancel, ledger.AnswerBody{ID: id})...)
+			all = append(all, singleRecord(ledger.KindCancel, ledger.AnswerBody{ID: id})...)
 		}
 	}
 	if err == nil && all == nil {

@@ -97,8 +97,8 @@ func (a *Author) payingFund(typed string) (record.ID, error) {
 }
 
 // fundChoices offers the funds, with the treasury selected.
-func fundChoices(d *desk.Desk) []Choice {
-	choices := accountChoices(nil, ledger.OwnerFund)(d)
+func fundChoices(v *desk.View) []Choice {
+	choices := accountChoices(nil, ledger.OwnerFund)(v)
 	choices[0].Selected = true
 	return choices
 }

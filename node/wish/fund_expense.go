@@ -28,28 +28,29 @@ type ClaimExpense struct {
 	Attached
 }
 
-func (w ClaimExpense) Statements(a *Author) (_ []Statement, err error) {
-	b := fund.ClaimBody{Text: text.Line(w.Note), Receipts: w.Receipts}
-	if b.Fund, err = a.payingFund(w.Fund); err != nil {
+func (cmd ClaimExpense) Records(a *Author) (_ []Unsigned, err error) {
+	b := fund.ClaimBody{Text: text.Line(cmd.Note), Receipts: cmd.Receipts}
+	if b.Fund, err = a.payingFund(cmd.Fund); err != nil {
 		return nil, err
 	}
-	if strings.TrimSpace(w.Payee) != "" {
-		if b.Payee, err = desk.FindAccount(a.State, w.Payee); err != nil {
+	if strings.TrimSpace(cmd.Payee) != "" {
+		if b.Payee, err = desk.FindAccount(a.State, cmd.Payee); err != nil {
 			return nil, err
 		}
 	}
-	u, n, err := readPositiveAmount(a.State, w.Amount, cmp.Or(w.Unit, namedUnit(a.State, w.Amount), a.onlyUnit(b.Fund)))
+	u, n, err := readPositiveAmount(a.State, cmd.Amount,
+		cmp.Or(cmd.Unit, namedUnit(a.State, cmd.Amount), a.onlyUnit(b.Fund)))
 	b.Unit, b.Amount = u.Code, n
-	if err == nil && w.Day != "" {
-		b.Purpose.Day, err = a.readEntryDay(w.Day)
+	if err == nil && cmd.Day != "" {
+		b.Purpose.Day, err = a.readEntryDay(cmd.Day)
 	}
-	if err == nil && len(w.Categories) > 0 {
-		b.Purpose.Split, err = a.readSplit(w.Categories, b.Unit, b.Amount)
+	if err == nil && len(cmd.Categories) > 0 {
+		b.Purpose.Split, err = a.readSplit(cmd.Categories, b.Unit, b.Amount)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return a.withAttached(w.Attached, record.ID{}, fund.KindClaim, func(doc record.ID) any {
+	return a.withAttached(cmd.Attached, record.ID{}, fund.KindClaim, func(doc record.ID) any {
 		b.Purpose.Document = doc
 		return b
 	})
@@ -76,9 +77,9 @@ type ApproveExpense struct {
 	Note    string `json:"note,omitempty"`
 }
 
-func (w ApproveExpense) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindExpense(a.State, w.Expense)
-	return fieldStatement(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Yes: true, Note: text.Line(w.Note)}), err
+func (cmd ApproveExpense) Records(a *Author) ([]Unsigned, error) {
+	c, err := desk.FindExpense(a.State, cmd.Expense)
+	return fieldRecord(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Yes: true, Note: text.Line(cmd.Note)}), err
 }
 
 // RefuseExpense keeps a claim from being paid, until the user approves it after all.
@@ -87,9 +88,9 @@ type RefuseExpense struct {
 	Note    string `json:"note,omitempty"`
 }
 
-func (w RefuseExpense) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindExpense(a.State, w.Expense)
-	return fieldStatement(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Note: text.Line(w.Note)}), err
+func (cmd RefuseExpense) Records(a *Author) ([]Unsigned, error) {
+	c, err := desk.FindExpense(a.State, cmd.Expense)
+	return fieldRecord(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Note: text.Line(cmd.Note)}), err
 }
 
 // CancelExpense withdraws the user's own claim.
@@ -97,9 +98,9 @@ type CancelExpense struct {
 	Expense string `json:"expense"` // an ID prefix
 }
 
-func (w CancelExpense) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindExpense(a.State, w.Expense)
-	return fieldStatement(fund.KindClaimCancel, fund.NameBody{ID: c.ID}), err
+func (cmd CancelExpense) Records(a *Author) ([]Unsigned, error) {
+	c, err := desk.FindExpense(a.State, cmd.Expense)
+	return fieldRecord(fund.KindClaimCancel, fund.NameBody{ID: c.ID}), err
 }
 
 // ProposeProject adds a project to an open budget round.
@@ -110,14 +111,14 @@ type ProposeProject struct {
 	Note   string `json:"note,omitempty"`
 }
 
-func (w ProposeProject) Statements(a *Author) ([]Statement, error) {
-	r, err := desk.FindRound(a.State, w.Round)
+func (cmd ProposeProject) Records(a *Author) ([]Unsigned, error) {
+	r, err := desk.FindRound(a.State, cmd.Round)
 	if err != nil {
 		return nil, err
 	}
-	_, target, err := readPositiveAmount(a.State, w.Target, r.Unit)
-	b := fund.ProjectBody{Round: r.ID, Title: text.Line(w.Title), Target: target, Text: text.Line(w.Note)}
-	return fieldStatement(fund.KindProject, b), err
+	_, target, err := readPositiveAmount(a.State, cmd.Target, r.Unit)
+	b := fund.ProjectBody{Round: r.ID, Title: text.Line(cmd.Title), Target: target, Text: text.Line(cmd.Note)}
+	return fieldRecord(fund.KindProject, b), err
 }
 
 // PledgeInRound replaces all of the user's pledges in an open budget round.
@@ -132,13 +133,13 @@ type ProjectPledge struct {
 	Amount  string `json:"amount"`  // nothing is pledged if it is empty or zero
 }
 
-func (w PledgeInRound) Statements(a *Author) ([]Statement, error) {
-	r, err := desk.FindRound(a.State, w.Round)
+func (cmd PledgeInRound) Records(a *Author) ([]Unsigned, error) {
+	r, err := desk.FindRound(a.State, cmd.Round)
 	if err != nil {
 		return nil, err
 	}
 	b := fund.PledgeBody{Round: r.ID}
-	for _, typed := range w.Pledges {
+	for _, typed := range cmd.Pledges {
 		p, unknown := desk.FindProject(a.State, r.ID, typed.Project)
 		_, n, err := ReadAmount(a.State, cmp.Or(strings.TrimSpace(typed.Amount), "0"), r.Unit)
 		if err := cmp.Or(unknown, err); err != nil {
@@ -148,7 +149,7 @@ func (w PledgeInRound) Statements(a *Author) ([]Statement, error) {
 			b.Pledges = append(b.Pledges, fund.Pledge{Project: p.ID, Amount: n})
 		}
 	}
-	return fieldStatement(fund.KindPledge, b), nil
+	return fieldRecord(fund.KindPledge, b), nil
 }
 
 // CloseRound states, as a teller, that a budget round is over. A running node does that by itself when the time
@@ -158,12 +159,12 @@ type CloseRound struct {
 	Early bool   `json:"early,omitempty"` // whether to do so before its last day has ended
 }
 
-func (w CloseRound) Statements(a *Author) ([]Statement, error) {
-	r, err := desk.FindRound(a.State, w.Round)
-	if err == nil && !w.Early && !r.Closed {
+func (cmd CloseRound) Records(a *Author) ([]Unsigned, error) {
+	r, err := desk.FindRound(a.State, cmd.Round)
+	if err == nil && !cmd.Early && !r.Closed {
 		if err = a.checkClock(); err == nil && r.ClosesAt > a.Now.UnixMilli() {
 			err = reason.New("round/not-over")
 		}
 	}
-	return fieldStatement(fund.KindRoundClose, fund.NameBody{ID: r.ID}), err
+	return fieldRecord(fund.KindRoundClose, fund.NameBody{ID: r.ID}), err
 }

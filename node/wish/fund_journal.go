@@ -27,8 +27,8 @@ type JournalLeg struct {
 	Amount string `json:"amount"` // such as "12.50" or "2 hours"
 }
 
-func (w ProposeJournal) Statements(a *Author) ([]Statement, error) {
-	b, err := w.Body(a.Desk)
+func (cmd ProposeJournal) Records(a *Author) ([]Unsigned, error) {
+	b, err := cmd.Body(a.View)
 	if err != nil {
 		return nil, err
 	}
@@ -36,24 +36,24 @@ func (w ProposeJournal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	return fieldStatement(fund.KindJournal, b), a.checkOfflineDebits(j)
+	return fieldRecord(fund.KindJournal, b), a.checkOfflineDebits(j)
 }
 
 // Body resolves the entry's names and amounts.
-func (w ProposeJournal) Body(d *desk.Desk) (b fund.JournalBody, err error) {
-	b.Note = text.Line(w.Note)
-	b.Source = w.source(b.Note)
-	if w.For != "" {
-		if b.For, err = desk.FindAbout(d.State, w.For); err != nil {
+func (cmd ProposeJournal) Body(v *desk.View) (b fund.JournalBody, err error) {
+	b.Note = text.Line(cmd.Note)
+	b.Source = cmd.source(b.Note)
+	if cmd.For != "" {
+		if b.For, err = desk.FindAbout(v.State, cmd.For); err != nil {
 			return b, err
 		}
 	}
-	rows, err := w.rows(journalColumns...)
+	rows, err := cmd.rows(journalColumns...)
 	if err != nil {
 		return b, err
 	}
-	rows = withoutTotal(d.State, rows)
-	for _, l := range w.Legs {
+	rows = withoutTotal(v.State, rows)
+	for _, l := range cmd.Legs {
 		rows = append(rows, typedRow(map[batchColumn]string{
 			columnPayer: l.From, columnPayee: l.To, columnAmount: l.Amount,
 		}))
@@ -62,21 +62,21 @@ func (w ProposeJournal) Body(d *desk.Desk) (b fund.JournalBody, err error) {
 		if r.text(columnPayer) == "" || r.text(columnPayee) == "" || r.text(columnAmount) == "" {
 			return reason.New("journal/incomplete-leg")
 		}
-		from, noPayer := desk.FindAccount(d.State, r.text(columnPayer))
-		to, noPayee := desk.FindAccount(d.State, r.text(columnPayee))
-		u, n, err := r.amount(d.State, w.Unit)
+		from, noPayer := desk.FindAccount(v.State, r.text(columnPayer))
+		to, noPayee := desk.FindAccount(v.State, r.text(columnPayee))
+		u, n, err := r.amount(v.State, cmd.Unit)
 		leg := fund.Leg{From: from, To: to, Unit: u.Code, Amount: n}
 		b.Legs = append(b.Legs, leg)
-		return cmp.Or(noPayer, noPayee, err, d.State.FundsEnv().CheckLeg(leg))
+		return cmp.Or(noPayer, noPayee, err, v.State.FundsEnv().CheckLeg(leg))
 	})
 	return b, err
 }
 
 // Doubts warns if w takes money from suspense, whose bank entry could then be assigned a second time.
-func (w ProposeJournal) Doubts(d *desk.Desk) []*reason.Reason {
-	b, _ := w.Body(d)
+func (cmd ProposeJournal) Doubts(v *desk.View) []*reason.Reason {
+	b, _ := cmd.Body(v)
 	for _, leg := range b.Legs {
-		if leg.From == bank.SuspenseID(d.State.People.Coop) {
+		if leg.From == bank.SuspenseID(v.State.People.Coop) {
 			return []*reason.Reason{reason.New("journal/from-suspense")}
 		}
 	}
@@ -100,12 +100,12 @@ type AcceptJournal struct {
 	Journal string `json:"journal"` // an ID prefix
 }
 
-func (w AcceptJournal) Statements(a *Author) ([]Statement, error) {
-	j, err := desk.FindJournal(a.State, w.Journal)
+func (cmd AcceptJournal) Records(a *Author) ([]Unsigned, error) {
+	j, err := desk.FindJournal(a.State, cmd.Journal)
 	if err == nil && j.Status == fund.Open {
 		err = a.checkOfflineDebits(j)
 	}
-	return fieldStatement(fund.KindJournalAnswer, fund.AnswerBody{ID: j.ID, Yes: true}), err
+	return fieldRecord(fund.KindJournalAnswer, fund.AnswerBody{ID: j.ID, Yes: true}), err
 }
 
 // DeclineJournal ends a journal entry without any payment. Its author may do that too.
@@ -114,7 +114,7 @@ type DeclineJournal struct {
 	Note    string `json:"note,omitempty"`
 }
 
-func (w DeclineJournal) Statements(a *Author) ([]Statement, error) {
-	j, err := desk.FindJournal(a.State, w.Journal)
-	return fieldStatement(fund.KindJournalAnswer, fund.AnswerBody{ID: j.ID, Note: text.Line(w.Note)}), err
+func (cmd DeclineJournal) Records(a *Author) ([]Unsigned, error) {
+	j, err := desk.FindJournal(a.State, cmd.Journal)
+	return fieldRecord(fund.KindJournalAnswer, fund.AnswerBody{ID: j.ID, Note: text.Line(cmd.Note)}), err
 }

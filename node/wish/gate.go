@@ -10,23 +10,23 @@ import (
 
 // read returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands that
 // [worksBeforeUpgrade] accepts, so all others can rely on the features of [coop/node/desk.WorkingRules].
-func (a *Author) read(w Wish) ([]Statement, error) {
-	if err := a.CheckNewWork(); err != nil && !worksBeforeUpgrade(w) {
+func (a *Author) read(cmd Command) ([]Unsigned, error) {
+	if err := a.CheckNewWork(); err != nil && !worksBeforeUpgrade(cmd) {
 		return nil, err
 	}
-	return w.Statements(a)
+	return cmd.Records(a)
 }
 
 // Upkeep is a command of the program's own that continues what people have begun, or that wraps another command.
 // It works under every version of the rules.
-type Upkeep func(*Author) ([]Statement, error)
+type Upkeep func(*Author) ([]Unsigned, error)
 
-func (u Upkeep) Statements(a *Author) ([]Statement, error) { return u(a) }
+func (u Upkeep) Records(a *Author) ([]Unsigned, error) { return u(a) }
 
 // worksBeforeUpgrade reports whether w is no new business. Such a command must sign what every version of the rules
 // accepts.
-func worksBeforeUpgrade(w Wish) bool {
-	switch w := w.(type) {
+func worksBeforeUpgrade(cmd Command) bool {
+	switch cmd := cmd.(type) {
 	case Vote, CastBallot, VoteByProxy, SupportProposal, CloseProposal, CloseRound:
 		return true
 	case RevokeDevice, NameSpare, PassSeat, Leave:
@@ -43,7 +43,7 @@ func worksBeforeUpgrade(w Wish) bool {
 	case Upkeep, onBehalf, PublishReviews, copyRequest, eraseRequest:
 		return true
 	case interface{ leadsToUpgrade() bool }: // also a command that embeds [OpenProposal]
-		return w.leadsToUpgrade()
+		return cmd.leadsToUpgrade()
 	}
 	return false
 }
@@ -55,16 +55,17 @@ var upgradeEffects = []string{proposal.EffectRules, proposal.EffectRest, proposa
 func EffectWorksBeforeUpgrade(kind string) bool { return slices.Contains(upgradeEffects, kind) }
 
 // leadsToUpgrade reports whether w is a plain vote of the members, on [upgradeEffects] and nothing else.
-func (w OpenProposal) leadsToUpgrade() bool {
-	isYesOrNo := (w.Type == "" || w.Type == string(tally.TypeSimple)) && len(w.Options) == 0
-	standsAlone := w.Meeting == "" && w.Board == "" && w.Template == "" && w.Follows == "" && w.Continues == ""
-	if !isYesOrNo || !standsAlone || len(w.Effects)+len(w.Changes) == 0 {
+func (cmd OpenProposal) leadsToUpgrade() bool {
+	isYesOrNo := (cmd.Type == "" || cmd.Type == string(tally.TypeSimple)) && len(cmd.Options) == 0
+	standsAlone := cmd.Meeting == "" && cmd.Board == "" && cmd.Template == "" && cmd.Follows == "" &&
+		cmd.Continues == ""
+	if !isYesOrNo || !standsAlone || len(cmd.Effects)+len(cmd.Changes) == 0 {
 		return false
 	}
-	for _, typed := range w.Effects {
+	for _, typed := range cmd.Effects {
 		if kind, _, _ := strings.Cut(typed, ":"); !EffectWorksBeforeUpgrade(kind) {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(w.Changes, func(c Change) bool { return !EffectWorksBeforeUpgrade(c.Kind) })
+	return !slices.ContainsFunc(cmd.Changes, func(c Change) bool { return !EffectWorksBeforeUpgrade(c.Kind) })
 }

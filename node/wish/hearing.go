@@ -15,8 +15,8 @@ var hearingEffects = []effectSpec{
 // accusedField is a member whose expulsion is being voted on.
 func accusedField() field {
 	f := personField(members)
-	f.choices = func(d *desk.Desk) []Choice {
-		return personChoices(d, func(m member.Member) bool { return m.Full() && d.Expulsion(m.ID) != nil })
+	f.choices = func(v *desk.View) []Choice {
+		return personChoices(v, func(m member.Member) bool { return m.Full() && v.Expulsion(m.ID) != nil })
 	}
 	f.read = func(a *Author, v Values, e *proposal.Effect) error {
 		m, err := desk.FindMember(a.State, v.get("who"))

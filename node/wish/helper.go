@@ -103,21 +103,21 @@ type AddHelper struct {
 	Powers
 }
 
-func (w AddHelper) Statements(a *Author) ([]Statement, error) {
-	owner, unknown := a.FindPerson(w.Of)
-	t, err := a.findHelper(w.Helper)
+func (cmd AddHelper) Records(a *Author) ([]Unsigned, error) {
+	owner, unknown := a.FindPerson(cmd.Of)
+	t, err := a.findHelper(cmd.Helper)
 	if err := cmp.Or(unknown, err); err != nil {
 		return nil, err
 	}
-	t, err = w.terms(a, t, owner.WithoutDevice())
-	return fieldStatement(member.KindAuthorize, member.AuthorizeBody{Owner: owner.ID, Terms: t}), err
+	t, err = cmd.terms(a, t, owner.WithoutDevice())
+	return fieldRecord(member.KindAuthorize, member.AuthorizeBody{Owner: owner.ID, Terms: t}), err
 }
 
 // Invitation returns the statement that issues code, and gives these powers to whoever joins with it.
-func (p Powers) Invitation(a *Author, code member.Invite) ([]Statement, error) {
+func (p Powers) Invitation(a *Author, code member.Invite) ([]Unsigned, error) {
 	t, err := p.terms(a, member.HelperTerms{Invite: code.Key().Public()}, false)
 	b := member.AuthorizeBody{Owner: a.Me.ID, Terms: t, Expires: code.Expires}
-	return fieldStatement(member.KindAuthorize, b), err
+	return fieldRecord(member.KindAuthorize, b), err
 }
 
 // RenewHelper makes a helper's whole total available again.
@@ -126,9 +126,9 @@ type RenewHelper struct {
 	Of     string `json:"of,omitempty"` // the owner of the account; default: the user
 }
 
-func (w RenewHelper) Statements(a *Author) ([]Statement, error) {
-	owner, t, err := a.findAuthorization(w.Helper, w.Of)
-	return fieldStatement(member.KindAuthorize, member.AuthorizeBody{Owner: owner.ID, Terms: t}), err
+func (cmd RenewHelper) Records(a *Author) ([]Unsigned, error) {
+	owner, t, err := a.findAuthorization(cmd.Helper, cmd.Of)
+	return fieldRecord(member.KindAuthorize, member.AuthorizeBody{Owner: owner.ID, Terms: t}), err
 }
 
 // RemoveHelper ends an authorization.
@@ -137,9 +137,9 @@ type RemoveHelper struct {
 	Of     string `json:"of,omitempty"` // the owner of the account; default: the user
 }
 
-func (w RemoveHelper) Statements(a *Author) ([]Statement, error) {
-	owner, t, err := a.findAuthorization(w.Helper, w.Of)
-	return fieldStatement(member.KindUnauthorize, member.UnauthorizeBody{Owner: owner.ID, Key: t.Key()}), err
+func (cmd RemoveHelper) Records(a *Author) ([]Unsigned, error) {
+	owner, t, err := a.findAuthorization(cmd.Helper, cmd.Of)
+	return fieldRecord(member.KindUnauthorize, member.UnauthorizeBody{Owner: owner.ID, Key: t.Key()}), err
 }
 
 // checkNoneAwaitsLink refuses a second membership for guests who have joined under the name of a member without a

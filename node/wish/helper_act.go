@@ -8,19 +8,19 @@ import (
 )
 
 // OnBehalfOf returns the command that carries out w on the account of someone whom the user helps, given by name or ID.
-func OnBehalfOf(owner string, w Wish) Wish { return onBehalf{owner, w} }
+func OnBehalfOf(owner string, cmd Command) Command { return onBehalf{owner, cmd} }
 
 type onBehalf struct {
 	owner string
-	wish  Wish
+	cmd   Command
 }
 
-func (w onBehalf) Statements(a *Author) (all []Statement, err error) {
+func (cmd onBehalf) Records(a *Author) (all []Unsigned, err error) {
 	helper := *a
-	if helper.Desk, err = a.OnBehalfOf(w.owner); err != nil {
+	if helper.View, err = a.OnBehalfOf(cmd.owner); err != nil {
 		return nil, err
 	}
-	all, err = helper.statementsOf(w.wish)
+	all, err = helper.recordsOf(cmd.cmd)
 	for i := 0; err == nil && i < len(all); i++ {
 		all[i], err = helper.asSigned(all[i])
 	}
@@ -28,9 +28,9 @@ func (w onBehalf) Statements(a *Author) (all []Statement, err error) {
 }
 
 // asSigned returns s as this device signs it, which is wrapped while the user acts for someone else.
-func (a *Author) asSigned(s Statement) (Statement, error) {
+func (a *Author) asSigned(s Unsigned) (Unsigned, error) {
 	switch {
-	case a.Own() == a.Desk, s.inOwnName:
+	case a.Own() == a.View, s.inOwnName:
 		return s, nil
 	case coop.ScopeOf(s.Kind) == 0 || s.Naming != nil:
 		return s, reason.New("helper/personal")
@@ -38,13 +38,13 @@ func (a *Author) asSigned(s Statement) (Statement, error) {
 	return s.onBehalfOf(a.Me.ID), nil
 }
 
-func (s Statement) onBehalfOf(owner record.ID) Statement {
-	return fieldStatement(coop.KindOnBehalf, coop.OnBehalfBody{Owner: owner, Kind: s.Kind, Body: s.Body})[0]
+func (s Unsigned) onBehalfOf(owner record.ID) Unsigned {
+	return fieldRecord(coop.KindOnBehalf, coop.OnBehalfBody{Owner: owner, Kind: s.Kind, Body: s.Body})[0]
 }
 
 // answerTo returns the statement that answers p. An officer answers a helper's request in place of the account's owner.
-func (a *Author) answerTo(p ledger.Payment, kind string, body any) []Statement {
-	all := singleStatement(kind, body)
+func (a *Author) answerTo(p ledger.Payment, kind string, body any) []Unsigned {
+	all := singleRecord(kind, body)
 	if kind != ledger.KindCancel && a.State.Countersigns(a.Me, p) {
 		all[0] = all[0].onBehalfOf(p.From)
 	}

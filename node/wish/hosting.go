@@ -27,13 +27,13 @@ type AddHost struct {
 	Title  string `json:"title,omitempty"`  // the proposal's title; defaults to the name
 }
 
-func (w AddHost) Statements(a *Author) ([]Statement, error) {
+func (cmd AddHost) Records(a *Author) ([]Unsigned, error) {
 	people := a.State.People
-	name, err := member.TidyHostName(w.Name)
+	name, err := member.TidyHostName(cmd.Name)
 	if err != nil {
 		return nil, err
 	}
-	node, admission, err := a.findHost(name, w.Device)
+	node, admission, err := a.findHost(name, cmd.Device)
 	if err != nil {
 		return nil, err
 	}
@@ -46,11 +46,11 @@ func (w AddHost) Statements(a *Author) ([]Statement, error) {
 	if effects != nil || replaces || people.Bylaws.Text(member.HostName) != name {
 		effects = append(effects, setText(member.HostName, name))
 	}
-	if app := desk.AppAddressAt(name); w.App && people.Bylaws.Text(member.AppAddress) != app {
+	if app := desk.AppAddressAt(name); cmd.App && people.Bylaws.Text(member.AppAddress) != app {
 		effects = append(effects, setText(member.AppAddress, app))
 	}
 	others := a.Suggest(desk.But(old.ID, node.Member))
-	switch seats := w.Teller && !people.IsTeller(node.Member); {
+	switch seats := cmd.Teller && !people.IsTeller(node.Member); {
 	case seats && len(others) < minMemberSeats:
 		return nil, reason.New("host/few-computers")
 	case seats:
@@ -67,20 +67,20 @@ func (w AddHost) Statements(a *Author) ([]Statement, error) {
 			return nil, err
 		}
 	}
-	opening, err := a.proposeHostChange(cmp.Or(w.Title, name), effects)
+	opening, err := a.proposeHostChange(cmp.Or(cmd.Title, name), effects)
 	return append(admission, opening...), err
 }
 
 // findHost returns the device with a key, and its admission if it is still waiting to join.
-func (a *Author) findHost(name, typed string) (member.Device, []Statement, error) {
+func (a *Author) findHost(name, typed string) (member.Device, []Unsigned, error) {
 	var key record.Key
 	if key.UnmarshalText([]byte(typed)) == nil {
 		if m, err := a.State.People.Author(key); err == nil {
 			return member.Device{Key: key, Member: m.ID}, nil, nil
 		}
-		for _, c := range a.pendingCards() {
+		for _, c := range a.pendingJoinRequests() {
 			if c.Device == key {
-				return member.Device{Key: key, Member: c.Member()}, []Statement{a.admission(c)}, nil
+				return member.Device{Key: key, Member: c.Member()}, []Unsigned{a.admission(c)}, nil
 			}
 		}
 	}
@@ -93,7 +93,7 @@ type RemoveHost struct {
 	Title string `json:"title,omitempty"` // the proposal's title; defaults to the node's name
 }
 
-func (w RemoveHost) Statements(a *Author) ([]Statement, error) {
+func (cmd RemoveHost) Records(a *Author) ([]Unsigned, error) {
 	people := a.State.People
 	name := people.Bylaws.Text(member.HostName)
 	if name == "" {
@@ -109,7 +109,7 @@ func (w RemoveHost) Statements(a *Author) ([]Statement, error) {
 	if err := a.checkEffectsApply(effects); err != nil {
 		return nil, err
 	}
-	return a.proposeHostChange(cmp.Or(w.Title, name), effects)
+	return a.proposeHostChange(cmp.Or(cmd.Title, name), effects)
 }
 
 func setText(clause, value string) proposal.Effect {
@@ -120,7 +120,7 @@ func setTellers(keys []record.Key) proposal.Effect {
 	return proposal.Effect{Kind: proposal.EffectTellers, Keys: keys}
 }
 
-func (a *Author) proposeHostChange(title string, effects []proposal.Effect) ([]Statement, error) {
+func (a *Author) proposeHostChange(title string, effects []proposal.Effect) ([]Unsigned, error) {
 	t := proposal.Terms{
 		OpenBody: proposal.OpenBody{Title: text.Line(title), Rule: proposal.RuleFor(effects), Effects: effects},
 		Type:     tally.TypeSimple,

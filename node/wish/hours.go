@@ -28,20 +28,20 @@ type AddHours struct {
 	BilledAs string `json:"billed_as,omitempty"` // one of the client's prices, in place of their hourly rate
 }
 
-func (w AddHours) Statements(a *Author) ([]Statement, error) {
-	worker, noWorker := desk.FindMember(a.State, cmp.Or(strings.TrimSpace(w.Who), a.Me.ID.String()))
-	minutes, badTime := input.Minutes(w.Hours)
-	p, badPurpose := a.readHoursPurpose(hours.Purpose{}, &w.Client, w.Kind)
-	day, badDay := a.readHoursDay(w.Day, p.Kind)
+func (cmd AddHours) Records(a *Author) ([]Unsigned, error) {
+	worker, noWorker := desk.FindMember(a.State, cmp.Or(strings.TrimSpace(cmd.Who), a.Me.ID.String()))
+	minutes, badTime := input.Minutes(cmd.Hours)
+	p, badPurpose := a.readHoursPurpose(hours.Purpose{}, &cmd.Client, cmd.Kind)
+	day, badDay := a.readHoursDay(cmd.Day, p.Kind)
 	var badPrice error
-	p.Price, badPrice = a.readBilledAs(w.BilledAs, p, day)
+	p.Price, badPrice = a.readBilledAs(cmd.BilledAs, p, day)
 	if p.Price == "" && p.Kind == hours.Work {
 		p.Price = a.priceOfVisit(worker.ID, p.Client, day)
 	}
 	lines, badEnd := a.repeatOnWeekdays(
-		hours.Line{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note), Purpose: p}, w.Until)
+		hours.Line{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(cmd.Note), Purpose: p}, cmd.Until)
 	err := cmp.Or(noWorker, badTime, badPurpose, badDay, badPrice, badEnd)
-	return fieldStatement(hours.KindAdd, hours.AddBody{Lines: lines}), err
+	return fieldRecord(hours.KindAdd, hours.AddBody{Lines: lines}), err
 }
 
 // CorrectHours corrects an entry of hours worked, and keeps whatever it leaves out. The user's own entry then needs
@@ -58,32 +58,32 @@ type CorrectHours struct {
 	BilledAs *string `json:"billed_as,omitempty"` // empty for the hourly rate
 }
 
-func (w CorrectHours) Statements(a *Author) ([]Statement, error) {
-	e, err := findHoursVersion(a.Desk, w.Entry)
-	b := hours.CorrectBody{Seen: e.Seen(), Day: e.Day, Minutes: e.Minutes, Note: text.Line(*cmp.Or(w.Note, &e.Note))}
+func (cmd CorrectHours) Records(a *Author) ([]Unsigned, error) {
+	e, err := findHoursVersion(a.View, cmd.Entry)
+	b := hours.CorrectBody{Seen: e.Seen(), Day: e.Day, Minutes: e.Minutes, Note: text.Line(*cmp.Or(cmd.Note, &e.Note))}
 	was := a.State.Hours.PurposeOf(e)
 	if err == nil {
-		b.Purpose, err = a.readHoursPurpose(was, w.Client, w.Kind)
+		b.Purpose, err = a.readHoursPurpose(was, cmd.Client, cmd.Kind)
 	}
-	if err == nil && w.Hours != "" {
-		b.Minutes, err = input.Minutes(w.Hours)
+	if err == nil && cmd.Hours != "" {
+		b.Minutes, err = input.Minutes(cmd.Hours)
 	}
-	if err == nil && (w.Day != "" || b.Purpose.Kind != was.Kind) {
-		b.Day, err = a.readHoursDay(cmp.Or(w.Day, e.Day.String()), b.Purpose.Kind)
+	if err == nil && (cmd.Day != "" || b.Purpose.Kind != was.Kind) {
+		b.Day, err = a.readHoursDay(cmp.Or(cmd.Day, e.Day.String()), b.Purpose.Kind)
 	}
-	if err == nil && (w.BilledAs != nil || b.Purpose != was) {
-		b.Purpose.Price, err = a.readBilledAs(*cmp.Or(w.BilledAs, &was.Price), b.Purpose, b.Day)
+	if err == nil && (cmd.BilledAs != nil || b.Purpose != was) {
+		b.Purpose.Price, err = a.readBilledAs(*cmp.Or(cmd.BilledAs, &was.Price), b.Purpose, b.Day)
 	}
 	if err == nil && e.Status.Active() && b.Day == e.Day && b.Minutes == e.Minutes && b.Note == e.Note &&
 		b.Purpose == was {
 		err = reason.New("hours/unchanged")
 	}
-	return fieldStatement(hours.KindCorrect, b), err
+	return fieldRecord(hours.KindCorrect, b), err
 }
 
-func findHoursVersion(d *desk.Desk, typed string) (hours.Entry, error) {
+func findHoursVersion(v *desk.View, typed string) (hours.Entry, error) {
 	id, version, stated := strings.Cut(typed, "@")
-	e, err := desk.FindHours(d.State, id)
+	e, err := desk.FindHours(v.State, id)
 	if err == nil && stated && version != strconv.Itoa(int(e.Version)) {
 		err = reason.New("hours/changed", e.Worker)
 	}
@@ -99,16 +99,16 @@ type ReviewHours struct {
 	Note    string   `json:"note,omitempty"`
 }
 
-func (w ReviewHours) Statements(a *Author) (all []Statement, err error) {
+func (cmd ReviewHours) Records(a *Author) (all []Unsigned, err error) {
 	var entries []hours.Seen
-	for _, typed := range w.Entries {
-		e, err := findHoursVersion(a.Desk, typed)
+	for _, typed := range cmd.Entries {
+		e, err := findHoursVersion(a.View, typed)
 		if err != nil {
 			return nil, err
 		}
 		entries = append(entries, e.Seen())
 	}
-	if w.All {
+	if cmd.All {
 		for _, e := range a.HoursToConfirm() {
 			entries = append(entries, e.Seen())
 		}
@@ -117,11 +117,11 @@ func (w ReviewHours) Statements(a *Author) (all []Statement, err error) {
 		return nil, reason.New("hours/none-selected")
 	}
 	for part := range slices.Chunk(entries, hours.MaxLines) {
-		b := hours.ReviewBody{Entries: part, Decline: w.Decline, Note: text.Line(w.Note)}
-		all = append(all, fieldStatement(hours.KindReview, b)...)
+		b := hours.ReviewBody{Entries: part, Decline: cmd.Decline, Note: text.Line(cmd.Note)}
+		all = append(all, fieldRecord(hours.KindReview, b)...)
 	}
 	for i, seen := range entries {
-		if w.Decline && !slices.Contains(entries[:i], seen) {
+		if cmd.Decline && !slices.Contains(entries[:i], seen) {
 			all = append(all, a.restoreHours(seen)...)
 		}
 	}
@@ -129,7 +129,7 @@ func (w ReviewHours) Statements(a *Author) (all []Statement, err error) {
 }
 
 // restoreHours returns the record that confirms an entry again as it was, if someone else's correction of it waits.
-func (a *Author) restoreHours(seen hours.Seen) []Statement {
+func (a *Author) restoreHours(seen hours.Seen) []Unsigned {
 	all := &a.State.Hours
 	e, _ := all.Entries.Get(seen.Entry)
 	if e.Status != hours.Waiting || e.Worker == a.Me.ID {
@@ -144,7 +144,7 @@ func (a *Author) restoreHours(seen hours.Seen) []Statement {
 		return nil
 	}
 	b := hours.CorrectBody{Seen: seen, Day: e.Day, Minutes: e.Minutes, Note: e.Note, Purpose: all.PurposeOf(e)}
-	return fieldStatement(hours.KindCorrect, b)
+	return fieldRecord(hours.KindCorrect, b)
 }
 
 // AddShiftHours adds an entry for each shift that was attended and has none: the user's own, and those of the members
@@ -154,10 +154,10 @@ type AddShiftHours struct {
 	All bool   `json:"all,omitempty"` // also those whose title is the note of a typed entry on their day
 }
 
-func (w AddShiftHours) Statements(a *Author) (all []Statement, err error) {
-	lines, err := a.ShiftHours(w.Who)
-	every, _ := a.AllShiftHours(w.Who)
-	if w.All {
+func (cmd AddShiftHours) Records(a *Author) (all []Unsigned, err error) {
+	lines, err := a.ShiftHours(cmd.Who)
+	every, _ := a.AllShiftHours(cmd.Who)
+	if cmd.All {
 		lines = every
 	} else if len(lines) == 0 && len(every) > 0 {
 		err = reason.New("hours/typed-already", every[0].Worker, every[0].Note)
@@ -167,7 +167,7 @@ func (w AddShiftHours) Statements(a *Author) (all []Statement, err error) {
 	}
 	const perRecord = 50 // so many lines fit a record, whatever the shifts' titles
 	for part := range slices.Chunk(lines, perRecord) {
-		all = append(all, fieldStatement(hours.KindAdd, hours.AddBody{Lines: part})...)
+		all = append(all, fieldRecord(hours.KindAdd, hours.AddBody{Lines: part})...)
 	}
 	return all, err
 }

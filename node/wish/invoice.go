@@ -55,54 +55,54 @@ type InvoicedOrder struct {
 // SharingFund is the user-facing name of [invoice.ByFund].
 const SharingFund = "fund"
 
-func (w EnterInvoice) Statements(a *Author) ([]Statement, error) {
-	b, err := w.Body(a.Desk)
+func (cmd EnterInvoice) Records(a *Author) ([]Unsigned, error) {
+	b, err := cmd.Body(a.View)
 	if err != nil {
 		return nil, err
 	}
-	return invoiceStatements(a, w.Attached, b)
+	return invoiceRecords(a, cmd.Attached, b)
 }
 
 // Body returns the body of the record, with the document that the invoice has so far.
-func (w EnterInvoice) Body(d *desk.Desk) (b invoice.EnterBody, err error) {
-	if err := order.CheckBuyer(d.State.People, d.Me); err != nil {
+func (cmd EnterInvoice) Body(v *desk.View) (b invoice.EnterBody, err error) {
+	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
 		return b, err
 	}
 	var old invoice.Invoice
-	if w.Corrects != "" {
-		if old, err = findInvoiceVersion(d, w.Corrects, w.Version); err != nil {
+	if cmd.Corrects != "" {
+		if old, err = findInvoiceVersion(v, cmd.Corrects, cmd.Version); err != nil {
 			return b, err
 		}
 	}
 	if old.IsDirect() {
 		return b, reason.New("invoice/has-no-order", old.ID.Short())
 	}
-	a := &Author{Desk: d}
-	orders, err := w.readOrders(a, old)
+	a := &Author{View: v}
+	orders, err := cmd.readOrders(a, old)
 	if err != nil {
 		return b, err
 	}
 	b = invoice.EnterBody{
-		Supplier: orders[0].Supplier, Unit: orders[0].Unit, Number: text.Line(*cmp.Or(w.Number, &old.Number)),
-		Day: old.Day, Note: text.Line(*cmp.Or(w.Note, &old.Note)), Additional: w.Additional, Invoice: old.ID,
+		Supplier: orders[0].Supplier, Unit: orders[0].Unit, Number: text.Line(*cmp.Or(cmd.Number, &old.Number)),
+		Day: old.Day, Note: text.Line(*cmp.Or(cmd.Note, &old.Note)), Additional: cmd.Additional, Invoice: old.ID,
 		Replaces: old.Record, Document: old.Document,
 	}
-	if w.Day != nil || b.Day == 0 {
-		if b.Day, err = a.readEntryDay(*cmp.Or(w.Day, new(""))); err != nil {
+	if cmd.Day != nil || b.Day == 0 {
+		if b.Day, err = a.readEntryDay(*cmp.Or(cmd.Day, new(""))); err != nil {
 			return b, err
 		}
 	}
 	for _, photo := range old.Photos {
 		b.Photos = append(b.Photos, photo.String())
 	}
-	b.Photos = *cmp.Or(w.Photos, &b.Photos)
-	sum, err := w.readAmounts(a, b.Unit, old.Sum())
+	b.Photos = *cmp.Or(cmd.Photos, &b.Photos)
+	sum, err := cmd.readAmounts(a, b.Unit, old.Sum())
 	if err != nil {
 		return b, err
 	}
-	b.DeliverySharing = readSharing(w.DeliverySharing, sum.Delivery, old.DeliverySharing, old.Sum().Delivery, orders)
-	b.DiscountSharing = readSharing(w.DiscountSharing, sum.Discount, old.DiscountSharing, old.Sum().Discount, orders)
-	if b.Taxes, err = w.readTaxes(a, old, orders, sum.Total); err != nil {
+	b.DeliverySharing = readSharing(cmd.DeliverySharing, sum.Delivery, old.DeliverySharing, old.Sum().Delivery, orders)
+	b.DiscountSharing = readSharing(cmd.DiscountSharing, sum.Discount, old.DiscountSharing, old.Sum().Discount, orders)
+	if b.Taxes, err = cmd.readTaxes(a, old, orders, sum.Total); err != nil {
 		return b, err
 	}
 	b.Parts, err = divideInvoice(sum, b.Unit, orders)
@@ -110,19 +110,19 @@ func (w EnterInvoice) Body(d *desk.Desk) (b invoice.EnterBody, err error) {
 }
 
 // findInvoiceVersion returns an invoice that can be changed. version is the one that the user saw, or empty.
-func findInvoiceVersion(d *desk.Desk, typed, version string) (invoice.Invoice, error) {
-	v, err := desk.FindInvoice(d.State, typed)
+func findInvoiceVersion(v *desk.View, typed, version string) (invoice.Invoice, error) {
+	inv, err := desk.FindInvoice(v.State, typed)
 	switch {
 	case err != nil:
-		return v, err
-	case v.Withdrawn:
-		return v, cmp.Or(desk.HeldWithdrawal(d.State, v), reason.New("invoice/withdrawn"))
-	case v.Number != "" && d.State.Invoices.Bills.Has(v.ID):
-		return v, reason.New("billing/final")
-	case version != "" && version != v.Record.String():
-		return v, reason.New("invoice/changed", v.By)
+		return inv, err
+	case inv.Withdrawn:
+		return inv, cmp.Or(desk.HeldWithdrawal(v.State, inv), reason.New("invoice/withdrawn"))
+	case inv.Number != "" && v.State.Invoices.Bills.Has(inv.ID):
+		return inv, reason.New("billing/final")
+	case version != "" && version != inv.Record.String():
+		return inv, reason.New("invoice/changed", inv.By)
 	}
-	return v, nil
+	return inv, nil
 }
 
 // coveredOrder is an order of an invoice, with what determines its part.
@@ -134,8 +134,8 @@ type coveredOrder struct {
 }
 
 // readOrders returns at least one order, sorted by ID. A correction that keeps the orders also keeps their ratio.
-func (w EnterInvoice) readOrders(a *Author, old invoice.Invoice) (all []coveredOrder, err error) {
-	typed := w.Orders
+func (cmd EnterInvoice) readOrders(a *Author, old invoice.Invoice) (all []coveredOrder, err error) {
+	typed := cmd.Orders
 	if len(typed) == 0 {
 		for _, p := range old.Parts {
 			typed = append(typed, InvoicedOrder{Order: p.Order.String()})
@@ -153,7 +153,7 @@ func (w EnterInvoice) readOrders(a *Author, old invoice.Invoice) (all []coveredO
 		if len(all) > 0 && (c.Supplier != all[0].Supplier || c.Unit != all[0].Unit) {
 			return nil, reason.New("invoice/other-supplier", c.Title)
 		}
-		if c.goods, err = w.readCreditable(a, t.Goods, c.Unit); err != nil {
+		if c.goods, err = cmd.readCreditable(a, t.Goods, c.Unit); err != nil {
 			return nil, err
 		}
 		before, _ := old.For(c.ID)
@@ -168,17 +168,17 @@ func (w EnterInvoice) readOrders(a *Author, old invoice.Invoice) (all []coveredO
 }
 
 // readCreditable parses an amount that is negative on a credit note. The empty string means 0.
-func (w EnterInvoice) readCreditable(a *Author, typed, unit string) (int64, error) {
+func (cmd EnterInvoice) readCreditable(a *Author, typed, unit string) (int64, error) {
 	n, err := a.readSignedAmount(cmp.Or(strings.TrimSpace(typed), "0"), unit)
-	if w.Credit {
+	if cmd.Credit {
 		n = min(n, -n)
 	}
 	return n, err
 }
 
 // readAmounts returns sum with the amounts that the user typed.
-func (w EnterInvoice) readAmounts(a *Author, unit string, sum invoice.Amounts) (_ invoice.Amounts, err error) {
-	if (w.Total == nil && w.Corrects == "") || (w.Total != nil && strings.TrimSpace(*w.Total) == "") {
+func (cmd EnterInvoice) readAmounts(a *Author, unit string, sum invoice.Amounts) (_ invoice.Amounts, err error) {
+	if (cmd.Total == nil && cmd.Corrects == "") || (cmd.Total != nil && strings.TrimSpace(*cmd.Total) == "") {
 		return sum, reason.New("invoice/zero")
 	}
 	for _, f := range []struct {
@@ -186,13 +186,13 @@ func (w EnterInvoice) readAmounts(a *Author, unit string, sum invoice.Amounts) (
 		into   *int64
 		signed bool
 	}{
-		{w.Total, &sum.Total, true}, {w.Deposits, &sum.Deposits, false}, {w.Returned, &sum.Returned, false},
-		{w.Shelf, &sum.Shelf, true}, {w.Delivery, &sum.Delivery, true}, {w.Discount, &sum.Discount, false},
+		{cmd.Total, &sum.Total, true}, {cmd.Deposits, &sum.Deposits, false}, {cmd.Returned, &sum.Returned, false},
+		{cmd.Shelf, &sum.Shelf, true}, {cmd.Delivery, &sum.Delivery, true}, {cmd.Discount, &sum.Discount, false},
 	} {
 		switch {
 		case f.typed == nil:
 		case f.signed:
-			*f.into, err = w.readCreditable(a, *f.typed, unit)
+			*f.into, err = cmd.readCreditable(a, *f.typed, unit)
 		default:
 			if *f.into, err = a.readSignedAmount(cmp.Or(strings.TrimSpace(*f.typed), "0"), unit); *f.into < 0 {
 				err = reason.New("invoice/negative", strings.TrimSpace(*f.typed))
@@ -278,8 +278,8 @@ type WithdrawInvoice struct {
 	Note    string `json:"note,omitempty"`
 }
 
-func (w WithdrawInvoice) Statements(a *Author) ([]Statement, error) {
-	v, err := findInvoiceVersion(a.Desk, w.Invoice, w.Version)
-	b := invoice.WithdrawBody{Invoice: v.ID, Replaces: v.Record, Note: text.Line(w.Note)}
-	return fieldStatement(invoice.KindWithdraw, b), err
+func (cmd WithdrawInvoice) Records(a *Author) ([]Unsigned, error) {
+	v, err := findInvoiceVersion(a.View, cmd.Invoice, cmd.Version)
+	b := invoice.WithdrawBody{Invoice: v.ID, Replaces: v.Record, Note: text.Line(cmd.Note)}
+	return fieldRecord(invoice.KindWithdraw, b), err
 }

@@ -40,11 +40,11 @@ type BookInvoice struct {
 	Reduces *string `json:"reduces,omitempty"`
 }
 
-func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
-	old := invoice.Invoice{Direct: invoice.Direct{Fund: a.State.People.Coop, Issued: w.Issued}}
-	if w.Corrects != "" {
-		if old, err = findInvoiceVersion(a.Desk, w.Corrects, w.Version); err == nil && !old.IsDirect() {
-			return w.correctForOrders(a, old)
+func (cmd BookInvoice) Records(a *Author) (_ []Unsigned, err error) {
+	old := invoice.Invoice{Direct: invoice.Direct{Fund: a.State.People.Coop, Issued: cmd.Issued}}
+	if cmd.Corrects != "" {
+		if old, err = findInvoiceVersion(a.View, cmd.Corrects, cmd.Version); err == nil && !old.IsDirect() {
+			return cmd.correctForOrders(a, old)
 		}
 	}
 	people := a.State.People
@@ -52,40 +52,40 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 		return nil, err
 	}
 	b := invoice.EnterBody{
-		Supplier: old.Supplier, Unit: old.Unit, Number: text.Line(*cmp.Or(w.Number, &old.Number)), Day: old.Day,
-		Direct: old.Direct, Additional: w.Additional, Invoice: old.ID, Replaces: old.Record, Document: old.Document,
+		Supplier: old.Supplier, Unit: old.Unit, Number: text.Line(*cmp.Or(cmd.Number, &old.Number)), Day: old.Day,
+		Direct: old.Direct, Additional: cmd.Additional, Invoice: old.ID, Replaces: old.Record, Document: old.Document,
 	}
-	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil {
+	if err := cmp.Or(cmd.readParty(a, &b), cmd.readTerms(a, &b)); err != nil {
 		return nil, err
 	}
-	if err := w.checkRepeat(a, b); err != nil {
+	if err := cmd.checkRepeat(a, b); err != nil {
 		return nil, err
 	}
-	if orders := w.coveredOrders(a, b); orders != nil {
-		return w.forOrders(orders).Statements(a)
+	if orders := cmd.coveredOrders(a, b); orders != nil {
+		return cmd.forOrders(orders).Records(a)
 	}
-	if b.Reduces, err = w.findReduced(a, b); err != nil {
+	if b.Reduces, err = cmd.findReduced(a, b); err != nil {
 		return nil, err
 	}
-	if of, named := a.State.Invoices.Invoices.Get(b.Reduces); named && w.Corrects == "" { // it follows its invoice
+	if of, named := a.State.Invoices.Invoices.Get(b.Reduces); named && cmd.Corrects == "" { // it follows its invoice
 		b.Direct.Fund, b.Direct.Category, old = of.Direct.Fund, cmp.Or(b.Direct.Category, of.Direct.Category), of
 		if c := b.Direct.Category; c != of.Direct.Category && !a.bearsTax(category.Part{Category: c, Amount: -1}) {
 			old = invoice.Invoice{} // something was withheld, and the invoice's tax stays due
 		}
 	}
-	if b.Taxes, err = a.readInvoiceTaxes(w.Tax, old, b.Unit, b.Direct.Total); err != nil {
+	if b.Taxes, err = a.readInvoiceTaxes(cmd.Tax, old, b.Unit, b.Direct.Total); err != nil {
 		return nil, err
 	}
-	return invoiceStatements(a, w.Attached, b)
+	return invoiceRecords(a, cmd.Attached, b)
 }
 
 // findReduced returns the invoice that the credit note b is for, or zero.
-func (w BookInvoice) findReduced(a *Author, b invoice.EnterBody) (record.ID, error) {
+func (cmd BookInvoice) findReduced(a *Author, b invoice.EnterBody) (record.ID, error) {
 	all := &a.State.Invoices
-	if was := all.DebtOf(b.Invoice); w.Reduces == nil && was != b.Invoice {
+	if was := all.DebtOf(b.Invoice); cmd.Reduces == nil && was != b.Invoice {
 		return was, nil
 	}
-	typed := text.Line(*cmp.Or(w.Reduces, new("")))
+	typed := text.Line(*cmp.Or(cmd.Reduces, new("")))
 	if typed == "" {
 		return record.ID{}, nil
 	}
@@ -108,8 +108,8 @@ func findByNumber(a *Author, b invoice.EnterBody, typed string) invoice.Invoice 
 	return of
 }
 
-// invoiceStatements returns the record of an invoice, after a new document if w changes that of b.
-func invoiceStatements(a *Author, w Attached, b invoice.EnterBody) ([]Statement, error) {
+// invoiceRecords returns the record of an invoice, after a new document if w changes that of b.
+func invoiceRecords(a *Author, w Attached, b invoice.EnterBody) ([]Unsigned, error) {
 	return a.withAttached(w, b.Document, invoice.KindEnter, func(doc record.ID) any {
 		b.Document = doc
 		return b
@@ -117,11 +117,11 @@ func invoiceStatements(a *Author, w Attached, b invoice.EnterBody) ([]Statement,
 }
 
 // readParty sets the account and the unit of b.
-func (w BookInvoice) readParty(a *Author, b *invoice.EnterBody) error {
-	name := text.Line(w.Party)
+func (cmd BookInvoice) readParty(a *Author, b *invoice.EnterBody) error {
+	name := text.Line(cmd.Party)
 	known, exists := desk.FindOwner(a.State, name, ledger.OwnerSupplier)
 	switch _, unused := desk.FindAccount(a.State, name); {
-	case name == "" && w.Corrects != "":
+	case name == "" && cmd.Corrects != "":
 		return nil
 	case name == "":
 		return reason.New("invoice/no-party")
@@ -130,10 +130,11 @@ func (w BookInvoice) readParty(a *Author, b *invoice.EnterBody) error {
 		return nil
 	case unused == nil:
 		return reason.New("invoice/name-taken", name)
-	case !w.New:
+	case !cmd.New:
 		return reason.New("invoice/unknown-party", name)
 	}
-	unit, err := desk.FindUnit(a.State, cmp.Or(w.Unit, namedUnit(a.State, strings.TrimLeft(w.Total, " -−")), b.Unit))
+	unit, err := desk.FindUnit(a.State,
+		cmp.Or(cmd.Unit, namedUnit(a.State, strings.TrimLeft(cmd.Total, " -−")), b.Unit))
 	b.Supplier = order.SupplierID(a.State.People.Coop, name)
 	b.Name = name
 	b.Unit = unit.Code
@@ -141,27 +142,27 @@ func (w BookInvoice) readParty(a *Author, b *invoice.EnterBody) error {
 }
 
 // readTerms changes the terms of b that the user typed.
-func (w BookInvoice) readTerms(a *Author, b *invoice.EnterBody) (err error) {
+func (cmd BookInvoice) readTerms(a *Author, b *invoice.EnterBody) (err error) {
 	d := &b.Direct
-	if strings.TrimSpace(w.Total) != "" {
-		d.Total, err = a.readSignedAmount(w.Total, b.Unit)
+	if strings.TrimSpace(cmd.Total) != "" {
+		d.Total, err = a.readSignedAmount(cmd.Total, b.Unit)
 	}
-	if w.Credit {
+	if cmd.Credit {
 		d.Total = min(d.Total, -d.Total)
 	}
-	if err == nil && (w.Day != "" || b.Day == 0) {
-		b.Day, err = a.readEntryDay(w.Day)
+	if err == nil && (cmd.Day != "" || b.Day == 0) {
+		b.Day, err = a.readEntryDay(cmd.Day)
 	}
-	if err == nil && w.Fund != "" {
-		d.Fund, err = desk.FindFund(a.State, w.Fund)
+	if err == nil && cmd.Fund != "" {
+		d.Fund, err = desk.FindFund(a.State, cmd.Fund)
 	}
-	if err != nil || w.Category == nil {
+	if err != nil || cmd.Category == nil {
 		return err
 	}
-	if d.Category = ""; strings.TrimSpace(*w.Category) == "" {
+	if d.Category = ""; strings.TrimSpace(*cmd.Category) == "" {
 		return nil
 	}
-	c, err := desk.FindCategory(a.State, *w.Category)
+	c, err := desk.FindCategory(a.State, *cmd.Category)
 	d.Category = c.Code
 	return err
 }

@@ -13,18 +13,18 @@ import (
 )
 
 // Orders returns the orders that a new invoice from a supplier may be for.
-func (w BookInvoice) Orders(d *desk.Desk) (desk.OrderMatch, error) {
-	a, b := &Author{Desk: d}, invoice.EnterBody{}
-	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil || w.Issued || w.Corrects != "" {
+func (cmd BookInvoice) Orders(v *desk.View) (desk.OrderMatch, error) {
+	a, b := &Author{View: v}, invoice.EnterBody{}
+	if err := cmp.Or(cmd.readParty(a, &b), cmd.readTerms(a, &b)); err != nil || cmd.Issued || cmd.Corrects != "" {
 		return desk.OrderMatch{}, err
 	}
-	return desk.MatchOrders(d.State, b.Supplier, b.Direct.Total, b.Day), w.checkRepeat(a, b)
+	return desk.MatchOrders(v.State, b.Supplier, b.Direct.Total, b.Day), cmd.checkRepeat(a, b)
 }
 
 // checkRepeat refuses a new invoice without a number that has the supplier, date and total of another. The rules do
 // so only if neither is for orders.
-func (w BookInvoice) checkRepeat(a *Author, b invoice.EnterBody) error {
-	if w.Corrects != "" || w.Issued || w.Additional || invoice.PlainNumber(*cmp.Or(w.Number, new(""))) != "" {
+func (cmd BookInvoice) checkRepeat(a *Author, b invoice.EnterBody) error {
+	if cmd.Corrects != "" || cmd.Issued || cmd.Additional || invoice.PlainNumber(*cmp.Or(cmd.Number, new(""))) != "" {
 		return nil
 	}
 	for v := range a.State.Invoices.From(b.Supplier) {
@@ -37,23 +37,23 @@ func (w BookInvoice) checkRepeat(a *Author, b invoice.EnterBody) error {
 
 // coveredOrders returns the orders that the new invoice b is for, if its total is exactly theirs, or if it is a
 // credit note that names their invoice.
-func (w BookInvoice) coveredOrders(a *Author, b invoice.EnterBody) (all []InvoicedOrder) {
-	if w.Corrects != "" || w.Issued || !a.State.People.MayBuy(a.Me) {
+func (cmd BookInvoice) coveredOrders(a *Author, b invoice.EnterBody) (all []InvoicedOrder) {
+	if cmd.Corrects != "" || cmd.Issued || !a.State.People.MayBuy(a.Me) {
 		return nil
 	}
 	var ids []record.ID
-	if typed := text.Line(*cmp.Or(w.Reduces, new(""))); typed != "" {
+	if typed := text.Line(*cmp.Or(cmd.Reduces, new(""))); typed != "" {
 		of := findByNumber(a, b, typed)
 		for i := 0; i < len(of.Parts) && !of.Withdrawn && of.Supplier == b.Supplier && b.Direct.Total < 0; i++ {
 			ids = append(ids, of.Parts[i].Order)
 		}
-	} else if m := desk.MatchOrders(a.State, b.Supplier, b.Direct.Total, b.Day); m.Exact && !w.Additional {
+	} else if m := desk.MatchOrders(a.State, b.Supplier, b.Direct.Total, b.Day); m.Exact && !cmd.Additional {
 		for _, o := range m.Likely {
 			ids = append(ids, o.ID)
 		}
 	}
 	for _, id := range ids {
-		if !w.fitsOrder(a, id) {
+		if !cmd.fitsOrder(a, id) {
 			return nil
 		}
 		all = append(all, InvoicedOrder{Order: id.String()})
@@ -62,35 +62,36 @@ func (w BookInvoice) coveredOrders(a *Author, b invoice.EnterBody) (all []Invoic
 }
 
 // fitsOrder reports whether the category and the fund of w are those of an order, if it has any.
-func (w BookInvoice) fitsOrder(a *Author, id record.ID) bool {
+func (cmd BookInvoice) fitsOrder(a *Author, id record.ID) bool {
 	o, _ := a.State.Orders.Orders.Get(id)
-	typed := strings.TrimSpace(*cmp.Or(w.Category, new("")))
+	typed := strings.TrimSpace(*cmp.Or(cmd.Category, new("")))
 	if c, _ := desk.FindCategory(a.State, typed); typed != "" && c.Code != category.Goods {
 		return false
 	}
-	fund, _ := desk.FindFund(a.State, w.Fund)
-	return w.Fund == "" || fund == o.Fund
+	fund, _ := desk.FindFund(a.State, cmd.Fund)
+	return cmd.Fund == "" || fund == o.Fund
 }
 
 // correctForOrders corrects an invoice that has orders, unless w changes something that only others have.
-func (w BookInvoice) correctForOrders(a *Author, old invoice.Invoice) ([]Statement, error) {
-	if w.Party != "" || w.Reduces != nil || !w.fitsOrder(a, old.Parts[0].Order) || (w.Credit && w.Total == "") {
+func (cmd BookInvoice) correctForOrders(a *Author, old invoice.Invoice) ([]Unsigned, error) {
+	if cmd.Party != "" || cmd.Reduces != nil || !cmd.fitsOrder(a, old.Parts[0].Order) ||
+		(cmd.Credit && cmd.Total == "") {
 		return nil, reason.New("invoice/has-order", old.ID.Short())
 	}
-	return w.forOrders(nil).Statements(a)
+	return cmd.forOrders(nil).Records(a)
 }
 
 // forOrders returns w as an invoice for orders.
-func (w BookInvoice) forOrders(orders []InvoicedOrder) EnterInvoice {
+func (cmd BookInvoice) forOrders(orders []InvoicedOrder) EnterInvoice {
 	e := EnterInvoice{
-		Corrects: w.Corrects, Version: w.Version, Orders: orders, Credit: w.Credit, Number: w.Number,
-		Additional: w.Additional, Attached: w.Attached, Tax: w.Tax,
+		Corrects: cmd.Corrects, Version: cmd.Version, Orders: orders, Credit: cmd.Credit, Number: cmd.Number,
+		Additional: cmd.Additional, Attached: cmd.Attached, Tax: cmd.Tax,
 	}
-	if strings.TrimSpace(w.Total) != "" {
-		e.Total = &w.Total
+	if strings.TrimSpace(cmd.Total) != "" {
+		e.Total = &cmd.Total
 	}
-	if w.Day != "" {
-		e.Day = &w.Day
+	if cmd.Day != "" {
+		e.Day = &cmd.Day
 	}
 	return e
 }

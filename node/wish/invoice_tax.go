@@ -13,15 +13,15 @@ import (
 
 // readTaxes is like [Author.readInvoiceTaxes]. Several rates without amounts divide the total as the goods of the
 // orders are divided.
-func (w EnterInvoice) readTaxes(
+func (cmd EnterInvoice) readTaxes(
 	a *Author, old invoice.Invoice, covered []coveredOrder, total int64,
 ) ([]invoice.Taxed, error) {
 	var typed []string
-	if w.Tax != nil && !strings.Contains(*w.Tax, "=") {
-		typed = strings.Fields(strings.ReplaceAll(*w.Tax, " %", "%"))
+	if cmd.Tax != nil && !strings.Contains(*cmd.Tax, "=") {
+		typed = strings.Fields(strings.ReplaceAll(*cmd.Tax, " %", "%"))
 	}
 	if len(typed) < 2 {
-		return a.readInvoiceTaxes(w.Tax, old, covered[0].Unit, total)
+		return a.readInvoiceTaxes(cmd.Tax, old, covered[0].Unit, total)
 	}
 	var rates []int64
 	for _, percent := range typed {

@@ -19,9 +19,9 @@ type AcceptAgreement struct {
 	Agreement string `json:"agreement"`
 }
 
-func (w AcceptAgreement) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Agreement)
-	return fieldStatement(member.KindAgree, member.AgreeBody{Agreement: p.ID}), err
+func (cmd AcceptAgreement) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Agreement)
+	return fieldRecord(member.KindAgree, member.AgreeBody{Agreement: p.ID}), err
 }
 
 // Endorse supports a guest's membership.
@@ -29,12 +29,12 @@ type Endorse struct {
 	Who string `json:"who"` // a name or an ID prefix
 }
 
-func (w Endorse) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMember(a.State, w.Who)
+func (cmd Endorse) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMember(a.State, cmd.Who)
 	if err == nil {
 		err = a.checkNoneAwaitsLink(m.ID)
 	}
-	return fieldStatement(member.KindEndorse, member.EndorseBody{Person: m.ID}), err
+	return fieldRecord(member.KindEndorse, member.EndorseBody{Person: m.ID}), err
 }
 
 // SaveProfile publishes the user's profile to the whole co-op, and erases the previous one. A field
@@ -45,9 +45,9 @@ type SaveProfile struct {
 	Contact *string `json:"contact,omitempty"`
 }
 
-func (w SaveProfile) Statements(a *Author) ([]Statement, error) {
+func (cmd SaveProfile) Records(a *Author) ([]Unsigned, error) {
 	return a.replacePersonal(member.ProfileSchemaName, member.MaxProfileLen,
-		personalField{"bio", w.Bio}, personalField{"skills", w.Skills}, personalField{"contact", w.Contact})
+		personalField{"bio", cmd.Bio}, personalField{"skills", cmd.Skills}, personalField{"contact", cmd.Contact})
 }
 
 // AnswerQuestions publishes the user's answers to the questions for joining, and erases earlier answers.
@@ -57,27 +57,27 @@ type AnswerQuestions struct {
 	Private bool `json:"private,omitempty"`
 }
 
-func (w AnswerQuestions) Statements(a *Author) ([]Statement, error) {
+func (cmd AnswerQuestions) Records(a *Author) ([]Unsigned, error) {
 	switch {
 	case a.State.People.Bylaws.Text(member.JoinQuestions) == "":
 		return nil, reason.New("application/no-questions")
-	case strings.TrimSpace(w.Text) == "":
+	case strings.TrimSpace(cmd.Text) == "":
 		return nil, reason.New("application/empty")
-	case w.Private || a.State.People.Bylaws.Discreet():
-		if a.Own() != a.Desk {
+	case cmd.Private || a.State.People.Bylaws.Discreet():
+		if a.Own() != a.View {
 			return nil, reason.New("helper/personal")
 		}
 		to := sealed.Address{Purpose: sealed.Application, About: a.Me.ID, Roles: []sealed.Role{{Name: sealed.Admins}}}
-		answers, err := a.seal(to, strings.TrimSpace(text.Lines(w.Text)))
+		answers, err := a.seal(to, strings.TrimSpace(text.Lines(cmd.Text)))
 		return append(a.erasePersonal(member.ApplicationSchemaName), answers...), err
 	}
-	return a.replacePersonal(member.ApplicationSchemaName, member.MaxApplicationLen, personalField{"text", &w.Text})
+	return a.replacePersonal(member.ApplicationSchemaName, member.MaxApplicationLen, personalField{"text", &cmd.Text})
 }
 
 // EraseProfile permanently erases the user's profile and their answers to the questions for joining.
 type EraseProfile struct{}
 
-func (EraseProfile) Statements(a *Author) ([]Statement, error) {
+func (EraseProfile) Records(a *Author) ([]Unsigned, error) {
 	all := append(a.erasePersonal(member.ProfileSchemaName), a.erasePersonal(member.ApplicationSchemaName)...)
 	if len(all) == 0 {
 		return nil, reason.New("profile/none")
@@ -91,9 +91,9 @@ type ForgetProfile struct {
 	Who string `json:"who"` // a name or an ID prefix
 }
 
-func (w ForgetProfile) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMember(a.State, w.Who)
-	return fieldStatement(coop.KindForget, coop.ForgetBody{Person: m.ID}), err
+func (cmd ForgetProfile) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMember(a.State, cmd.Who)
+	return fieldRecord(coop.KindForget, coop.ForgetBody{Person: m.ID}), err
 }
 
 // personalField is a new value for a field of a profile or an application. Nil keeps the old value.
@@ -104,7 +104,7 @@ type personalField struct {
 
 // replacePersonal erases the user's documents of a schema, and creates a new one unless it would be
 // empty. An edit would leave the old text in the history.
-func (a *Author) replacePersonal(schema string, maxLen int, fields ...personalField) ([]Statement, error) {
+func (a *Author) replacePersonal(schema string, maxLen int, fields ...personalField) ([]Unsigned, error) {
 	_, old, _ := a.PersonalDocument(schema, a.Me.ID)
 	ops, changed := []document.Op{document.Put("about", a.Me.ID.String())}, false
 	for _, f := range fields {
@@ -130,9 +130,9 @@ func (a *Author) replacePersonal(schema string, maxLen int, fields ...personalFi
 }
 
 // erasePersonal erases the user's documents of a schema. There are several if devices saved concurrently.
-func (a *Author) erasePersonal(schema string) (all []Statement) {
+func (a *Author) erasePersonal(schema string) (all []Unsigned) {
 	for id := range desk.PersonalDocuments(a.State, schema, a.Me.ID) {
-		all = append(all, singleStatement(coop.KindErase, coop.EraseBody{Doc: id})...)
+		all = append(all, singleRecord(coop.KindErase, coop.EraseBody{Doc: id})...)
 	}
 	return all
 }

@@ -35,16 +35,16 @@ func suspensionDaysField() field {
 
 func suspendedPersonField() field {
 	f := personField(traders)
-	f.choices = func(d *desk.Desk) []Choice {
-		return personChoices(d, func(m member.Member) bool { return !m.Gone() && d.State.People.Suspensions.Has(m.ID) })
+	f.choices = func(v *desk.View) []Choice {
+		return personChoices(v, func(m member.Member) bool { return !m.Gone() && v.State.People.Suspensions.Has(m.ID) })
 	}
 	return f
 }
 
 // checkAgreementText refuses a proposal that would adopt an agreement without a text.
-func checkAgreementText(w OpenProposal, effects []proposal.Effect) error {
+func checkAgreementText(cmd OpenProposal, effects []proposal.Effect) error {
 	adopts := func(e proposal.Effect) bool { return e.Kind == proposal.EffectAgreement }
-	if w.Draft == "" && text.Line(w.Text) == "" && slices.ContainsFunc(effects, adopts) {
+	if cmd.Draft == "" && text.Line(cmd.Text) == "" && slices.ContainsFunc(effects, adopts) {
 		return reason.New("agreement/no-text")
 	}
 	return nil

@@ -68,19 +68,19 @@ type AddListing struct {
 	Shared *bool `json:"shared,omitempty"` // whether the other co-ops of the network see it
 }
 
-func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
-	d := w.applyTo(listing.Draft{})
+func (cmd AddListing) Records(a *Author) (_ []Unsigned, err error) {
+	d := cmd.applyTo(listing.Draft{})
 	if d.Price, err = a.readPrice(d.Price); err != nil {
 		return nil, err
 	}
-	if d.Photos, err = a.readPhotos(w.Photos, nil); err != nil {
+	if d.Photos, err = a.readPhotos(cmd.Photos, nil); err != nil {
 		return nil, err
 	}
-	if d.Tags, err = a.withSharing(d.Tags, d.Tags, w.Shared); err != nil {
+	if d.Tags, err = a.withSharing(d.Tags, d.Tags, cmd.Shared); err != nil {
 		return nil, err
 	}
-	if w.For != "" {
-		m, err := desk.FindMember(a.State, w.For)
+	if cmd.For != "" {
+		m, err := desk.FindMember(a.State, cmd.For)
 		if err != nil {
 			return nil, err
 		} else if !m.WithoutDevice() || !a.State.People.ActsFor(a.Me.ID, m.ID) {
@@ -93,7 +93,7 @@ func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
 
 // createListing returns the statement that creates d, whose price must already be
 // normalized.
-func (a *Author) createListing(d listing.Draft) ([]Statement, error) {
+func (a *Author) createListing(d listing.Draft) ([]Unsigned, error) {
 	if err := a.checkExpiry(d, listing.Draft{}); err != nil {
 		return nil, err
 	}
@@ -177,18 +177,18 @@ type EditListing struct {
 }
 
 // revise returns l with the command's changes. It leaves in w only the fields that the user changed.
-func (w *EditListing) revise(a *Author, l listing.Listing) (d listing.Draft, err error) {
-	if w.Restore != "" {
-		w.Listing, err = a.listingAt(l.ID, w.Restore, w.Base, w.Keep)
-	} else if len(w.Base) > 0 {
-		w.Listing, err = a.keepChangedFields(l, w.Listing, w.Base)
+func (cmd *EditListing) revise(a *Author, l listing.Listing) (d listing.Draft, err error) {
+	if cmd.Restore != "" {
+		cmd.Listing, err = a.listingAt(l.ID, cmd.Restore, cmd.Base, cmd.Keep)
+	} else if len(cmd.Base) > 0 {
+		cmd.Listing, err = a.keepChangedFields(l, cmd.Listing, cmd.Base)
 	}
 	if err != nil {
 		return d, err
 	}
 	was := l.Draft()
-	d = w.applyTo(was)
-	if d.Tags, err = a.withSharing(d.Tags, was.Tags, w.Shared); err != nil {
+	d = cmd.applyTo(was)
+	if d.Tags, err = a.withSharing(d.Tags, was.Tags, cmd.Shared); err != nil {
 		return d, err
 	}
 	if person, ok := desk.ListedFor(a.State, &l); ok && !slices.Contains(d.Tags, desk.TagFor(person)) {
@@ -202,14 +202,14 @@ func (w *EditListing) revise(a *Author, l listing.Listing) (d listing.Draft, err
 			return d, err
 		}
 	}
-	if d.Photos, err = a.readPhotos(w.Photos, was.Photos); err != nil {
+	if d.Photos, err = a.readPhotos(cmd.Photos, was.Photos); err != nil {
 		return d, err
 	}
 	return d, a.checkExpiry(d, was)
 }
 
 // takeOver returns the statement that posts d in the place of a listing that someone else posted for a member.
-func (a *Author) takeOver(l listing.Listing, d listing.Draft) ([]Statement, error) {
+func (a *Author) takeOver(l listing.Listing, d listing.Draft) ([]Unsigned, error) {
 	d.Tags = slices.DeleteFunc(slices.Clone(d.Tags), func(tag string) bool {
 		return listing.IsCopyTag(tag) || tag == desk.TagFor(a.Me.ID)
 	})
@@ -218,16 +218,16 @@ func (a *Author) takeOver(l listing.Listing, d listing.Draft) ([]Statement, erro
 	return createDocument(listing.SchemaName, ops), err
 }
 
-func (w EditListing) Statements(a *Author) ([]Statement, error) {
-	if l, err := desk.FindListing(a.State, w.ID); err == nil && a.MayTakeOver(&l) {
-		d, err := w.revise(a, l)
+func (cmd EditListing) Records(a *Author) ([]Unsigned, error) {
+	if l, err := desk.FindListing(a.State, cmd.ID); err == nil && a.MayTakeOver(&l) {
+		d, err := cmd.revise(a, l)
 		if err != nil {
 			return nil, err
 		}
 		return a.takeOver(l, d)
 	}
-	return a.editListing(w.ID, func(v document.Value, l listing.Listing) ([]document.Op, error) {
-		d, err := w.revise(a, l)
+	return a.editListing(cmd.ID, func(v document.Value, l listing.Listing) ([]document.Op, error) {
+		d, err := cmd.revise(a, l)
 		if err != nil {
 			return nil, err
 		}
@@ -235,7 +235,7 @@ func (w EditListing) Statements(a *Author) ([]Statement, error) {
 		written := func(field string) bool {
 			return slices.ContainsFunc(ops, func(op document.Op) bool { return op.Field == field })
 		}
-		restated := func(field string) bool { return w.hasField(field) && !written(field) }
+		restated := func(field string) bool { return cmd.hasField(field) && !written(field) }
 		return append(ops, a.resolveConflicts(l, v, restated)...), err
 	})
 }
@@ -334,8 +334,8 @@ type CloseListing struct {
 	ID string `json:"id"`
 }
 
-func (w CloseListing) Statements(a *Author) ([]Statement, error) {
-	return a.setStatus(w.ID, listing.Closed, listing.Close)
+func (cmd CloseListing) Records(a *Author) ([]Unsigned, error) {
+	return a.setStatus(cmd.ID, listing.Closed, listing.Close)
 }
 
 // ReopenListing reopens one of this member's closed listings.
@@ -343,13 +343,13 @@ type ReopenListing struct {
 	ID string `json:"id"`
 }
 
-func (w ReopenListing) Statements(a *Author) ([]Statement, error) {
-	return a.setStatus(w.ID, listing.Open, listing.Reopen)
+func (cmd ReopenListing) Records(a *Author) ([]Unsigned, error) {
+	return a.setStatus(cmd.ID, listing.Open, listing.Reopen)
 }
 
 func (a *Author) setStatus(
 	typed string, status listing.Status, set func(document.Value) ([]document.Op, error),
-) ([]Statement, error) {
+) ([]Unsigned, error) {
 	if l, err := desk.FindListing(a.State, typed); err == nil && l.Status != status && a.MayTakeOver(&l) {
 		l.Status = status
 		return a.takeOver(l, l.Draft())
@@ -368,12 +368,12 @@ func (a *Author) setStatus(
 
 func (a *Author) editListing(
 	typed string, ops func(document.Value, listing.Listing) ([]document.Op, error),
-) ([]Statement, error) {
+) ([]Unsigned, error) {
 	l, err := desk.FindListing(a.State, typed)
 	if err != nil {
 		return nil, err
 	}
-	if err := refuseCopy(a.Desk, &l); err != nil {
+	if err := refuseCopy(a.View, &l); err != nil {
 		return nil, err
 	}
 	if newer := desk.Replacement(a.State, &l); newer != (record.ID{}) {
@@ -389,12 +389,12 @@ type Comment struct {
 	Text  string `json:"text"`
 }
 
-func (w Comment) Statements(a *Author) ([]Statement, error) {
-	about, err := desk.FindSubject(a.State, w.About)
+func (cmd Comment) Records(a *Author) ([]Unsigned, error) {
+	about, err := desk.FindSubject(a.State, cmd.About)
 	if err != nil {
 		return nil, err
 	}
-	ops, err := listing.NewComment(about, desk.StoreMentions(a.State, w.Text))
+	ops, err := listing.NewComment(about, desk.StoreMentions(a.State, cmd.Text))
 	return createDocument(listing.CommentSchemaName, ops), err
 }
 
@@ -404,9 +404,11 @@ type EditComment struct {
 	Text string `json:"text"`
 }
 
-func (w EditComment) Statements(a *Author) ([]Statement, error) {
-	stored := desk.StoreMentions(a.State, w.Text)
-	return a.editComment(w.ID, func(v document.Value) ([]document.Op, error) { return listing.EditComment(v, stored) })
+func (cmd EditComment) Records(a *Author) ([]Unsigned, error) {
+	stored := desk.StoreMentions(a.State, cmd.Text)
+	return a.editComment(cmd.ID, func(v document.Value) ([]document.Op, error) {
+		return listing.EditComment(v, stored)
+	})
 }
 
 // WithdrawComment withdraws one of this member's comments.
@@ -414,11 +416,11 @@ type WithdrawComment struct {
 	ID string `json:"id"`
 }
 
-func (w WithdrawComment) Statements(a *Author) ([]Statement, error) {
-	return a.editComment(w.ID, listing.WithdrawComment)
+func (cmd WithdrawComment) Records(a *Author) ([]Unsigned, error) {
+	return a.editComment(cmd.ID, listing.WithdrawComment)
 }
 
-func (a *Author) editComment(typed string, ops func(document.Value) ([]document.Op, error)) ([]Statement, error) {
+func (a *Author) editComment(typed string, ops func(document.Value) ([]document.Op, error)) ([]Unsigned, error) {
 	c, err := desk.FindComment(a.State, typed)
 	if err != nil {
 		return nil, err
@@ -433,8 +435,8 @@ type Hide struct {
 	Why string `json:"why"`
 }
 
-func (w Hide) Statements(a *Author) ([]Statement, error) {
-	return a.moderate(coop.KindHide, w.ID, w.Why)
+func (cmd Hide) Records(a *Author) ([]Unsigned, error) {
+	return a.moderate(coop.KindHide, cmd.ID, cmd.Why)
 }
 
 // Show makes a hidden listing or comment visible again.
@@ -443,13 +445,13 @@ type Show struct {
 	Why string `json:"why,omitempty"`
 }
 
-func (w Show) Statements(a *Author) ([]Statement, error) {
-	return a.moderate(coop.KindShow, w.ID, w.Why)
+func (cmd Show) Records(a *Author) ([]Unsigned, error) {
+	return a.moderate(coop.KindShow, cmd.ID, cmd.Why)
 }
 
-func (a *Author) moderate(kind, typed, why string) ([]Statement, error) {
+func (a *Author) moderate(kind, typed, why string) ([]Unsigned, error) {
 	id, err := desk.FindContent(a.State, typed)
-	return singleStatement(kind, coop.HideBody{Doc: id, Why: text.Line(why)}), err
+	return singleRecord(kind, coop.HideBody{Doc: id, Why: text.Line(why)}), err
 }
 
 // Erase permanently erases one of this member's listings or comments from all
@@ -458,7 +460,7 @@ type Erase struct {
 	ID string `json:"id"`
 }
 
-func (w Erase) Statements(a *Author) ([]Statement, error) {
-	id, err := desk.FindErasable(a.State, w.ID)
-	return singleStatement(coop.KindErase, coop.EraseBody{Doc: id}), err
+func (cmd Erase) Records(a *Author) ([]Unsigned, error) {
+	id, err := desk.FindErasable(a.State, cmd.ID)
+	return singleRecord(coop.KindErase, coop.EraseBody{Doc: id}), err
 }

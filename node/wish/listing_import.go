@@ -62,17 +62,17 @@ type ImportChange struct {
 	Large bool `json:"large,omitempty"`
 }
 
-func (w Import) Statements(a *Author) ([]Statement, error) {
-	all, _, err := w.Plan(a)
+func (cmd Import) Records(a *Author) ([]Unsigned, error) {
+	all, _, err := cmd.Plan(a)
 	return all, err
 }
 
 // Plan returns the statements of the import and its summary. If rows cannot be parsed,
 // the summary's table holds their errors.
-func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
-	list, err := pricelist.Read(w.File, desk.Units(a.State), pricelist.Options{
-		Encoding: w.Encoding, Sheet: w.Sheet, HeaderRow: w.HeaderRow, Roles: w.Roles, Columns: w.Columns,
-		Decimals: w.Decimals, Unit: w.Unit, List: w.List,
+func (cmd Import) Plan(a *Author) (all []Unsigned, out Imported, err error) {
+	list, err := pricelist.Read(cmd.File, desk.Units(a.State), pricelist.Options{
+		Encoding: cmd.Encoding, Sheet: cmd.Sheet, HeaderRow: cmd.HeaderRow, Roles: cmd.Roles, Columns: cmd.Columns,
+		Decimals: cmd.Decimals, Unit: cmd.Unit, List: cmd.List,
 	})
 	out.Table, out.Sheet = list.Table, list.Sheet
 	if err = cmp.Or(err, list.Check()); err != nil {
@@ -80,7 +80,7 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	}
 	out.countUnits(a.State)
 	out.Table.Rows, out.Twice = dropDuplicateRows(out.Table.Rows)
-	m := a.matchRows(out.Table.Rows, w.TrustCodes)
+	m := a.matchRows(out.Table.Rows, cmd.TrustCodes)
 	out.Reused = m.reused
 	for i, row := range out.Table.Rows {
 		if all, err = a.importRow(row, m.listingOf[i], all, &out); err != nil {
@@ -89,10 +89,10 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	}
 	for _, l := range m.unclaimed() {
 		out.Gone = append(out.Gone, l.Title)
-		if !w.CloseGone {
+		if !cmd.CloseGone {
 			continue
 		}
-		closed, err := CloseListing{l.ID.String()}.Statements(a)
+		closed, err := CloseListing{l.ID.String()}.Records(a)
 		if err != nil {
 			return nil, out, err
 		}
@@ -103,7 +103,7 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 
 // importRow appends to all the statement that updates l from the row, if one is needed,
 // or that creates a listing if l is nil.
-func (a *Author) importRow(row listing.Row, l *listing.Listing, all []Statement, out *Imported) ([]Statement, error) {
+func (a *Author) importRow(row listing.Row, l *listing.Listing, all []Unsigned, out *Imported) ([]Unsigned, error) {
 	if l == nil {
 		made, err := a.createListing(row.Draft)
 		out.New = append(out.New, row.Title)
@@ -123,7 +123,7 @@ func (a *Author) importRow(row listing.Row, l *listing.Listing, all []Statement,
 		return all, nil
 	}
 	out.Changed, out.Changes = append(out.Changed, row.Title), append(out.Changes, compareDrafts(row.Row, was, is)...)
-	return append(all, a.editStatement(l.ID, ops)), nil
+	return append(all, a.editRecord(l.ID, ops)), nil
 }
 
 // dropDuplicateRows removes rows that repeat an earlier row exactly. It keeps rows that
@@ -171,14 +171,14 @@ type BringListings struct {
 	Listings []Listing `json:"listings"`
 }
 
-func (w BringListings) Statements(a *Author) (all []Statement, err error) {
+func (cmd BringListings) Records(a *Author) (all []Unsigned, err error) {
 	has := map[string]bool{}
 	for _, l := range table.Scan(a.State.Listings) {
 		if owner, _ := a.State.People.Person(l.Owner); owner.ID == a.Me.ID {
 			has[contentKey(l.Draft())] = true
 		}
 	}
-	for _, l := range w.Listings {
+	for _, l := range cmd.Listings {
 		d := l.applyTo(listing.Draft{})
 		if d.Photos, err = a.readPhotos(l.Photos, nil); err != nil {
 			return nil, err

@@ -18,7 +18,7 @@ func TestImportMatchesPlausibly(t *testing.T) {
 	}
 	trusting := file("01,Onions,2\n02,Pears,3\n")
 	trusting.TrustCodes = true
-	for want, w := range map[string]wish.Import{
+	for want, cmd := range map[string]wish.Import{
 		"[] [] [] []": file("1,Apples,2\n2,Pears,3\n"),
 		"[] [] [{2 Apples price 2 hour 5 hour true} {3 Pears price 3 hour 4 hour false}] []": file("01,Apples,5\n02,Pears,4\n"),
 		"[] [] [{2 Apples title Apples Red apples false}] []":                                file("01,Red apples,2\n02,Pears,3\n"),
@@ -26,9 +26,9 @@ func TestImportMatchesPlausibly(t *testing.T) {
 		"[Onions] [Apples] [] [import/code-reused(2, 01, Apples, Onions)]":                   file("01,Onions,2\n02,Pears,3\n"),
 		"[] [] [{2 Apples title Apples Onions true}] []":                                     trusting,
 	} {
-		_, out, err := w.Plan(&wish.Author{Desk: ana.desk(), Key: ana.key})
+		_, out, err := cmd.Plan(&wish.Author{View: ana.desk(), Key: ana.key})
 		if got := fmt.Sprint(out.New, out.Gone, out.Changes, out.Reused); err != nil || got != want {
-			t.Errorf("%s: got %s, %v, want %s", w.File, got, err, want)
+			t.Errorf("%s: got %s, %v, want %s", cmd.File, got, err, want)
 		}
 	}
 	ana.refused(file("3,K\x8ase,1\n"), "charset/which", "Käse")

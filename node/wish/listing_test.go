@@ -90,9 +90,9 @@ func TestBringListingsSkipsDuplicates(t *testing.T) {
 // nothing, and missing listings are closed only on request.
 func TestImportUpdatesMatchingListings(t *testing.T) {
 	_, ana := found(t)
-	take := func(w wish.Import, want wish.Imported, records int) {
+	take := func(cmd wish.Import, want wish.Imported, records int) {
 		t.Helper()
-		_, got, err := w.Plan(&wish.Author{Desk: ana.desk(), Key: ana.key})
+		_, got, err := cmd.Plan(&wish.Author{View: ana.desk(), Key: ana.key})
 		same := slices.Equal(got.New, want.New) && slices.Equal(got.Changed, want.Changed) &&
 			slices.Equal(got.Same, want.Same) && slices.Equal(got.Gone, want.Gone) &&
 			slices.Equal(got.Foreign, want.Foreign) && len(got.Twice) == len(want.Twice)
@@ -104,7 +104,7 @@ func TestImportUpdatesMatchingListings(t *testing.T) {
 				t.Errorf("got %v, want %v", got.Twice[i], why)
 			}
 		}
-		if ids, err := ana.tryRun(w); err != nil || len(ids) != records {
+		if ids, err := ana.tryRun(cmd); err != nil || len(ids) != records {
 			t.Errorf("%d records came of it, %v, want %d", len(ids), err, records)
 		}
 	}
@@ -136,7 +136,7 @@ func TestImportUpdatesMatchingListings(t *testing.T) {
 func TestOneBadRowStopsImport(t *testing.T) {
 	_, ana := found(t)
 	for _, test := range []struct {
-		w    wish.Import
+		cmd  wish.Import
 		code string
 		says string
 	}{
@@ -148,7 +148,7 @@ func TestOneBadRowStopsImport(t *testing.T) {
 		{wish.Import{File: []byte("title\nApples\n"), Unit: "HOUR"}, "import/unit", "HOUR, hour, [hour euro]"},
 		{wish.Import{File: []byte("title\nApples\n"), Decimals: "dots"}, "import/decimals", "dots"},
 	} {
-		ana.refused(test.w, test.code, test.says)
+		ana.refused(test.cmd, test.code, test.says)
 	}
 }
 
@@ -184,7 +184,7 @@ func TestRestatingFieldResolvesConflict(t *testing.T) {
 	w, ana := found(t)
 	phone := ana.addDevice("phone")
 	id := ana.mustRun(wish.AddListing{Listing: offer("Apples", "2 hour")})
-	apart := func(by wish.Wish, op document.Op) {
+	apart := func(by wish.Command, op document.Op) {
 		t.Helper()
 		at := phone.header(document.KindEdit)
 		ana.mustRun(by)
@@ -193,7 +193,7 @@ func TestRestatingFieldResolvesConflict(t *testing.T) {
 			t.Fatalf("%d fields were changed apart, want 1", n)
 		}
 	}
-	settled := func(by wish.Wish, over string) {
+	settled := func(by wish.Command, over string) {
 		t.Helper()
 		before, _ := w.state().Listings.Get(id)
 		ana.mustRun(by)

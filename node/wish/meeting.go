@@ -26,31 +26,31 @@ type CallMeeting struct {
 	Board     string `json:"board,omitempty"` // the name of the board that meets; by default, all members do
 }
 
-func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
-	b := meeting.CallBody{Title: text.Line(w.Title), Place: text.Line(w.Place), Board: text.Line(w.Board)}
+func (cmd CallMeeting) Records(a *Author) ([]Unsigned, error) {
+	b := meeting.CallBody{Title: text.Line(cmd.Title), Place: text.Line(cmd.Place), Board: text.Line(cmd.Board)}
 	if err := meeting.CheckTitle(b.Title); err != nil {
 		return nil, err
 	}
-	start, err := readMeetingTime(w.Start)
-	end, noEnd := readMeetingEnd(w.End, start)
+	start, err := readMeetingTime(cmd.Start)
+	end, noEnd := readMeetingEnd(cmd.End, start)
 	switch err := cmp.Or(err, noEnd); {
 	case err != nil:
 		return nil, err
-	case text.Line(w.Agenda) == "":
+	case text.Line(cmd.Agenda) == "":
 		return nil, reason.New("meeting/no-agenda")
-	case w.Secretary == "":
+	case cmd.Secretary == "":
 		return nil, reason.New("meeting/one-signer")
 	}
 	b.Start, b.End = start, end
-	if b.Chair, b.Secretary, err = a.findTwo(cmp.Or(w.Chair, a.Me.ID.String()), w.Secretary); err != nil {
+	if b.Chair, b.Secretary, err = a.findTwo(cmp.Or(cmd.Chair, a.Me.ID.String()), cmd.Secretary); err != nil {
 		return nil, err
 	}
 	naming := func(doc record.ID) []byte {
 		b.Doc, b.Version = doc, []record.ID{doc}
 		return record.MarshalFields(b)
 	}
-	draft, err := DraftProposal{Title: b.Title, Text: w.Agenda}.Statements(a)
-	return append(draft, Statement{Kind: meeting.KindCall, Body: naming(a.Me.ID), Naming: naming}), err
+	draft, err := DraftProposal{Title: b.Title, Text: cmd.Agenda}.Records(a)
+	return append(draft, Unsigned{Kind: meeting.KindCall, Body: naming(a.Me.ID), Naming: naming}), err
 }
 
 func (a *Author) findTwo(first, second string) (record.ID, record.ID, error) {
@@ -65,12 +65,12 @@ type AttendMeeting struct {
 	Absent  bool   `json:"absent,omitempty"`
 }
 
-func (w AttendMeeting) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
-	if err == nil && !w.Absent && !a.TakesAttendance(m) {
+func (cmd AttendMeeting) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
+	if err == nil && !cmd.Absent && !a.TakesAttendance(m) {
 		err = reason.New("meeting/not-begun", time.UnixMilli(m.Start))
 	}
-	return fieldStatement(meeting.KindAttend, meeting.AttendBody{Meeting: m.ID, Absent: w.Absent}), err
+	return fieldRecord(meeting.KindAttend, meeting.AttendBody{Meeting: m.ID, Absent: cmd.Absent}), err
 }
 
 // AppointOfficers replaces the chair or the secretary of a meeting that the user called.
@@ -80,18 +80,18 @@ type AppointOfficers struct {
 	Secretary string `json:"secretary,omitempty"` // a name or ID; empty keeps the current one
 }
 
-func (w AppointOfficers) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
+func (cmd AppointOfficers) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
 	if err != nil {
 		return nil, err
 	}
 	b := meeting.AppointBody{Meeting: m.ID}
 	b.Chair, b.Secretary, err = a.findTwo(
-		cmp.Or(w.Chair, m.Chair.String()), cmp.Or(w.Secretary, m.Secretary.String()))
+		cmp.Or(cmd.Chair, m.Chair.String()), cmp.Or(cmd.Secretary, m.Secretary.String()))
 	if err == nil && b.Chair == m.Chair && b.Secretary == m.Secretary {
 		err = reason.New("document/nothing-changed")
 	}
-	return fieldStatement(meeting.KindAppoint, b), err
+	return fieldRecord(meeting.KindAppoint, b), err
 }
 
 // CancelMeeting cancels a meeting that the user called. Its proposals lapse.
@@ -99,9 +99,9 @@ type CancelMeeting struct {
 	Meeting string `json:"meeting"`
 }
 
-func (w CancelMeeting) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
-	return fieldStatement(meeting.KindCancel, meeting.CancelBody{Meeting: m.ID}), err
+func (cmd CancelMeeting) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
+	return fieldRecord(meeting.KindCancel, meeting.CancelBody{Meeting: m.ID}), err
 }
 
 // SignMinutes signs the minutes of a meeting, as its chair or secretary.
@@ -115,8 +115,8 @@ type SignMinutes struct {
 	Present []string `json:"present,omitempty"`
 }
 
-func (w SignMinutes) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
+func (cmd SignMinutes) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
 	if err != nil {
 		return nil, err
 	}
@@ -125,9 +125,9 @@ func (w SignMinutes) Statements(a *Author) ([]Statement, error) {
 	switch {
 	case a.Now.UnixMilli() < m.Start:
 		err = reason.New("meeting/not-begun", time.UnixMilli(m.Start))
-	case signed && slices.Equal(w.Version, last.Version):
+	case signed && slices.Equal(cmd.Version, last.Version):
 		b.Doc, b.Version = last.Doc, last.Version
-	case len(w.Version) > 0 && !slices.Equal(w.Version, b.Version):
+	case len(cmd.Version) > 0 && !slices.Equal(cmd.Version, b.Version):
 		err = reason.New("meeting/changed")
 	default:
 		err = a.checkNoConflicts(m.Doc)
@@ -135,7 +135,7 @@ func (w SignMinutes) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	if b.Present, err = w.present(a, m); err != nil {
+	if b.Present, err = cmd.present(a, m); err != nil {
 		return nil, err
 	}
 	same := last.Agrees(meeting.Signature{Doc: b.Doc, Version: b.Version, Present: b.Present})
@@ -143,14 +143,14 @@ func (w SignMinutes) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("meeting/signed")
 	}
 	_, unread := a.MeetingText(b.Doc, b.Version)
-	return fieldStatement(meeting.KindSign, b), unread
+	return fieldRecord(meeting.KindSign, b), unread
 }
 
-func (w SignMinutes) present(a *Author, m meeting.Meeting) ([]record.ID, error) {
-	if w.Present == nil {
+func (cmd SignMinutes) present(a *Author, m meeting.Meeting) ([]record.ID, error) {
+	if cmd.Present == nil {
 		return a.PresentAt(m), nil
 	}
-	ids, err := desk.FindAttendees(a.State, w.Present)
+	ids, err := desk.FindAttendees(a.State, cmd.Present)
 	return record.SortIDs(ids), err
 }
 
@@ -161,15 +161,15 @@ type WriteMinutes struct {
 	Text    string `json:"text"` // in Markdown
 }
 
-func (w WriteMinutes) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
+func (cmd WriteMinutes) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
 	if err == nil {
 		_, err = a.State.Meetings.FindOpen(m.ID)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return EditText{Draft: m.Doc.String(), Text: w.Text}.Statements(a)
+	return EditText{Draft: m.Doc.String(), Text: cmd.Text}.Records(a)
 }
 
 // CorrectMinutes adds a dated correction to final minutes, as the chair or the secretary. Both must sign the same text.
@@ -179,26 +179,26 @@ type CorrectMinutes struct {
 	Confirm string `json:"confirm,omitempty"` // the ID of the other officer's correction, to sign that instead
 }
 
-func (w CorrectMinutes) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
+func (cmd CorrectMinutes) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
 	if err != nil {
 		return nil, err
 	}
-	typed := text.Lines(strings.ReplaceAll(w.Text, "\r\n", "\n"))
+	typed := text.Lines(strings.ReplaceAll(cmd.Text, "\r\n", "\n"))
 	b := meeting.AddendumBody{Meeting: m.ID, Text: strings.TrimSpace(typed)}
 	if utf8.RuneCountInString(b.Text) > meeting.MaxAddendumLen { // it may not even fit a record
 		return nil, reason.New("meeting/addendum-length", meeting.MaxAddendumLen)
-	} else if w.Confirm == "" {
-		return fieldStatement(meeting.KindAddendum, b), nil
-	} else if w.Text != "" {
+	} else if cmd.Confirm == "" {
+		return fieldRecord(meeting.KindAddendum, b), nil
+	} else if cmd.Text != "" {
 		return nil, reason.New("room/confirm-alone")
 	}
-	id, err := a.FindRecord(w.Confirm)
+	id, err := a.FindRecord(cmd.Confirm)
 	all, _ := a.State.Meetings.Addenda.Get(m.ID)
 	for _, waiting := range all.Waiting {
 		b.Text = waiting.Text
 		if waiting.Record == id {
-			return fieldStatement(meeting.KindAddendum, b), nil
+			return fieldRecord(meeting.KindAddendum, b), nil
 		}
 	}
 	return nil, cmp.Or(err, error(reason.New("room/not-waiting")))

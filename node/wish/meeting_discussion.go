@@ -18,12 +18,12 @@ type Reply struct {
 	Text    string `json:"text"`    // "@Name" mentions and notifies a member
 }
 
-func (w Reply) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindComment(a.State, w.Comment)
+func (cmd Reply) Records(a *Author) ([]Unsigned, error) {
+	c, err := desk.FindComment(a.State, cmd.Comment)
 	if err != nil {
 		return nil, err
 	}
-	text := desk.StoreMentions(a.State, w.Text)
+	text := desk.StoreMentions(a.State, cmd.Text)
 	if _, err := listing.NewComment(c.ID, text); err != nil {
 		return nil, err
 	}
@@ -31,7 +31,7 @@ func (w Reply) Statements(a *Author) ([]Statement, error) {
 	link := createDocument(meeting.ReplySchema, []document.Op{
 		document.Put("about", desk.SubjectOf(a.State, c).String()), document.Put("to", c.ID.String()),
 	})
-	return append(link, Statement{Kind: document.KindCreate, Body: naming(c.ID), Naming: naming}), nil
+	return append(link, Unsigned{Kind: document.KindCreate, Body: naming(c.ID), Naming: naming}), nil
 }
 
 // React sets the user's reaction to a comment, replacing any earlier one.
@@ -41,8 +41,8 @@ type React struct {
 	Emoji string `json:"emoji,omitempty"`
 }
 
-func (w React) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindComment(a.State, w.Comment)
+func (cmd React) Records(a *Author) ([]Unsigned, error) {
+	c, err := desk.FindComment(a.State, cmd.Comment)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func (w React) Statements(a *Author) ([]Statement, error) {
 	reactions := a.Reactions(c.ID)
 	for _, e := range desk.Emojis {
 		names = append(names, e.Name)
-		if w.Emoji == e.Name || w.Emoji == e.Symbol {
+		if cmd.Emoji == e.Name || cmd.Emoji == e.Symbol {
 			symbol = e.Symbol
 		}
 		if slices.Contains(reactions[e.Symbol], a.Me.ID) {
@@ -60,8 +60,8 @@ func (w React) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	switch {
-	case symbol == "" && w.Emoji != "":
-		return nil, reason.New("reaction/unknown", w.Emoji, strings.Join(names, ", "))
+	case symbol == "" && cmd.Emoji != "":
+		return nil, reason.New("reaction/unknown", cmd.Emoji, strings.Join(names, ", "))
 	case symbol == current:
 		return nil, reason.New("document/nothing-changed")
 	}

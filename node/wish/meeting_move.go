@@ -26,40 +26,40 @@ type MoveMeeting struct {
 	Agenda  string  `json:"agenda,omitempty"` // in Markdown
 }
 
-func (w MoveMeeting) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
+func (cmd MoveMeeting) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
 	if err != nil {
 		return nil, err
 	}
 	b := meeting.MoveBody{
-		Meeting: m.ID, Title: cmp.Or(text.Line(w.Title), m.Title), Version: m.Agenda, Start: m.Start,
-		Place: text.Line(*cmp.Or(w.Place, &m.Place)),
+		Meeting: m.ID, Title: cmp.Or(text.Line(cmd.Title), m.Title), Version: m.Agenda, Start: m.Start,
+		Place: text.Line(*cmp.Or(cmd.Place, &m.Place)),
 	}
-	if w.Start != "" {
-		b.Start, err = readMeetingTime(w.Start)
+	if cmd.Start != "" {
+		b.Start, err = readMeetingTime(cmd.Start)
 	}
-	end, noEnd := readMeetingEnd(w.End, b.Start)
+	end, noEnd := readMeetingEnd(cmd.End, b.Start)
 	if err := cmp.Or(err, noEnd); err != nil {
 		return nil, err
 	}
 	b.End = cmp.Or(end, b.Start+a.MeetingEnd(m)-m.Start)
 	agenda, _ := a.MeetingText(m.Doc, m.Agenda) // one that cannot be read differs from any new one
-	if typed := strings.TrimSpace(w.Agenda); typed != "" && typed != strings.TrimSpace(agenda) {
-		return a.moveWithAgenda(m, b, w.Agenda)
+	if typed := strings.TrimSpace(cmd.Agenda); typed != "" && typed != strings.TrimSpace(agenda) {
+		return a.moveWithAgenda(m, b, cmd.Agenda)
 	}
 	if b.Title == m.Title && b.Place == m.Place && b.Start == m.Start && b.End == a.MeetingEnd(m) {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return fieldStatement(meeting.KindMove, b), nil
+	return fieldRecord(meeting.KindMove, b), nil
 }
 
-func (a *Author) moveWithAgenda(m meeting.Meeting, b meeting.MoveBody, agenda string) ([]Statement, error) {
+func (a *Author) moveWithAgenda(m meeting.Meeting, b meeting.MoveBody, agenda string) ([]Unsigned, error) {
 	naming := func(edit record.ID) []byte {
 		b.Version = []record.ID{edit}
 		return record.MarshalFields(b)
 	}
-	edits, err := EditText{Draft: m.Doc.String(), Text: agenda, Base: m.Agenda}.Statements(a)
-	return append(edits, Statement{Kind: meeting.KindMove, Body: naming(m.Doc), Naming: naming}), err
+	edits, err := EditText{Draft: m.Doc.String(), Text: agenda, Base: m.Agenda}.Records(a)
+	return append(edits, Unsigned{Kind: meeting.KindMove, Body: naming(m.Doc), Naming: naming}), err
 }
 
 func readMeetingTime(typed string) (int64, error) {
@@ -102,15 +102,15 @@ type PostponeItem struct {
 	Meeting  string `json:"meeting,omitempty"` // the other meeting
 }
 
-func (w PostponeItem) Statements(a *Author) (all []Statement, err error) {
-	p, poll, err := a.findItem(w.Proposal, 0)
-	if motion := a.State.Proposals.AmendedBy(p.ID); motion != (record.ID{}) && w.Meeting != "" {
-		return PostponeItem{Proposal: motion.String(), Meeting: w.Meeting}.Statements(a)
+func (cmd PostponeItem) Records(a *Author) (all []Unsigned, err error) {
+	p, poll, err := a.findItem(cmd.Proposal, 0)
+	if motion := a.State.Proposals.AmendedBy(p.ID); motion != (record.ID{}) && cmd.Meeting != "" {
+		return PostponeItem{Proposal: motion.String(), Meeting: cmd.Meeting}.Records(a)
 	}
-	if !poll.LeftUndecided() || w.Meeting == "" {
-		all = fieldStatement(proposal.KindDrop, proposal.ItemBody{Poll: p.ID})
+	if !poll.LeftUndecided() || cmd.Meeting == "" {
+		all = fieldRecord(proposal.KindDrop, proposal.ItemBody{Poll: p.ID})
 	}
-	if err != nil || w.Meeting == "" {
+	if err != nil || cmd.Meeting == "" {
 		return all, err
 	}
 	if next, ok := a.State.Proposals.Proposals.Get(poll.Next); ok && next.Status != proposal.StatusWithdrawn {
@@ -130,7 +130,7 @@ func (w PostponeItem) Statements(a *Author) (all []Statement, err error) {
 			t.Mandate = key.Decision
 		}
 	}
-	if t.Meeting, err = a.FindMeetingID(w.Meeting); err != nil {
+	if t.Meeting, err = a.FindMeetingID(cmd.Meeting); err != nil {
 		return nil, err
 	}
 	a.lastUntilMeeting(&t)
@@ -147,11 +147,11 @@ func (w PostponeItem) Statements(a *Author) (all []Statement, err error) {
 // them again. The latter must follow the opening of the moved motion, which has the given terms and text.
 func (a *Author) moveAmendments(
 	p proposal.Proposal, moved proposal.Terms, text string,
-) (drops, openings []Statement, err error) {
+) (drops, openings []Unsigned, err error) {
 	var motion record.ID
 	for id, proposed := range a.UndecidedAmendments(p, text) {
 		if a.State.Proposals.AwaitsMeeting(id) {
-			drops = append(drops, fieldStatement(proposal.KindDrop, proposal.ItemBody{Poll: id})...)
+			drops = append(drops, fieldRecord(proposal.KindDrop, proposal.ItemBody{Poll: id})...)
 		}
 		vote, _ := a.State.Proposals.Proposals.Get(id)
 		t := proposal.Terms{Type: tally.TypeSimple, Follows: p.ID, Meeting: moved.Meeting, Secret: moved.Secret}

@@ -26,13 +26,13 @@ type ReportOutcome struct {
 	Review *string `json:"review,omitempty"`
 }
 
-func (w ReportOutcome) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd ReportOutcome) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
 	o := a.OutcomeOf(p)
-	r, err := w.after(o.Current(), a.Now)
+	r, err := cmd.after(o.Current(), a.Now)
 	switch {
 	case p.Status != proposal.StatusPassed:
 		return nil, reason.New("outcome/not-passed")
@@ -40,16 +40,16 @@ func (w ReportOutcome) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("outcome/not-owner", o.Owners[0])
 	}
 	made := document.Create{Schema: meeting.OutcomeSchema, Ops: []document.Op{
-		document.Put("about", p.ID.String()), document.Put("text", text.Line(w.Text)), document.Put("state", r.State),
+		document.Put("about", p.ID.String()), document.Put("text", text.Line(cmd.Text)), document.Put("state", r.State),
 		document.PutInt("progress", int64(r.Progress)), document.Put("review", r.Review),
 	}}
-	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, err
+	return []Unsigned{{Kind: document.KindCreateText, Body: made.Encode()}}, err
 }
 
 // after returns the report that w makes of the previous one.
-func (w ReportOutcome) after(r desk.OutcomeReport, now time.Time) (desk.OutcomeReport, error) {
-	if w.Progress != nil {
-		switch r.Progress = *w.Progress; {
+func (cmd ReportOutcome) after(r desk.OutcomeReport, now time.Time) (desk.OutcomeReport, error) {
+	if cmd.Progress != nil {
+		switch r.Progress = *cmd.Progress; {
 		case r.Progress < 0 || r.Progress > 100:
 			return r, reason.New("outcome/progress")
 		case r.Progress == 100:
@@ -60,18 +60,18 @@ func (w ReportOutcome) after(r desk.OutcomeReport, now time.Time) (desk.OutcomeR
 			r.State = desk.OutcomePlanned
 		}
 	}
-	if r.State = cmp.Or(w.State, r.State); !slices.Contains(desk.OutcomeStates, r.State) {
-		return r, reason.New("outcome/state", w.State)
+	if r.State = cmp.Or(cmd.State, r.State); !slices.Contains(desk.OutcomeStates, r.State) {
+		return r, reason.New("outcome/state", cmd.State)
 	}
 	if r.State == desk.OutcomeDone {
 		r.Progress = 100
 	}
-	if r.Due(now) || r.Finished() || w.Review != nil {
+	if r.Due(now) || r.Finished() || cmd.Review != nil {
 		r.Review = ""
 	}
-	if w.Review != nil && strings.TrimSpace(*w.Review) != "" {
-		invalid := reason.New("outcome/review", *w.Review)
-		day, err := parse.Day(*w.Review)
+	if cmd.Review != nil && strings.TrimSpace(*cmd.Review) != "" {
+		invalid := reason.New("outcome/review", *cmd.Review)
+		day, err := parse.Day(*cmd.Review)
 		if err != nil {
 			return r, parse.Or(err, invalid)
 		}

@@ -37,13 +37,13 @@ func (a *Author) checkMeetingBegun(id record.ID) error {
 }
 
 // signPair returns the user's signature on a body that two people must sign, unless they have just given it.
-func (a *Author) signPair(kind string, pair proposal.Pair, body []byte) ([]Statement, error) {
+func (a *Author) signPair(kind string, pair proposal.Pair, body []byte) ([]Unsigned, error) {
 	for _, s := range pair.Waiting {
 		if s.By == a.Me.ID && slices.Equal(s.Body, body) {
 			return nil, reason.New("room/signed")
 		}
 	}
-	return []Statement{{Kind: kind, Body: body}}, nil
+	return []Unsigned{{Kind: kind, Body: body}}, nil
 }
 
 // ConcludeItem asks the tellers to close a meeting's vote in the app. The chair and the secretary must both give it.
@@ -54,8 +54,8 @@ type ConcludeItem struct {
 	Room *BoardVotes `json:"room,omitempty"`
 }
 
-func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
-	p, poll, err := a.findItem(w.Proposal, w.Revision)
+func (cmd ConcludeItem) Records(a *Author) ([]Unsigned, error) {
+	p, poll, err := a.findItem(cmd.Proposal, cmd.Revision)
 	if err := cmp.Or(err, a.checkMeetingBegun(poll.Meeting)); err != nil {
 		return nil, err
 	}
@@ -71,10 +71,10 @@ func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
 	}
 	item, _ := a.State.Proposals.Items.Get(p.ID)
 	b := proposal.ConclusionBody{Poll: p.ID, Revision: poll.Revision}
-	if b.Votes, err = cmp.Or(w.Room, &BoardVotes{}).named(a, poll, item); err != nil {
+	if b.Votes, err = cmp.Or(cmd.Room, &BoardVotes{}).named(a, poll, item); err != nil {
 		return nil, err
 	}
-	if b.Casting, err = cmp.Or(w.Room, &BoardVotes{}).casting(a, p, b.Votes); err != nil {
+	if b.Casting, err = cmp.Or(cmd.Room, &BoardVotes{}).casting(a, p, b.Votes); err != nil {
 		return nil, err
 	}
 	body := record.MarshalFields(b)
@@ -99,41 +99,42 @@ type AmendItem struct {
 	Revision int      `json:"revision,omitempty"` // if set, the command is refused after a further amendment
 }
 
-func (w AmendItem) Statements(a *Author) ([]Statement, error) {
-	p, poll, err := a.findItem(w.Proposal, w.Revision)
+func (cmd AmendItem) Records(a *Author) ([]Unsigned, error) {
+	p, poll, err := a.findItem(cmd.Proposal, cmd.Revision)
 	if err := cmp.Or(err, a.checkMeetingBegun(poll.Meeting)); err != nil {
 		return nil, err
 	}
 	b := proposal.FloorAmendBody{
-		Poll: p.ID, Revision: poll.Revision, Title: cmp.Or(text.Line(w.Title), p.Title), Doc: p.Doc, Version: p.Version,
+		Poll: p.ID, Revision: poll.Revision, Title: cmp.Or(text.Line(cmd.Title), p.Title), Doc: p.Doc,
+		Version: p.Version,
 	}
 	floor := a.FloorText(&a.State.Acts, p)
-	if w.Text == "" && floor.Conflict {
+	if cmd.Text == "" && floor.Conflict {
 		return nil, reason.New("room/amendment-conflict")
-	} else if w.Text == "" && len(w.Amounts) == 0 && floor.NeedsAmounts {
+	} else if cmd.Text == "" && len(cmd.Amounts) == 0 && floor.NeedsAmounts {
 		return nil, reason.New("room/amendment-amount")
 	}
-	w.Text = cmp.Or(w.Text, floor.Text)
+	cmd.Text = cmp.Or(cmd.Text, floor.Text)
 	lowered := false
-	if b.Amounts, lowered, err = w.amounts(a, p); err != nil {
+	if b.Amounts, lowered, err = cmd.amounts(a, p); err != nil {
 		return nil, err
 	}
 	before, _ := desk.TextOf(a.Coop, p) // one that cannot be read differs from any new one
-	if typed := strings.TrimSpace(w.Text); typed == "" || typed == strings.TrimSpace(before) {
+	if typed := strings.TrimSpace(cmd.Text); typed == "" || typed == strings.TrimSpace(before) {
 		if !lowered && b.Title == p.Title && floor.Carried == 0 {
 			return nil, reason.New("document/nothing-changed")
 		}
-		return fieldStatement(proposal.KindFloorAmend, b), nil
+		return fieldRecord(proposal.KindFloorAmend, b), nil
 	}
 	naming := func(doc record.ID) []byte {
 		b.Doc, b.Version = doc, []record.ID{doc}
 		return record.MarshalFields(b)
 	}
-	draft, err := DraftProposal{Title: b.Title, Text: w.Text}.Statements(a)
-	return append(draft, Statement{Kind: proposal.KindFloorAmend, Body: naming(p.ID), Naming: naming}), err
+	draft, err := DraftProposal{Title: b.Title, Text: cmd.Text}.Records(a)
+	return append(draft, Unsigned{Kind: proposal.KindFloorAmend, Body: naming(p.ID), Naming: naming}), err
 }
 
-func (w AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed bool, err error) {
+func (cmd AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed bool, err error) {
 	read := 0
 	for _, e := range p.Effects {
 		now := e.AmendableAmount()
@@ -143,9 +144,9 @@ func (w AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed
 		if e.Kind == proposal.EffectBudget { // zero strikes it
 			amendable, readAmount = true, ReadAmount
 		}
-		if amendable && read < len(w.Amounts) {
+		if amendable && read < len(cmd.Amounts) {
 			var unit member.Unit
-			if unit, n, err = readAmount(a.State, w.Amounts[read], now.Unit); err != nil {
+			if unit, n, err = readAmount(a.State, cmd.Amounts[read], now.Unit); err != nil {
 				return nil, false, err
 			} else if unit.Code != now.Unit {
 				return nil, false, reason.New("room/raised", now)
@@ -156,7 +157,7 @@ func (w AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed
 			read++
 		}
 	}
-	if len(w.Amounts) > 0 && len(w.Amounts) != read {
+	if len(cmd.Amounts) > 0 && len(cmd.Amounts) != read {
 		err = reason.New("room/amounts", read)
 	}
 	return all, changed, err
@@ -170,15 +171,15 @@ type NominateCandidate struct {
 	Withdraw bool   `json:"withdraw,omitempty"`
 }
 
-func (w NominateCandidate) Statements(a *Author) ([]Statement, error) {
-	p, poll, err := a.findItem(w.Proposal, 0)
-	m, unknown := desk.FindMember(a.State, cmp.Or(w.Person, a.Me.ID.String()))
+func (cmd NominateCandidate) Records(a *Author) ([]Unsigned, error) {
+	p, poll, err := a.findItem(cmd.Proposal, 0)
+	m, unknown := desk.FindMember(a.State, cmp.Or(cmd.Person, a.Me.ID.String()))
 	listed := slices.ContainsFunc(poll.Choices, func(c proposal.Choice) bool { return c.Person == m.ID })
 	if err == nil && a.VotingStopped(p) && !(listed && poll.Declared.Applies) { // a winner can still decline
 		err = reason.New("room/no-nominations")
 	}
-	b := proposal.NominateBody{Poll: p.ID, Person: m.ID, Withdraw: w.Withdraw}
-	return fieldStatement(proposal.KindNominate, b), cmp.Or(err, unknown)
+	b := proposal.NominateBody{Poll: p.ID, Person: m.ID, Withdraw: cmd.Withdraw}
+	return fieldRecord(proposal.KindNominate, b), cmp.Or(err, unknown)
 }
 
 // VoteByProxy casts a separate ballot for one member whose proxy the user holds at a meeting.
@@ -190,21 +191,21 @@ type VoteByProxy struct {
 	Revision int      `json:"revision,omitempty"` // if set, the ballot is refused after a further amendment
 }
 
-func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
-	p, poll, err := a.findItem(w.Proposal, w.Revision)
+func (cmd VoteByProxy) Records(a *Author) ([]Unsigned, error) {
+	p, poll, err := a.findItem(cmd.Proposal, cmd.Revision)
 	if poll.Procedure.Secret && reason.Is(err, "room/no-item") { // a secret poll needs no meeting for this
 		err = nil
 	}
-	grantor, unknown := desk.FindMember(a.State, w.Grantor)
+	grantor, unknown := desk.FindMember(a.State, cmd.Grantor)
 	if err := cmp.Or(err, unknown, a.checkVotingGoesOn(p)); err != nil {
 		return nil, err
 	}
-	marks, err := a.newBallotReader(poll).Marks(w.Choices)
+	marks, err := a.newBallotReader(poll).Marks(cmd.Choices)
 	if err = cmp.Or(err, a.checkStillStanding(poll, marks)); poll.Procedure.Secret && err == nil {
-		return a.secretBallot(p.ID, grantor.ID, marks, text.Line(w.Reason))
+		return a.secretBallot(p.ID, grantor.ID, marks, text.Line(cmd.Reason))
 	}
-	return fieldStatement(proposal.KindProxyBallot, proposal.ProxyBallotBody{
-		Poll: p.ID, Revision: poll.Revision, Marks: input.NarrowMarks(marks), Reason: text.Line(w.Reason),
+	return fieldRecord(proposal.KindProxyBallot, proposal.ProxyBallotBody{
+		Poll: p.ID, Revision: poll.Revision, Marks: input.NarrowMarks(marks), Reason: text.Line(cmd.Reason),
 		Grantor: grantor.ID,
 	}), err
 }
@@ -225,7 +226,7 @@ type DemandVote struct {
 	Proposal string `json:"proposal"`
 }
 
-func (w DemandVote) Statements(a *Author) ([]Statement, error) {
-	p, _, err := a.findItem(w.Proposal, 0)
-	return fieldStatement(proposal.KindDemand, proposal.ItemBody{Poll: p.ID}), err
+func (cmd DemandVote) Records(a *Author) ([]Unsigned, error) {
+	p, _, err := a.findItem(cmd.Proposal, 0)
+	return fieldRecord(proposal.KindDemand, proposal.ItemBody{Poll: p.ID}), err
 }

@@ -18,9 +18,9 @@ type ReorderItem struct {
 	Before   string `json:"before,omitempty"` // the proposal that it should precede; by default it goes to the end
 }
 
-func (w ReorderItem) Statements(a *Author) ([]Statement, error) {
+func (cmd ReorderItem) Records(a *Author) ([]Unsigned, error) {
 	s := a.State.Proposals
-	p, err := desk.FindProposal(a.State, w.Proposal)
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
@@ -30,18 +30,18 @@ func (w ReorderItem) Statements(a *Author) ([]Statement, error) {
 	}
 	b.Polls = slices.DeleteFunc(s.Agenda(b.Meeting), func(id record.ID) bool { return id == p.ID })
 	place := len(b.Polls)
-	if w.Before != "" {
-		next, err := desk.FindProposal(a.State, w.Before)
+	if cmd.Before != "" {
+		next, err := desk.FindProposal(a.State, cmd.Before)
 		if place = slices.Index(b.Polls, next.ID); place < 0 {
 			return nil, cmp.Or(err, error(reason.New("room/not-on-agenda", next.ID)))
 		}
 	}
 	b.Polls = slices.Insert(b.Polls, place, p.ID)
-	return fieldStatement(proposal.KindOrder, b), nil
+	return fieldRecord(proposal.KindOrder, b), nil
 }
 
 // putToMeeting opens the vote on an amendment to the item p. It has no effects, and comes before p.
-func (a *Author) putToMeeting(amendment desk.Amendment, p proposal.Proposal, title string) ([]Statement, error) {
+func (a *Author) putToMeeting(amendment desk.Amendment, p proposal.Proposal, title string) ([]Unsigned, error) {
 	poll := a.State.Proposals.PollOf(p.ID)
 	if amendment.Status == desk.AmendmentAccepted {
 		return nil, reason.New("amend/accepted")
@@ -58,12 +58,12 @@ func (a *Author) putToMeeting(amendment desk.Amendment, p proposal.Proposal, tit
 
 // recordCarried amends a motion when an officer's signature has settled the vote on an amendment to it. If that needs
 // their judgement, it returns nothing, and the officers get a task.
-func (a *Author) recordCarried(after *coop.Acts, vote record.ID) []Statement {
+func (a *Author) recordCarried(after *coop.Acts, vote record.ID) []Unsigned {
 	motion, amends := after.Proposals.Proposals.Get(after.Proposals.AmendedBy(vote))
 	m, _ := after.Meetings.Meetings.Get(after.Proposals.PollOf(vote).Meeting)
 	floor := a.FloorText(after, motion)
 	if amends && m.Signs(a.Me.ID) && floor.Carried > 0 && !floor.Conflict && !floor.NeedsAmounts {
-		if all, err := (AmendItem{Proposal: motion.ID.String(), Text: floor.Text}).Statements(a); err == nil {
+		if all, err := (AmendItem{Proposal: motion.ID.String(), Text: floor.Text}).Records(a); err == nil {
 			return all
 		}
 	}

@@ -129,8 +129,8 @@ type WitnessCount struct {
 	Proposal string `json:"proposal"`
 }
 
-func (w WitnessCount) Statements(a *Author) ([]Statement, error) {
-	p, poll, err := a.findItem(w.Proposal, 0)
+func (cmd WitnessCount) Records(a *Author) ([]Unsigned, error) {
+	p, poll, err := a.findItem(cmd.Proposal, 0)
 	item, _ := a.State.Proposals.Items.Get(p.ID)
 	// The officers' conclusion may already have been enough, but a further confirmation does no harm.
 	spare := poll.Declared.Applies && poll.BoardItem(p) && poll.Type.Motion() && item.Close.Agreed() &&
@@ -138,9 +138,9 @@ func (w WitnessCount) Statements(a *Author) ([]Statement, error) {
 	if spare || a.State.Proposals.MayConfirm(a.State.People, p, a.Me.ID) {
 		inFavour := func(answer tally.Answer) bool { return answer.Stance == tally.InFavour }
 		kind, body := poll.BallotRecord(poll.Revision, []int{slices.IndexFunc(poll.Type.Answers(), inFavour)}, "")
-		return []Statement{{Kind: kind, Body: body}}, err
+		return []Unsigned{{Kind: kind, Body: body}}, err
 	}
-	return fieldStatement(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Witnessed(p, poll)}), err
+	return fieldRecord(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Witnessed(p, poll)}), err
 }
 
 // checkStillStanding refuses a ballot that would be lost, because everyone whom it marks has withdrawn.

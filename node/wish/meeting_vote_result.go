@@ -13,19 +13,19 @@ import (
 	"coop/crdt/rules/tally"
 )
 
-// declare is [SignCount.Statements] for an item whose scrutineers declare its result.
-func (w SignCount) declare(a *Author, p proposal.Proposal, poll proposal.Poll) (all []Statement, err error) {
+// declare is [SignCount.Records] for an item whose scrutineers declare its result.
+func (cmd SignCount) declare(a *Author, p proposal.Proposal, poll proposal.Poll) (all []Unsigned, err error) {
 	item, _ := a.State.Proposals.Items.Get(p.ID)
 	body := record.MarshalFields(proposal.CountBody{Poll: p.ID, Remove: true})
-	switch figures := w.hasFigures() || w.FromApp || w.Majority || w.CastingVote != ""; {
-	case w.Confirm != "" && (figures || w.Remove):
+	switch figures := cmd.hasFigures() || cmd.FromApp || cmd.Majority || cmd.CastingVote != ""; {
+	case cmd.Confirm != "" && (figures || cmd.Remove):
 		return nil, reason.New("room/confirm-alone")
-	case w.Remove && figures:
+	case cmd.Remove && figures:
 		return nil, reason.New("room/remove-alone")
-	case w.Confirm != "":
-		body, err = a.findWaiting(item.Count, w.Confirm)
-	case !w.Remove:
-		body, err = w.result(a, p, poll, item)
+	case cmd.Confirm != "":
+		body, err = a.findWaiting(item.Count, cmd.Confirm)
+	case !cmd.Remove:
+		body, err = cmd.result(a, p, poll, item)
 	}
 	if err == nil {
 		all, err = a.signPair(proposal.KindCount, item.Count, body)
@@ -46,7 +46,7 @@ func (w SignCount) declare(a *Author, p proposal.Proposal, poll proposal.Poll) (
 }
 
 // stateAfter returns the state with one more act. If the rules reject that, [Author.Permitted] says why.
-func (a *Author) stateAfter(s Statement) *coop.Acts {
+func (a *Author) stateAfter(s Unsigned) *coop.Acts {
 	trial := a.Coop.Trial(a.Device)
 	if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
 		return &a.State.Acts
@@ -55,7 +55,7 @@ func (a *Author) stateAfter(s Statement) *coop.Acts {
 }
 
 // result returns the body that declares the figures of w. If another scrutineer has declared the same, it is theirs.
-func (w SignCount) result(a *Author, p proposal.Proposal, poll proposal.Poll, item proposal.Item) ([]byte, error) {
+func (cmd SignCount) result(a *Author, p proposal.Proposal, poll proposal.Poll, item proposal.Item) ([]byte, error) {
 	s, people, reader := a.State.Proposals, a.State.People, a.newBallotReader(poll)
 	err := s.CheckCountable(people, p)
 	if !item.Count.Agreed() && len(item.Count.Waiting) == 0 {
@@ -63,19 +63,19 @@ func (w SignCount) result(a *Author, p proposal.Proposal, poll proposal.Poll, it
 		err = cmp.Or(err, s.CheckScrutineer(people, a.Me.ID, proposal.Proposal{}))
 	}
 	b := proposal.CountBody{Poll: p.ID, Revision: poll.Revision}
-	if err == nil && !w.onlyFromApp() {
-		b, err = w.body(reader)
+	if err == nil && !cmd.onlyFromApp() {
+		b, err = cmd.body(reader)
 	}
 	if err != nil {
 		return nil, err
 	}
-	how := proposal.Declaring{Early: a.BeforeNotice(p), FromApp: w.FromApp}
-	how.Casting, how.Majority = strings.ToLower(w.CastingVote), w.Majority
+	how := proposal.Declaring{Early: a.BeforeNotice(p), FromApp: cmd.FromApp}
+	how.Casting, how.Majority = strings.ToLower(cmd.CastingVote), cmd.Majority
 	_, first, err := s.Declare(people, p, b, how)
 	if err == nil && how.Casting != "" && !evenlySplit(first.Totals) {
 		return nil, reason.New("room/casting-form")
 	}
-	if err := cmp.Or(err, w.breakTies(reader, &b, first.Outcome)); err != nil {
+	if err := cmp.Or(err, cmd.breakTies(reader, &b, first.Outcome)); err != nil {
 		return nil, err
 	}
 	if b, _, err = s.Declare(people, p, b, how); err != nil {
@@ -108,13 +108,13 @@ func substanceOf(b proposal.CountBody) []byte {
 	return record.MarshalFields(b)
 }
 
-func (w SignCount) hasFigures() bool {
-	return len(w.Totals)+len(w.BLT)+len(w.Papers)+len(w.RunOff) > 0 || w.None|w.Blank|w.Spoiled > 0
+func (cmd SignCount) hasFigures() bool {
+	return len(cmd.Totals)+len(cmd.BLT)+len(cmd.Papers)+len(cmd.RunOff) > 0 || cmd.None|cmd.Blank|cmd.Spoiled > 0
 }
 
 // onlyFromApp reports whether the ballots from the app are the whole first round.
-func (w SignCount) onlyFromApp() bool {
-	w.Totals = slices.DeleteFunc(slices.Clone(w.Totals), func(t string) bool { return strings.HasSuffix(t, "=0") })
-	w.RunOff = nil
-	return w.FromApp && w.Voters == 0 && !w.hasFigures()
+func (cmd SignCount) onlyFromApp() bool {
+	cmd.Totals = slices.DeleteFunc(slices.Clone(cmd.Totals), func(t string) bool { return strings.HasSuffix(t, "=0") })
+	cmd.RunOff = nil
+	return cmd.FromApp && cmd.Voters == 0 && !cmd.hasFigures()
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // countersign signs what another scrutineer has signed in the record whose ID starts with typed.
-func (a *Author) countersign(kind string, pair proposal.Pair, typed string) ([]Statement, error) {
+func (a *Author) countersign(kind string, pair proposal.Pair, typed string) ([]Unsigned, error) {
 	body, err := a.findWaiting(pair, typed)
 	if err != nil {
 		return nil, err
@@ -41,21 +41,21 @@ type SignAttendance struct {
 	Confirm string   `json:"confirm,omitempty"` // the ID of another scrutineer's list, to sign that instead
 }
 
-func (w SignAttendance) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMeeting(a.State, w.Meeting)
+func (cmd SignAttendance) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMeeting(a.State, cmd.Meeting)
 	assembly, _ := a.State.Proposals.Assemblies.Get(m.ID)
 	switch {
 	case err != nil:
 		return nil, err
 	case !a.TakesAttendance(m):
 		return nil, reason.New("meeting/not-begun", time.UnixMilli(m.Start))
-	case w.Confirm != "" && len(w.Present)+len(w.Proxies) > 0:
+	case cmd.Confirm != "" && len(cmd.Present)+len(cmd.Proxies) > 0:
 		return nil, reason.New("room/confirm-alone")
-	case w.Confirm != "":
-		return a.countersign(proposal.KindRoll, assembly.Roll, w.Confirm)
+	case cmd.Confirm != "":
+		return a.countersign(proposal.KindRoll, assembly.Roll, cmd.Confirm)
 	}
-	names := slices.Clone(w.Present)
-	for _, typed := range w.Proxies {
+	names := slices.Clone(cmd.Present)
+	for _, typed := range cmd.Proxies {
 		absent, holder, _ := strings.Cut(typed, "=")
 		if absent == "" || holder == "" {
 			return nil, reason.New("room/proxy-form")
@@ -66,8 +66,8 @@ func (w SignAttendance) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := proposal.RollBody{Meeting: m.ID, Present: record.SortIDs(ids[:len(w.Present)])}
-	for pair := range slices.Chunk(ids[len(w.Present):], 2) {
+	b := proposal.RollBody{Meeting: m.ID, Present: record.SortIDs(ids[:len(cmd.Present)])}
+	for pair := range slices.Chunk(ids[len(cmd.Present):], 2) {
 		b.Proxies = append(b.Proxies, proposal.WrittenProxy{Member: pair[0], Holder: pair[1]})
 	}
 	slices.SortFunc(b.Proxies, func(p, q proposal.WrittenProxy) int { return p.Member.Compare(q.Member) })
@@ -104,19 +104,19 @@ type SignCount struct {
 	KeepList bool `json:"keep_list,omitempty"`
 }
 
-func (w SignCount) Statements(a *Author) ([]Statement, error) {
+func (cmd SignCount) Records(a *Author) ([]Unsigned, error) {
 	s, people := a.State.Proposals, a.State.People
-	p, poll, err := a.findItem(w.Proposal, w.Revision)
+	p, poll, err := a.findItem(cmd.Proposal, cmd.Revision)
 	if err == nil && poll.Declared.Applies {
-		all, err := w.declare(a, p, poll)
-		if err == nil && w.KeepList && len(w.RunOff) == 0 {
+		all, err := cmd.declare(a, p, poll)
+		if err == nil && cmd.KeepList && len(cmd.RunOff) == 0 {
 			item, _ := s.Items.Get(p.ID)
 			if was, now := desk.CorrectedAttendance(item, all[0].Body); now > was {
 				return nil, reason.New("room/other-list", was)
 			}
 		}
 		return all, err
-	} else if w.FromApp || w.Remove || w.Majority || w.CastingVote != "" {
+	} else if cmd.FromApp || cmd.Remove || cmd.Majority || cmd.CastingVote != "" {
 		return nil, cmp.Or(err, error(reason.New("room/older-item")))
 	}
 	item, _ := s.Items.Get(p.ID)
@@ -124,12 +124,12 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 	switch err := cmp.Or(err, s.CheckScrutineer(people, a.Me.ID, p)); {
 	case err != nil:
 		return nil, err
-	case w.Confirm != "" && w.hasFigures():
+	case cmd.Confirm != "" && cmd.hasFigures():
 		return nil, reason.New("room/confirm-alone")
-	case w.Confirm != "":
-		return a.countersign(proposal.KindCount, item.Count, w.Confirm)
+	case cmd.Confirm != "":
+		return a.countersign(proposal.KindCount, item.Count, cmd.Confirm)
 	}
-	b, err := w.body(a.newBallotReader(poll))
+	b, err := cmd.body(a.newBallotReader(poll))
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 		first, err = s.TryCount(people, p, b)
 	}
 	if err == nil {
-		err = w.breakTies(a.newBallotReader(poll), &b, first.Outcome)
+		err = cmd.breakTies(a.newBallotReader(poll), &b, first.Outcome)
 	}
 	if err != nil {
 		return nil, err
@@ -151,20 +151,20 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 }
 
 // body returns the votes of the first round.
-func (w SignCount) body(r input.BallotReader) (proposal.CountBody, error) {
+func (cmd SignCount) body(r input.BallotReader) (proposal.CountBody, error) {
 	return r.Count(input.Figures{
-		Totals: w.Totals, BLT: w.BLT, Papers: w.Papers, OnPaper: w.OnPaper,
-		Voters: w.Voters, None: w.None, Blank: w.Blank, Spoiled: w.Spoiled,
+		Totals: cmd.Totals, BLT: cmd.BLT, Papers: cmd.Papers, OnPaper: cmd.OnPaper,
+		Voters: cmd.Voters, None: cmd.None, Blank: cmd.Blank, Spoiled: cmd.Spoiled,
 	})
 }
 
 // breakTies adds the run-off and the lot to b, whose first round has the outcome first.
-func (w SignCount) breakTies(r input.BallotReader, b *proposal.CountBody, first tally.Outcome) error {
-	if b.Lot = w.Lot; w.Lot == 0 && len(first.Lots) > 0 {
+func (cmd SignCount) breakTies(r input.BallotReader, b *proposal.CountBody, first tally.Outcome) error {
+	if b.Lot = cmd.Lot; cmd.Lot == 0 && len(first.Lots) > 0 {
 		return reason.New("room/needs-lot")
 	}
-	totals, err := r.Totals(w.RunOff)
-	if err != nil || len(w.RunOff) == 0 {
+	totals, err := r.Totals(cmd.RunOff)
+	if err != nil || len(cmd.RunOff) == 0 {
 		return err
 	}
 	for option, n := range totals {

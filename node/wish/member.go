@@ -18,54 +18,56 @@ type Admit struct {
 	Sure bool `json:"yes,omitempty"`
 }
 
-func (w Admit) Statements(a *Author) ([]Statement, error) {
+func (cmd Admit) Records(a *Author) ([]Unsigned, error) {
 	if !a.Me.Holds(member.Sponsor) {
-		c, err := a.FindCard(w.Who)
-		return []Statement{{Kind: member.KindIntroduce, Body: c.Bytes}}, err
+		c, err := a.FindPendingJoin(cmd.Who)
+		return []Unsigned{{Kind: member.KindIntroduce, Body: c.Bytes}}, err
 	}
-	card, err := w.findCard(a)
+	request, err := cmd.findJoinRequest(a)
 	if err != nil {
 		return nil, err
 	}
-	s := a.admission(card)
-	if why := desk.Doubts(a.State, card); why != nil && !w.Sure && a.checkStatement(s) == nil {
-		return nil, reason.New("newcomer/doubted", why, card.Device)
+	s := a.admission(request)
+	if why := desk.Doubts(a.State, request); why != nil && !cmd.Sure && a.checkRecord(s) == nil {
+		return nil, reason.New("newcomer/doubted", why, request.Device)
 	}
-	return a.withLink(s, card), nil
+	return a.withLink(s, request), nil
 }
 
-// findCard returns the join request that w.Who identifies. A verification code is
+// findJoinRequest returns the join request that w.Who identifies. A verification code is
 // matched only against requests received directly, and is never taken for a name. A
 // name that several requests share is ambiguous even if only one of them could be
 // approved.
-func (w Admit) findCard(a *Author) (member.Card, error) {
-	if _, byWords := keys.ParseCardWords(w.Who); byWords {
-		c, err := a.FindCard(w.Who)
-		return c.Card, err
+func (cmd Admit) findJoinRequest(a *Author) (member.JoinRequest, error) {
+	if _, byWords := keys.ParseVerificationCode(cmd.Who); byWords {
+		c, err := a.FindPendingJoin(cmd.Who)
+		return c.Request, err
 	}
-	return desk.OneCard(w.Who, a.pendingCards(), func(c member.Card) member.Card { return c })
+	return desk.FindJoinRequest(cmd.Who, a.pendingJoinRequests(), func(c member.JoinRequest) member.JoinRequest {
+		return c
+	})
 }
 
-// pendingCards returns one join request per device, whether received directly or
+// pendingJoinRequests returns one join request per device, whether received directly or
 // forwarded. A forwarded request replaces a direct one only if the direct one cannot be
 // approved.
-func (a *Author) pendingCards() (all []member.Card) {
-	for _, c := range a.AtDoor() {
-		all = append(all, c.Card)
+func (a *Author) pendingJoinRequests() (all []member.JoinRequest) {
+	for _, c := range a.PendingJoins() {
+		all = append(all, c.Request)
 	}
 	for _, w := range a.State.People.Carried.All() {
-		i := slices.IndexFunc(all, func(c member.Card) bool { return c.Device == w.Card.Device })
+		i := slices.IndexFunc(all, func(c member.JoinRequest) bool { return c.Device == w.Request.Device })
 		if i < 0 {
-			all = append(all, w.Card)
-		} else if a.checkStatement(a.admission(all[i])) != nil {
-			all[i] = w.Card
+			all = append(all, w.Request)
+		} else if a.checkRecord(a.admission(all[i])) != nil {
+			all[i] = w.Request
 		}
 	}
 	return all
 }
 
-func (a *Author) admission(c member.Card) Statement {
-	return Statement{Kind: member.KindAdmit, Body: member.Admit(c, a.Key)}
+func (a *Author) admission(c member.JoinRequest) Unsigned {
+	return Unsigned{Kind: member.KindAdmit, Body: member.Admit(c, a.Key)}
 }
 
 // Rename changes this member's name.
@@ -74,16 +76,16 @@ type Rename struct {
 	Sure bool   `json:"yes,omitempty"` // accept a name that resembles someone else's
 }
 
-func (w Rename) Statements(a *Author) ([]Statement, error) {
-	name, err := member.TidyName(w.Name)
+func (cmd Rename) Records(a *Author) ([]Unsigned, error) {
+	name, err := member.TidyName(cmd.Name)
 	if err != nil {
 		return nil, err
 	}
-	s := Statement{Kind: member.KindRename, Body: member.NewRename(name)}
-	if why := desk.Resembles(a.State, a.Me, name); why != nil && !w.Sure && a.checkStatement(s) == nil {
+	s := Unsigned{Kind: member.KindRename, Body: member.NewRename(name)}
+	if why := desk.Resembles(a.State, a.Me, name); why != nil && !cmd.Sure && a.checkRecord(s) == nil {
 		return nil, reason.New("rename/doubted", why)
 	}
-	return []Statement{s}, nil
+	return []Unsigned{s}, nil
 }
 
 // Leave ends this member's membership. It erases their answers to the questions for joining, and their profile unless
@@ -93,9 +95,9 @@ type Leave struct {
 	EraseProfile bool   `json:"erase_profile,omitempty"` // erase the profile even if a balance or shares remain
 }
 
-func (w Leave) Statements(a *Author) ([]Statement, error) {
+func (cmd Leave) Records(a *Author) ([]Unsigned, error) {
 	people := a.State.People
-	if w.Coop != people.Name {
+	if cmd.Coop != people.Name {
 		return nil, reason.New("leave/name", people.Name)
 	}
 	if people.IsTeller(a.Me.ID) {
@@ -105,20 +107,20 @@ func (w Leave) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	all := append(a.passKeys(), a.erasePersonal(member.ApplicationSchemaName)...)
-	if w.EraseProfile || a.leavesSettled() {
+	if cmd.EraseProfile || a.leavesSettled() {
 		all = slices.Concat(all, a.erasePersonal(member.ProfileSchemaName), a.eraseDetails(a.Me.ID))
 	}
-	return append(all, Statement{Kind: member.KindLeave}), nil
+	return append(all, Unsigned{Kind: member.KindLeave}), nil
 }
 
 // passKeys returns the deliveries of keys that the node would otherwise write in a few seconds.
-func (a *Author) passKeys() (all []Statement) {
+func (a *Author) passKeys() (all []Unsigned) {
 	if a.Keyring == nil {
 		return nil
 	}
 	due, _ := a.Keyring.Due(a.Now, true)
 	for _, d := range due {
-		all = append(all, Statement{Kind: d.Kind, Body: d.Body})
+		all = append(all, Unsigned{Kind: d.Kind, Body: d.Body})
 	}
 	return all
 }
@@ -134,12 +136,12 @@ type TakeBackInvite struct {
 	Invite string `json:"invite"` // the invitation code, or a prefix of its key
 }
 
-func (w TakeBackInvite) Statements(a *Author) ([]Statement, error) {
-	i, err := desk.FindInvite(a.State, w.Invite)
+func (cmd TakeBackInvite) Records(a *Author) ([]Unsigned, error) {
+	i, err := desk.FindInvite(a.State, cmd.Invite)
 	if err != nil {
 		return nil, err
 	}
-	return []Statement{{Kind: member.KindUninvite, Body: member.NewUninvite(i.Key)}}, nil
+	return []Unsigned{{Kind: member.KindUninvite, Body: member.NewUninvite(i.Key)}}, nil
 }
 
 // RevokeDevice permanently removes one of this member's computers from the co-op.
@@ -151,23 +153,23 @@ type RevokeDevice struct {
 	Here   bool   `json:"here,omitempty"`  // confirms removing the computer that gives the command
 }
 
-func (w RevokeDevice) Statements(a *Author) ([]Statement, error) {
-	from, err := desk.FindDevice(a.State.People, a.Me, w.Device)
+func (cmd RevokeDevice) Records(a *Author) ([]Unsigned, error) {
+	from, err := desk.FindDevice(a.State.People, a.Me, cmd.Device)
 	if err != nil {
 		return nil, err
 	}
 	seated := slices.Contains(a.State.People.Tellers, from.Key)
 	switch {
-	case w.SeatTo != "" && !seated:
+	case cmd.SeatTo != "" && !seated:
 		return nil, reason.New("device/no-seat", from.Key)
-	case w.SeatTo == "" && seated:
+	case cmd.SeatTo == "" && seated:
 		return nil, reason.New("device/has-seat", from.Key, a.SeatAdvice(from.Key))
-	case from.Key == a.Device && !w.Here:
+	case from.Key == a.Device && !cmd.Here:
 		return nil, reason.New("device/this-one", from.Key)
 	case seated:
-		return a.passSeat(from.Key, w.SeatTo, w.Words, true)
+		return a.passSeat(from.Key, cmd.SeatTo, cmd.Words, true)
 	}
-	return []Statement{{Kind: member.KindRevoke, Body: member.NewRevoke(from.Key)}}, nil
+	return []Unsigned{{Kind: member.KindRevoke, Body: member.NewRevoke(from.Key)}}, nil
 }
 
 // PassSeat transfers this member's seat as a teller to another of their computers.
@@ -177,16 +179,16 @@ type PassSeat struct {
 	Words string `json:"words,omitempty"`
 }
 
-func (w PassSeat) Statements(a *Author) ([]Statement, error) {
+func (cmd PassSeat) Records(a *Author) ([]Unsigned, error) {
 	for _, key := range a.Me.Devices {
 		if slices.Contains(a.State.People.Tellers, key) {
-			return a.passSeat(key, w.To, w.Words, false)
+			return a.passSeat(key, cmd.To, cmd.Words, false)
 		}
 	}
 	return nil, reason.New("device/none-has-seat")
 }
 
-func (a *Author) passSeat(from record.Key, to, words string, revoke bool) ([]Statement, error) {
+func (a *Author) passSeat(from record.Key, to, words string, revoke bool) ([]Unsigned, error) {
 	next, err := desk.FindDevice(a.State.People, a.Me, to)
 	if err != nil {
 		return nil, err
@@ -197,7 +199,7 @@ func (a *Author) passSeat(from record.Key, to, words string, revoke bool) ([]Sta
 			return nil, err
 		}
 	}
-	return []Statement{{Kind: member.KindSeatPass, Body: a.State.People.NewSeatPass(from, next.Key, revoke, root)}}, nil
+	return []Unsigned{{Kind: member.KindSeatPass, Body: a.State.People.NewSeatPass(from, next.Key, revoke, root)}}, nil
 }
 
 // NameSpare registers a spare recovery phrase that can replace the current one if that
@@ -207,17 +209,17 @@ type NameSpare struct {
 	Words string `json:"words,omitempty"` // the current phrase; not needed if this computer stores it
 }
 
-func (w NameSpare) Statements(a *Author) ([]Statement, error) {
-	spare, err := keys.ParsePhrase(w.Spare)
+func (cmd NameSpare) Records(a *Author) ([]Unsigned, error) {
+	spare, err := keys.ParsePhrase(cmd.Spare)
 	if err != nil {
 		return nil, err
 	}
-	root, err := a.Root(w.Words)
+	root, err := a.Root(cmd.Words)
 	if err != nil {
 		return nil, err
 	}
 	body := member.NewSpare(a.State.People.Coop, root, spare.Root().Public())
-	return []Statement{{Kind: member.KindSpare, Body: body}}, nil
+	return []Unsigned{{Kind: member.KindSpare, Body: body}}, nil
 }
 
 // Root derives this member's root key from the recovery phrase words, or from the

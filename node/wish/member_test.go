@@ -151,8 +151,8 @@ func TestOldNameDoesNotResolveAfterRename(t *testing.T) {
 	ana.mustRun(pay("Ren\u00e9"))
 	ana.refused(pay("Bo"), "member/renamed", bo.id().Short()+", Bo")
 
-	second, card := w.newcomer(ana, "Bo")
-	ana.receiveJoinRequest(card)
+	second, request := w.newcomer(ana, "Bo")
+	ana.receiveJoinRequest(request)
 	ana.refused(wish.Admit{Who: "Bo"}, "newcomer/doubted", "newcomer/like-former(Ren\u00e9, ")
 	ana.mustRun(wish.Admit{Who: "Bo", Sure: true})
 	ana.refused(pay("Bo"), "member/several", "member/apart-former")

@@ -14,36 +14,36 @@ type ChooseParts struct {
 	Hide []string `json:"hide,omitempty"` // parts to remove
 }
 
-func (w ChooseParts) Statements(a *Author) ([]Statement, error) {
-	for _, name := range slices.Concat(w.Show, w.Hide) {
+func (cmd ChooseParts) Records(a *Author) ([]Unsigned, error) {
+	for _, name := range slices.Concat(cmd.Show, cmd.Hide) {
 		if !slices.Contains(a.Parts(), menu.Part(name)) {
 			return nil, reason.New("parts/unknown", name, partNames(a.Parts()))
 		}
-		if slices.Contains(w.Show, name) && slices.Contains(w.Hide, name) {
+		if slices.Contains(cmd.Show, name) && slices.Contains(cmd.Hide, name) {
 			return nil, reason.New("parts/both", name)
 		}
 	}
 	old := a.State.Menus.Choice()
-	c := menu.Choice{Main: menu.Part(w.Main)}
-	if w.Main == "" {
+	c := menu.Choice{Main: menu.Part(cmd.Main)}
+	if cmd.Main == "" {
 		c.Main = old.Job()
 	} else if !slices.Contains(menu.Jobs(), c.Main) {
-		return nil, reason.New("parts/no-job", w.Main, partNames(menu.Jobs()))
+		return nil, reason.New("parts/no-job", cmd.Main, partNames(menu.Jobs()))
 	}
 	for _, p := range old.Hidden {
-		if p != c.Main && !slices.Contains(w.Show, string(p)) {
+		if p != c.Main && !slices.Contains(cmd.Show, string(p)) {
 			c.Hidden = append(c.Hidden, p)
 		}
 	}
-	for _, name := range w.Hide {
+	for _, name := range cmd.Hide {
 		if p := menu.Part(name); p != menu.Clients {
 			c.Hidden = append(c.Hidden, p)
 		}
 	}
 	c.Added = slices.DeleteFunc(slices.Clone(old.Added), func(p menu.Part) bool {
-		return slices.Contains(w.Hide, string(p))
+		return slices.Contains(cmd.Hide, string(p))
 	})
-	if slices.Contains(w.Show, string(menu.Clients)) && !old.Uses(menu.Clients) {
+	if slices.Contains(cmd.Show, string(menu.Clients)) && !old.Uses(menu.Clients) {
 		c.Added = append(c.Added, menu.Clients)
 	}
 	slices.Sort(c.Hidden)
@@ -51,7 +51,7 @@ func (w ChooseParts) Statements(a *Author) ([]Statement, error) {
 	if c.Main == old.Job() && slices.Equal(c.Hidden, old.Hidden) && slices.Equal(c.Added, old.Added) {
 		return nil, reason.New("parts/unchanged")
 	}
-	return fieldStatement(menu.KindSet, c), nil
+	return fieldRecord(menu.KindSet, c), nil
 }
 
 func partNames(parts []menu.Part) (names []string) {

@@ -21,16 +21,16 @@ type SendMessage struct {
 	About string `json:"about,omitempty"` // the ID of a listing, a deal or a payment
 }
 
-func (w SendMessage) Statements(a *Author) ([]Statement, error) {
-	to, nobody := desk.FindRecipient(a.State, w.To)
-	about, err := desk.FindMessageSubject(a.State, w.About)
+func (cmd SendMessage) Records(a *Author) ([]Unsigned, error) {
+	to, nobody := desk.FindRecipient(a.State, cmd.To)
+	about, err := desk.FindMessageSubject(a.State, cmd.About)
 	if err := cmp.Or(nobody, err); err != nil {
 		return nil, err
 	}
-	return a.message(to, about, a.State.TradeParties(about), w.Text)
+	return a.message(to, about, a.State.TradeParties(about), cmd.Text)
 }
 
-func (a *Author) message(to, about record.ID, parties []record.ID, typed string) ([]Statement, error) {
+func (a *Author) message(to, about record.ID, parties []record.ID, typed string) ([]Unsigned, error) {
 	readers, err := a.MessageReaders(to, parties)
 	if err != nil {
 		return nil, err
@@ -47,15 +47,15 @@ type EraseMessage struct {
 	ID string `json:"id"`
 }
 
-func (w EraseMessage) Statements(a *Author) ([]Statement, error) {
-	id, err := desk.FindMessage(a.State, w.ID)
+func (cmd EraseMessage) Records(a *Author) ([]Unsigned, error) {
+	id, err := desk.FindMessage(a.State, cmd.ID)
 	t, _ := a.State.Sealed.Get(id)
 	if err == nil {
 		if author, _ := a.State.People.Person(t.Owner); author.ID != a.Me.ID {
 			err = reason.New("message/of-another")
 		}
 	}
-	return singleStatement(coop.KindErase, coop.EraseBody{Doc: id}), err
+	return singleRecord(coop.KindErase, coop.EraseBody{Doc: id}), err
 }
 
 // A privateNote is the message that goes with a step in a payment or a deal.
@@ -68,29 +68,29 @@ type privateNote struct {
 	answers bool // whether it is about that payment or deal, and not about the one that the command starts
 }
 
-func privateNoteOf(w Wish) privateNote {
+func privateNoteOf(cmd Command) privateNote {
 	onDeal := func(w DealNote) privateNote { return privateNote{text: w.Message, deal: w.Deal, answers: true} }
-	switch w := w.(type) {
+	switch cmd := cmd.(type) {
 	case Pay:
-		return privateNote{text: w.Message, account: w.Who}
+		return privateNote{text: cmd.Message, account: cmd.Who}
 	case Request:
-		return privateNote{text: w.Message, account: w.Who}
+		return privateNote{text: cmd.Message, account: cmd.Who}
 	case Reverse:
-		return privateNote{text: w.Message, payment: w.Payment}
+		return privateNote{text: cmd.Message, payment: cmd.Payment}
 	case Decline:
-		return privateNote{text: w.Message, payment: w.Payment, answers: true}
+		return privateNote{text: cmd.Message, payment: cmd.Payment, answers: true}
 	case RequestDeal:
-		return privateNote{text: w.Message, listing: w.Listing}
+		return privateNote{text: cmd.Message, listing: cmd.Listing}
 	case AcceptDeal:
-		return onDeal(DealNote(w))
+		return onDeal(DealNote(cmd))
 	case DeclineDeal:
-		return onDeal(DealNote(w))
+		return onDeal(DealNote(cmd))
 	case CancelDeal:
-		return onDeal(DealNote(w))
+		return onDeal(DealNote(cmd))
 	case ReturnLoan:
-		return onDeal(DealNote(w))
+		return onDeal(DealNote(cmd))
 	case DisputeDeal:
-		return onDeal(DealNote(w))
+		return onDeal(DealNote(cmd))
 	}
 	return privateNote{}
 }
@@ -112,18 +112,18 @@ func (n privateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 	return []record.ID{other, a.Me.ID}, named
 }
 
-// statementsOf returns the statements of w, followed by its private note if it has one. If that cannot be sealed,
+// recordsOf returns the statements of w, followed by its private note if it has one. If that cannot be sealed,
 // the whole command is refused.
-func (a *Author) statementsOf(w Wish) ([]Statement, error) {
-	all, err := a.read(w)
-	n := privateNoteOf(w)
+func (a *Author) recordsOf(cmd Command) ([]Unsigned, error) {
+	all, err := a.read(cmd)
+	n := privateNoteOf(cmd)
 	if err != nil || strings.TrimSpace(n.text) == "" {
 		return all, err
 	}
 	parties, about := n.resolve(a)
 	to := parties[max(0, slices.IndexFunc(parties, func(id record.ID) bool { return id != a.Me.ID }))]
-	write := func(trade record.ID) ([]Statement, error) { return a.message(to, trade, parties, n.text) }
-	var note []Statement
+	write := func(trade record.ID) ([]Unsigned, error) { return a.message(to, trade, parties, n.text) }
+	var note []Unsigned
 	if n.answers {
 		note, err = write(about)
 	} else {
@@ -136,7 +136,7 @@ func (a *Author) statementsOf(w Wish) ([]Statement, error) {
 }
 
 // aboutPrevious returns a message about the record that is signed just before it.
-func aboutPrevious(write func(about record.ID) ([]Statement, error)) ([]Statement, error) {
+func aboutPrevious(write func(about record.ID) ([]Unsigned, error)) ([]Unsigned, error) {
 	note, err := write(record.ID{})
 	if err != nil {
 		return nil, err

@@ -13,7 +13,7 @@ func TestPrivateNoteReachesAPayeeNamedWithoutAccents(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "José Peña")
 	jose := others[0].See().Me.ID
 	ana.Does(wish.Pay{Who: "jose pena", Amount: "1", Unit: "euro", Message: "For the ladder"})
-	if got := nodetest.Ask(ana, (*desk.Desk).Correspondents); !slices.Contains(got, jose) {
+	if got := nodetest.Ask(ana, (*desk.View).Correspondents); !slices.Contains(got, jose) {
 		t.Errorf("the note went to %v, want %v", got, jose)
 	}
 }

@@ -83,21 +83,21 @@ type Move struct {
 	Warnings  []*reason.Reason // guesses, and balances that exceed a limit or may count twice
 }
 
-func (w MoveIn) Statements(a *Author) ([]Statement, error) {
-	all, _, err := w.Plan(a)
+func (cmd MoveIn) Records(a *Author) ([]Unsigned, error) {
+	all, _, err := cmd.Plan(a)
 	return all, err
 }
 
 // Plan returns the statements of the import and its summary. If an assignment is wrong, the summary has all rows
 // despite the error.
-func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
-	source, err := movein.ParseSource(w.From)
+func (cmd MoveIn) Plan(a *Author) (all []Unsigned, out Move, err error) {
+	source, err := movein.ParseSource(cmd.From)
 	if err != nil {
 		return nil, out, err
 	}
-	unit, noUnit := w.unit(a.State, source) // history and listings need none
-	options := movein.Options{Source: source, Scale: int(unit.Scale), Details: w.Details}
-	e, err := movein.Read(w.File, options, w.Layout)
+	unit, noUnit := cmd.unit(a.State, source) // history and listings need none
+	options := movein.Options{Source: source, Scale: int(unit.Scale), Details: cmd.Details}
+	e, err := movein.Read(cmd.File, options, cmd.Layout)
 	if err != nil {
 		return nil, out, err
 	}
@@ -105,7 +105,7 @@ func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 		return nil, out, noUnit
 	}
 	for _, stated := range e.Currencies {
-		doubts, err := checkTableCurrency(a.Desk, stated, unit.Code, w.Unit != "")
+		doubts, err := checkTableCurrency(a.View, stated, unit.Code, cmd.Unit != "")
 		if err != nil {
 			return nil, out, err
 		}
@@ -114,15 +114,15 @@ func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 	out = Move{Kind: e.Kind, Unit: unit.Code, LeftOut: e.LeftOut, Warnings: e.Warnings}
 	switch e.Kind {
 	case movein.KindBalances:
-		if all, err = w.moveBalances(a, source, e.Balances, &out); err == nil && w.Details {
-			var details []Statement
+		if all, err = cmd.moveBalances(a, source, e.Balances, &out); err == nil && cmd.Details {
+			var details []Unsigned
 			details, err = a.moveDetails(e.Balances, &out)
 			all = append(all, details...)
 		}
 	case movein.KindListings:
-		all, err = w.moveListings(a, source, e.Posts, &out)
+		all, err = cmd.moveListings(a, source, e.Posts, &out)
 	case movein.KindArticles:
-		all, err = w.moveArticles(a, e.PriceList, &out)
+		all, err = cmd.moveArticles(a, e.PriceList, &out)
 	default:
 		all, err = a.moveHistory(source, e.History, &out)
 	}
@@ -133,14 +133,14 @@ func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 }
 
 // unit returns the unit of the file's amounts. TimeOverflow counts in hours, and Foodsoft never does.
-func (w MoveIn) unit(s *coop.State, source movein.Source) (member.Unit, error) {
+func (cmd MoveIn) unit(s *coop.State, source movein.Source) (member.Unit, error) {
 	fitting := slices.DeleteFunc(desk.Units(s), func(code string) bool {
 		return (source == movein.TimeOverflow && !amount.IsHour(code)) ||
 			(source == movein.Foodsoft && amount.IsHour(code))
 	})
 	switch {
-	case w.Unit != "":
-		return desk.FindUnit(s, w.Unit)
+	case cmd.Unit != "":
+		return desk.FindUnit(s, cmd.Unit)
 	case len(fitting) == 1:
 		return desk.FindUnit(s, fitting[0])
 	}
@@ -149,11 +149,11 @@ func (w MoveIn) unit(s *coop.State, source movein.Source) (member.Unit, error) {
 
 // matchHolders returns a row for each holder, with its account. Without an assignment a holder gets the current
 // member who has its name, unless another holder would get that member too.
-func (w MoveIn) matchHolders(s *coop.State, holders []movein.Holder, numbers []int) (rows []MovedRow, err error) {
+func (cmd MoveIn) matchHolders(s *coop.State, holders []movein.Holder, numbers []int) (rows []MovedRow, err error) {
 	var wrong []error
 	keys, claims := map[string]bool{}, map[record.ID]map[string]bool{}
 	for i, h := range holders {
-		r := MovedRow{Row: numbers[i], Key: h.Key, Name: h.Names[0], Who: strings.TrimSpace(w.Assign[h.Key])}
+		r := MovedRow{Row: numbers[i], Key: h.Key, Name: h.Names[0], Who: strings.TrimSpace(cmd.Assign[h.Key])}
 		switch r.Who {
 		case "-", "+":
 			r.Who = ""
@@ -170,11 +170,11 @@ func (w MoveIn) matchHolders(s *coop.State, holders []movein.Holder, numbers []i
 		keys[h.Key], claims[r.Account][h.Key], rows = true, true, append(rows, r)
 	}
 	for i, r := range rows {
-		if w.Assign[r.Key] == "" && len(claims[r.Account]) > 1 {
+		if cmd.Assign[r.Key] == "" && len(claims[r.Account]) > 1 {
 			rows[i].Account, rows[i].Who = record.ID{}, ""
 		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(w.Assign)) {
+	for _, key := range slices.Sorted(maps.Keys(cmd.Assign)) {
 		if !keys[key] {
 			wrong = append(wrong, reason.New("movein/no-key", key))
 		}
@@ -193,14 +193,14 @@ func memberNamed(s *coop.State, names []string) (record.ID, string) {
 }
 
 // moveListings publishes the author's own posts, and those of the members without a device whom they help.
-func (w MoveIn) moveListings(
+func (cmd MoveIn) moveListings(
 	a *Author, source movein.Source, posts []movein.Post, out *Move,
-) (all []Statement, err error) {
+) (all []Unsigned, err error) {
 	holders, numbers := make([]movein.Holder, len(posts)), make([]int, len(posts))
 	for i, p := range posts {
 		holders[i], numbers[i] = p.Holder, p.Row
 	}
-	out.Rows, err = w.matchHolders(a.State, holders, numbers)
+	out.Rows, err = cmd.matchHolders(a.State, holders, numbers)
 	known, people := a.movedListings(source), a.State.People
 	var wrong []error
 	for i, p := range posts {
@@ -255,26 +255,26 @@ func draftOfPost(source movein.Source, p movein.Post, moreTags ...string) listin
 	return d
 }
 
-func (w MoveIn) moveArticles(a *Author, list []byte, out *Move) (all []Statement, err error) {
-	if text.Line(w.Supplier) == "" {
+func (cmd MoveIn) moveArticles(a *Author, list []byte, out *Move) (all []Unsigned, err error) {
+	if text.Line(cmd.Supplier) == "" {
 		return nil, reason.New("movein/supplier")
 	}
 	all, out.Stocking, err = ImportCatalogue{Keep: true, SupplierFile: SupplierFile{
-		File: list, Supplier: w.Supplier, Options: pricelist.Options{Decimals: "point", Unit: out.Unit, HeaderRow: 1},
+		File: list, Supplier: cmd.Supplier, Options: pricelist.Options{Decimals: "point", Unit: out.Unit, HeaderRow: 1},
 	}}.Plan(a)
 	out.LeftOut = append(out.LeftOut, out.Stocking.Notes...)
 	return all, err
 }
 
 // moveHistory stores past transfers or polls as drafts of the author. They are never acts of the people they name.
-func (a *Author) moveHistory(source movein.Source, entries []movein.Entry, out *Move) (all []Statement, err error) {
+func (a *Author) moveHistory(source movein.Source, entries []movein.Entry, out *Move) (all []Unsigned, err error) {
 	var stored []movein.Document
 	for _, t := range a.State.Texts.All() {
 		stored = append(stored, movein.Document{Title: t.Title, Text: t.Text})
 	}
 	out.Documents, out.Known = movein.Documents(source, entries, stored), len(entries)
 	for _, d := range out.Documents {
-		draft, err := DraftProposal{Title: d.Title, Text: d.Text}.Statements(a)
+		draft, err := DraftProposal{Title: d.Title, Text: d.Text}.Records(a)
 		if err != nil {
 			return nil, err
 		}

@@ -50,17 +50,17 @@ func (a *Author) earlierBalances(source movein.Source, balances []movein.Balance
 }
 
 // moveBalances proposes to carry over the balance of each matched account that was not imported before.
-func (w MoveIn) moveBalances(
+func (cmd MoveIn) moveBalances(
 	a *Author, source movein.Source, balances []movein.Balance, out *Move,
-) (_ []Statement, err error) {
+) (_ []Unsigned, err error) {
 	holders, numbers := make([]movein.Holder, len(balances)), make([]int, len(balances))
 	for i, b := range balances {
 		holders[i], numbers[i] = b.Holder, b.Row
 	}
-	out.Rows, err = w.matchHolders(a.State, holders, numbers)
+	out.Rows, err = cmd.matchHolders(a.State, holders, numbers)
 	earlier := a.earlierBalances(source, balances)
-	if w.WithoutDevice {
-		w.register(a, earlier, out)
+	if cmd.WithoutDevice {
+		cmd.register(a, earlier, out)
 	}
 	var fresh []MovedRow
 	for i, b := range balances {
@@ -78,19 +78,19 @@ func (w MoveIn) moveBalances(
 			fresh = append(fresh, *r)
 		}
 	}
-	day, badDay := a.readDecidedDay(w.Day)
+	day, badDay := a.readDecidedDay(cmd.Day)
 	if err := cmp.Or(err, badDay); err != nil {
 		return nil, err
 	}
-	proposals, err := w.decisions(a, period.BalancesBody{Source: string(source), Unit: out.Unit, Day: day}, fresh)
+	proposals, err := cmd.decisions(a, period.BalancesBody{Source: string(source), Unit: out.Unit, Day: day}, fresh)
 	if err != nil {
 		return nil, err
 	}
-	out.Proposals, out.Warnings = len(proposals), append(out.Warnings, movedBalanceWarnings(a.Desk, out.Unit, fresh)...)
+	out.Proposals, out.Warnings = len(proposals), append(out.Warnings, movedBalanceWarnings(a.View, out.Unit, fresh)...)
 	if source == movein.Foodsoft && len(fresh) > 0 { // the other programs have mutual credit, which no bank holds
-		out.Warnings = append(out.Warnings, unopenedBanks(a.Desk, out.Unit, nil)...)
+		out.Warnings = append(out.Warnings, unopenedBanks(a.View, out.Unit, nil)...)
 	}
-	return a.proposeEach(cmp.Or(text.Line(w.Title), string(source)), proposals)
+	return a.proposeEach(cmp.Or(text.Line(cmd.Title), string(source)), proposals)
 }
 
 // readDecidedDay reads the day on which a decision's payments count. It returns 0 if none was typed.
@@ -103,15 +103,17 @@ func (a *Author) readDecidedDay(typed string) (int64, error) {
 }
 
 // decisions returns the effects of each proposal that the rows need. empty names their source and unit.
-func (w MoveIn) decisions(a *Author, empty period.BalancesBody, rows []MovedRow) (all [][]proposal.Effect, err error) {
+func (cmd MoveIn) decisions(
+	a *Author, empty period.BalancesBody, rows []MovedRow,
+) (all [][]proposal.Effect, err error) {
 	var helpers []member.HelperTerms
 	size := period.MaxBalances
-	if w.WithoutDevice {
+	if cmd.WithoutDevice {
 		size = maxRegisterRows
-		if len(w.Helpers) == 0 {
-			w.Helpers = []string{a.Me.ID.String()}
+		if len(cmd.Helpers) == 0 {
+			cmd.Helpers = []string{a.Me.ID.String()}
 		}
-		helpers, err = a.readHelpers(w.Helpers, w.Powers)
+		helpers, err = a.readHelpers(cmd.Helpers, cmd.Powers)
 	}
 	for part := range slices.Chunk(rows, size) {
 		admit, b := member.DevicelessBody{Helpers: helpers}, empty
@@ -147,7 +149,7 @@ func (out *Move) noteEarlier(r *MovedRow, earlier earlierBalance) {
 }
 
 // proposeEach opens a proposal for each list of effects, and numbers them if there are several.
-func (a *Author) proposeEach(title string, effects [][]proposal.Effect) (all []Statement, err error) {
+func (a *Author) proposeEach(title string, effects [][]proposal.Effect) (all []Unsigned, err error) {
 	for i := range effects {
 		t, err := OpenProposal{Title: title}.terms(a)
 		if err != nil {

@@ -20,7 +20,7 @@ func personName(name string) string {
 
 // register gives each unmatched row the account of a member without a device. People who share a name are told apart
 // by their keys.
-func (w MoveIn) register(a *Author, earlier map[string]earlierBalance, out *Move) {
+func (cmd MoveIn) register(a *Author, earlier map[string]earlierBalance, out *Move) {
 	people, proposed, uses := a.State.People, desk.ProposedWithoutDevice(a.State), map[string]int{}
 	for _, r := range out.Rows {
 		uses[text.Fold(personName(r.Name))]++
@@ -28,7 +28,7 @@ func (w MoveIn) register(a *Author, earlier map[string]earlierBalance, out *Move
 	given := map[record.ID]bool{}
 	for i := range out.Rows {
 		r, name := &out.Rows[i], personName(out.Rows[i].Name)
-		if r.Account != (record.ID{}) || r.Who != "" || w.Assign[r.Key] == "-" || earlier[r.Key].status != "" {
+		if r.Account != (record.ID{}) || r.Who != "" || cmd.Assign[r.Key] == "-" || earlier[r.Key].status != "" {
 			continue
 		}
 		id := member.DevicelessID(people.Coop, name)

@@ -17,12 +17,12 @@ import (
 )
 
 // planMove returns the number of records that w would sign, and its summary.
-func planMove(t *testing.T, h *nodetest.House, w wish.MoveIn) (int, wish.Move) {
+func planMove(t *testing.T, h *nodetest.House, cmd wish.MoveIn) (int, wish.Move) {
 	t.Helper()
-	var all []wish.Statement
+	var all []wish.Unsigned
 	var out wish.Move
-	if err := nodetest.Ask(h, func(d *desk.Desk) (err error) {
-		all, out, err = w.Plan(&wish.Author{Desk: d})
+	if err := nodetest.Ask(h, func(v *desk.View) (err error) {
+		all, out, err = cmd.Plan(&wish.Author{View: v})
 		return err
 	}); err != nil {
 		t.Fatal(err)
@@ -38,33 +38,33 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 		file += fmt.Sprintf("W%d,,1.50\n", i)
 		assign[fmt.Sprint("W", i)] = "Ana"
 	}
-	w := wish.MoveIn{From: "komunitin", File: []byte(file), Assign: assign}
-	if n, out := planMove(t, ana, w); n != 2 || out.Treasury != 19425 || out.Rows[1].Status != wish.MoveUnmatched {
+	cmd := wish.MoveIn{From: "komunitin", File: []byte(file), Assign: assign}
+	if n, out := planMove(t, ana, cmd); n != 2 || out.Treasury != 19425 || out.Rows[1].Status != wish.MoveUnmatched {
 		t.Fatalf("%d records: %+v", n, out)
 	}
-	ana.Does(w)
-	if n, out := planMove(t, ana, w); n != 0 || out.Rows[0].Status != wish.MoveProposed {
+	ana.Does(cmd)
+	if n, out := planMove(t, ana, cmd); n != 0 || out.Rows[0].Status != wish.MoveProposed {
 		t.Fatalf("while the vote is open, %d records: %+v", n, out)
 	}
-	openIDs := func(d *desk.Desk) (ids []string) {
-		for _, p := range d.Open() {
+	openIDs := func(v *desk.View) (ids []string) {
+		for _, p := range v.Open() {
 			ids = append(ids, p.ID.String())
 		}
 		return ids
 	}
 	ana.Does(wish.WithdrawProposal{Proposal: nodetest.Ask(ana, openIDs)[0]})
-	if n, _ := planMove(t, ana, w); n != 1 {
+	if n, _ := planMove(t, ana, cmd); n != 1 {
 		t.Fatalf("after a withdrawal, %d records", n)
 	}
-	ana.Does(w)
+	ana.Does(cmd)
 	for _, id := range nodetest.Ask(ana, openIDs) {
 		ana.Does(wish.Vote{Proposal: id, Option: "yes"})
 	}
-	ana.Await("the balance", func(d *desk.Desk) bool {
-		return d.State.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: d.Me.ID}).Balance == -19425
+	ana.Await("the balance", func(v *desk.View) bool {
+		return v.State.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: v.Me.ID}).Balance == -19425
 	})
-	w.File = []byte(strings.Replace(file, "-500.25", "-400", 1))
-	n, out := planMove(t, ana, w)
+	cmd.File = []byte(strings.Replace(file, "-500.25", "-400", 1))
+	n, out := planMove(t, ana, cmd)
 	if n != 0 || out.Rows[0].Status != wish.MoveKnown || len(out.LeftOut) != 1 ||
 		nodetest.Within(out.LeftOut[0], "movein/differs") == nil {
 		t.Errorf("after the vote, %d records: %+v", n, out)
@@ -81,7 +81,7 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 func TestMoveInCarriesListingsArticlesAndHistory(t *testing.T) {
 	t.Parallel()
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
-	for _, w := range []wish.MoveIn{
+	for _, cmd := range []wish.MoveIn{
 		{From: "timeoverflow", File: []byte(",Request,Tags,User,Created\n" +
 			",Home,,,\n8,Paint,,Ana (1),\n9,Sew,,Bo (2),\n")},
 		{From: "timeoverflow", File: []byte("Date,From,To,Post,Quantity\n" +
@@ -90,21 +90,21 @@ func TestMoveInCarriesListingsArticlesAndHistory(t *testing.T) {
 			"x;0;Rye;;;;kg;1;7;0;1;;;Grain\n;1;Oats;;;;kg;2.34;0.5;0;25;;;Grain\n" +
 			";2;Juice;;;;4x250ml;3.2;19.0;0.4;10;;;Drinks\n;3;Nuts;;;;100g;5.56;7;0;10;;;Nuts\n")},
 	} {
-		ana.Does(w)
-		if n, out := planMove(t, ana, w); n != 0 {
+		ana.Does(cmd)
+		if n, out := planMove(t, ana, cmd); n != 0 {
 			t.Errorf("a second import of %s signs %d records", out.Kind, n)
 		}
 	}
 	empty := wish.SupplierFile{File: []byte("name,price\n"), Supplier: "Mill"}
 	ana.Refuses(wish.ImportCatalogue{SupplierFile: empty}, "supplier/no-articles")
-	got := nodetest.Ask(ana, func(d *desk.Desk) (all []string) {
-		for _, l := range d.State.Listings.All() {
+	got := nodetest.Ask(ana, func(v *desk.View) (all []string) {
+		for _, l := range v.State.Listings.All() {
 			all = append(all, fmt.Sprintf("%s %s %v", l.Title, l.Category, l.Kind == listing.Need))
 		}
-		for _, text := range d.State.Texts.All() {
+		for _, text := range v.State.Texts.All() {
 			all = append(all, text.Title)
 		}
-		for a := range d.State.Orders.Catalogue(order.SupplierID(d.State.People.Coop, "Mill")) {
+		for a := range v.State.Orders.Catalogue(order.SupplierID(v.State.People.Coop, "Mill")) {
 			all = append(all, fmt.Sprintf("%s %d %d %d %d %d", a.Name, a.Net, a.Tax, a.Deposit, a.Case, a.Step))
 		}
 		return all

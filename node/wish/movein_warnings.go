@@ -20,8 +20,8 @@ const maxNamed = 10
 
 // checkTableCurrency compares the currency that a table states with the unit of an import. It fails only if both are
 // known to differ, and the user has not named the unit.
-func checkTableCurrency(d *desk.Desk, stated, unit string, named bool) (warnings []*reason.Reason, err error) {
-	own := desk.UnitCalled(d.State, stated)
+func checkTableCurrency(v *desk.View, stated, unit string, named bool) (warnings []*reason.Reason, err error) {
+	own := desk.UnitCalled(v.State, stated)
 	if own == unit || amount.Same(stated, unit) || (own == "" && !tabular.IsCurrency(stated)) {
 		return nil, nil
 	}
@@ -35,7 +35,7 @@ func checkTableCurrency(d *desk.Desk, stated, unit string, named bool) (warnings
 
 // balanceWarnings collects what is doubtful about the balances that a co-op brings along.
 type balanceWarnings struct {
-	*desk.Desk
+	*desk.View
 	unit          string
 	twice, beyond []*reason.Reason
 }
@@ -75,36 +75,36 @@ func (w *balanceWarnings) list() (all []*reason.Reason) {
 }
 
 // movedBalanceWarnings returns the warnings about the rows that an import from another program proposes.
-func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.Reason {
-	w, sums := balanceWarnings{Desk: d, unit: unit}, map[record.ID]int64{}
+func movedBalanceWarnings(v *desk.View, unit string, rows []MovedRow) []*reason.Reason {
+	w, sums := balanceWarnings{View: v, unit: unit}, map[record.ID]int64{}
 	for _, r := range rows {
 		sums[r.Account] += r.Amount
 	}
 	for _, r := range rows {
 		sum := sums[r.Account]
 		if r.Admits {
-			w.checkLimits(r.Who, sum, d.State.People.CreditLimitOf(r.Account, unit))
+			w.checkLimits(r.Who, sum, v.State.People.CreditLimitOf(r.Account, unit))
 		} else if sum != 0 {
-			_, stated := d.State.Years.Opened(unit, year.OpeningItem{Account: r.Account})
+			_, stated := v.State.Years.Opened(unit, year.OpeningItem{Account: r.Account})
 			w.check(r.Account, sum, stated)
 		}
 		delete(sums, r.Account)
 	}
-	return append(w.list(), similarNames(d, rows)...)
+	return append(w.list(), similarNames(v, rows)...)
 }
 
 // unopenedBanks asks for the money in each bank account that has no entries and is not among the stated items.
-func unopenedBanks(d *desk.Desk, unit string, stated []year.OpeningItem) (all []*reason.Reason) {
-	if !amount.IsMoney(unit) || !d.State.Menus.Choice().Uses(menu.Bank) {
+func unopenedBanks(v *desk.View, unit string, stated []year.OpeningItem) (all []*reason.Reason) {
+	if !amount.IsMoney(unit) || !v.State.Menus.Choice().Uses(menu.Bank) {
 		return nil
 	}
-	accounts := slices.DeleteFunc(desk.BankAccounts(d.State), func(a desk.BankAccount) bool { return a.Unit != unit })
+	accounts := slices.DeleteFunc(desk.BankAccounts(v.State), func(a desk.BankAccount) bool { return a.Unit != unit })
 	if len(accounts) == 0 {
 		return []*reason.Reason{reason.New("movein/no-bank")}
 	}
 	for _, a := range accounts {
 		isStated := slices.ContainsFunc(stated, func(i year.OpeningItem) bool { return i.Account == a.ID })
-		entries := d.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: a.ID}).Entries
+		entries := v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: a.ID}).Entries
 		isUsed := a.Opened != 0 || a.Waiting > 0 || entries > 0
 		if a.Kind != ledger.OwnerCash && !isStated && !isUsed {
 			all = append(all, reason.New("movein/unopened-bank", a.ID))
@@ -114,9 +114,9 @@ func unopenedBanks(d *desk.Desk, unit string, stated []year.OpeningItem) (all []
 }
 
 // similarNames warns of the people whom an import admits although a member or an earlier row has nearly their name.
-func similarNames(d *desk.Desk, rows []MovedRow) (all []*reason.Reason) {
+func similarNames(v *desk.View, rows []MovedRow) (all []*reason.Reason) {
 	var names, plain []string
-	for _, m := range d.State.People.Members.All() {
+	for _, m := range v.State.People.Members.All() {
 		names, plain = append(names, m.Name), append(plain, desk.PlainName(m.Name))
 	}
 	for _, r := range rows {
@@ -137,29 +137,29 @@ func similarNames(d *desk.Desk, rows []MovedRow) (all []*reason.Reason) {
 
 // OpeningWarnings says which balances of an undecided sheet exceed a limit, may count twice or may lack their sign, and
 // whether it needs several votes.
-func OpeningWarnings(d *desk.Desk, b year.OpeningBody) (all []*reason.Reason) {
-	w, corrects := balanceWarnings{Desk: d, unit: b.Unit}, false
+func OpeningWarnings(v *desk.View, b year.OpeningBody) (all []*reason.Reason) {
+	w, corrects := balanceWarnings{View: v, unit: b.Unit}, false
 	var owedClients []record.ID
 	for _, i := range b.Items {
-		if i.Category != "" || i.Class != "" || i.Amount == 0 || d.State.Bank.Accounts.Has(i.Account) ||
-			!d.Sees(i.Account) {
+		if i.Category != "" || i.Class != "" || i.Amount == 0 || v.State.Bank.Accounts.Has(i.Account) ||
+			!v.Sees(i.Account) {
 			continue
 		}
-		held := heldOn(d, ledger.AccountKey{Unit: b.Unit, Owner: i.Account}, b.Day)
-		day, was := d.State.Years.Opened(b.Unit, i)
+		held := heldOn(v, ledger.AccountKey{Unit: b.Unit, Owner: i.Account}, b.Day)
+		day, was := v.State.Years.Opened(b.Unit, i)
 		if day <= b.Day {
 			held -= was
 		}
 		w.check(i.Account, i.Amount-was, held)
 		corrects = corrects || was != 0
-		if i.Amount > 0 && d.State.Clients.Clients.Has(i.Account) {
+		if i.Amount > 0 && v.State.Clients.Clients.Has(i.Account) {
 			owedClients = append(owedClients, i.Account)
 		}
 	}
 	if owedClients != nil {
 		all = append(all, reason.New("opening/client-credit", owedClients[:min(len(owedClients), maxNamed)]))
 	}
-	for _, v := range d.State.Invoices.Invoices.All() {
+	for _, v := range v.State.Invoices.Invoices.All() {
 		if !corrects && !v.Withdrawn && v.Unit == b.Unit && v.Day <= b.Day {
 			all = append(all, reason.New("opening/invoices", b.Day.String()))
 			break
@@ -169,16 +169,16 @@ func OpeningWarnings(d *desk.Desk, b year.OpeningBody) (all []*reason.Reason) {
 		all = append(all, reason.New("opening/parts", n))
 	}
 	all = append(all, w.list()...)
-	if StatedOpening(d, b.Unit).Day == 0 { // a correction states only what changes
-		all = append(all, unopenedBanks(d, b.Unit, b.Items)...)
+	if StatedOpening(v, b.Unit).Day == 0 { // a correction states only what changes
+		all = append(all, unopenedBanks(v, b.Unit, b.Items)...)
 	}
 	return all
 }
 
 // heldOn returns an account's balance at the end of a day, with what was carried over from another program on any day.
-func heldOn(d *desk.Desk, k ledger.AccountKey, day bank.Day) (sum int64) {
-	years, books := d.State.YearEnv(), d.State.BooksEnv()
-	for entry, p := range d.State.Ledger.Statement(k, 0) {
+func heldOn(v *desk.View, k ledger.AccountKey, day bank.Day) (sum int64) {
+	years, books := v.State.YearEnv(), v.State.BooksEnv()
+	for entry, p := range v.State.Ledger.Statement(k, 0) {
 		var carried ledger.Payment
 		if source, key, ok := strings.Cut(p.Note, " #"); ok {
 			carried, _ = books.Carried(source, key)

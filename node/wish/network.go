@@ -48,53 +48,53 @@ func (a *Author) readAddressed(address, typed, code string) (p payment, err erro
 	return payment{who: cmp.Or(link.Account, peer.ID), unit: u.Code, amount: n, about: record.ID(to)}, err
 }
 
-// toAddress is [Pay.Statements] for a payee in another co-op.
-func (w Pay) toAddress(a *Author) ([]Statement, error) {
-	if w.For == desk.Gift { // the payment's subject holds the address
-		w.Note = parse.MarkGiftNote("Gift", w.Note)
+// toAddress is [Pay.Records] for a payee in another co-op.
+func (cmd Pay) toAddress(a *Author) ([]Unsigned, error) {
+	if cmd.For == desk.Gift { // the payment's subject holds the address
+		cmd.Note = parse.MarkGiftNote("Gift", cmd.Note)
 	}
-	p, err := a.readAddressed(w.Who, w.Amount, w.Unit)
+	p, err := a.readAddressed(cmd.Who, cmd.Amount, cmd.Unit)
 	if err == nil {
 		err = a.Offline(p.unit, a.costOf(ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))
 	}
 	switch {
 	case err != nil:
 		return nil, err
-	case strings.TrimSpace(w.Message) != "":
+	case strings.TrimSpace(cmd.Message) != "":
 		return nil, reason.New("outside/private-note")
 	case a.State.People.IsNetwork():
 		return a.payByHand(p)
-	case w.Day != "":
-		return a.datePayment(p, a.Me.ID, p.who, w.Note, w.Day)
+	case cmd.Day != "":
+		return a.datePayment(p, a.Me.ID, p.who, cmd.Note, cmd.Day)
 	}
-	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
-		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
+	return singleRecord(ledger.KindTransfer, ledger.TransferBody{
+		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(cmd.Note), For: p.about,
 	}), nil
 }
 
-// sendBack is [Reverse.Statements] for a payment from another co-op, whose return address is at.
-func (w Reverse) sendBack(a *Author, p ledger.Payment, at outside.Address) ([]Statement, error) {
+// sendBack is [Reverse.Records] for a payment from another co-op, whose return address is at.
+func (cmd Reverse) sendBack(a *Author, p ledger.Payment, at outside.Address) ([]Unsigned, error) {
 	returns := outside.FindReturns(&a.State.Acts)
 	left := returns.Left(&a.State.Acts, p)
 	if _, isReturn := returns.Of[p.ID]; isReturn || left <= 0 {
 		return nil, reason.New("outside/sent-back")
 	}
 	unit, _ := a.State.People.Unit(p.Unit)
-	typed := cmp.Or(w.Amount, ledger.FormatAmount(left, unit))
+	typed := cmp.Or(cmd.Amount, ledger.FormatAmount(left, unit))
 	if _, n, err := readPositivePayment(a.State, typed, p.Unit); err == nil && n > left {
 		return nil, reason.New("outside/send-back-less", reason.Amount{N: left, Unit: p.Unit})
 	}
 	address := outside.Peers(&a.State.Acts).Format(at)
-	return Pay{Who: address, Amount: typed, Unit: p.Unit, Note: w.Note, Message: w.Message}.toAddress(a)
+	return Pay{Who: address, Amount: typed, Unit: p.Unit, Note: cmd.Note, Message: cmd.Message}.toAddress(a)
 }
 
 // payByHand signs the second step for a group that keeps its own books with other software.
-func (a *Author) payByHand(p payment) ([]Statement, error) {
+func (a *Author) payByHand(p payment) ([]Unsigned, error) {
 	if a.State.Network.Homes.Has(a.Me.ID) {
 		return nil, reason.New("outside/automatic")
 	}
 	key := ledger.PartyOf(a.Device, a.State.Frontier)
-	all := fieldStatement(network.KindOnce, network.OnceBody{
+	all := fieldRecord(network.KindOnce, network.OnceBody{
 		Key: key, From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount, For: p.about,
 	})
 	trial := a.Coop.Trial(a.Device)
@@ -112,23 +112,23 @@ type FinishNetworkPayment struct {
 	Return  bool   `json:"return,omitempty"`
 }
 
-func (w FinishNetworkPayment) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindPayment(a.State, w.Payment)
+func (cmd FinishNetworkPayment) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindPayment(a.State, cmd.Payment)
 	if err == nil && a.State.Network.Steps.Has(p.ID) && !outside.NeedsHand(&a.State.Acts, a.Me, p, a.Now) {
 		err = reason.New("outside/automatic")
 	}
 	b := network.FinishBody{Payment: p.ID}
-	if w.Return {
+	if cmd.Return {
 		b.Refusal = network.Closed
 	}
-	finish := fieldStatement(network.KindFinish, b)
+	finish := fieldRecord(network.KindFinish, b)
 	if err != nil || !reason.Is(a.Coop.Try(a.Device, finish[0].Kind, finish[0].Body), network.OwnBenefit) {
 		return finish, err
 	}
 	if link, _ := a.State.Network.Link(); p.To != link.Account || !link.IsDelegate(a.State.People, a.Me) {
 		return finish, nil
 	}
-	return fieldStatement(network.KindRequest, network.RequestBody{
+	return fieldRecord(network.KindRequest, network.RequestBody{
 		Key: p.ID, To: p.From, Amount: a.State.Ledger.Unreturned(p), Refusal: b.Refusal,
 	}), nil
 }
@@ -140,17 +140,17 @@ type AnswerNetworkRequest struct {
 	Decline bool   `json:"decline,omitempty"`
 }
 
-func (w AnswerNetworkRequest) Statements(a *Author) ([]Statement, error) {
+func (cmd AnswerNetworkRequest) Records(a *Author) ([]Unsigned, error) {
 	found := slices.DeleteFunc(a.State.Network.Requests(a.State.People), func(r network.Request) bool {
-		return !parse.MatchesID(r.ID, w.Request)
+		return !parse.MatchesID(r.ID, cmd.Request)
 	})
 	switch len(found) {
 	case 0:
 		return nil, reason.New("outside/no-request")
 	case 1:
-		return fieldStatement(network.KindAnswer, network.AnswerBody{Request: found[0].ID, Decline: w.Decline}), nil
+		return fieldRecord(network.KindAnswer, network.AnswerBody{Request: found[0].ID, Decline: cmd.Decline}), nil
 	}
-	return nil, reason.New("id/several", w.Request, len(found))
+	return nil, reason.New("id/several", cmd.Request, len(found))
 }
 
 // checkNetworkSettled keeps a co-op from leaving a network while it has money there.
@@ -162,7 +162,7 @@ func (a *Author) checkNetworkSettled() error {
 	unit := s.People.Units[0]
 	balance := s.Ledger.Account(ledger.AccountKey{Unit: unit.Code, Owner: a.Me.ID}).Balance
 	own, _ := outside.Peers(&s.Acts).Find(outside.At(a.Me.ID, outside.Code(a.Me.ID)))
-	hasOpen := s.Network.HasOpen(a.Me.ID) || s.Minuted.Network.HasOpen(a.Me.ID)
+	hasOpen := s.Network.HasOpen(a.Me.ID) || s.Committed.Network.HasOpen(a.Me.ID)
 	if hasOpen || !outside.IsRemainder(balance, unit, own.Scale) {
 		return reason.New("outside/unsettled")
 	}
@@ -184,9 +184,9 @@ func (a *Author) withSharing(tags, were []string, shared *bool) ([]string, error
 }
 
 // refuseCopy fails for a listing from another co-op, which can only be paid for and asked about.
-func refuseCopy(d *desk.Desk, l *listing.Listing) error {
-	if at, ok := outside.AddressIn(d.State, l); ok {
-		return reason.New("outside/copy", outside.Peers(&d.State.Acts).Format(at))
+func refuseCopy(v *desk.View, l *listing.Listing) error {
+	if at, ok := outside.AddressIn(v.State, l); ok {
+		return reason.New("outside/copy", outside.Peers(&v.State.Acts).Format(at))
 	}
 	return nil
 }
@@ -200,11 +200,11 @@ type AskNetwork struct {
 	Text    string `json:"text"` // its owner gets only this, so it should say how to reach the user
 }
 
-func (w AskNetwork) Statements(a *Author) ([]Statement, error) {
-	l, err := desk.FindListing(a.State, w.Listing)
+func (cmd AskNetwork) Records(a *Author) ([]Unsigned, error) {
+	l, err := desk.FindListing(a.State, cmd.Listing)
 	link, linked := a.State.Network.Link()
 	at, isCopy := outside.AddressIn(a.State, &l)
-	question := strings.TrimSpace(text.Lines(w.Text))
+	question := strings.TrimSpace(text.Lines(cmd.Text))
 	switch n := len([]rune(question)); {
 	case !linked:
 		return nil, reason.New("outside/none")
@@ -228,8 +228,8 @@ type PassOnQuestion struct {
 	ID string `json:"id"`
 }
 
-func (w PassOnQuestion) Statements(a *Author) ([]Statement, error) {
-	id, err := desk.FindMessage(a.State, w.ID)
+func (cmd PassOnQuestion) Records(a *Author) ([]Unsigned, error) {
+	id, err := desk.FindMessage(a.State, cmd.ID)
 	open := a.NetworkQuestions()
 	i := slices.IndexFunc(open, func(m *desk.Message) bool { return m.ID == id })
 	if i < 0 {

@@ -23,18 +23,18 @@ type ProposeNetwork struct {
 	Delegates []string `json:"delegates,omitempty"`
 }
 
-func (w ProposeNetwork) Statements(a *Author) ([]Statement, error) {
+func (cmd ProposeNetwork) Records(a *Author) ([]Unsigned, error) {
 	var t network.Terms
-	if err := readMembershipCode(a, w.Code, nil, &t); err != nil {
+	if err := readMembershipCode(a, cmd.Code, nil, &t); err != nil {
 		return nil, err
 	}
-	if w.Limit != "" && w.Unit != "" && t.NetworkUnit != "" && namedUnit(a.State, w.Limit) == "" {
-		w.Limit += " " + w.Unit // it takes precedence over the network's
+	if cmd.Limit != "" && cmd.Unit != "" && t.NetworkUnit != "" && namedUnit(a.State, cmd.Limit) == "" {
+		cmd.Limit += " " + cmd.Unit // it takes precedence over the network's
 	}
-	fields := Values{"code": {w.Code}, "amount": {w.Limit}, "unit": {w.Unit}, "who": w.Delegates}
+	fields := Values{"code": {cmd.Code}, "amount": {cmd.Limit}, "unit": {cmd.Unit}, "who": cmd.Delegates}
 	return OpenProposal{
-		Title: cmp.Or(w.Title, t.Name), Changes: []Change{{Kind: proposal.EffectNetwork, Fields: fields}},
-	}.Statements(a)
+		Title: cmp.Or(cmd.Title, t.Name), Changes: []Change{{Kind: proposal.EffectNetwork, Fields: fields}},
+	}.Records(a)
 }
 
 // networkEffects describes the effect that joins a network.
@@ -112,9 +112,9 @@ func markKeptTerms(a *Author, t *network.Terms) {
 func delegatesField() field {
 	f := peopleField(voters).labelled(reason.New("form/network-delegates"))
 	f.Optional = true
-	f.choices = func(d *desk.Desk) []Choice {
-		link, _ := d.State.Network.Link()
-		all := personChoices(d, d.State.People.InGoodStanding)
+	f.choices = func(v *desk.View) []Choice {
+		link, _ := v.State.Network.Link()
+		all := personChoices(v, v.State.People.InGoodStanding)
 		for i, c := range all {
 			id, _ := record.ParseID(c.Value)
 			all[i].Selected = slices.Contains(link.Terms.Delegates, id)

@@ -48,26 +48,26 @@ type BasketDraft struct {
 }
 
 // Draft resolves the lines of the basket.
-func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
-	o, finder, err := orderIn(d, w.Order, order.Open)
+func (cmd FillBasket) Draft(v *desk.View) (b BasketDraft, err error) {
+	o, finder, err := orderIn(v, cmd.Order, order.Open)
 	if err != nil {
 		return b, err
 	}
-	saved, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID})
-	signed := d.State.Orders.ConsentsOf(o, d.Me.ID)
+	saved, _ := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID})
+	signed := v.State.Orders.ConsentsOf(o, v.Me.ID)
 	lines, touched := map[uint32]order.Line{}, map[uint32]bool{}
 	for _, l := range saved.Lines {
-		if !w.Add {
+		if !cmd.Add {
 			break
 		}
-		if w.Renew {
+		if cmd.Renew {
 			c, _ := signed.Of(l.Article)
 			touched[l.Article] = finder.articles[l.Article].Sign(o, l.Count, l.Tolerance, 0).Estimate > c.Estimate
 		}
 		lines[l.Article] = l
 	}
-	for _, typed := range w.Lines {
-		l, err := typed.resolve(d, o, finder)
+	for _, typed := range cmd.Lines {
+		l, err := typed.resolve(v, o, finder)
 		if err != nil {
 			return b, err
 		}
@@ -90,7 +90,7 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 			}
 			line.Name = order.NameKey(a.Name)
 			b.touched = append(b.touched, line)
-			c = order.Consent{Article: n, Estimate: line.Estimate, Margin: order.Margin(d.State.People),
+			c = order.Consent{Article: n, Estimate: line.Estimate, Margin: order.Margin(v.State.People),
 				MaxPrice: l.MaxPrice}
 		}
 		if l.MaxPrice < a.Price(o.Markup) {
@@ -103,13 +103,13 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 	}
 	b.Reserved, b.Maximum = consents.Estimate(), consents.Maximum()
 	b.Changed = !slices.Equal(b.Lines, saved.Lines) || !slices.Equal(consents, signed)
-	for _, n := range d.State.Orders.Suspended(o.ID, d.Me.ID) {
-		b.Changed = b.Changed || !w.Add || touched[n]
+	for _, n := range v.State.Orders.Suspended(o.ID, v.Me.ID) {
+		b.Changed = b.Changed || !cmd.Add || touched[n]
 	}
 	return b, nil
 }
 
-func (typed BasketLine) resolve(d *desk.Desk, o order.Order, finder *articleFinder) (l order.Line, err error) {
+func (typed BasketLine) resolve(v *desk.View, o order.Order, finder *articleFinder) (l order.Line, err error) {
 	i, err := finder.findOfferOnce(typed.Code)
 	if err != nil {
 		return l, err
@@ -118,12 +118,12 @@ func (typed BasketLine) resolve(d *desk.Desk, o order.Order, finder *articleFind
 	price := a.Price(o.Markup)
 	count, badCount := ReadQuantity(a, typed.Count)
 	tolerance, badTolerance := ReadQuantity(a, typed.Tolerance)
-	limit, badLimit := readArticlePrice(d.State, a, typed.MaxPrice, o.Unit, order.NoLimit)
+	limit, badLimit := readArticlePrice(v.State, a, typed.MaxPrice, o.Unit, order.NoLimit)
 	l = order.Line{Article: uint32(i), Count: count, Tolerance: tolerance, MaxPrice: limit}
 	if err := cmp.Or(badCount, badTolerance, badLimit); err != nil || count+tolerance == 0 {
 		return l, err
 	}
-	if offer, offered := d.State.Orders.FindOffer(o, a.Code); offer.Listed && !offered {
+	if offer, offered := v.State.Orders.FindOffer(o, a.Code); offer.Listed && !offered {
 		return l, reason.New("order/no-longer-offered", []string{a.Name})
 	}
 	if limit < price {
@@ -132,8 +132,8 @@ func (typed BasketLine) resolve(d *desk.Desk, o order.Order, finder *articleFind
 	return l, l.CheckSteps(a)
 }
 
-func (w FillBasket) Statements(a *Author) (all []Statement, err error) {
-	b, err := w.Draft(a.Desk)
+func (cmd FillBasket) Records(a *Author) (all []Unsigned, err error) {
+	b, err := cmd.Draft(a.View)
 	if err != nil {
 		return nil, err
 	}
@@ -148,29 +148,29 @@ func (w FillBasket) Statements(a *Author) (all []Statement, err error) {
 	}
 	// Removing lines by name keeps those that another device is saving. Only a replacement ends all notices about a
 	// rejected save.
-	replace := !w.Add
+	replace := !cmd.Add
 	if replace && a.RejectedBasket(b.Order.ID) == nil {
-		if named := append(b.removals(a.Desk), b.touched...); len(named) <= 2*order.MaxLines {
+		if named := append(b.removals(a.View), b.touched...); len(named) <= 2*order.MaxLines {
 			b.touched, replace = named, false
 		}
 	}
 	for i, lines := range splitForBodies(b.touched, fieldsSize) {
-		all = append(all, fieldStatement(order.KindLines, order.LinesBody{Order: b.Order.ID, Lines: lines,
+		all = append(all, fieldRecord(order.KindLines, order.LinesBody{Order: b.Order.ID, Lines: lines,
 			Margin: order.Margin(a.State.People), Replace: i == 0 && replace})...)
 	}
 	return all, nil
 }
 
 // removals returns a removal for each saved, suspended or left-out line that the draft does not touch.
-func (b BasketDraft) removals(d *desk.Desk) (lines []order.SavedLine) {
-	key, named := order.Key{In: b.Order.ID, Of: d.Me.ID}, map[string]bool{}
-	saved, _ := d.State.Orders.Baskets.Get(key)
-	missed, _ := d.State.Orders.Missed.Get(key)
+func (b BasketDraft) removals(v *desk.View) (lines []order.SavedLine) {
+	key, named := order.Key{In: b.Order.ID, Of: v.Me.ID}, map[string]bool{}
+	saved, _ := v.State.Orders.Baskets.Get(key)
+	missed, _ := v.State.Orders.Missed.Get(key)
 	codes := slices.Clone(missed.Codes)
 	for _, l := range saved.Lines {
 		codes = append(codes, b.articles[l.Article].Code)
 	}
-	for _, n := range d.State.Orders.Suspended(key.In, key.Of) {
+	for _, n := range v.State.Orders.Suspended(key.In, key.Of) {
 		codes = append(codes, b.articles[n].Code)
 	}
 	for _, l := range b.touched {
@@ -190,9 +190,9 @@ type ReleaseBasket struct {
 	Order string `json:"order"`
 }
 
-func (w ReleaseBasket) Statements(a *Author) ([]Statement, error) {
-	o, err := desk.FindOrder(a.State, w.Order)
-	return fieldStatement(order.KindRelease, order.NameBody{Order: o.ID}), err
+func (cmd ReleaseBasket) Records(a *Author) ([]Unsigned, error) {
+	o, err := desk.FindOrder(a.State, cmd.Order)
+	return fieldRecord(order.KindRelease, order.NameBody{Order: o.ID}), err
 }
 
 // standingMargin is how far prices may rise, in millionths, before a standing order leaves an article out.
@@ -212,8 +212,8 @@ type RepeatBasket struct {
 	Now    bool   `json:"now,omitempty"`    // instead, put the existing standing order into this order's basket
 }
 
-func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
-	o, err := desk.FindOrder(a.State, w.Order)
+func (cmd RepeatBasket) Records(a *Author) ([]Unsigned, error) {
+	o, err := desk.FindOrder(a.State, cmd.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -222,24 +222,24 @@ func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
 	switch {
 	case o.Series == "":
 		return nil, reason.New("order/no-series", o.Title)
-	case w.Now:
-		return w.placeStanding(a, o, key)
-	case w.Stop && !a.State.Orders.Standing.Has(key):
+	case cmd.Now:
+		return cmd.placeStanding(a, o, key)
+	case cmd.Stop && !a.State.Orders.Standing.Has(key):
 		return nil, reason.New("order/no-standing", o.Series)
-	case w.Stop:
-		return fieldStatement(order.KindStanding, body), nil
+	case cmd.Stop:
+		return fieldRecord(order.KindStanding, body), nil
 	}
-	b, err := FillBasket{Order: w.Order, Add: true}.Draft(a.Desk)
+	b, err := FillBasket{Order: cmd.Order, Add: true}.Draft(a.View)
 	if err != nil {
 		return nil, err
 	}
 	if len(b.Lines) == 0 {
 		return nil, reason.New("order/basket-empty")
 	}
-	if w.Orders > order.MaxStandingOrders {
+	if cmd.Orders > order.MaxStandingOrders {
 		return nil, reason.New("order/standing-orders", order.MaxStandingOrders)
 	}
-	terms := order.StandingTerms{Supplier: o.Supplier, Orders: cmp.Or(w.Orders, defaultStandingOrders)}
+	terms := order.StandingTerms{Supplier: o.Supplier, Orders: cmp.Or(cmd.Orders, defaultStandingOrders)}
 	for _, l := range b.Lines {
 		article := b.articles[l.Article]
 		if l.MaxPrice == order.NoLimit {
@@ -250,12 +250,12 @@ func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
 		body.Names = append(body.Names, order.NameKey(article.Name))
 		terms.Packs, terms.MaxTotal = append(terms.Packs, article.Pack()), terms.MaxTotal+l.Reservation(article)
 	}
-	if w.Max != "" {
-		_, terms.MaxTotal, err = readPositiveAmount(a.State, w.Max, o.Unit)
+	if cmd.Max != "" {
+		_, terms.MaxTotal, err = readPositiveAmount(a.State, cmd.Max, o.Unit)
 		if err == nil && terms.MaxTotal < min(b.Estimate, b.Reserved) {
 			err = reason.New("order/standing-max", reason.Amount{N: b.Estimate, Unit: o.Unit})
 		}
 	}
 	body.Terms = terms
-	return fieldStatement(order.KindStanding, body), err
+	return fieldRecord(order.KindStanding, body), err
 }

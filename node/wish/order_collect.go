@@ -21,19 +21,19 @@ type CollectOrder struct {
 	Undo  bool     `json:"undo,omitempty"` // they have not collected after all
 }
 
-func (w CollectOrder) Statements(a *Author) (all []Statement, err error) {
-	for _, typed := range append([]string{w.Order}, w.Also...) {
-		o, err := orderToCorrect(a.Desk, typed, order.Closed, order.Delivered)
+func (cmd CollectOrder) Records(a *Author) (all []Unsigned, err error) {
+	for _, typed := range append([]string{cmd.Order}, cmd.Also...) {
+		o, err := orderToCorrect(a.View, typed, order.Closed, order.Delivered)
 		if err != nil {
 			return nil, err
 		}
-		ticks, err := w.ticks(a.Desk, o)
+		ticks, err := cmd.ticks(a.View, o)
 		if err != nil {
 			return nil, err
 		}
 		if o.Status == order.Closed && len(ticks) > 0 {
 			asOrdered := order.DeliverBody{Order: o.ID, Amend: true, DayShift: a.deliveryShift(o)}
-			all = append(all, fieldStatement(order.KindDeliver, asOrdered)...)
+			all = append(all, fieldRecord(order.KindDeliver, asOrdered)...)
 		}
 		all = append(all, ticks...)
 	}
@@ -43,11 +43,11 @@ func (w CollectOrder) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-func (w CollectOrder) ticks(d *desk.Desk, o order.Order) (all []Statement, err error) {
-	orders := &d.State.Orders
+func (cmd CollectOrder) ticks(v *desk.View, o order.Order) (all []Unsigned, err error) {
+	orders := &v.State.Orders
 	allocation := orders.Allocate(o)
-	for _, typed := range w.Who {
-		who, err := d.FindBasketOwner(o, typed)
+	for _, typed := range cmd.Who {
+		who, err := v.FindBasketOwner(o, typed)
 		switch {
 		case err != nil:
 			return nil, err
@@ -55,9 +55,9 @@ func (w CollectOrder) ticks(d *desk.Desk, o order.Order) (all []Statement, err e
 			return nil, reason.New("order/collect-sale", typed)
 		case !orders.Baskets.Has(order.Key{In: o.ID, Of: who}):
 			return nil, reason.New("order/no-basket", who, o.Title)
-		case orders.IsCollected(o.ID, who) == w.Undo:
-			all = append(all, fieldStatement(order.KindCollect,
-				order.CollectBody{Order: o.ID, Member: who, Taken: allocation.TakenBy(who), Undo: w.Undo})...)
+		case orders.IsCollected(o.ID, who) == cmd.Undo:
+			all = append(all, fieldRecord(order.KindCollect,
+				order.CollectBody{Order: o.ID, Member: who, Taken: allocation.TakenBy(who), Undo: cmd.Undo})...)
 		}
 	}
 	return all, nil

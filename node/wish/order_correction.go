@@ -12,9 +12,9 @@ import (
 )
 
 // orderToCorrect returns an order that has one of the given statuses, if the user may correct it.
-func orderToCorrect(d *desk.Desk, typed string, allowed ...order.Status) (order.Order, error) {
-	o, err := desk.FindOrder(d.State, typed)
-	err = cmp.Or(err, order.CheckBuyer(d.State.People, d.Me))
+func orderToCorrect(v *desk.View, typed string, allowed ...order.Status) (order.Order, error) {
+	o, err := desk.FindOrder(v.State, typed)
+	err = cmp.Or(err, order.CheckBuyer(v.State.People, v.Me))
 	if err == nil && o.Status == order.Delivered && allowed[len(allowed)-1] == order.Closed {
 		return o, reason.New("order/is-delivered", o.Title)
 	}
@@ -23,9 +23,9 @@ func orderToCorrect(d *desk.Desk, typed string, allowed ...order.Status) (order.
 
 // offerFinder returns a finder for all that an order in progress offers, including what nobody has ordered from a
 // catalogue.
-func offerFinder(d *desk.Desk, o order.Order) *articleFinder {
-	offers := slices.Collect(d.State.Orders.Offered(o))
-	return newArticleFinder(offers, func(o order.Offer) order.Article { return o.Article }).in(d, o)
+func offerFinder(v *desk.View, o order.Order) *articleFinder {
+	offers := slices.Collect(v.State.Orders.Offered(o))
+	return newArticleFinder(offers, func(o order.Offer) order.Article { return o.Article }).in(v, o)
 }
 
 // ArticleCases says how many cases of an article to buy.
@@ -41,14 +41,14 @@ type SetOrderCases struct {
 	Cases []ArticleCases `json:"cases"`
 }
 
-func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
-	o, err := orderToCorrect(a.Desk, w.Order, order.Closed)
+func (cmd SetOrderCases) Records(a *Author) (all []Unsigned, err error) {
+	o, err := orderToCorrect(a.View, cmd.Order, order.Closed)
 	if err != nil {
 		return nil, err
 	}
-	finder, lots := offerFinder(a.Desk, o), a.State.Orders.Demand(o).Lots
+	finder, lots := offerFinder(a.View, o), a.State.Orders.Demand(o).Lots
 	var changes []order.CaseCount
-	for _, typed := range w.Cases {
+	for _, typed := range cmd.Cases {
 		i, err := finder.findOnce(typed.Code)
 		if err != nil {
 			return nil, err
@@ -70,7 +70,7 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 		return nil, reason.New("order/nothing-changed")
 	}
 	for _, run := range splitForBodies(changes, fieldsSize) {
-		all = append(all, fieldStatement(order.KindCases, order.CasesBody{Order: o.ID, Cases: run})...)
+		all = append(all, fieldRecord(order.KindCases, order.CasesBody{Order: o.ID, Cases: run})...)
 	}
 	return all, nil
 }
@@ -107,17 +107,17 @@ type EnterBasket struct {
 	Lines []EnteredLine `json:"lines"`
 }
 
-func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
-	o, err := orderToCorrect(a.Desk, w.Order, order.Closed)
-	who, badWho := a.FindBasketOwner(o, w.Who)
+func (cmd EnterBasket) Records(a *Author) ([]Unsigned, error) {
+	o, err := orderToCorrect(a.View, cmd.Order, order.Closed)
+	who, badWho := a.FindBasketOwner(o, cmd.Who)
 	if a.State.Orders.IsCustomer(o.ID, who) {
-		_, err = orderToCorrect(a.Desk, w.Order, order.Open, order.Closed)
+		_, err = orderToCorrect(a.View, cmd.Order, order.Open, order.Closed)
 	}
 	if err := cmp.Or(err, badWho); err != nil {
 		return nil, err
 	}
-	finder, body := offerFinder(a.Desk, o), order.PortionsBody{Order: o.ID}
-	for _, typed := range w.Lines {
+	finder, body := offerFinder(a.View, o), order.PortionsBody{Order: o.ID}
+	for _, typed := range cmd.Lines {
 		i, err := finder.findOnce(typed.Code)
 		if err != nil {
 			return nil, err
@@ -132,7 +132,7 @@ func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
 		}
 		body.Portions = append(body.Portions, order.MemberPortion{Code: article.Code, Member: who, Quantity: count})
 	}
-	return portionStatements(order.KindEnter, body)
+	return portionRecords(order.KindEnter, body)
 }
 
 // HandedPortion is the quantity of an article that one member got.
@@ -149,34 +149,34 @@ type HandOut struct {
 	Portions []HandedPortion `json:"portions"`
 }
 
-func (w HandOut) Statements(a *Author) ([]Statement, error) {
-	o, body, err := w.resolve(a.Desk)
+func (cmd HandOut) Records(a *Author) ([]Unsigned, error) {
+	o, body, err := cmd.resolve(a.View)
 	if err != nil {
 		return nil, err
 	}
-	all, err := portionStatements(order.KindHandOut, body)
+	all, err := portionRecords(order.KindHandOut, body)
 	if moved, _ := moveMeasurements(&a.State.Orders, o, body); err == nil && len(moved) > 0 {
-		all = append(all, deliveryStatements(order.DeliverBody{Order: o.ID, Amend: true, Weights: moved}, nil)...)
+		all = append(all, deliveryRecords(order.DeliverBody{Order: o.ID, Amend: true, Weights: moved}, nil)...)
 	}
 	return all, err
 }
 
-func (w HandOut) resolve(d *desk.Desk) (o order.Order, body order.PortionsBody, err error) {
-	o, err = orderToCorrect(d, w.Order, order.Delivered)
+func (cmd HandOut) resolve(v *desk.View) (o order.Order, body order.PortionsBody, err error) {
+	o, err = orderToCorrect(v, cmd.Order, order.Delivered)
 	if err != nil {
 		return o, body, err
 	}
-	finder, body := offerFinder(d, o), order.PortionsBody{Order: o.ID}
+	finder, body := offerFinder(v, o), order.PortionsBody{Order: o.ID}
 	seen, at := map[order.MemberPortion]bool{}, map[order.MemberPortion]int{}
-	for _, typed := range w.Portions {
+	for _, typed := range cmd.Portions {
 		i, err := finder.find(typed.Code)
-		who, badWho := d.FindBasketOwner(o, typed.Who)
+		who, badWho := v.FindBasketOwner(o, typed.Who)
 		if err := cmp.Or(err, badWho); err != nil {
 			return o, body, err
 		}
 		p := order.MemberPortion{Code: finder.articles[i].Code, Member: who}
 		basket, person := p, p
-		if m, err := desk.FindMember(d.State, typed.Who); err == nil {
+		if m, err := desk.FindMember(v.State, typed.Who); err == nil {
 			person.Member = m.ID
 		}
 		if seen[person] {
@@ -196,13 +196,13 @@ func (w HandOut) resolve(d *desk.Desk) (o order.Order, body order.PortionsBody, 
 	return o, body, nil
 }
 
-// portionStatements returns one record, because goods that move between members must do so in one step.
-func portionStatements(kind string, body order.PortionsBody) ([]Statement, error) {
+// portionRecords returns one record, because goods that move between members must do so in one step.
+func portionRecords(kind string, body order.PortionsBody) ([]Unsigned, error) {
 	switch runs := splitForBodies(body.Portions, fieldsSize); {
 	case len(body.Portions) == 0:
 		return nil, reason.New("order/nothing-changed")
 	case len(runs) > 1:
 		return nil, reason.New("order/many-changes", len(body.Portions), len(runs[0]))
 	}
-	return fieldStatement(kind, body), nil
+	return fieldRecord(kind, body), nil
 }

@@ -50,20 +50,20 @@ type amendment struct {
 	arrivals map[uint32]order.Arrival
 }
 
-func (w AmendOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := orderToCorrect(a.Desk, w.Order, order.Open, order.Closed, order.Delivered)
+func (cmd AmendOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := orderToCorrect(a.View, cmd.Order, order.Open, order.Closed, order.Delivered)
 	if err != nil {
 		return nil, err
 	}
-	m := amendment{state: a.State, order: o, finder: offerFinder(a.Desk, o), lots: a.State.Orders.Demand(o).Lots,
+	m := amendment{state: a.State, order: o, finder: offerFinder(a.View, o), lots: a.State.Orders.Demand(o).Lots,
 		named: map[string]bool{}, arrivals: map[uint32]order.Arrival{}}
-	for _, c := range w.Articles {
+	for _, c := range cmd.Articles {
 		if err := m.add(c); err != nil {
 			return nil, err
 		}
 	}
 	var withdrawn []string
-	for _, typed := range w.Withdraw {
+	for _, typed := range cmd.Withdraw {
 		i, err := m.finder.find(typed)
 		if err := cmp.Or(o.Require(order.Open), err); err != nil {
 			return nil, err
@@ -73,9 +73,9 @@ func (w AmendOrder) Statements(a *Author) ([]Statement, error) {
 		}
 		withdrawn = append(withdrawn, m.finder.articles[i].Code)
 	}
-	all := amendStatements(o, m.put, withdrawn)
+	all := amendRecords(o, m.put, withdrawn)
 	if len(m.arrivals) > 0 {
-		all = append(all, deliveryStatements(order.DeliverBody{Order: o.ID, Amend: true}, m.arrivals)...)
+		all = append(all, deliveryRecords(order.DeliverBody{Order: o.ID, Amend: true}, m.arrivals)...)
 	}
 	if all == nil {
 		return nil, reason.New("order/nothing-changed")
@@ -207,17 +207,17 @@ func readTaxRate(typed string) (int64, error) {
 	return n, nil
 }
 
-// amendStatements spreads changes to an order's articles over as many records as they need.
-func amendStatements(o order.Order, put []order.Article, withdraw []string) (all []Statement) {
+// amendRecords spreads changes to an order's articles over as many records as they need.
+func amendRecords(o order.Order, put []order.Article, withdraw []string) (all []Unsigned) {
 	for _, run := range splitForBodies(put, fieldsSize) {
 		if len(run) > 0 {
-			all = append(all, fieldStatement(order.KindAmend, order.AmendBody{Order: o.ID, Put: run})...)
+			all = append(all, fieldRecord(order.KindAmend, order.AmendBody{Order: o.ID, Put: run})...)
 		}
 	}
 	const maxHeadBytes = 4
 	for _, run := range splitForBodies(withdraw, func(code string) int { return maxHeadBytes + len(code) }) {
 		if len(run) > 0 {
-			all = append(all, fieldStatement(order.KindAmend, order.AmendBody{Order: o.ID, Withdraw: run})...)
+			all = append(all, fieldRecord(order.KindAmend, order.AmendBody{Order: o.ID, Withdraw: run})...)
 		}
 	}
 	return all

@@ -42,26 +42,26 @@ type AdjustOrder struct {
 }
 
 // Resolve returns the order and the body of the adjustment. It does not check the reason.
-func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody, err error) {
-	if o, err = orderToCorrect(d, w.Order, order.Settled); err != nil {
+func (cmd AdjustOrder) Resolve(v *desk.View) (o order.Order, body order.AdjustBody, err error) {
+	if o, err = orderToCorrect(v, cmd.Order, order.Settled); err != nil {
 		return o, body, err
 	}
-	body = order.AdjustBody{Order: o.ID, Note: text.Line(w.Reason), Seen: d.State.Orders.PlanOf(o.ID).Adjustments}
-	if w.Seen != nil && *w.Seen != body.Seen {
+	body = order.AdjustBody{Order: o.ID, Note: text.Line(cmd.Reason), Seen: v.State.Orders.PlanOf(o.ID).Adjustments}
+	if cmd.Seen != nil && *cmd.Seen != body.Seen {
 		return o, body, reason.New("order/adjusted-meanwhile", o.Title)
 	}
-	code, amounts, err := w.byArticle(d.State, o, &body)
-	if err == nil && w.RefundAll+w.ChargeAll != "" {
-		amounts, err = w.byValue(d.State, o)
+	code, amounts, err := cmd.byArticle(v.State, o, &body)
+	if err == nil && cmd.RefundAll+cmd.ChargeAll != "" {
+		amounts, err = cmd.byValue(v.State, o)
 	}
 	if err != nil {
 		return o, body, err
 	}
 	body.Code = code
 	named, stated := map[record.ID]bool{}, map[record.ID]int64{}
-	for i, typed := range slices.Concat(w.Refunds, w.Charges) {
-		who, badWho := desk.FindMember(d.State, typed.Who)
-		_, n, badAmount := ReadAmount(d.State, typed.Amount, o.Unit)
+	for i, typed := range slices.Concat(cmd.Refunds, cmd.Charges) {
+		who, badWho := desk.FindMember(v.State, typed.Who)
+		_, n, badAmount := ReadAmount(v.State, typed.Amount, o.Unit)
 		if err := cmp.Or(badWho, badAmount); err != nil {
 			return o, body, err
 		}
@@ -69,10 +69,10 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 			return o, body, reason.New("order/member-twice", who.ID)
 		}
 		named[who.ID] = true
-		if i < len(w.Refunds) {
+		if i < len(cmd.Refunds) {
 			n = -n
 		}
-		stated[desk.BasketOwner(d.State, o, who)] += n
+		stated[desk.BasketOwner(v.State, o, who)] += n
 	}
 	maps.Copy(amounts, stated)
 	for _, who := range slices.SortedFunc(maps.Keys(amounts), record.ID.Compare) {
@@ -89,26 +89,26 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 // byArticle returns the article's code, and what each member who got it is charged or, if negative, refunded. Goods
 // that were already refunded as spoiled do not count, and a refund is less by what was waived of the price. It adds
 // the amounts for those goods to [order.AdjustBody.Missed].
-func (w AdjustOrder) byArticle(
+func (cmd AdjustOrder) byArticle(
 	s *coop.State, o order.Order, body *order.AdjustBody,
 ) (string, map[record.ID]int64, error) {
 	amounts := map[record.ID]int64{}
-	if w.Article+w.RefundEach+w.ChargeEach == "" {
+	if cmd.Article+cmd.RefundEach+cmd.ChargeEach == "" {
 		return "", amounts, nil
 	}
-	onlyStated := w.RefundEach+w.ChargeEach == "" && len(w.Refunds)+len(w.Charges) > 0
-	if w.Article == "" || ((w.RefundEach == "") == (w.ChargeEach == "") && !onlyStated) {
+	onlyStated := cmd.RefundEach+cmd.ChargeEach == "" && len(cmd.Refunds)+len(cmd.Charges) > 0
+	if cmd.Article == "" || ((cmd.RefundEach == "") == (cmd.ChargeEach == "") && !onlyStated) {
 		return "", nil, reason.New("order/adjust-each")
 	}
 	sold := s.Orders.Sold(o.ID)
-	i, err := newArticleFinder(sold, order.Sold.Article).find(w.Article)
+	i, err := newArticleFinder(sold, order.Sold.Article).find(cmd.Article)
 	if err != nil {
 		return "", nil, err
 	}
 	if err := checkKeepsRate(s, o, sold[i]); err != nil || onlyStated {
 		return sold[i].Code, amounts, err
 	}
-	_, each, err := readPositiveAmount(s, w.RefundEach+w.ChargeEach, o.Unit)
+	_, each, err := readPositiveAmount(s, cmd.RefundEach+cmd.ChargeEach, o.Unit)
 	if err != nil {
 		return "", nil, err
 	}
@@ -121,7 +121,7 @@ func (w AdjustOrder) byArticle(
 			kept, whole := pricePortion(&s.Orders, o, key, item, sold[i], each)
 			amounts[who] = kept
 			missed := whole - kept
-			if w.RefundEach != "" {
+			if cmd.RefundEach != "" {
 				waived := s.Orders.Waived(order.Env{Allowances: &s.Allowances}, key, item)
 				amounts[who], missed = -max(0, amounts[who]-waived), -missed
 			}
@@ -153,11 +153,11 @@ func pricePortion(
 }
 
 // byValue is like [AdjustOrder.byArticle], for a total that all members share.
-func (w AdjustOrder) byValue(s *coop.State, o order.Order) (map[record.ID]int64, error) {
-	if w.Article != "" || (w.RefundAll != "" && w.ChargeAll != "") {
+func (cmd AdjustOrder) byValue(s *coop.State, o order.Order) (map[record.ID]int64, error) {
+	if cmd.Article != "" || (cmd.RefundAll != "" && cmd.ChargeAll != "") {
 		return nil, reason.New("order/adjust-all")
 	}
-	_, total, err := readPositiveAmount(s, w.RefundAll+w.ChargeAll, o.Unit)
+	_, total, err := readPositiveAmount(s, cmd.RefundAll+cmd.ChargeAll, o.Unit)
 	var parties []arith.Party
 	for t := range s.Orders.Tabs(o.ID) {
 		parties = append(parties, arith.Party{ID: t.Member, Weight: t.Goods, Cap: total})
@@ -165,7 +165,7 @@ func (w AdjustOrder) byValue(s *coop.State, o order.Order) (map[record.ID]int64,
 	shares, _ := arith.Split(total, parties, o.ID)
 	amounts := map[record.ID]int64{}
 	for i, n := range shares {
-		if w.RefundAll != "" {
+		if cmd.RefundAll != "" {
 			n = -n
 		}
 		amounts[parties[i].ID] = n
@@ -173,9 +173,9 @@ func (w AdjustOrder) byValue(s *coop.State, o order.Order) (map[record.ID]int64,
 	return amounts, err
 }
 
-func (w AdjustOrder) Statements(a *Author) ([]Statement, error) {
-	_, body, err := w.Resolve(a.Desk)
-	return fieldStatement(order.KindAdjust, body), err
+func (cmd AdjustOrder) Records(a *Author) ([]Unsigned, error) {
+	_, body, err := cmd.Resolve(a.View)
+	return fieldRecord(order.KindAdjust, body), err
 }
 
 // AcceptDebt pays an amount that the user was asked for beyond their basket's maximum, even if they disputed it before.
@@ -184,9 +184,9 @@ type AcceptDebt struct {
 	Debt string `json:"debt"`
 }
 
-func (w AcceptDebt) Statements(a *Author) ([]Statement, error) {
-	d, err := desk.FindDebt(a.State, w.Debt)
-	return fieldStatement(order.KindAnswer, order.AnswerBody{Order: d.Order, Debt: d.ID, Amount: d.Amount}), err
+func (cmd AcceptDebt) Records(a *Author) ([]Unsigned, error) {
+	d, err := desk.FindDebt(a.State, cmd.Debt)
+	return fieldRecord(order.KindAnswer, order.AnswerBody{Order: d.Order, Debt: d.ID, Amount: d.Amount}), err
 }
 
 // DisputeDebt tells the buyers that the user does not agree to an amount. Nothing is charged.
@@ -195,10 +195,10 @@ type DisputeDebt struct {
 	Note string `json:"note,omitempty"`
 }
 
-func (w DisputeDebt) Statements(a *Author) ([]Statement, error) {
-	d, err := desk.FindDebt(a.State, w.Debt)
-	body := order.AnswerBody{Order: d.Order, Debt: d.ID, Amount: d.Amount, Dispute: true, Note: text.Line(w.Note)}
-	return fieldStatement(order.KindAnswer, body), err
+func (cmd DisputeDebt) Records(a *Author) ([]Unsigned, error) {
+	d, err := desk.FindDebt(a.State, cmd.Debt)
+	body := order.AnswerBody{Order: d.Order, Debt: d.ID, Amount: d.Amount, Dispute: true, Note: text.Line(cmd.Note)}
+	return fieldRecord(order.KindAnswer, body), err
 }
 
 // WaiveDebt drops an amount that a member has not paid. The order's fund bears it.
@@ -207,14 +207,14 @@ type WaiveDebt struct {
 	Note string `json:"note,omitempty"`
 }
 
-func (w WaiveDebt) Statements(a *Author) ([]Statement, error) {
-	d, err := desk.FindDebt(a.State, w.Debt)
-	return fieldStatement(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID, Note: text.Line(w.Note)}), err
+func (cmd WaiveDebt) Records(a *Author) ([]Unsigned, error) {
+	d, err := desk.FindDebt(a.State, cmd.Debt)
+	return fieldRecord(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID, Note: text.Line(cmd.Note)}), err
 }
 
 // dropOwed returns the records that stop asking a member for a higher price of the goods that a credit refunds. The
 // refund has only what they paid. They are asked again for the part that falls on the goods they keep.
-func dropOwed(orders *order.State, credit order.CreditBody) (all []Statement) {
+func dropOwed(orders *order.State, credit order.CreditBody) (all []Unsigned) {
 	var had int64
 	for _, item := range orders.Receipt(credit.Order, credit.Member) {
 		if item.Article == credit.Article {
@@ -232,9 +232,9 @@ func dropOwed(orders *order.State, credit order.CreditBody) (all []Statement) {
 		switch left, _ := arith.MulDiv(d.Amount, had-credit.Count, had, arith.HalfUp); left {
 		case d.Amount:
 		case 0:
-			all = append(all, fieldStatement(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID})...)
+			all = append(all, fieldRecord(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID})...)
 		default:
-			all = append(all, fieldStatement(order.KindAdjust, order.AdjustBody{Order: d.Order, Note: d.Note,
+			all = append(all, fieldRecord(order.KindAdjust, order.AdjustBody{Order: d.Order, Note: d.Note,
 				Seen: seen, Changes: []order.Change{{Member: d.Member, Amount: left}}, Replaces: d.ID})...)
 			seen++
 		}
@@ -250,32 +250,32 @@ func soldFor(orders *order.State, credit order.CreditBody) order.Sold {
 
 // takeBackRefunds charges again what was refunded for the article of a credit, with the corrections of its price that
 // the refunded goods have missed. The member is asked for what exceeds their maximum, as for any later charge.
-func takeBackRefunds(d *desk.Desk, credit order.CreditBody) ([]Statement, error) {
-	orders := &d.State.Orders
+func takeBackRefunds(v *desk.View, credit order.CreditBody) ([]Unsigned, error) {
+	orders := &v.State.Orders
 	if credit.Refunded == 0 {
 		return nil, reason.New("order/other-refund", credit.Member)
 	}
-	amount := credit.Refunded + missedCorrections(d, credit)
+	amount := credit.Refunded + missedCorrections(v, credit)
 	if amount == 0 {
 		return nil, reason.New("order/no-adjustment")
 	}
 	sold := soldFor(orders, credit)
 	if amount != credit.Refunded { // it corrects the price too
 		o, _ := orders.Orders.Get(credit.Order)
-		if err := checkKeepsRate(d.State, o, sold); err != nil {
+		if err := checkKeepsRate(v.State, o, sold); err != nil {
 			return nil, err
 		}
 	}
-	return fieldStatement(order.KindAdjust, order.AdjustBody{
+	return fieldRecord(order.KindAdjust, order.AdjustBody{
 		Order: credit.Order, Note: sold.Name, Seen: orders.PlanOf(credit.Order).Adjustments, Code: credit.Code,
 		Changes: []order.Change{{Member: credit.Member, Amount: amount}}, Restores: credit.Refunded,
 	}), nil
 }
 
 // missedCorrections sums [order.AdjustBody.Missed] for the goods of a credit, since they were last restored.
-func missedCorrections(d *desk.Desk, credit order.CreditBody) (sum int64) {
+func missedCorrections(v *desk.View, credit order.CreditBody) (sum int64) {
 	isTheirs := func(c order.Change) bool { return c.Member == credit.Member }
-	for b := range recentBodies[order.AdjustBody](d, order.KindAdjust) {
+	for b := range recentBodies[order.AdjustBody](v, order.KindAdjust) {
 		if b.Order != credit.Order || b.Code != credit.Code {
 			continue
 		} else if b.Restores != 0 && slices.ContainsFunc(b.Changes, isTheirs) {
@@ -296,15 +296,15 @@ type RenewDebt struct {
 	Amount string `json:"amount,omitempty"` // by default the same as before
 }
 
-func (w RenewDebt) Statements(a *Author) ([]Statement, error) {
-	d, err := desk.FindDebt(a.State, w.Debt)
+func (cmd RenewDebt) Records(a *Author) ([]Unsigned, error) {
+	d, err := desk.FindDebt(a.State, cmd.Debt)
 	o, _ := a.State.Orders.Orders.Get(d.Order)
-	if err == nil && strings.TrimSpace(w.Amount) != "" {
-		_, d.Amount, err = readPositiveAmount(a.State, w.Amount, o.Unit)
+	if err == nil && strings.TrimSpace(cmd.Amount) != "" {
+		_, d.Amount, err = readPositiveAmount(a.State, cmd.Amount, o.Unit)
 	}
-	if err == nil && text.Line(w.Reason) == "" {
+	if err == nil && text.Line(cmd.Reason) == "" {
 		err = reason.New("order/empty-field", "reason")
-	} else if n := len(text.Line(w.Reason)); err == nil && n > ledger.MaxNoteLen {
+	} else if n := len(text.Line(cmd.Reason)); err == nil && n > ledger.MaxNoteLen {
 		err = reason.New("order/long-field", "reason", n, ledger.MaxNoteLen)
 	}
 	for _, sold := range a.State.Orders.Sold(o.ID) {
@@ -314,6 +314,6 @@ func (w RenewDebt) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	charge := order.AdjustBody{Order: o.ID, Changes: []order.Change{{Member: d.Member, Amount: d.Amount}},
-		Note: text.Line(w.Reason), Seen: a.State.Orders.PlanOf(o.ID).Adjustments, Replaces: d.ID}
-	return fieldStatement(order.KindAdjust, charge), err
+		Note: text.Line(cmd.Reason), Seen: a.State.Orders.PlanOf(o.ID).Adjustments, Replaces: d.ID}
+	return fieldRecord(order.KindAdjust, charge), err
 }

@@ -19,8 +19,8 @@ type AdvanceOrders struct {
 	Settle   []SettleOrder  `json:"settle,omitempty"`
 }
 
-func (w AdvanceOrders) Statements(a *Author) (all []Statement, err error) {
-	steps := appendSteps(appendSteps(appendSteps(appendSteps(nil, w.Close), w.Deliver), w.Invoices), w.Settle)
+func (cmd AdvanceOrders) Records(a *Author) (all []Unsigned, err error) {
+	steps := appendSteps(appendSteps(appendSteps(appendSteps(nil, cmd.Close), cmd.Deliver), cmd.Invoices), cmd.Settle)
 	if len(steps) == 0 {
 		return nil, reason.New("order/nothing-changed")
 	} else if len(steps) > order.MaxActive {
@@ -36,9 +36,9 @@ func (w AdvanceOrders) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-func appendSteps[W Wish](all []Wish, more []W) []Wish {
-	for _, w := range more {
-		all = append(all, w)
+func appendSteps[W Command](all []Command, more []W) []Command {
+	for _, cmd := range more {
+		all = append(all, cmd)
 	}
 	return all
 }

@@ -27,57 +27,58 @@ type DescribeArticle struct {
 }
 
 // Find returns the article, and its supplier or zero.
-func (w DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
-	if w.Supplier == "" {
-		item, err := desk.FindItem(s, w.Article)
+func (cmd DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
+	if cmd.Supplier == "" {
+		item, err := desk.FindItem(s, cmd.Article)
 		return record.ID{}, item.Article(), err
 	}
-	supplier, err := desk.FindSupplier(s, w.Supplier)
+	supplier, err := desk.FindSupplier(s, cmd.Supplier)
 	if err != nil {
 		return record.ID{}, order.Article{}, err
 	}
-	a, err := FindInCatalogue(s, supplier, w.Article)
+	a, err := FindInCatalogue(s, supplier, cmd.Article)
 	return supplier.ID, a, err
 }
 
-func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
-	if known, err := a.FindSupplier(w.Supplier); err == nil && w.Supplier != "" {
-		w.Supplier = known.Name
+func (cmd DescribeArticle) Records(a *Author) ([]Unsigned, error) {
+	if known, err := a.FindSupplier(cmd.Supplier); err == nil && cmd.Supplier != "" {
+		cmd.Supplier = known.Name
 	}
-	supplier, article, err := w.Find(a.State)
+	supplier, article, err := cmd.Find(a.State)
 	if err := cmp.Or(a.checkBuyer(), err); err != nil {
 		return nil, err
 	}
 	was := a.State.Orders.DetailsOf(supplier, article)
 	is := was
-	if w.Description != nil {
-		is.Description = strings.TrimSpace(text.Lines(*w.Description))
+	if cmd.Description != nil {
+		is.Description = strings.TrimSpace(text.Lines(*cmd.Description))
 		if n := len(is.Description); n > order.MaxDescriptionLen {
 			return nil, reason.New("order/long-field", "description", n, order.MaxDescriptionLen)
 		}
 	}
-	if w.Photo != nil {
-		if is.Photos, err = a.readPhotos(new(slices.DeleteFunc([]string{*w.Photo}, isBlank)), was.Photos); err != nil {
+	if cmd.Photo != nil {
+		is.Photos, err = a.readPhotos(new(slices.DeleteFunc([]string{*cmd.Photo}, isBlank)), was.Photos)
+		if err != nil {
 			return nil, err
 		}
 	}
-	if w.Limit != nil {
-		if is.Limit, err = w.readLimit(article); err != nil {
+	if cmd.Limit != nil {
+		if is.Limit, err = cmd.readLimit(article); err != nil {
 			return nil, reason.New("supplier/field", "limit", err)
 		}
 	}
 	if is.Description == was.Description && is.Limit == was.Limit && slices.Equal(is.Photos, was.Photos) {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return detailsStatement(supplier, article, is), nil
+	return detailsRecord(supplier, article, is), nil
 }
 
 // readLimit refuses a typed 0, which the record would store as no limit.
-func (w DescribeArticle) readLimit(a order.Article) (int64, error) {
-	switch n, err := ReadQuantity(a, *w.Limit); {
-	case err != nil || isBlank(*w.Limit):
+func (cmd DescribeArticle) readLimit(a order.Article) (int64, error) {
+	switch n, err := ReadQuantity(a, *cmd.Limit); {
+	case err != nil || isBlank(*cmd.Limit):
 		return 0, err
-	case n == 0 && w.Supplier == "":
+	case n == 0 && cmd.Supplier == "":
 		return 0, reason.New("order/shelf-limit-zero", a.Name)
 	case n == 0:
 		return 0, reason.New("order/limit-zero", a.Name)
@@ -96,24 +97,24 @@ type SetSupplierNote struct {
 	Email *string `json:"email,omitempty"` // where orders are sent; it stays if it is omitted, and empty removes it
 }
 
-func (w SetSupplierNote) Statements(a *Author) (all []Statement, err error) {
-	supplier, err := a.supplierToEdit(w.Supplier)
+func (cmd SetSupplierNote) Records(a *Author) (all []Unsigned, err error) {
+	supplier, err := a.supplierToEdit(cmd.Supplier)
 	if err != nil {
 		return nil, err
 	}
 	article, was := desk.SupplierNote(a.State, supplier.ID)
-	note := strings.TrimSpace(text.Lines(w.Note))
+	note := strings.TrimSpace(text.Lines(cmd.Note))
 	if len(note) > order.MaxDescriptionLen {
 		return nil, reason.New("order/long-field", "note", len(note), order.MaxDescriptionLen)
 	} else if note != was {
-		all = detailsStatement(supplier.ID, article, order.Details{Description: note})
+		all = detailsRecord(supplier.ID, article, order.Details{Description: note})
 	}
 	article, was = desk.SupplierEmail(a.State, supplier.ID)
-	if email := strings.TrimSpace(*cmp.Or(w.Email, &was)); email != was {
+	if email := strings.TrimSpace(*cmp.Or(cmd.Email, &was)); email != was {
 		if email != "" && !emailAddress().MatchString(email) {
 			return nil, reason.New("supplier/email", text.Begin(email, 60))
 		}
-		all = append(all, detailsStatement(supplier.ID, article, order.Details{Description: email})...)
+		all = append(all, detailsRecord(supplier.ID, article, order.Details{Description: email})...)
 	}
 	if all == nil {
 		return nil, reason.New("document/nothing-changed")
@@ -125,13 +126,13 @@ var emailAddress = lazy.Regexp(`^[^\s@<>,;]{1,64}@[^\s@<>,;]{1,180}\.\pL{2,}$`)
 
 func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
 
-func detailsStatement(supplier record.ID, a order.Article, d order.Details) []Statement {
+func detailsRecord(supplier record.ID, a order.Article, d order.Details) []Unsigned {
 	b := order.DetailsBody{Supplier: supplier, Code: a.Code, Name: order.NameKey(a.Name), Description: d.Description,
 		Limit: d.Limit}
 	for _, photo := range d.Photos {
 		b.Photo = photo.String()
 	}
-	return fieldStatement(order.KindDetails, b)
+	return fieldRecord(order.KindDetails, b)
 }
 
 // SetOwnGoods says whether a supplier stands for the co-op itself, such as its bakery. Orders that are settled from
@@ -141,18 +142,18 @@ type SetOwnGoods struct {
 	Own      bool   `json:"own"`
 }
 
-func (w SetOwnGoods) Statements(a *Author) ([]Statement, error) {
-	supplier, err := a.supplierToEdit(w.Supplier)
+func (cmd SetOwnGoods) Records(a *Author) ([]Unsigned, error) {
+	supplier, err := a.supplierToEdit(cmd.Supplier)
 	if err != nil {
 		return nil, err
 	}
-	changes := a.State.Orders.IsOwn(supplier.ID) != w.Own
+	changes := a.State.Orders.IsOwn(supplier.ID) != cmd.Own
 	for o := range a.State.Orders.Active() {
-		differs := o.Supplier == supplier.ID && a.State.Orders.SellsOwn(o) != w.Own
+		differs := o.Supplier == supplier.ID && a.State.Orders.SellsOwn(o) != cmd.Own
 		changes = changes || (differs && a.Me.Holds(member.Treasurer))
 	}
 	if !changes {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return fieldStatement(order.KindOwn, order.OwnBody{Supplier: supplier.ID, Own: w.Own}), nil
+	return fieldRecord(order.KindOwn, order.OwnBody{Supplier: supplier.ID, Own: cmd.Own}), nil
 }

@@ -39,15 +39,15 @@ func (b BasketDraft) Doubts() (all []*reason.Reason) {
 
 // Doubts returns a question about each new weight, quantity and price that is far above what was ordered, and about
 // the weights that w discards. It has none if w is invalid.
-func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
-	o, finder, err := orderIn(d, w.Order, order.Closed, order.Delivered)
+func (cmd DeliverOrder) Doubts(v *desk.View) (all []*reason.Reason) {
+	o, finder, err := orderIn(v, cmd.Order, order.Closed, order.Delivered)
 	if err != nil {
 		return nil
 	}
-	w, _ = w.splitUnlisted(&d.State.Orders, o)
-	weights, _ := w.readWeights(d, o, finder)
-	lots := d.State.Orders.Demand(o).Lots
-	arrivals, _, _ := w.readArrivals(d.State, o, finder, lots)
+	cmd, _ = cmd.splitUnlisted(&v.State.Orders, o)
+	weights, _ := cmd.readWeights(v, o, finder)
+	lots := v.State.Orders.Demand(o).Lots
+	arrivals, _, _ := cmd.readArrivals(v.State, o, finder, lots)
 	for _, a := range sortedArrivals(arrivals) {
 		switch lot := lots[a.Article]; {
 		case a.Quantity == lot.Delivered || lot.Ordered == 0 || a.Quantity <= doubtedFactor*lot.Ordered:
@@ -67,7 +67,7 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 	}
 	for _, weight := range weights {
 		if lot := &lots[weight.Article]; changesInvoice(lot, weight) {
-			x, _ := d.State.Sales.Sales.Get(weight.Member)
+			x, _ := v.State.Sales.Sales.Get(weight.Member)
 			all = append(all, reason.New("order/doubt-handed", lot.Name, desk.SaleReference(x.Source)))
 		}
 		if lot := &lots[weight.Article]; !lot.Weighed() {
@@ -87,9 +87,9 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			}
 		}
 	}
-	after := sync.OnceValue(func() []order.Lot { return lotsAfter(d, o, w) })
-	all = slices.Concat(all, w.doubtOtherPortions(d, o, weights, after), w.doubtPounds(finder, after))
-	if !w.Add && !d.State.Orders.HasHandOuts(o) {
+	after := sync.OnceValue(func() []order.Lot { return lotsAfter(v, o, cmd) })
+	all = slices.Concat(all, cmd.doubtOtherPortions(v, o, weights, after), cmd.doubtPounds(finder, after))
+	if !cmd.Add && !v.State.Orders.HasHandOuts(o) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}
 	return all
@@ -106,28 +106,28 @@ func changesInvoice(lot *order.Lot, w order.Weight) bool {
 }
 
 // Doubts names each article whose pieces must be measured again after w. It has none if w is invalid.
-func (w HandOut) Doubts(d *desk.Desk) []*reason.Reason {
-	o, body, err := w.resolve(d)
+func (cmd HandOut) Doubts(v *desk.View) []*reason.Reason {
+	o, body, err := cmd.resolve(v)
 	if err != nil {
 		return nil
 	}
-	_, lost := moveMeasurements(&d.State.Orders, o, body)
+	_, lost := moveMeasurements(&v.State.Orders, o, body)
 	return lost
 }
 
 // Doubts names the other people who would get less because of w. It has none if w is invalid.
-func (w EnterBasket) Doubts(d *desk.Desk) []*reason.Reason {
-	o, _ := desk.FindOrder(d.State, w.Order)
-	who, _ := d.FindBasketOwner(o, w.Who)
+func (cmd EnterBasket) Doubts(v *desk.View) []*reason.Reason {
+	o, _ := desk.FindOrder(v.State, cmd.Order)
+	who, _ := v.FindBasketOwner(o, cmd.Who)
 	if o.Status != order.Closed {
 		return nil
 	}
-	after := lotsAfter(d, o, w)
+	after := lotsAfter(v, o, cmd)
 	if after == nil {
 		return nil
 	}
 	var losses []*reason.Reason
-	for i, lot := range d.State.Orders.Allocate(o).Lots {
+	for i, lot := range v.State.Orders.Allocate(o).Lots {
 		var losers []record.ID
 		for _, was := range lot.Claims {
 			if is, _ := after[i].ClaimOf(was.Member); was.Member != who && is.Quantity < min(was.Quantity, was.Count) {
@@ -145,15 +145,15 @@ func (w EnterBasket) Doubts(d *desk.Desk) []*reason.Reason {
 }
 
 // Doubts names the articles that undoing a tick would share out differently. It has none if w is invalid.
-func (w CollectOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
-	if !w.Undo {
+func (cmd CollectOrder) Doubts(v *desk.View) (all []*reason.Reason) {
+	if !cmd.Undo {
 		return nil
 	}
 	same := func(a, b order.Claim) bool { return a.Quantity == b.Quantity }
-	for _, typed := range append([]string{w.Order}, w.Also...) {
-		o, _ := desk.FindOrder(d.State, typed)
-		before := d.State.Orders.Allocate(o).Lots
-		for i, lot := range lotsAfter(d, o, w) {
+	for _, typed := range append([]string{cmd.Order}, cmd.Also...) {
+		o, _ := desk.FindOrder(v.State, typed)
+		before := v.State.Orders.Allocate(o).Lots
+		for i, lot := range lotsAfter(v, o, cmd) {
 			if !slices.EqualFunc(lot.Claims, before[i].Claims, same) {
 				all = append(all, reason.New("order/shared-again", desk.WithSize(lot.Name, lot.Measure)))
 			}
@@ -163,25 +163,25 @@ func (w CollectOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 }
 
 // Doubts warns if baskets or standing orders would lose the article. It has none if w is invalid.
-func (w EditCatalogueArticle) Doubts(d *desk.Desk) []*reason.Reason {
-	supplier, _ := d.FindSupplier(w.Supplier)
-	before, unknown := FindInCatalogue(d.State, supplier, w.Article)
-	after, err := w.apply(d.State, before, supplier.Unit)
+func (cmd EditCatalogueArticle) Doubts(v *desk.View) []*reason.Reason {
+	supplier, _ := v.FindSupplier(cmd.Supplier)
+	before, unknown := FindInCatalogue(v.State, supplier, cmd.Article)
+	after, err := cmd.apply(v.State, before, supplier.Unit)
 	same := before.Per == after.Per && (before.Measure == "" || order.SameMeasure(before.Measure, after.Measure))
 	change := CatalogueChange{Supplier: supplier}
-	if unknown != nil || err != nil || same || !change.codesInUse(d.State)[order.CodeKey(before.Code)] {
+	if unknown != nil || err != nil || same || !change.codesInUse(v.State)[order.CodeKey(before.Code)] {
 		return nil
 	}
 	return []*reason.Reason{reason.New("order/doubt-size", before.Name)}
 }
 
 // Doubts names each article that members or customers would lose from an open order. It has none if w is invalid.
-func (w RemoveCatalogueArticles) Doubts(d *desk.Desk) (all []*reason.Reason) {
-	change, err := w.change(&Author{Desk: d})
+func (cmd RemoveCatalogueArticles) Doubts(v *desk.View) (all []*reason.Reason) {
+	change, err := cmd.change(&Author{View: v})
 	if err != nil {
 		return nil
 	}
-	updates, _ := change.updateOrders(d, nil)
+	updates, _ := change.updateOrders(v, nil)
 	for _, a := range change.Removed {
 		var titles []string
 		for _, u := range updates {
@@ -197,13 +197,13 @@ func (w RemoveCatalogueArticles) Doubts(d *desk.Desk) (all []*reason.Reason) {
 }
 
 // lotsAfter returns the lots of an order as a command would leave them, or nil if it fails.
-func lotsAfter(d *desk.Desk, o order.Order, w Wish) []order.Lot {
-	statements, err := w.Statements(&Author{Desk: d})
+func lotsAfter(v *desk.View, o order.Order, cmd Command) []order.Lot {
+	records, err := cmd.Records(&Author{View: v})
 	if err != nil {
 		return nil
 	}
-	trial := d.Coop.Trial(d.Device)
-	for _, s := range statements {
+	trial := v.Coop.Trial(v.Device)
+	for _, s := range records {
 		if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
 			return nil
 		}

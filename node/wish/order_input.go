@@ -103,13 +103,13 @@ type articleFinder struct {
 	byCode   map[string]int
 	taken    map[int]bool
 
-	desk  *desk.Desk // nil unless it was made by [articleFinder.in]
+	view  *desk.View // nil unless it was made by [articleFinder.in]
 	order order.Order
 }
 
 // in ties f to the order that has its articles, and returns f.
-func (f *articleFinder) in(d *desk.Desk, o order.Order) *articleFinder {
-	f.desk, f.order = d, o
+func (f *articleFinder) in(v *desk.View, o order.Order) *articleFinder {
+	f.view, f.order = v, o
 	return f
 }
 
@@ -159,7 +159,7 @@ func findByName(all iter.Seq[order.Article], typed string) (found order.Article,
 // findOffer is like find, but also looks in the catalogue if the order offers it. An article that is only there gets an
 // index from [order.Order.Articles] on, which has no lot, so a record must name it by its code.
 func (f *articleFinder) findOffer(typed string) (i int, err error) {
-	orders := &f.desk.State.Orders
+	orders := &f.view.State.Orders
 	if _, known := f.byCode[order.CodeKey(text.Line(typed))]; known || !orders.PlanOf(f.order.ID).Catalogue {
 		return f.find(typed)
 	}
@@ -194,10 +194,10 @@ func (f *articleFinder) once(i int, err error) (int, error) {
 }
 
 // orderIn returns an order that has one of the given statuses, and a finder for its articles while it is in progress.
-func orderIn(d *desk.Desk, typed string, allowed ...order.Status) (order.Order, *articleFinder, error) {
-	o, err := findOrderIn(d.State, typed, allowed...)
-	f := newArticleFinder(d.State.Orders.Articles(o), func(l order.Listed) order.Article { return l.Article })
-	return o, f.in(d, o), err
+func orderIn(v *desk.View, typed string, allowed ...order.Status) (order.Order, *articleFinder, error) {
+	o, err := findOrderIn(v.State, typed, allowed...)
+	f := newArticleFinder(v.State.Orders.Articles(o), func(l order.Listed) order.Article { return l.Article })
+	return o, f.in(v, o), err
 }
 
 // findOrderIn returns an order, and fails unless it has one of the allowed statuses.

@@ -10,7 +10,7 @@ import (
 
 // releaseLeftovers returns the hand-out that takes a loss from the pieces that customers reserved after the delivery
 // and have not collected. They would otherwise keep them at the cost of someone who ordered in time.
-func releaseLeftovers(s *coop.State, o order.Order, lots []order.Lot, arrivals map[uint32]order.Arrival) []Statement {
+func releaseLeftovers(s *coop.State, o order.Order, lots []order.Lot, arrivals map[uint32]order.Arrival) []Unsigned {
 	body := order.PortionsBody{Order: o.ID}
 	latestFirst := func(a, b order.Claim) int {
 		x, _ := s.Sales.Sales.Get(a.Member)
@@ -33,5 +33,5 @@ func releaseLeftovers(s *coop.State, o order.Order, lots []order.Lot, arrivals m
 	if len(body.Portions) == 0 {
 		return nil
 	}
-	return fieldStatement(order.KindHandOut, body)
+	return fieldRecord(order.KindHandOut, body)
 }

@@ -20,9 +20,9 @@ type CloseOrder struct {
 	Order string `json:"order"`
 }
 
-func (w CloseOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := desk.FindOrder(a.State, w.Order)
-	return fieldStatement(order.KindClose, order.NameBody{Order: o.ID}), err
+func (cmd CloseOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := desk.FindOrder(a.State, cmd.Order)
+	return fieldRecord(order.KindClose, order.NameBody{Order: o.ID}), err
 }
 
 // CancelOrder cancels an order that is not settled, and releases what its baskets have reserved.
@@ -31,10 +31,10 @@ type CancelOrder struct {
 	Later bool   `json:"later,omitempty"` // also stop repeating it, and cancel the open orders that continue it
 }
 
-func (w CancelOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := desk.FindOrder(a.State, w.Order)
-	all := fieldStatement(order.KindCancel, order.NameBody{Order: o.ID})
-	if w.Later {
+func (cmd CancelOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := desk.FindOrder(a.State, cmd.Order)
+	all := fieldRecord(order.KindCancel, order.NameBody{Order: o.ID})
+	if cmd.Later {
 		all = append(endSeries(&a.State.Orders, o), all...)
 	}
 	return all, err
@@ -52,14 +52,14 @@ type ChangeOrderPrices struct {
 	Prices []ArticlePrice `json:"prices"`
 }
 
-func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
-	o, err := findOrderIn(a.State, w.Order, order.Open)
+func (cmd ChangeOrderPrices) Records(a *Author) ([]Unsigned, error) {
+	o, err := findOrderIn(a.State, cmd.Order, order.Open)
 	if err != nil {
 		return nil, err
 	}
-	finder := offerFinder(a.Desk, o)
+	finder := offerFinder(a.View, o)
 	var amended []order.Article
-	for _, p := range w.Prices {
+	for _, p := range cmd.Prices {
 		i, err := finder.findOnce(p.Code)
 		if err != nil {
 			return nil, err
@@ -77,7 +77,7 @@ func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
 	if len(amended) == 0 {
 		return nil, reason.New("order/same-prices")
 	}
-	return amendStatements(o, amended, nil), nil
+	return amendRecords(o, amended, nil), nil
 }
 
 // ArticleArrival states how the delivery of an article differs from the order.
@@ -118,31 +118,31 @@ type DeliverOrder struct {
 	Portioned bool `json:"portioned,omitempty"`
 }
 
-func (w DeliverOrder) Statements(a *Author) ([]Statement, error) {
-	o, finder, err := orderIn(a.Desk, w.Order, order.Closed, order.Delivered)
+func (cmd DeliverOrder) Records(a *Author) ([]Unsigned, error) {
+	o, finder, err := orderIn(a.View, cmd.Order, order.Closed, order.Delivered)
 	if err != nil {
 		return nil, err
 	}
-	if !w.Add && a.State.Orders.HasHandOuts(o) {
+	if !cmd.Add && a.State.Orders.HasHandOuts(o) {
 		return nil, reason.New("order/handed-out", o.Title)
 	}
-	w, unlisted := w.splitUnlisted(&a.State.Orders, o)
-	extras, err := deliverUnlisted(a.Desk, o, unlisted)
+	cmd, unlisted := cmd.splitUnlisted(&a.State.Orders, o)
+	extras, err := deliverUnlisted(a.View, o, unlisted)
 	if err != nil {
 		return nil, err
 	}
 	// A first delivery has nothing to replace, except what another buyer is entering concurrently.
 	first := o.Status == order.Closed
-	body := order.DeliverBody{Order: o.ID, Amend: w.Add || first, DayShift: a.deliveryShift(o)}
+	body := order.DeliverBody{Order: o.ID, Amend: cmd.Add || first, DayShift: a.deliveryShift(o)}
 	base, _, err := a.State.Orders.WithDelivery(body)
 	if err != nil {
 		return nil, err
 	}
-	arrivals, counted, err := w.readArrivals(a.State, o, finder, base.Demand(o).Lots)
+	arrivals, counted, err := cmd.readArrivals(a.State, o, finder, base.Demand(o).Lots)
 	if err != nil {
 		return nil, err
 	}
-	if body.Weights, err = w.readWeights(a.Desk, o, finder); err != nil {
+	if body.Weights, err = cmd.readWeights(a.View, o, finder); err != nil {
 		return nil, err
 	}
 	weighs := func(lot order.Lot) bool {
@@ -150,7 +150,7 @@ func (w DeliverOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	before := base.Allocate(o).Lots
 	for i, weight := range body.Weights {
-		body.Weights[i].Portioned = w.Portioned && !counted[weight.Article]
+		body.Weights[i].Portioned = cmd.Portioned && !counted[weight.Article]
 	}
 	body.Arrivals = sortedArrivals(arrivals)
 	if err := countMeasuredPieces(&a.State.Orders, body, finder.articles); err != nil {
@@ -163,7 +163,7 @@ func (w DeliverOrder) Statements(a *Author) ([]Statement, error) {
 	after := next.Allocate(o).Lots
 	keepPounds(before, after, arrivals, counted)
 	for _, lot := range after {
-		portioned := w.Portioned && lot.Weighed() && lot.Surplus != 0 && weighs(lot)
+		portioned := cmd.Portioned && lot.Weighed() && lot.Surplus != 0 && weighs(lot)
 		if (portioned || (lot.Surplus < 0 && lot.Delivered >= lot.Ordered)) && !counted[lot.Number] {
 			arrivals[lot.Number] = order.Arrival{Article: lot.Number, Quantity: lot.Delivered - lot.Surplus,
 				Net: lot.Net}
@@ -185,7 +185,7 @@ func (w DeliverOrder) Statements(a *Author) ([]Statement, error) {
 		body.Weights[i].Code = finder.articles[weight.Article].Code
 	}
 	released := releaseLeftovers(a.State, o, before, arrivals)
-	return slices.Concat(released, deliveryStatements(body, arrivals), w.requote(a.State, o, finder), extras), nil
+	return slices.Concat(released, deliveryRecords(body, arrivals), cmd.requote(a.State, o, finder), extras), nil
 }
 
 // deliveryShift returns the [order.DeliverBody.DayShift] of an order whose delivery is recorded now.
@@ -198,9 +198,9 @@ func (a *Author) deliveryShift(o order.Order) int64 {
 }
 
 // requote returns the records that keep the prices with tax of a valid delivery exact; see [order.Article.Quote].
-func (w DeliverOrder) requote(s *coop.State, o order.Order, finder *articleFinder) []Statement {
+func (cmd DeliverOrder) requote(s *coop.State, o order.Order, finder *articleFinder) []Unsigned {
 	var put []order.Article
-	for _, typed := range w.Arrivals {
+	for _, typed := range cmd.Arrivals {
 		i, _ := finder.find(typed.Code)
 		offer, _ := s.Orders.FindOffer(o, finder.articles[i].Code)
 		if invoiced, _ := typed.priced(s, offer.Article, o.Unit); invoiced.Quoted != offer.Quoted {
@@ -208,15 +208,15 @@ func (w DeliverOrder) requote(s *coop.State, o order.Order, finder *articleFinde
 			put = append(put, invoiced)
 		}
 	}
-	return amendStatements(o, put, nil)
+	return amendRecords(o, put, nil)
 }
 
 // readArrivals returns the arrivals by article, and the articles whose quantity the user stated.
-func (w DeliverOrder) readArrivals(
+func (cmd DeliverOrder) readArrivals(
 	s *coop.State, o order.Order, finder *articleFinder, lots []order.Lot,
 ) (arrivals map[uint32]order.Arrival, counted map[uint32]bool, err error) {
 	arrivals, counted = map[uint32]order.Arrival{}, map[uint32]bool{}
-	for _, typed := range w.Arrivals {
+	for _, typed := range cmd.Arrivals {
 		i, err := finder.findOnce(typed.Code)
 		if err != nil {
 			return nil, nil, err
@@ -236,17 +236,17 @@ func (w DeliverOrder) readArrivals(
 	return arrivals, counted, nil
 }
 
-func (w DeliverOrder) readWeights(
-	d *desk.Desk, o order.Order, finder *articleFinder,
+func (cmd DeliverOrder) readWeights(
+	v *desk.View, o order.Order, finder *articleFinder,
 ) (weights []order.Weight, err error) {
-	for _, typed := range w.Weights {
+	for _, typed := range cmd.Weights {
 		i, err := finder.find(typed.Code)
 		if err != nil {
 			return nil, err
 		}
-		who, badWho := d.FindBasketOwner(o, typed.Who)
+		who, badWho := v.FindBasketOwner(o, typed.Who)
 		a := finder.articles[i]
-		grams, badWeight := readMeasured(a, d.State.Orders.MeasuredSize(o, a), typed.Weight)
+		grams, badWeight := readMeasured(a, v.State.Orders.MeasuredSize(o, a), typed.Weight)
 		if err := cmp.Or(badWho, badWeight); err != nil {
 			return nil, err
 		}
@@ -267,9 +267,9 @@ func sortedArrivals(arrivals map[uint32]order.Arrival) []order.Arrival {
 	})
 }
 
-// deliveryStatements spreads a delivery over as many records as it needs. It keeps everything about one article in
+// deliveryRecords spreads a delivery over as many records as it needs. It keeps everything about one article in
 // one record, because the rules compare the weights of an article with its quantity.
-func deliveryStatements(whole order.DeliverBody, arrivals map[uint32]order.Arrival) (all []Statement) {
+func deliveryRecords(whole order.DeliverBody, arrivals map[uint32]order.Arrival) (all []Unsigned) {
 	byArticle := map[uint32]order.DeliverBody{}
 	for n, arrival := range arrivals {
 		byArticle[n] = order.DeliverBody{Arrivals: []order.Arrival{arrival}}
@@ -286,7 +286,7 @@ func deliveryStatements(whole order.DeliverBody, arrivals map[uint32]order.Arriv
 			body.Arrivals = append(body.Arrivals, byArticle[n].Arrivals...)
 			body.Weights = append(body.Weights, byArticle[n].Weights...)
 		}
-		all = append(all, fieldStatement(order.KindDeliver, body)...)
+		all = append(all, fieldRecord(order.KindDeliver, body)...)
 	}
 	return all
 }
@@ -302,19 +302,19 @@ type SettleOrder struct {
 	Invoiced string `json:"invoiced,omitempty"`
 }
 
-func (w SettleOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := findOrderIn(a.State, w.Order, order.Delivered)
+func (cmd SettleOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := findOrderIn(a.State, cmd.Order, order.Delivered)
 	if err != nil {
 		return nil, err
 	}
 	now := a.State.Orders.Allocate(o)
 	unit, _ := a.State.People.Unit(o.Unit)
 	differs := func(reviewed string, n int64) bool { return reviewed != "" && reviewed != ledger.FormatAmount(n, unit) }
-	if differs(w.Charged, now.Charged) || differs(w.Gross, now.Gross) || differs(w.Owed, now.Owed) ||
-		differs(w.Invoiced, now.Invoiced) {
+	if differs(cmd.Charged, now.Charged) || differs(cmd.Gross, now.Gross) || differs(cmd.Owed, now.Owed) ||
+		differs(cmd.Invoiced, now.Invoiced) {
 		return nil, reason.New("order/totals-changed", o.Title)
 	}
-	return fieldStatement(order.KindSettle, now.Settlement(o)), nil
+	return fieldRecord(order.KindSettle, now.Settlement(o)), nil
 }
 
 // RefundOrder refunds spoiled goods, or the deposit of returned containers, from a settled order.
@@ -328,19 +328,19 @@ type RefundOrder struct {
 }
 
 // Resolve returns the body of the refund and its amount in minor units.
-func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64, err error) {
-	o, err := findOrderIn(s, w.Order, order.Settled)
-	who, badWho := desk.FindMember(s, w.Who)
+func (cmd RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64, err error) {
+	o, err := findOrderIn(s, cmd.Order, order.Settled)
+	who, badWho := desk.FindMember(s, cmd.Who)
 	sold := s.Orders.Sold(o.ID)
-	i, badCode := newArticleFinder(sold, order.Sold.Article).find(w.Code)
+	i, badCode := newArticleFinder(sold, order.Sold.Article).find(cmd.Code)
 	if err := cmp.Or(err, badWho, badCode); err != nil {
 		return body, 0, err
 	}
 	key := order.Key{In: o.ID, Of: desk.BasketOwner(s, o, who)}
 	body = order.CreditBody{
-		Order: o.ID, Article: sold[i].Number, Code: sold[i].Code, Member: key.Of, Empties: w.Empties,
+		Order: o.ID, Article: sold[i].Number, Code: sold[i].Code, Member: key.Of, Empties: cmd.Empties,
 	}
-	if body.Count, err = ReadQuantity(sold[i].Article(), w.Count); err != nil && !w.Undo {
+	if body.Count, err = ReadQuantity(sold[i].Article(), cmd.Count); err != nil && !cmd.Undo {
 		return body, 0, err
 	}
 	receipt := s.Orders.Receipt(o.ID, key.Of)
@@ -350,10 +350,10 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 	}
 	item, article := receipt[at], sold[i].Article()
 	body.Refunded = item.Refunded
-	if w.Undo {
+	if cmd.Undo {
 		return body, -item.Refunded, nil
 	}
-	if weight := notedWeight(&s.Orders, o, key, sold[i]); weight > 0 && article.Weighed() && !w.Empties {
+	if weight := notedWeight(&s.Orders, o, key, sold[i]); weight > 0 && article.Weighed() && !cmd.Empties {
 		body.Count, amount, err = refundNoted(s, key, item, sold[i], weight, body.Count)
 		return body, amount, err
 	}
@@ -361,13 +361,13 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 	return body, after.Refunded - item.Refunded, err
 }
 
-func (w RefundOrder) Statements(a *Author) ([]Statement, error) {
-	body, _, err := w.Resolve(a.State)
-	if err == nil && w.Undo {
-		return takeBackRefunds(a.Desk, body)
+func (cmd RefundOrder) Records(a *Author) ([]Unsigned, error) {
+	body, _, err := cmd.Resolve(a.State)
+	if err == nil && cmd.Undo {
+		return takeBackRefunds(a.View, body)
 	}
 	if err != nil || body.Empties {
-		return fieldStatement(order.KindCredit, body), err
+		return fieldRecord(order.KindCredit, body), err
 	}
-	return append(fieldStatement(order.KindCredit, body), dropOwed(&a.State.Orders, body)...), nil
+	return append(fieldRecord(order.KindCredit, body), dropOwed(&a.State.Orders, body)...), nil
 }

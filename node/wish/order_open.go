@@ -33,64 +33,64 @@ type OpenOrder struct {
 	ByPickup bool `json:"by_pickup,omitempty"`
 }
 
-func (w OpenOrder) Statements(a *Author) ([]Statement, error) {
-	all, _, err := w.Plan(a)
+func (cmd OpenOrder) Records(a *Author) ([]Unsigned, error) {
+	all, _, err := cmd.Plan(a)
 	return all, err
 }
 
 // Plan returns the statements that open the orders, and their summary.
-func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
+func (cmd OpenOrder) Plan(a *Author) (all []Unsigned, out Stocking, err error) {
 	if err := a.checkBuyer(); err != nil {
 		return nil, out, err
 	}
-	w.Repeat = w.Repeat || w.Every != ""
-	lists, notes, err := w.lists(a)
-	if err := cmp.Or(err, w.checkCategories(lists)); err != nil {
+	cmd.Repeat = cmd.Repeat || cmd.Every != ""
+	lists, notes, err := cmd.lists(a)
+	if err := cmp.Or(err, cmd.checkCategories(lists)); err != nil {
 		return nil, out, err
 	}
 	out.Notes = notes
 	for _, list := range lists {
-		if len(w.File) > 0 && list.supplier.Name != "" {
+		if len(cmd.File) > 0 && list.supplier.Name != "" {
 			change := list.compare(a.State, true)
 			change.keepNames()
-			all, out.Catalogues = append(all, change.statements()...), append(out.Catalogues, change)
+			all, out.Catalogues = append(all, change.records()...), append(out.Catalogues, change)
 		}
-		body, err := w.body(a, list, len(lists) > 1)
+		body, err := cmd.body(a, list, len(lists) > 1)
 		if err != nil {
 			return nil, out, err
 		}
 		name := list.supplier.Name
-		if isBlank(w.Series) && body.Series != name && hasStandingOrders(a.State, name, body.Unit) {
+		if isBlank(cmd.Series) && body.Series != name && hasStandingOrders(a.State, name, body.Unit) {
 			out.Notes = append(out.Notes, reason.New("order/own-series", body.Series, name))
 		}
 		if len(body.Articles) > 0 || len(lists) == 1 {
-			all, out.Orders = append(all, w.opening(a, list, body)...), append(out.Orders, body)
+			all, out.Orders = append(all, cmd.opening(a, list, body)...), append(out.Orders, body)
 		}
 	}
 	return all, out, nil
 }
 
 // lists returns the articles on offer by supplier, from the file or else from the catalogue.
-func (w OpenOrder) lists(a *Author) ([]supplierList, []*reason.Reason, error) {
-	if len(w.File) > 0 {
-		return w.read(a.Desk)
+func (cmd OpenOrder) lists(a *Author) ([]supplierList, []*reason.Reason, error) {
+	if len(cmd.File) > 0 {
+		return cmd.read(a.View)
 	}
-	if strings.TrimSpace(w.Supplier) == "" {
+	if strings.TrimSpace(cmd.Supplier) == "" {
 		return nil, nil, reason.New("order/no-source")
 	}
-	supplier, err := a.FindSupplier(w.Supplier)
+	supplier, err := a.FindSupplier(cmd.Supplier)
 	if err != nil {
 		return nil, nil, err
 	}
-	if u, err := desk.FindUnit(a.State, cmp.Or(w.Unit, supplier.Unit)); err != nil || u.Code != supplier.Unit {
+	if u, err := desk.FindUnit(a.State, cmp.Or(cmd.Unit, supplier.Unit)); err != nil || u.Code != supplier.Unit {
 		return nil, nil, cmp.Or(err, error(reason.New("supplier/unit", supplier.Name, supplier.Unit, u.Code)))
 	}
 	articles := slices.Collect(a.State.Orders.Catalogue(supplier.ID))
 	return []supplierList{{supplier: supplier, articles: articles}}, nil, nil
 }
 
-func (w OpenOrder) checkCategories(lists []supplierList) error {
-	if len(w.Categories) == 0 {
+func (cmd OpenOrder) checkCategories(lists []supplierList) error {
+	if len(cmd.Categories) == 0 {
 		return nil
 	}
 	var known []string
@@ -103,7 +103,7 @@ func (w OpenOrder) checkCategories(lists []supplierList) error {
 			seen[article.Category] = true
 		}
 	}
-	for _, category := range w.Categories {
+	for _, category := range cmd.Categories {
 		if !hasCategory(known, category) {
 			return reason.New("order/no-category", category, known)
 		}
@@ -116,11 +116,11 @@ func hasCategory(categories []string, category string) bool {
 }
 
 // inCategories returns the articles that are in the chosen categories.
-func (w OpenOrder) inCategories(articles []order.Article) (chosen []order.Article) {
+func (cmd OpenOrder) inCategories(articles []order.Article) (chosen []order.Article) {
 	offered := map[string]bool{} // because comparing names is slow
 	for _, article := range articles {
 		if _, known := offered[article.Category]; !known {
-			offered[article.Category] = len(w.Categories) == 0 || hasCategory(w.Categories, article.Category)
+			offered[article.Category] = len(cmd.Categories) == 0 || hasCategory(cmd.Categories, article.Category)
 		}
 		if offered[article.Category] {
 			chosen = append(chosen, article)
@@ -130,52 +130,52 @@ func (w OpenOrder) inCategories(articles []order.Article) (chosen []order.Articl
 }
 
 // body returns the order for one supplier, with all its articles.
-func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.OpenBody, err error) {
+func (cmd OpenOrder) body(a *Author, list supplierList, several bool) (b order.OpenBody, err error) {
 	name := list.supplier.Name
-	b = order.OpenBody{Title: cmp.Or(text.Line(w.Title), name), Note: text.Line(w.Note), Unit: list.supplier.Unit,
-		Supplier: list.supplier.ID, Series: cmp.Or(text.Line(w.Series), name)}
+	b = order.OpenBody{Title: cmp.Or(text.Line(cmd.Title), name), Note: text.Line(cmd.Note), Unit: list.supplier.Unit,
+		Supplier: list.supplier.ID, Series: cmp.Or(text.Line(cmd.Series), name)}
 	if several && name != "" && b.Title != name {
 		b.Title += ": " + name
 	}
 	if several && name != "" && b.Series != name {
 		b.Series += ": " + name
 	}
-	if w.Repeat && isBlank(w.Series) && name != "" {
+	if cmd.Repeat && isBlank(cmd.Series) && name != "" {
 		b.Series = newSeriesName(a.State, b.Title, name)
 	}
-	b.Articles, b.Repeat = w.inCategories(list.articles), w.Repeat
+	b.Articles, b.Repeat = cmd.inCategories(list.articles), cmd.Repeat
 	large := len(b.Articles) > order.MaxArticles
-	b.Catalogue = (large || w.Repeat) && name != "" && len(b.Articles) > 0
+	b.Catalogue = (large || cmd.Repeat) && name != "" && len(b.Articles) > 0
 	if large && !b.Catalogue {
 		return b, reason.New("order/article-count", len(b.Articles), order.MaxArticles)
 	}
-	if b.Catalogue || len(w.Categories) <= order.MaxCategories {
-		for _, category := range w.Categories { // a list keeps them too, in case it is made to repeat
+	if b.Catalogue || len(cmd.Categories) <= order.MaxCategories {
+		for _, category := range cmd.Categories { // a list keeps them too, in case it is made to repeat
 			b.Categories = append(b.Categories, text.Line(category))
 		}
 	}
-	if !b.Catalogue && len(w.File) == 0 {
+	if !b.Catalogue && len(cmd.File) == 0 {
 		slices.SortStableFunc(b.Articles, func(a, b order.Article) int {
 			return cmp.Or(strings.Compare(text.Fold(a.Category), text.Fold(b.Category)),
 				strings.Compare(text.Fold(a.Name), text.Fold(b.Name)))
 		})
 	}
 	var errs [6]error
-	b.Markup, errs[0] = readMarkup(w.Markup)
-	b.ClosesAt, errs[1] = readClosingTime(w.Closes, a.Now)
-	_, b.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(w.Minimum), "0"), b.Unit)
-	b.Fund, errs[3] = readOrderFund(a.State, w.Fund)
-	b.Pickup, errs[4] = readPickup(w.Pickup)
-	b.Schedule, errs[5] = a.readSchedule(w.Every, b.ClosesAt)
+	b.Markup, errs[0] = readMarkup(cmd.Markup)
+	b.ClosesAt, errs[1] = readClosingTime(cmd.Closes, a.Now)
+	_, b.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(cmd.Minimum), "0"), b.Unit)
+	b.Fund, errs[3] = readOrderFund(a.State, cmd.Fund)
+	b.Pickup, errs[4] = readPickup(cmd.Pickup)
+	b.Schedule, errs[5] = a.readSchedule(cmd.Every, b.ClosesAt)
 	switch err := cmp.Or(errs[:]...); {
 	case err != nil:
 		return b, err
 	case b.Pickup != 0 && b.Pickup <= a.Now.UnixMilli():
-		return b, reason.New("order/pickup-past", strings.TrimSpace(w.Pickup))
+		return b, reason.New("order/pickup-past", strings.TrimSpace(cmd.Pickup))
 	case b.Repeat && b.ClosesAt == 0:
 		return b, reason.New("order/repeat-deadline")
 	}
-	if w.ByPickup && b.Repeat {
+	if cmd.ByPickup && b.Repeat {
 		b.Title = a.datedTitle(b.Title, b.ClosesAt, b.Pickup)
 	}
 	return b, checkPickupOrder(b.ClosesAt, b.Pickup)
@@ -183,7 +183,7 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 
 // opening returns the statements that open one order. An order from a price list offers only what the list has, so if
 // it refers to the catalogue, the catalogue's other articles are withdrawn from it.
-func (w OpenOrder) opening(a *Author, list supplierList, b order.OpenBody) []Statement {
+func (cmd OpenOrder) opening(a *Author, list supplierList, b order.OpenBody) []Unsigned {
 	if !b.Catalogue {
 		runs := splitForBodies(b.Articles, fieldsSize)
 		b.Articles, b.Parts = runs[0], uint32(len(runs)-1)
@@ -192,7 +192,7 @@ func (w OpenOrder) opening(a *Author, list supplierList, b order.OpenBody) []Sta
 		})
 	}
 	var runs [][]string
-	if codes := w.unlistedCodes(a, list); codes != nil {
+	if codes := cmd.unlistedCodes(a, list); codes != nil {
 		runs = splitForBodies(codes, func(code string) int { return len(record.Marshal(code)) })
 	}
 	b.Articles = nil
@@ -202,15 +202,15 @@ func (w OpenOrder) opening(a *Author, list supplierList, b order.OpenBody) []Sta
 }
 
 // unlistedCodes returns the codes that the chosen categories of the catalogue have and the price list lacks.
-func (w OpenOrder) unlistedCodes(a *Author, list supplierList) (codes []string) {
-	if len(w.File) == 0 {
+func (cmd OpenOrder) unlistedCodes(a *Author, list supplierList) (codes []string) {
+	if len(cmd.File) == 0 {
 		return nil
 	}
 	listed := make(map[string]bool, len(list.articles))
 	for _, article := range list.articles {
 		listed[order.CodeKey(article.Code)] = true
 	}
-	for _, article := range w.inCategories(slices.Collect(a.State.Orders.Catalogue(list.supplier.ID))) {
+	for _, article := range cmd.inCategories(slices.Collect(a.State.Orders.Catalogue(list.supplier.ID))) {
 		if !listed[order.CodeKey(article.Code)] {
 			codes = append(codes, article.Code)
 		}
@@ -219,8 +219,8 @@ func (w OpenOrder) unlistedCodes(a *Author, list supplierList) (codes []string) 
 }
 
 // openWith returns the statement that opens an order, followed by n of another kind whose bodies name that order.
-func openWith(b order.OpenBody, kind string, n int, body func(id record.ID, i int) any) []Statement {
-	all := fieldStatement(order.KindOpen, b)
+func openWith(b order.OpenBody, kind string, n int, body func(id record.ID, i int) any) []Unsigned {
+	all := fieldRecord(order.KindOpen, b)
 	var id record.ID // the first of them follows the opening record, and passes its ID on to the others
 	for i := range n {
 		naming := func(before record.ID) []byte {
@@ -229,7 +229,7 @@ func openWith(b order.OpenBody, kind string, n int, body func(id record.ID, i in
 			}
 			return record.MarshalFields(body(id, i))
 		}
-		all = append(all, Statement{Kind: kind, Body: naming(record.ID{}), Naming: naming})
+		all = append(all, Unsigned{Kind: kind, Body: naming(record.ID{}), Naming: naming})
 	}
 	return all
 }

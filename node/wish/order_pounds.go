@@ -56,9 +56,9 @@ func keepPounds(before, after []order.Lot, arrivals map[uint32]order.Arrival, co
 }
 
 // doubtPounds asks for the portions' weights where a stated weight would otherwise be rounded to whole pounds.
-func (w DeliverOrder) doubtPounds(finder *articleFinder, after func() []order.Lot) (all []*reason.Reason) {
+func (cmd DeliverOrder) doubtPounds(finder *articleFinder, after func() []order.Lot) (all []*reason.Reason) {
 	unmeasured := func(c order.Claim) bool { return c.Measured == 0 && c.Count > 0 }
-	for _, typed := range w.Arrivals {
+	for _, typed := range cmd.Arrivals {
 		i, err := finder.find(typed.Code)
 		if err != nil || !isByThePound(finder.articles[i]) || i >= len(after()) {
 			continue

@@ -27,8 +27,8 @@ func settledBasket(t *testing.T, code, count string) (ana *nodetest.House, id st
 
 func wantRefunded(t *testing.T, h *nodetest.House, want int64) {
 	t.Helper()
-	if d := h.See(); d.State.Orders.TabOf(newestOrder(h).ID, d.Me.ID).Refunded != want {
-		t.Errorf("got %+v, want %d refunded", d.State.Orders.TabOf(newestOrder(h).ID, d.Me.ID), want)
+	if v := h.See(); v.State.Orders.TabOf(newestOrder(h).ID, v.Me.ID).Refunded != want {
+		t.Errorf("got %+v, want %d refunded", v.State.Orders.TabOf(newestOrder(h).ID, v.Me.ID), want)
 	}
 }
 
@@ -119,13 +119,13 @@ func TestRefundLeavesOutAWaivedAmount(t *testing.T) {
 func TestRefundFirstLowersWhatAMemberOwes(t *testing.T) {
 	want := func(h *nodetest.House, net int64, owed ...int64) {
 		t.Helper()
-		d := h.See()
+		v := h.See()
 		var got []int64
-		for debt := range d.State.Orders.UnpaidDebts(d.Me.ID) {
+		for debt := range v.State.Orders.UnpaidDebts(v.Me.ID) {
 			got = append(got, debt.Amount)
 		}
 		o := newestOrder(h)
-		if paid := -d.State.Ledger.Account(o.Account(d.Me.ID)).Balance; paid != net || !slices.Equal(got, owed) {
+		if paid := -v.State.Ledger.Account(o.Account(v.Me.ID)).Balance; paid != net || !slices.Equal(got, owed) {
 			t.Errorf("Ana has paid %d and owes %v, want %d and %v", paid, got, net, owed)
 		}
 	}
@@ -219,8 +219,8 @@ func TestSavedBasketShowsTodaysPrices(t *testing.T) {
 	id := ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
 	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "3"}}})
 	ana.Does(wish.ChangeOrderPrices{Order: id, Prices: []wish.ArticlePrice{{Code: "eggs", Net: "3.20"}}})
-	b := nodetest.Ask(ana, func(d *desk.Desk) wish.BasketDraft {
-		b, _ := wish.FillBasket{Order: id, Add: true}.Draft(d)
+	b := nodetest.Ask(ana, func(v *desk.View) wish.BasketDraft {
+		b, _ := wish.FillBasket{Order: id, Add: true}.Draft(v)
 		return b
 	})
 	if b.Estimates["eggs"] != 960 || b.Estimate != 960 || b.Maximum != 1134 || b.Changed {
@@ -279,9 +279,9 @@ func TestRefundIsNotRepeatedWhileItsUndoingIsUnpaid(t *testing.T) {
 	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "milk", Undo: true})
 	ana.Does(refund)
 	wantRefunded(t, ana, 560+112)
-	d := ana.See()
-	listed := d.State.Orders.TabOf(newestOrder(ana).ID, d.Me.ID).Adjustments
-	if owed := slices.Collect(d.State.Orders.UnpaidDebts(d.Me.ID)); owed != nil || listed[0].Amount+listed[1].Amount != 0 {
+	v := ana.See()
+	listed := v.State.Orders.TabOf(newestOrder(ana).ID, v.Me.ID).Adjustments
+	if owed := slices.Collect(v.State.Orders.UnpaidDebts(v.Me.ID)); owed != nil || listed[0].Amount+listed[1].Amount != 0 {
 		t.Errorf("she owes %v after the adjustments %v", owed, listed)
 	}
 }

@@ -11,25 +11,25 @@ import (
 
 // catchUp returns the records that make a reopened order follow what its catalogue has become since it closed. Nobody
 // has seen a preview for this order, so it leaves out the changes that would take an article out of a basket.
-func catchUp(d *desk.Desk, o order.Order) []Statement {
-	c := changeSince(d, o.Supplier, d.State.Orders.PlanOf(o.ID).ClosedAt)
+func catchUp(v *desk.View, o order.Order) []Unsigned {
+	c := changeSince(v, o.Supplier, v.State.Orders.PlanOf(o.ID).ClosedAt)
 	if len(c.Added)+len(c.Changed)+len(c.Removed) == 0 {
 		return nil
 	}
 	wanted := map[string]bool{}
-	for _, a := range c.update(d, o).Removed {
+	for _, a := range c.update(v, o).Removed {
 		wanted[order.CodeKey(a.Code)] = true
 	}
 	isKept := func(a order.Article) bool { return wanted[order.CodeKey(a.Code)] }
 	c.Removed = slices.DeleteFunc(c.Removed, isKept)
 	c.Changed = slices.DeleteFunc(c.Changed, func(pair [2]order.Article) bool { return isKept(pair[0]) })
-	return c.update(d, o).statements()
+	return c.update(v, o).records()
 }
 
 // changeSince replays a supplier's catalogue, and returns what has changed after a time in Unix milliseconds.
-func changeSince(d *desk.Desk, supplier record.ID, millis int64) (c CatalogueChange) {
+func changeSince(v *desk.View, supplier record.ID, millis int64) (c CatalogueChange) {
 	before, touched := map[string]order.Article{}, map[string]bool{}
-	for r := range acceptedActs(d, order.KindCatalogue) {
+	for r := range acceptedActs(v, order.KindCatalogue) {
 		replayCatalogue(r, supplier, func(key string, a order.Article) {
 			if r.Time > millis {
 				touched[key] = true
@@ -40,7 +40,7 @@ func changeSince(d *desk.Desk, supplier record.ID, millis int64) (c CatalogueCha
 	}
 	for _, key := range slices.Sorted(maps.Keys(touched)) {
 		was := before[key]
-		switch now, listed := d.State.Orders.CatalogueArticle(supplier, key); {
+		switch now, listed := v.State.Orders.CatalogueArticle(supplier, key); {
 		case now == was:
 		case !listed:
 			c.Removed = append(c.Removed, was)

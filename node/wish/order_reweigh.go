@@ -29,8 +29,8 @@ type reweighing struct {
 	change  int64 // minor units
 }
 
-func (w ReweighOrder) Statements(a *Author) (all []Statement, err error) {
-	o, portions, err := w.resolve(a.Desk)
+func (cmd ReweighOrder) Records(a *Author) (all []Unsigned, err error) {
+	o, portions, err := cmd.resolve(a.View)
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +46,7 @@ func (w ReweighOrder) Statements(a *Author) (all []Statement, err error) {
 		if a.State.People.Has(member.LateWeights) {
 			body.Weight = p.grams
 		}
-		all = append(all, fieldStatement(order.KindAdjust, body)...)
+		all = append(all, fieldRecord(order.KindAdjust, body)...)
 		seen++
 	}
 	if len(all) == 0 {
@@ -56,8 +56,8 @@ func (w ReweighOrder) Statements(a *Author) (all []Statement, err error) {
 }
 
 // Doubts names the weights that are far from those that were charged. It has none if w is invalid.
-func (w ReweighOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
-	_, portions, _ := w.resolve(d)
+func (cmd ReweighOrder) Doubts(v *desk.View) (all []*reason.Reason) {
+	_, portions, _ := cmd.resolve(v)
 	for _, p := range portions {
 		if p.grams > 2*p.before || doubtedFactor*p.grams < p.before {
 			unit := "g"
@@ -70,20 +70,20 @@ func (w ReweighOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 	return all
 }
 
-func (w ReweighOrder) resolve(d *desk.Desk) (o order.Order, all []reweighing, err error) {
-	o, err = orderToCorrect(d, w.Order, order.Settled)
+func (cmd ReweighOrder) resolve(v *desk.View) (o order.Order, all []reweighing, err error) {
+	o, err = orderToCorrect(v, cmd.Order, order.Settled)
 	if err != nil {
 		return o, nil, err
 	}
-	sold := d.State.Orders.Sold(o.ID)
+	sold := v.State.Orders.Sold(o.ID)
 	finder := newArticleFinder(sold, order.Sold.Article)
-	for _, typed := range w.Weights {
+	for _, typed := range cmd.Weights {
 		i, badCode := finder.find(typed.Code)
-		who, badWho := desk.FindMember(d.State, typed.Who)
+		who, badWho := desk.FindMember(v.State, typed.Who)
 		if err := cmp.Or(badCode, badWho); err != nil {
 			return o, nil, err
 		}
-		p, err := reweigh(d.State, o, sold[i], desk.BasketOwner(d.State, o, who), typed.Weight)
+		p, err := reweigh(v.State, o, sold[i], desk.BasketOwner(v.State, o, who), typed.Weight)
 		if err != nil {
 			return o, nil, err
 		}

@@ -44,21 +44,21 @@ func settleUnder(t *testing.T, rules int64) *settledOrder {
 
 // cost returns what Ana has paid and is still asked for.
 func (o *settledOrder) cost() int64 {
-	d := o.ana.See()
-	sum := -d.State.Ledger.Account(newestOrder(o.ana).Account(d.Me.ID)).Balance
-	for debt := range d.State.Orders.UnpaidDebts(d.Me.ID) {
+	v := o.ana.See()
+	sum := -v.State.Ledger.Account(newestOrder(o.ana).Account(v.Me.ID)).Balance
+	for debt := range v.State.Orders.UnpaidDebts(v.Me.ID) {
 		sum += debt.Amount
 	}
 	return sum
 }
 
 // charges runs a command, which must cost Ana some cents.
-func (o *settledOrder) charges(cents int64, w wish.Wish) {
+func (o *settledOrder) charges(cents int64, cmd wish.Command) {
 	o.t.Helper()
-	o.ana.Does(w)
+	o.ana.Does(cmd)
 	now := o.cost()
 	if got := now - o.paid; got != cents {
-		o.t.Errorf("%+v cost %d, want %d", w, got, cents)
+		o.t.Errorf("%+v cost %d, want %d", cmd, got, cents)
 	}
 	o.paid = now
 }
@@ -154,15 +154,15 @@ func TestTaxedCorrectionsWaitForTheUpgrade(t *testing.T) {
 	o := settleUnder(t, rulesWithoutWeights)
 	o.charges(-1190, o.refund("wine", "1"))
 	o.charges(2000, wish.AdjustOrder{Order: o.id, Reason: "Dearer", Article: "wine", ChargeEach: "20"})
-	d := o.ana.See()
-	debt := slices.Collect(d.State.Orders.UnpaidDebts(d.Me.ID))[0]
+	v := o.ana.See()
+	debt := slices.Collect(v.State.Orders.UnpaidDebts(v.Me.ID))[0]
 	renewal := wish.RenewDebt{Debt: debt.ID.String(), Reason: "Please pay"}
 	stated := wish.AdjustOrder{Order: o.id, Reason: "Corked", Article: "wine",
 		Refunds: []wish.MemberAmount{{Who: "Ana", Amount: "1"}}}
 
 	o.ana.Does(wish.SetTax{Rates: []string{"19"}, From: "2020-01-01"})
-	for _, w := range []wish.Wish{o.lowerPrice("wine", "1"), stated, renewal, o.takeBack("wine")} {
-		o.ana.Refuses(w, "order/tax-needs-upgrade", "Wine")
+	for _, cmd := range []wish.Command{o.lowerPrice("wine", "1"), stated, renewal, o.takeBack("wine")} {
+		o.ana.Refuses(cmd, "order/tax-needs-upgrade", "Wine")
 	}
 	o.charges(-200, o.lowerPrice("squash", "1"))
 

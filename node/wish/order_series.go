@@ -38,13 +38,13 @@ type PauseStanding struct {
 	Until string `json:"until,omitempty"` // the day from which it fills baskets again; empty resumes it now
 }
 
-func (w PauseStanding) Statements(a *Author) ([]Statement, error) {
-	o, err := desk.FindOrder(a.State, w.Order)
+func (cmd PauseStanding) Records(a *Author) ([]Unsigned, error) {
+	o, err := desk.FindOrder(a.State, cmd.Order)
 	if err != nil {
 		return nil, err
 	}
 	b := order.PauseBody{Series: o.Series, Unit: o.Unit}
-	if typed := strings.TrimSpace(w.Until); typed != "" {
+	if typed := strings.TrimSpace(cmd.Until); typed != "" {
 		day, err := parse.Day(typed)
 		if err != nil {
 			return nil, parse.Or(err, reason.New("order/pause-day", typed))
@@ -56,14 +56,14 @@ func (w PauseStanding) Statements(a *Author) ([]Statement, error) {
 	if o.Series == "" {
 		return nil, reason.New("order/no-series", o.Title)
 	}
-	all := fieldStatement(order.KindPause, b)
+	all := fieldRecord(order.KindPause, b)
 	for open := range a.State.Orders.Active() {
 		basket, _ := a.State.Orders.Baskets.Get(order.Key{In: open.ID, Of: a.Me.ID})
 		inTime := open.Status == order.Open && (open.ClosesAt == 0 || open.ClosesAt > a.Now.UnixMilli())
 		waits := len(basket.Lines) == 0 && len(a.State.Orders.Suspended(open.ID, a.Me.ID)) > 0
 		if (basket.Standing || waits) && inTime && open.Unit == o.Unit && text.Same(open.Series, o.Series) &&
 			a.State.Orders.CollectedAt(open) < b.Until {
-			all = append(all, fieldStatement(order.KindLines, order.LinesBody{Order: open.ID, Replace: true})...)
+			all = append(all, fieldRecord(order.KindLines, order.LinesBody{Order: open.ID, Replace: true})...)
 		}
 	}
 	return all, nil
@@ -75,13 +75,13 @@ type ReturnEmpties struct {
 	Lines []EnteredLine `json:"lines"` // each names its article by code or by name
 }
 
-func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
-	who, err := desk.FindMember(a.State, w.Who)
+func (cmd ReturnEmpties) Records(a *Author) (all []Unsigned, err error) {
+	who, err := desk.FindMember(a.State, cmd.Who)
 	if err := cmp.Or(a.checkBuyer(), err); err != nil {
 		return nil, err
 	}
 	out, fromShelf := a.EmptiesOf(who.ID), a.ShelfEmptiesOf(who.ID)
-	for _, l := range w.Lines {
+	for _, l := range cmd.Lines {
 		typed := text.Line(l.Code)
 		count, err := ReadQuantity(order.Article{Name: typed, Per: 1}, l.Count)
 		if err != nil {
@@ -97,7 +97,7 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 			if n == 0 || !isMeant(e.Article) {
 				continue
 			}
-			all = append(all, fieldStatement(order.KindCredit, order.CreditBody{
+			all = append(all, fieldRecord(order.KindCredit, order.CreditBody{
 				Order: e.Order.ID, Article: e.Item.Article, Code: e.Article.Code, Member: e.Owner, Count: n,
 				Empties: true, Refunded: e.Item.Refunded,
 			})...)
@@ -110,7 +110,7 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 			if n := min(left, e.Refund.Empties); n > 0 && isMeant(e.Article) {
 				rest := &fromShelf[i].Refund
 				e.Refund.Empties, rest.Empties, rest.Returned, left = n, rest.Empties-n, rest.Returned+n, left-n
-				all = append(all, fieldStatement(shelf.KindRefund, e.Refund)...)
+				all = append(all, fieldRecord(shelf.KindRefund, e.Refund)...)
 			}
 		}
 		if left > 0 {

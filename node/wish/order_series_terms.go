@@ -91,7 +91,7 @@ func categoryLines(categories []string) (lines string) {
 }
 
 // offerCategories returns the records that make an open order's own articles follow a new choice of categories.
-func offerCategories(s *coop.State, o order.Order, categories []string) ([]Statement, error) {
+func offerCategories(s *coop.State, o order.Order, categories []string) ([]Unsigned, error) {
 	plan, catalogue := s.Orders.PlanOf(o.ID), slices.Collect(s.Orders.Catalogue(o.Supplier))
 	lots, known := s.Orders.Demand(o).Lots, slices.Clone(catalogue)
 	for _, lot := range lots {
@@ -118,7 +118,7 @@ func offerCategories(s *coop.State, o order.Order, categories []string) ([]State
 			put = append(put, a)
 		}
 	}
-	return amendStatements(o, put, withdraw), nil
+	return amendRecords(o, put, withdraw), nil
 }
 
 // SkipOrderDates makes a repeating order leave out the dates whose pickup, or else whose deadline, is in a range of
@@ -130,12 +130,12 @@ type SkipOrderDates struct {
 	Undo  bool   `json:"undo,omitempty"` // remove the breaks that have one of these days instead
 }
 
-func (w SkipOrderDates) Statements(a *Author) ([]Statement, error) {
-	o, err := a.editableOrder(w.Order)
-	first, badFirst := parse.Day(w.First)
-	last, badLast := parse.Day(cmp.Or(strings.TrimSpace(w.Last), w.First))
-	invalid := reason.New("order/break", cmp.Or(w.Last, w.First))
-	badDays := cmp.Or(parse.Or(badFirst, reason.New("order/break", w.First)), parse.Or(badLast, invalid))
+func (cmd SkipOrderDates) Records(a *Author) ([]Unsigned, error) {
+	o, err := a.editableOrder(cmd.Order)
+	first, badFirst := parse.Day(cmd.First)
+	last, badLast := parse.Day(cmp.Or(strings.TrimSpace(cmd.Last), cmd.First))
+	invalid := reason.New("order/break", cmp.Or(cmd.Last, cmd.First))
+	badDays := cmp.Or(parse.Or(badFirst, reason.New("order/break", cmd.First)), parse.Or(badLast, invalid))
 	if err := cmp.Or(err, badDays); err != nil {
 		return nil, err
 	}
@@ -143,9 +143,9 @@ func (w SkipOrderDates) Statements(a *Author) ([]Statement, error) {
 	days := order.Break{First: first.Format(time.DateOnly), Last: last.Format(time.DateOnly)}
 	before := a.ComingBreaks(o)
 	after := slices.DeleteFunc(slices.Clone(before), func(b order.Break) bool {
-		return w.Undo && b.First <= days.Last && days.First <= b.Last
+		return cmd.Undo && b.First <= days.Last && days.First <= b.Last
 	})
-	if !w.Undo && !slices.Contains(after, days) {
+	if !cmd.Undo && !slices.Contains(after, days) {
 		after = append(after, days)
 	}
 	switch {
@@ -161,19 +161,19 @@ func (w SkipOrderDates) Statements(a *Author) ([]Statement, error) {
 		list = append(list, b.String())
 	}
 	slices.Sort(list)
-	return fieldStatement(order.KindEdit,
+	return fieldRecord(order.KindEdit,
 		order.EditBody{Order: o.ID, Changed: order.TermBreaks, Breaks: strings.Join(list, " ")}), nil
 }
 
 // endSeries returns the records that stop a repeating order, and cancel the open orders that continue it.
-func endSeries(orders *order.State, o order.Order) (all []Statement) {
+func endSeries(orders *order.State, o order.Order) (all []Unsigned) {
 	latest := orders.LatestOf(o)
 	if orders.PlanOf(latest.ID).Repeat {
-		all = fieldStatement(order.KindEdit, order.EditBody{Order: latest.ID, Changed: order.TermRepeat})
+		all = fieldRecord(order.KindEdit, order.EditBody{Order: latest.ID, Changed: order.TermRepeat})
 	}
 	for o.ID != latest.ID {
 		if o, _ = orders.Orders.Get(orders.PlanOf(o.ID).Next); o.Status == order.Open {
-			all = append(all, fieldStatement(order.KindCancel, order.NameBody{Order: o.ID})...)
+			all = append(all, fieldRecord(order.KindCancel, order.NameBody{Order: o.ID})...)
 		}
 	}
 	return all

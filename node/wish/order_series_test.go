@@ -36,11 +36,11 @@ func euroList(list string) wish.SupplierFile {
 }
 
 func fillBasket(h *nodetest.House, id string, codes ...string) {
-	w := wish.FillBasket{Order: id}
+	cmd := wish.FillBasket{Order: id}
 	for _, code := range codes {
-		w.Lines = append(w.Lines, wish.BasketLine{Code: code, Count: "2"})
+		cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: code, Count: "2"})
 	}
-	h.Does(w)
+	h.Does(cmd)
 }
 
 func TestOpenOrderFollowsPriceList(t *testing.T) {
@@ -59,11 +59,11 @@ func TestOpenOrderFollowsPriceList(t *testing.T) {
 func TestDetailsSurviveImports(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana.Does(wish.ImportCatalogue{SupplierFile: millFile("Mill", weeklyList)})
-	w := wish.DescribeArticle{Supplier: "Mill", Article: "flour", Description: new("Stone-ground")}
-	ana.Does(w)
+	cmd := wish.DescribeArticle{Supplier: "Mill", Article: "flour", Description: new("Stone-ground")}
+	ana.Does(cmd)
 	for _, c := range [][2]string{{"Flour", "Stone-ground"}, {"Peanuts", ""}} {
 		ana.Does(wish.ImportCatalogue{SupplierFile: euroList("code,name,price\nflour," + c[0] + ",2\n")})
-		supplier, article, err := w.Find(ana.See().State)
+		supplier, article, err := cmd.Find(ana.See().State)
 		if got := ana.See().State.Orders.DetailsOf(supplier, article).Description; err != nil || got != c[1] {
 			t.Errorf("%s is described as %q: %v", c[0], got, err)
 		}
@@ -97,17 +97,17 @@ func TestEmptiesComeBackInAnyWeek(t *testing.T) {
 		ana.Does(wish.DeliverOrder{Order: id})
 		ana.Does(wish.SettleOrder{Order: id})
 	}
-	w := wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "juice", Count: "3"}}}
+	cmd := wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "juice", Count: "3"}}}
 	ana.Sleep(7 * 24 * time.Hour)
-	ana.Does(w)
+	ana.Does(cmd)
 	s := ana.See().State
 	refund := slices.Collect(s.Ledger.Latest(1 << 62))[0]
 	if day := s.YearEnv().DateOf(refund).Day; day < ana.See().Today()-1 {
 		t.Errorf("the refund counts on %s, before the bottles came back", day)
 	}
-	ana.Refuses(w, "order/empties-count")
-	d := ana.See()
-	if got := d.State.Ledger.Account(newestOrder(ana).Account(d.Me.ID)).Balance; got != -500+75 {
+	ana.Refuses(cmd, "order/empties-count")
+	v := ana.See()
+	if got := v.State.Ledger.Account(newestOrder(ana).Account(v.Me.ID)).Balance; got != -500+75 {
 		t.Errorf("the balance is %d", got)
 	}
 }
@@ -117,8 +117,8 @@ func TestCorrectedWeightLowersDelivery(t *testing.T) {
 		start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Template: "food"})
 	id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,unit\nc,Cheese,10,kg\n")}).String()
 	for typed, want := range map[string]int{"500": 1, "500 g": 0} {
-		w := wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "c", Count: typed}}}
-		if got := nodetest.Ask(ana, func(d *desk.Desk) int { b, _ := w.Draft(d); return len(b.Doubts()) }); got != want {
+		cmd := wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "c", Count: typed}}}
+		if got := nodetest.Ask(ana, func(v *desk.View) int { b, _ := cmd.Draft(v); return len(b.Doubts()) }); got != want {
 			t.Errorf("%s raises %d doubts", typed, got)
 		}
 	}
@@ -126,18 +126,18 @@ func TestCorrectedWeightLowersDelivery(t *testing.T) {
 	ana.Does(wish.CloseOrder{Order: id})
 	ana.Does(wish.DeliverOrder{Order: id})
 	for i, typed := range []string{"21", "2.1"} {
-		w := wish.DeliverOrder{Order: id, Add: true, Weights: []wish.PortionWeight{{Code: "c", Who: "Ana", Weight: typed}}}
-		if got := nodetest.Ask(ana, func(d *desk.Desk) []*reason.Reason { return w.Doubts(d) }); len(got) != 1-i {
+		cmd := wish.DeliverOrder{Order: id, Add: true, Weights: []wish.PortionWeight{{Code: "c", Who: "Ana", Weight: typed}}}
+		if got := nodetest.Ask(ana, func(v *desk.View) []*reason.Reason { return cmd.Doubts(v) }); len(got) != 1-i {
 			t.Errorf("%s kg raises the doubts %v", typed, got)
 		}
-		ana.Does(w)
+		ana.Does(cmd)
 	}
 	if got := ana.See().State.Orders.Allocate(newestOrder(ana)).Gross; got != 2100 {
 		t.Errorf("the supplier gets %d", got)
 	}
 }
 
-func TestHouseholdSharesItsNews(t *testing.T) {
+func TestHouseholdSharesItsNotifications(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	bo, partner, all := others[0], others[1], append(others, ana)
 	bo.Does(wish.AddHelper{Helper: "Chi"})
@@ -149,9 +149,9 @@ func TestHouseholdSharesItsNews(t *testing.T) {
 	ana.Does(wish.DeliverOrder{Order: id})
 	nodetest.AwaitSame(all...)
 	for h, want := range map[*nodetest.House]bool{bo: true, partner: true, others[2]: false} {
-		told := nodetest.Ask(h, func(d *desk.Desk) bool {
-			news, _ := d.News()
-			return slices.ContainsFunc(news, func(n desk.News) bool { return n.What.Code == "order/news-ready" })
+		told := nodetest.Ask(h, func(v *desk.View) bool {
+			notifications, _ := v.Notifications()
+			return slices.ContainsFunc(notifications, func(n desk.Notification) bool { return n.What.Code == "order/news-ready" })
 		})
 		if told != want {
 			t.Errorf("%s is told of the delivery: %t", h.Name, told)
@@ -184,11 +184,11 @@ func TestImplausibleArrivalIsDoubtedOnce(t *testing.T) {
 	ana.Does(wish.CloseOrder{Order: id})
 	deliver := func(quantity, net string, want int) wish.DeliverOrder {
 		t.Helper()
-		w := wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "eggs", Quantity: quantity, Net: net}}}
-		if got := nodetest.Ask(ana, w.Doubts); len(got) != want {
+		cmd := wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "eggs", Quantity: quantity, Net: net}}}
+		if got := nodetest.Ask(ana, cmd.Doubts); len(got) != want {
 			t.Errorf("%q at %q: got the doubts %v, want %d", quantity, net, got, want)
 		}
-		return w
+		return cmd
 	}
 	deliver("6", "9.45", 0)
 	deliver("7", "", 1)
@@ -216,19 +216,19 @@ func TestCorrectionsSurviveAWrongPriceList(t *testing.T) {
 
 func TestSplitSeriesAsksWhichOrderWasMeant(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
-	w := weeklyOrder(ana)
-	w.Series, w.Title = "Mill", "Friday"
-	friday := ana.Does(w).String()
-	w.Title = "Tuesday"
-	tuesday := ana.Does(w).String()
+	cmd := weeklyOrder(ana)
+	cmd.Series, cmd.Title = "Mill", "Friday"
+	friday := ana.Does(cmd).String()
+	cmd.Title = "Tuesday"
+	tuesday := ana.Does(cmd).String()
 	wantAsked := func(want bool) {
 		t.Helper()
 		o := newestOrder(ana)
-		got := nodetest.Ask(ana, func(d *desk.Desk) [2]bool {
-			news, _ := d.News()
+		got := nodetest.Ask(ana, func(v *desk.View) [2]bool {
+			notifications, _ := v.Notifications()
 			asks := func(r *reason.Reason) bool { return r.Code == "order/standing-split" }
-			names := func(n desk.News) bool { return n.What.Code == "order/series-split" }
-			return [2]bool{slices.ContainsFunc(d.BasketWarnings(o), asks), slices.ContainsFunc(news, names)}
+			names := func(n desk.Notification) bool { return n.What.Code == "order/series-split" }
+			return [2]bool{slices.ContainsFunc(v.BasketWarnings(o), asks), slices.ContainsFunc(notifications, names)}
 		})
 		if got != [2]bool{want, want} {
 			t.Errorf("the member and the buyer are told: %v, want %t", got, want)
@@ -276,8 +276,8 @@ func TestLateBasketNamesWhoGetsLess(t *testing.T) {
 	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "m", Count: "6"}}})
 	ana.Does(wish.CloseOrder{Order: id})
 	for count, want := range map[string]int{"3": 1, "6": 0} {
-		w := wish.EnterBasket{Order: id, Who: "Bo", Lines: []wish.EnteredLine{{Code: "m", Count: count}}}
-		if got := nodetest.Ask(ana, w.Doubts); len(got) != want {
+		cmd := wish.EnterBasket{Order: id, Who: "Bo", Lines: []wish.EnteredLine{{Code: "m", Count: count}}}
+		if got := nodetest.Ask(ana, cmd.Doubts); len(got) != want {
 			t.Errorf("a basket of %s has the doubts %v", count, got)
 		}
 	}

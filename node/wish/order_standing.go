@@ -9,10 +9,10 @@ import (
 
 // placeStanding adds the articles of the user's standing order to their basket in an open order, at today's prices. It
 // is for an order that opened earlier, or while they had too little. It leaves out what has changed or costs too much.
-func (w RepeatBasket) placeStanding(a *Author, o order.Order, key order.Key) ([]Statement, error) {
+func (cmd RepeatBasket) placeStanding(a *Author, o order.Order, key order.Key) ([]Unsigned, error) {
 	orders := &a.State.Orders
 	standing, _ := orders.Standing.Get(key)
-	fill, terms := FillBasket{Order: w.Order, Add: true}, orders.TermsOf(key)
+	fill, terms := FillBasket{Order: cmd.Order, Add: true}, orders.TermsOf(key)
 	left := terms.MaxTotal
 	for i, l := range standing.Lines[:min(len(standing.Lines), len(terms.Packs))] {
 		offer, estimate, fits := orders.StandingOffer(o, key, i, l, left)
@@ -29,5 +29,5 @@ func (w RepeatBasket) placeStanding(a *Author, o order.Order, key order.Key) ([]
 	if len(fill.Lines) == 0 {
 		return nil, reason.New("order/nothing-standing", o.Title)
 	}
-	return fill.Statements(a)
+	return fill.Records(a)
 }

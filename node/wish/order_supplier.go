@@ -19,9 +19,9 @@ type AddSupplier struct {
 	Unit string `json:"unit,omitempty"` // the unit of its prices; by default the co-op's first
 }
 
-func (w AddSupplier) Statements(a *Author) ([]Statement, error) {
-	u, err := desk.FindUnit(a.State, w.Unit)
-	return fieldStatement(order.KindSupplier, order.SupplierBody{Name: text.Line(w.Name), Unit: u.Code}), err
+func (cmd AddSupplier) Records(a *Author) ([]Unsigned, error) {
+	u, err := desk.FindUnit(a.State, cmd.Unit)
+	return fieldRecord(order.KindSupplier, order.SupplierBody{Name: text.Line(cmd.Name), Unit: u.Code}), err
 }
 
 // Stocking summarizes what a command does to catalogues, and which orders it opens.
@@ -63,27 +63,27 @@ type ImportCatalogue struct {
 	Same []string `json:"same,omitempty"`
 }
 
-func (w ImportCatalogue) Statements(a *Author) ([]Statement, error) {
-	all, _, err := w.Plan(a)
+func (cmd ImportCatalogue) Records(a *Author) ([]Unsigned, error) {
+	all, _, err := cmd.Plan(a)
 	return all, err
 }
 
 // Plan returns the statements of the import and its summary.
-func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err error) {
+func (cmd ImportCatalogue) Plan(a *Author) (all []Unsigned, out Stocking, err error) {
 	if err := a.checkBuyer(); err != nil {
 		return nil, out, err
 	}
-	lists, err := w.readLists(a.State, a.Now, &out)
+	lists, err := cmd.readLists(a.State, a.Now, &out)
 	if err != nil {
 		return nil, out, err
 	}
-	skip := make([]order.Order, len(w.SkipOrders))
-	for i, typed := range w.SkipOrders {
+	skip := make([]order.Order, len(cmd.SkipOrders))
+	for i, typed := range cmd.SkipOrders {
 		if skip[i], err = desk.FindOrder(a.State, typed); err != nil {
 			return nil, out, err
 		}
 	}
-	same, err := w.findSame(a.State, lists)
+	same, err := cmd.findSame(a.State, lists)
 	if err != nil {
 		return nil, out, err
 	}
@@ -91,14 +91,14 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 		if list.supplier.Name == "" {
 			return nil, out, reason.New("supplier/unnamed", list.firstRow)
 		}
-		out.Notes = append(out.Notes, list.keepCorrections(a.Desk, same[list.supplier.ID])...)
-		change := list.compare(a.State, w.Keep)
+		out.Notes = append(out.Notes, list.keepCorrections(a.View, same[list.supplier.ID])...)
+		change := list.compare(a.State, cmd.Keep)
 		if list.matchRespelled(a.State, change) {
-			change = list.compare(a.State, w.Keep)
+			change = list.compare(a.State, cmd.Keep)
 		}
 		change.keepNames(same[list.supplier.ID]...)
-		var updates []Statement
-		change.Orders, updates = change.updateOrders(a.Desk, skip)
+		var updates []Unsigned
+		change.Orders, updates = change.updateOrders(a.View, skip)
 		change.Renamed = change.renamedInUse(a.State)
 		for _, pair := range change.Renamed {
 			if isRespelled(pair[0], pair[1]) {
@@ -106,7 +106,7 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 			}
 		}
 		out.Notes = append(out.Notes, change.warnings(same[list.supplier.ID])...)
-		all, out.Catalogues = slices.Concat(all, change.statements(), updates), append(out.Catalogues, change)
+		all, out.Catalogues = slices.Concat(all, change.records(), updates), append(out.Catalogues, change)
 	}
 	if err := checkRoom(a.State, out.Catalogues); err != nil {
 		return nil, out, err
@@ -188,9 +188,9 @@ func pickExamples(articles []order.Article) (some []order.Article) {
 }
 
 // findSame returns the codes of the articles that w.Same names, by supplier.
-func (w ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[record.ID][]string, error) {
+func (cmd ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[record.ID][]string, error) {
 	same := map[record.ID][]string{}
-	for _, typed := range w.Same {
+	for _, typed := range cmd.Same {
 		var unknown error
 		found := false
 		for _, list := range lists {
@@ -220,10 +220,10 @@ func (c *CatalogueChange) keepNames(codes ...string) {
 	}
 }
 
-// statements returns the records that make the change. Removals come first, to make room for additions.
-func (c CatalogueChange) statements() (all []Statement) {
+// records returns the records that make the change. Removals come first, to make room for additions.
+func (c CatalogueChange) records() (all []Unsigned) {
 	if c.New {
-		all = fieldStatement(order.KindSupplier, order.SupplierBody{Name: c.Supplier.Name, Unit: c.Supplier.Unit})
+		all = fieldRecord(order.KindSupplier, order.SupplierBody{Name: c.Supplier.Name, Unit: c.Supplier.Unit})
 	}
 	var codes []string
 	for _, article := range c.Removed {
@@ -236,7 +236,7 @@ func (c CatalogueChange) statements() (all []Statement) {
 	add := func(b order.CatalogueBody) {
 		b.Supplier = c.Supplier.ID
 		if len(b.Put)+len(b.Remove)+len(b.Layout)+len(b.Listed) > 0 {
-			all = append(all, fieldStatement(order.KindCatalogue, b)...)
+			all = append(all, fieldRecord(order.KindCatalogue, b)...)
 		}
 	}
 	for _, run := range splitForBodies(codes, func(code string) int { return len(record.Marshal(code)) }) {

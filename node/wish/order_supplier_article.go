@@ -37,13 +37,13 @@ type AddCatalogueArticle struct {
 	CatalogueFields
 }
 
-func (w AddCatalogueArticle) Statements(a *Author) ([]Statement, error) {
-	supplier, err := a.supplierToEdit(w.Supplier)
+func (cmd AddCatalogueArticle) Records(a *Author) ([]Unsigned, error) {
+	supplier, err := a.supplierToEdit(cmd.Supplier)
 	if err != nil {
 		return nil, err
 	}
-	w.Price = cmp.Or(w.Price, new(""))
-	return w.save(a.Desk, supplier, order.Article{Per: 1, Case: 1, Step: 1})
+	cmd.Price = cmp.Or(cmd.Price, new(""))
+	return cmd.save(a.View, supplier, order.Article{Per: 1, Case: 1, Step: 1})
 }
 
 // EditCatalogueArticle changes an article of a supplier's catalogue. Open orders follow it.
@@ -53,16 +53,16 @@ type EditCatalogueArticle struct {
 	CatalogueFields
 }
 
-func (w EditCatalogueArticle) Statements(a *Author) ([]Statement, error) {
-	supplier, err := a.supplierToEdit(w.Supplier)
+func (cmd EditCatalogueArticle) Records(a *Author) ([]Unsigned, error) {
+	supplier, err := a.supplierToEdit(cmd.Supplier)
 	if err != nil {
 		return nil, err
 	}
-	before, err := FindInCatalogue(a.State, supplier, w.Article)
+	before, err := FindInCatalogue(a.State, supplier, cmd.Article)
 	if err != nil {
 		return nil, err
 	}
-	return w.save(a.Desk, supplier, before)
+	return cmd.save(a.View, supplier, before)
 }
 
 // RemoveCatalogueArticles removes articles from a supplier's catalogue. Open orders follow it.
@@ -71,24 +71,24 @@ type RemoveCatalogueArticles struct {
 	Articles []string `json:"articles"` // their codes or names
 }
 
-func (w RemoveCatalogueArticles) Statements(a *Author) ([]Statement, error) {
-	change, err := w.change(a)
+func (cmd RemoveCatalogueArticles) Records(a *Author) ([]Unsigned, error) {
+	change, err := cmd.change(a)
 	if err != nil {
 		return nil, err
 	}
-	_, updates := change.updateOrders(a.Desk, nil)
-	return append(change.statements(), updates...), nil
+	_, updates := change.updateOrders(a.View, nil)
+	return append(change.records(), updates...), nil
 }
 
-func (w RemoveCatalogueArticles) change(a *Author) (change CatalogueChange, err error) {
-	if change.Supplier, err = a.supplierToEdit(w.Supplier); err != nil {
+func (cmd RemoveCatalogueArticles) change(a *Author) (change CatalogueChange, err error) {
+	if change.Supplier, err = a.supplierToEdit(cmd.Supplier); err != nil {
 		return change, err
 	}
-	if len(w.Articles) == 0 {
+	if len(cmd.Articles) == 0 {
 		return change, reason.New("order/empty-field", "articles")
 	}
-	corrections := readArticleCorrections(a.Desk, change.Supplier.ID)
-	for _, typed := range w.Articles {
+	corrections := readArticleCorrections(a.View, change.Supplier.ID)
+	for _, typed := range cmd.Articles {
 		article, err := FindInCatalogue(a.State, change.Supplier, typed)
 		if err != nil {
 			return change, err
@@ -128,8 +128,8 @@ func FindInCatalogue(s *coop.State, supplier order.Supplier, typed string) (foun
 }
 
 // save returns the record that stores before with the fields applied. before has no code if the article is new.
-func (f CatalogueFields) save(d *desk.Desk, supplier order.Supplier, before order.Article) ([]Statement, error) {
-	s := d.State
+func (f CatalogueFields) save(v *desk.View, supplier order.Supplier, before order.Article) ([]Unsigned, error) {
+	s := v.State
 	after, err := f.apply(s, before, supplier.Unit)
 	if err != nil {
 		return nil, err
@@ -153,8 +153,8 @@ func (f CatalogueFields) save(d *desk.Desk, supplier order.Supplier, before orde
 	}
 	change := CatalogueChange{Supplier: supplier, Added: []order.Article{after}}
 	body := order.CatalogueBody{Supplier: supplier.ID, Put: change.Added}
-	body = withCorrections(body, readArticleCorrections(d, supplier.ID).edit(before, after))
-	var moved []Statement
+	body = withCorrections(body, readArticleCorrections(v, supplier.ID).edit(before, after))
+	var moved []Unsigned
 	if before.Code != "" && before.Code != after.Code {
 		body.Remove = []string{before.Code}
 	}
@@ -167,13 +167,13 @@ func (f CatalogueFields) save(d *desk.Desk, supplier order.Supplier, before orde
 			body.Same = []string{after.Code}
 		}
 	case len(details.Names) > 0:
-		moved = detailsStatement(supplier.ID, after, details)
+		moved = detailsRecord(supplier.ID, after, details)
 		fallthrough
 	default: // an order that has the old code keeps it, with its baskets
 		change.Added = nil
 	}
-	_, updates := change.updateOrders(d, nil)
-	return slices.Concat(fieldStatement(order.KindCatalogue, body), moved, updates), nil
+	_, updates := change.updateOrders(v, nil)
+	return slices.Concat(fieldRecord(order.KindCatalogue, body), moved, updates), nil
 }
 
 // apply returns a with the fields that are present.

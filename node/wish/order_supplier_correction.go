@@ -29,9 +29,9 @@ func (c articleCorrection) removed() bool { return c.chosen.Per == 0 }
 // the list.
 type articleCorrections map[articleIdentity]articleCorrection
 
-func readArticleCorrections(d *desk.Desk, supplier record.ID) articleCorrections {
+func readArticleCorrections(v *desk.View, supplier record.ID) articleCorrections {
 	all := articleCorrections{}
-	for r := range acceptedActs(d, order.KindCatalogue) {
+	for r := range acceptedActs(v, order.KindCatalogue) {
 		replayBody(r, func(b order.CatalogueBody) {
 			for i := 0; b.Supplier == supplier && i < min(len(b.Listed), len(b.Chosen)); i++ {
 				all[identityOf(b.Listed[i])] = articleCorrection{b.Listed[i], b.Chosen[i]}
@@ -77,10 +77,10 @@ func withCorrections(b order.CatalogueBody, all []articleCorrection) order.Catal
 
 // keepCorrections applies the buyers' corrections to the list, and returns notes about them. same has the codes of
 // articles that only have a new name.
-func (list *supplierList) keepCorrections(d *desk.Desk, same []string) (notes []*reason.Reason) {
+func (list *supplierList) keepCorrections(v *desk.View, same []string) (notes []*reason.Reason) {
 	byCode, taken := map[string][]articleCorrection{}, map[string]bool{}
 	list.handAdded = map[articleIdentity]bool{}
-	for _, c := range readArticleCorrections(d, list.supplier.ID).sorted() {
+	for _, c := range readArticleCorrections(v, list.supplier.ID).sorted() {
 		for _, key := range []string{order.CodeKey(c.listed.Code), order.CodeKey(c.chosen.Code)} {
 			byCode[key] = append(byCode[key], c)
 		}
@@ -119,7 +119,7 @@ func (list *supplierList) keepCorrections(d *desk.Desk, same []string) (notes []
 		}
 	}
 	list.articles = articles
-	list.keepWeighed(d.State)
+	list.keepWeighed(v.State)
 	if replaced != nil {
 		notes = append(notes, reason.New("supplier/edits-conflict", replaced))
 	}

@@ -65,19 +65,19 @@ func defaultPriceUnit(s *coop.State, supplier string) string {
 
 // read returns the articles of the file by supplier, and notes on what was skipped or guessed. It checks that the
 // catalogues have room for them besides what they hold.
-func (f SupplierFile) read(d *desk.Desk) (lists []supplierList, notes []*reason.Reason, err error) {
+func (f SupplierFile) read(v *desk.View) (lists []supplierList, notes []*reason.Reason, err error) {
 	var report Stocking
-	if lists, err = f.readLists(d.State, d.Now, &report); err != nil {
+	if lists, err = f.readLists(v.State, v.Now, &report); err != nil {
 		return nil, nil, err
 	}
 	var changes []CatalogueChange
 	for i := range lists {
 		if list := &lists[i]; list.supplier.Name != "" {
-			report.Notes = append(report.Notes, list.keepCorrections(d, nil)...)
-			changes = append(changes, list.compare(d.State, true))
+			report.Notes = append(report.Notes, list.keepCorrections(v, nil)...)
+			changes = append(changes, list.compare(v.State, true))
 		}
 	}
-	return lists, report.Notes, checkRoom(d.State, changes)
+	return lists, report.Notes, checkRoom(v.State, changes)
 }
 
 // readLists returns the articles of the file by supplier. It sets the file and the notes of the report.

@@ -31,33 +31,33 @@ type OrderUpdate struct {
 
 // updateOrders returns what c does to the supplier's open orders, and the records that do it. skip names orders to
 // leave alone.
-func (c CatalogueChange) updateOrders(d *desk.Desk, skip []order.Order) (updates []OrderUpdate, all []Statement) {
-	s := d.State
+func (c CatalogueChange) updateOrders(v *desk.View, skip []order.Order) (updates []OrderUpdate, all []Unsigned) {
+	s := v.State
 	for o := range s.Orders.Active() {
 		if o.Status != order.Open || o.Supplier != c.Supplier.ID {
 			continue
 		}
-		u := c.update(d, o)
+		u := c.update(v, o)
 		if len(u.put)+len(u.withdraw) == 0 {
 			continue
 		}
 		u.Skipped = slices.ContainsFunc(skip, func(other order.Order) bool { return other.ID == o.ID })
 		updates = append(updates, u)
 		if !u.Skipped {
-			all = append(all, u.statements()...)
+			all = append(all, u.records()...)
 		}
 	}
 	return updates, all
 }
 
-// statements withdraws first, so that another article can take a code.
-func (u OrderUpdate) statements() []Statement {
-	return append(amendStatements(u.Order, nil, u.withdraw), amendStatements(u.Order, u.put, u.withheld)...)
+// records withdraws first, so that another article can take a code.
+func (u OrderUpdate) records() []Unsigned {
+	return append(amendRecords(u.Order, nil, u.withdraw), amendRecords(u.Order, u.put, u.withheld)...)
 }
 
 // update compares the articles of which an order has its own copy. What a buyer corrected or withdrew there stays.
-func (c CatalogueChange) update(d *desk.Desk, o order.Order) OrderUpdate {
-	s, past := d.State, articleHistory{desk: d, order: o}
+func (c CatalogueChange) update(v *desk.View, o order.Order) OrderUpdate {
+	s, past := v.State, articleHistory{view: v, order: o}
 	u, plan, lots := OrderUpdate{Order: o}, s.Orders.PlanOf(o.ID), map[string]order.Lot{}
 	for _, lot := range s.Orders.Demand(o).Lots {
 		lots[order.CodeKey(lot.Code)] = lot

@@ -28,7 +28,7 @@ func identityOf(a order.Article) articleIdentity {
 // articleHistory finds what buyers had corrected or withdrawn in an order when an article left the catalogue. The state
 // cannot tell their changes from those of a price list, so it replays the records, on first use.
 type articleHistory struct {
-	desk    *desk.Desk
+	view    *desk.View
 	order   order.Order
 	listed  []order.Listed
 	current map[string]*articleVersions         // by the keys of the listed codes
@@ -56,12 +56,12 @@ func (h *articleHistory) returning(lot order.Lot, a order.Article) (_ order.Arti
 }
 
 func (h *articleHistory) replay() {
-	h.listed = h.desk.State.Orders.Articles(h.order)
+	h.listed = h.view.State.Orders.Articles(h.order)
 	h.current, h.former = map[string]*articleVersions{}, map[articleIdentity]articleVersions{}
 	for _, l := range h.listed {
 		h.current[order.CodeKey(l.Article.Code)] = &articleVersions{}
 	}
-	for r := range acceptedActs(h.desk, order.KindCatalogue, order.KindAmend, order.KindPrice) {
+	for r := range acceptedActs(h.view, order.KindCatalogue, order.KindAmend, order.KindPrice) {
 		switch r.Kind {
 		case order.KindCatalogue:
 			replayCatalogue(r, h.order.Supplier, h.changeCatalogue)

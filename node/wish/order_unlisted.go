@@ -9,10 +9,12 @@ import (
 
 // splitUnlisted takes out the arrivals of the co-op's own goods that are only in the catalogue, because nobody has
 // ordered them.
-func (w DeliverOrder) splitUnlisted(orders *order.State, o order.Order) (rest DeliverOrder, unlisted []ArticleArrival) {
-	rest = w
+func (cmd DeliverOrder) splitUnlisted(
+	orders *order.State, o order.Order,
+) (rest DeliverOrder, unlisted []ArticleArrival) {
+	rest = cmd
 	rest.Arrivals = nil
-	for _, typed := range w.Arrivals {
+	for _, typed := range cmd.Arrivals {
 		if offer, ok := orders.FindOffer(o, typed.Code); ok && !offer.Listed && orders.SellsOwn(o) {
 			unlisted = append(unlisted, typed)
 		} else {
@@ -23,12 +25,12 @@ func (w DeliverOrder) splitUnlisted(orders *order.State, o order.Order) (rest De
 }
 
 // deliverUnlisted returns the records that add articles of the catalogue to an order, and then to its delivery.
-func deliverUnlisted(d *desk.Desk, o order.Order, unlisted []ArticleArrival) ([]Statement, error) {
+func deliverUnlisted(v *desk.View, o order.Order, unlisted []ArticleArrival) ([]Unsigned, error) {
 	if len(unlisted) == 0 {
 		return nil, nil
 	}
 	var added []order.Article
-	finder, arrivals := offerFinder(d, o), map[uint32]order.Arrival{}
+	finder, arrivals := offerFinder(v, o), map[uint32]order.Arrival{}
 	for _, typed := range unlisted {
 		i, err := finder.findOnce(typed.Code)
 		if err != nil {
@@ -36,7 +38,7 @@ func deliverUnlisted(d *desk.Desk, o order.Order, unlisted []ArticleArrival) ([]
 		}
 		a, number := finder.articles[i], o.Articles+uint32(len(added))
 		quantity, badQuantity := ReadQuantity(a, typed.Quantity)
-		invoiced, badNet := typed.priced(d.State, a, o.Unit)
+		invoiced, badNet := typed.priced(v.State, a, o.Unit)
 		if err := cmp.Or(badQuantity, badNet); err != nil {
 			return nil, err
 		}
@@ -44,6 +46,6 @@ func deliverUnlisted(d *desk.Desk, o order.Order, unlisted []ArticleArrival) ([]
 		added = append(added, a)
 		arrivals[number] = order.Arrival{Article: number, Code: a.Code, Quantity: quantity, Net: invoiced.Net}
 	}
-	delivery := deliveryStatements(order.DeliverBody{Order: o.ID, Amend: true}, arrivals)
-	return append(amendStatements(o, added, nil), delivery...), nil
+	delivery := deliveryRecords(order.DeliverBody{Order: o.ID, Amend: true}, arrivals)
+	return append(amendRecords(o, added, nil), delivery...), nil
 }

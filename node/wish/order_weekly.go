@@ -35,8 +35,8 @@ type EditOrder struct {
 	Categories *[]string `json:"categories,omitempty"` // offer only these; an empty list offers all
 }
 
-func (w EditOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := a.editableOrder(w.Order)
+func (cmd EditOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := a.editableOrder(cmd.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -44,19 +44,19 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	before := order.EditBody{Title: o.Title, Note: o.Note, ClosesAt: o.ClosesAt, Pickup: plan.Pickup,
 		Minimum: o.Minimum, Repeat: plan.Repeat, Schedule: a.State.Orders.ScheduleOf(o.ID),
 		Markup: o.Markup, Fund: o.Fund, Series: o.Series, Categories: categoryLines(plan.Categories)}
-	after, err := w.applyTo(a, before, o.Unit)
+	after, err := cmd.applyTo(a, before, o.Unit)
 	if err != nil {
 		return nil, err
 	}
-	if after.Repeat && !before.Repeat && w.Series == nil {
+	if after.Repeat && !before.Repeat && cmd.Series == nil {
 		after.Series = a.seriesWhenRepeated(o, after.Title)
 	}
-	if w.ByPickup && after.Repeat {
+	if cmd.ByPickup && after.Repeat {
 		after.Title = a.datedTitle(after.Title, after.ClosesAt, after.Pickup)
 	}
 	b := order.EditBody{Order: o.ID}
 	noteChange(&b, order.TermMarkup, &b.Markup, before.Markup, after.Markup)
-	if w.Markup != nil && !w.Once { // an earlier correction may have been for this order alone
+	if cmd.Markup != nil && !cmd.Once { // an earlier correction may have been for this order alone
 		noteChange(&b, order.TermMarkup, &b.Markup, a.State.Orders.UsualOf(o).Markup, after.Markup)
 	}
 	noteChange(&b, order.TermFund, &b.Fund, before.Fund, after.Fund)
@@ -69,12 +69,12 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	noteChange(&b, order.TermMinimum, &b.Minimum, before.Minimum, after.Minimum)
 	noteChange(&b, order.TermRepeat, &b.Repeat, before.Repeat, after.Repeat)
 	noteChange(&b, order.TermSchedule, &b.Schedule, before.Schedule, after.Schedule)
-	b.Once = w.Once && plan.Repeat
+	b.Once = cmd.Once && plan.Repeat
 	changes := func(terms order.Term) bool { return b.Changed&terms != 0 }
 	switch {
-	case (w.Repeat != nil || w.Every != nil) && plan.Next != (record.ID{}):
+	case (cmd.Repeat != nil || cmd.Every != nil) && plan.Next != (record.ID{}):
 		return nil, reason.New("order/continued", o.Title, plan.Next)
-	case w.Series != nil && a.strandsStanding(o, after.Series):
+	case cmd.Series != nil && a.strandsStanding(o, after.Series):
 		return nil, reason.New("order/series-in-use", o.Series)
 	case b.Changed == 0:
 		return nil, reason.New("order/unchanged")
@@ -83,7 +83,7 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	case changes(order.TermClosesAt) && o.Status != order.Open:
 		return nil, o.Require(order.Open)
 	case changes(order.TermClosesAt) && after.ClosesAt != 0 && after.ClosesAt <= a.Now.UnixMilli():
-		return nil, reason.New("order/closes-past", strings.TrimSpace(*w.Closes))
+		return nil, reason.New("order/closes-past", strings.TrimSpace(*cmd.Closes))
 	case changes(order.TermClosesAt|order.TermRepeat) && after.Repeat && after.ClosesAt == 0 &&
 		plan.Next == (record.ID{}) && (changes(order.TermClosesAt) || plan.UsualClosesAt == 0):
 		return nil, reason.New("order/repeat-deadline")
@@ -92,49 +92,49 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	// The tellers may be closing the order at the old time, and an extension must win against that.
 	b.Reopen = changes(order.TermClosesAt) && o.ClosesAt != 0 && (b.ClosesAt == 0 || b.ClosesAt > o.ClosesAt)
-	var articles []Statement
+	var articles []Unsigned
 	if err == nil && changes(order.TermCategories) {
-		articles, err = offerCategories(a.State, o, *w.Categories)
+		articles, err = offerCategories(a.State, o, *cmd.Categories)
 		for id := plan.Next; err == nil && id != (record.ID{}); id = a.State.Orders.PlanOf(id).Next {
 			if later, _ := a.State.Orders.Orders.Get(id); later.Status == order.Open {
-				var more []Statement
-				more, err = offerCategories(a.State, later, *w.Categories)
+				var more []Unsigned
+				more, err = offerCategories(a.State, later, *cmd.Categories)
 				articles = append(articles, more...)
 			}
 		}
 	}
-	return append(fieldStatement(order.KindEdit, b), articles...), err
+	return append(fieldRecord(order.KindEdit, b), articles...), err
 }
 
 // applyTo returns terms with the values that w gives.
-func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.EditBody, error) {
+func (cmd EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.EditBody, error) {
 	var errs [6]error
-	if w.Markup != nil {
-		terms.Markup, errs[4] = readMarkup(*w.Markup)
+	if cmd.Markup != nil {
+		terms.Markup, errs[4] = readMarkup(*cmd.Markup)
 	}
-	if w.Fund != nil {
-		terms.Fund, errs[5] = readOrderFund(a.State, *w.Fund)
+	if cmd.Fund != nil {
+		terms.Fund, errs[5] = readOrderFund(a.State, *cmd.Fund)
 	}
-	if w.Categories != nil {
-		terms.Categories = categoryLines(*w.Categories)
+	if cmd.Categories != nil {
+		terms.Categories = categoryLines(*cmd.Categories)
 	}
-	setLineIfGiven(&terms.Series, w.Series)
-	setLineIfGiven(&terms.Title, w.Title)
-	setLineIfGiven(&terms.Note, w.Note)
-	if w.Closes != nil {
-		terms.ClosesAt, errs[0] = readClosingTime(*w.Closes, time.Time{})
+	setLineIfGiven(&terms.Series, cmd.Series)
+	setLineIfGiven(&terms.Title, cmd.Title)
+	setLineIfGiven(&terms.Note, cmd.Note)
+	if cmd.Closes != nil {
+		terms.ClosesAt, errs[0] = readClosingTime(*cmd.Closes, time.Time{})
 	}
-	if w.Pickup != nil {
-		terms.Pickup, errs[1] = readPickup(*w.Pickup)
+	if cmd.Pickup != nil {
+		terms.Pickup, errs[1] = readPickup(*cmd.Pickup)
 	}
-	if w.Minimum != nil {
-		_, terms.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(*w.Minimum), "0"), unit)
+	if cmd.Minimum != nil {
+		_, terms.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(*cmd.Minimum), "0"), unit)
 	}
-	if w.Every != nil {
+	if cmd.Every != nil {
 		terms.Repeat = true
-		terms.Schedule, errs[3] = a.readSchedule(*w.Every, terms.ClosesAt)
+		terms.Schedule, errs[3] = a.readSchedule(*cmd.Every, terms.ClosesAt)
 	}
-	setIfGiven(&terms.Repeat, w.Repeat)
+	setIfGiven(&terms.Repeat, cmd.Repeat)
 	return terms, cmp.Or(errs[:]...)
 }
 
@@ -180,8 +180,8 @@ type ReopenOrder struct {
 	Closes string `json:"closes,omitempty"`
 }
 
-func (w ReopenOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := a.editableOrder(w.Order)
+func (cmd ReopenOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := a.editableOrder(cmd.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -189,7 +189,7 @@ func (w ReopenOrder) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("order/open-already", o.Title)
 	}
 	b := order.EditBody{Order: o.ID, Reopen: true}
-	b.ClosesAt, err = readClosingTime(w.Closes, a.Now)
+	b.ClosesAt, err = readClosingTime(cmd.Closes, a.Now)
 	if b.ClosesAt != 0 || (o.ClosesAt != 0 && o.ClosesAt <= a.Now.UnixMilli()) {
 		b.Changed = order.TermClosesAt
 	}
@@ -197,9 +197,9 @@ func (w ReopenOrder) Statements(a *Author) ([]Statement, error) {
 		err = checkPickupOrder(b.ClosesAt, a.State.Orders.PlanOf(o.ID).Pickup)
 	}
 	if err != nil || o.Status != order.Closed {
-		return fieldStatement(order.KindEdit, b), err
+		return fieldRecord(order.KindEdit, b), err
 	}
-	return append(fieldStatement(order.KindEdit, b), catchUp(a.Desk, o)...), nil
+	return append(fieldRecord(order.KindEdit, b), catchUp(a.View, o)...), nil
 }
 
 // OpenNextOrder continues a repeating order now, whether or not the next one is due.
@@ -207,8 +207,8 @@ type OpenNextOrder struct {
 	Order string `json:"order"` // the order to continue
 }
 
-func (w OpenNextOrder) Statements(a *Author) ([]Statement, error) {
-	o, err := a.editableOrder(w.Order)
+func (cmd OpenNextOrder) Records(a *Author) ([]Unsigned, error) {
+	o, err := a.editableOrder(cmd.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -220,6 +220,6 @@ func (w OpenNextOrder) Statements(a *Author) ([]Statement, error) {
 	case !a.State.HasArticles(next.Body):
 		return nil, reason.New("order/nothing-offered", o.Supplier)
 	default:
-		return fieldStatement(order.KindOpen, next.Body), a.checkClock() // its dates follow from today
+		return fieldRecord(order.KindOpen, next.Body), a.checkClock() // its dates follow from today
 	}
 }

@@ -33,11 +33,11 @@ func newestOrder(h *nodetest.House) order.Order {
 	return slices.Collect(h.See().State.Orders.Latest())[0]
 }
 
-// wantOrderNews compares the codes of the notifications about orders, without their common prefix.
-func wantOrderNews(t *testing.T, h *nodetest.House, want ...string) {
+// wantOrderNotifications compares the codes of the notifications about orders, without their common prefix.
+func wantOrderNotifications(t *testing.T, h *nodetest.House, want ...string) {
 	t.Helper()
-	got := nodetest.Ask(h, func(d *desk.Desk) (codes []string) {
-		all, _ := d.News()
+	got := nodetest.Ask(h, func(v *desk.View) (codes []string) {
+		all, _ := v.Notifications()
 		for _, n := range all {
 			if code, ok := strings.CutPrefix(n.What.Code, "order/"); ok {
 				codes = append(codes, code)
@@ -52,13 +52,13 @@ func wantOrderNews(t *testing.T, h *nodetest.House, want ...string) {
 
 func TestOrderStepsAreReported(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	bo, w := others[0], weeklyOrder(ana)
-	w.Repeat, w.Minimum = false, "10"
-	do := func(h *nodetest.House, w wish.Wish) record.ID {
+	bo, cmd := others[0], weeklyOrder(ana)
+	cmd.Repeat, cmd.Minimum = false, "10"
+	do := func(h *nodetest.House, cmd wish.Command) record.ID {
 		defer nodetest.AwaitSame(ana, bo)
-		return h.Does(w)
+		return h.Does(cmd)
 	}
-	id := do(ana, w).String()
+	id := do(ana, cmd).String()
 	do(bo, wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "flour", Count: "2"}}})
 	bo.Refuses(wish.EditOrder{Order: id, Title: new("Mine")}, "order/not-buyer")
 	for code, bad := range map[string]wish.EditOrder{
@@ -71,29 +71,29 @@ func TestOrderStepsAreReported(t *testing.T) {
 	}
 	edit := do(ana, wish.EditOrder{Order: id, Title: new("Groceries"), Closes: new(inDays(ana, 3)),
 		Pickup: new(inDays(ana, 5))})
-	signed := nodetest.Ask(ana, func(d *desk.Desk) (b order.EditBody) {
-		ref, _ := d.Coop.History().Find(edit)
-		_ = record.UnmarshalFields(d.Load(ref).Body, &b, member.Rules)
+	signed := nodetest.Ask(ana, func(v *desk.View) (b order.EditBody) {
+		ref, _ := v.Coop.History().Find(edit)
+		_ = record.UnmarshalFields(v.Load(ref).Body, &b, member.Rules)
 		return b
 	})
 	if signed.Changed != order.TermClosesAt|order.TermPickup || signed.Title != "" {
 		t.Errorf("signed %+v", signed)
 	}
-	wantOrderNews(t, bo, "news-deadline", "news-pickup", "news-open")
+	wantOrderNotifications(t, bo, "news-deadline", "news-pickup", "news-open")
 	do(ana, wish.CloseOrder{Order: id})
-	wantOrderNews(t, bo, "news-below-minimum", "news-pickup")
+	wantOrderNotifications(t, bo, "news-below-minimum", "news-pickup")
 	ana.Refuses(wish.EditOrder{Order: id, Closes: new(inDays(ana, 1))}, "order/reopen-first")
 	do(ana, wish.ReopenOrder{Order: id})
-	wantOrderNews(t, bo, "news-reopened-until", "news-pickup", "news-open")
+	wantOrderNotifications(t, bo, "news-reopened-until", "news-pickup", "news-open")
 	do(ana, wish.EditOrder{Order: id, Minimum: new("")})
 	bo.Sleep(60 * time.Hour)
-	wantOrderNews(t, bo, "due-closing", "news-reopened-until", "news-pickup", "news-open")
+	wantOrderNotifications(t, bo, "due-closing", "news-reopened-until", "news-pickup", "news-open")
 	do(ana, wish.CloseOrder{Order: id})
-	wantOrderNews(t, bo, "news-closed", "news-pickup")
+	wantOrderNotifications(t, bo, "news-closed", "news-pickup")
 	do(ana, wish.DeliverOrder{Order: id})
 	do(ana, wish.DeliverOrder{Order: id, Add: true, Arrivals: []wish.ArticleArrival{{Code: "flour", Quantity: "1"}}})
 	bo.Sleep(48 * time.Hour)
-	wantOrderNews(t, bo, "due-pickup", "news-ready", "news-pickup")
+	wantOrderNotifications(t, bo, "due-pickup", "news-ready", "news-pickup")
 }
 
 func TestBreaksAreAnnounced(t *testing.T) {
@@ -102,7 +102,7 @@ func TestBreaksAreAnnounced(t *testing.T) {
 	for _, want := range []string{"news-breaks", "news-no-breaks"} {
 		ana.Does(skip)
 		nodetest.AwaitSame(ana, others[0])
-		wantOrderNews(t, others[0], want, "news-open")
+		wantOrderNotifications(t, others[0], want, "news-open")
 		skip.Undo = true
 	}
 }
@@ -118,9 +118,9 @@ func TestNextOrderKeepsLocalTimes(t *testing.T) {
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana.Sleep(at("2099-03-23 09:00").Sub(ana.Now())) // a Monday; summer time begins on the 29th
-	w := weeklyOrder(ana)
-	w.Closes, w.Pickup = at("2099-03-25 18:00").Format(time.RFC3339), at("2099-03-27 16:00").Format(time.RFC3339)
-	id := ana.Does(w).String()
+	cmd := weeklyOrder(ana)
+	cmd.Closes, cmd.Pickup = at("2099-03-25 18:00").Format(time.RFC3339), at("2099-03-27 16:00").Format(time.RFC3339)
+	id := ana.Does(cmd).String()
 	ana.Does(wish.CloseOrder{Order: id})
 	ana.Does(wish.ReopenOrder{Order: id, Closes: at("2099-03-26 10:00").Format(time.RFC3339)})
 	for now, want := range map[string]string{
@@ -148,8 +148,8 @@ func TestBuyersNodeOpensNextOrder(t *testing.T) {
 	first := ana.Does(weeklyOrder(ana))
 	nodetest.AwaitSame(ana, second)
 	opening := func(h *nodetest.House, after time.Duration) bool {
-		return nodetest.Ask(h, func(d *desk.Desk) bool {
-			due, _ := d.Coop.Due(d.Device, d.Now.AddDate(0, 0, 7).Add(after))
+		return nodetest.Ask(h, func(v *desk.View) bool {
+			due, _ := v.Coop.Due(v.Device, v.Now.AddDate(0, 0, 7).Add(after))
 			return slices.ContainsFunc(due, func(a coop.Automatic) bool { return a.Kind == order.KindOpen })
 		})
 	}
@@ -159,7 +159,7 @@ func TestBuyersNodeOpensNextOrder(t *testing.T) {
 	second.Close()
 	ana.Sleep(8 * 24 * time.Hour)
 	ana.Reopen()
-	ana.Await("the next order", func(d *desk.Desk) bool { return d.State.Orders.Orders.Len() == 2 })
+	ana.Await("the next order", func(v *desk.View) bool { return v.State.Orders.Orders.Len() == 2 })
 	o := newestOrder(ana)
 	if plan := ana.See().State.Orders.PlanOf(o.ID); plan.Follows != first || !plan.Repeat || !plan.Catalogue ||
 		o.ClosesAt < ana.Now().UnixMilli() {
@@ -174,13 +174,13 @@ func TestBuyersNodeOpensNextOrder(t *testing.T) {
 
 func TestNextOrderWithoutArticlesIsATask(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	w := weeklyOrder(ana)
-	w.Categories = []string{"drinks"}
-	id := ana.Does(w).String()
+	cmd := weeklyOrder(ana)
+	cmd.Categories = []string{"drinks"}
+	id := ana.Does(cmd).String()
 	ana.Does(wish.ImportCatalogue{SupplierFile: millFile("Mill", "code,name,price\nrye,Rye,1.00\n")})
 	ana.Sleep(8 * 24 * time.Hour)
 	ana.Refuses(wish.OpenNextOrder{Order: id}, "order/nothing-offered")
-	tasks := nodetest.Ask(ana, (*desk.Desk).Tasks)
+	tasks := nodetest.Ask(ana, (*desk.View).Tasks)
 	if !slices.ContainsFunc(tasks, func(l desk.TaskList) bool { return l.Kind == desk.TaskNextOrder }) {
 		t.Errorf("the tasks are %+v", tasks)
 	}
@@ -202,9 +202,9 @@ func TestLargeOrderRefersToCatalogue(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	size := nodetest.Ask(ana, func(d *desk.Desk) int {
-		ref, _ := d.Coop.History().Find(ids[0])
-		return len(d.Load(ref).Body)
+	size := nodetest.Ask(ana, func(v *desk.View) int {
+		ref, _ := v.Coop.History().Find(ids[0])
+		return len(v.Load(ref).Body)
 	})
 	if len(ids) != 1 || size > 200 || offered() != order.MaxArticles+3 {
 		t.Errorf("%d records, the first of %d bytes, offer %d articles", len(ids), size, offered())
@@ -214,13 +214,13 @@ func TestLargeOrderRefersToCatalogue(t *testing.T) {
 func TestNextOrderOpensWhenTheLastCloses(t *testing.T) {
 	for _, own := range []bool{false, true} {
 		ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-		w := weeklyOrder(ana)
+		cmd := weeklyOrder(ana)
 		if own {
 			ana.Does(wish.AddOwnGoods{Name: "Mill", Unit: "euro"})
 		} else {
-			w.Closes = ana.Now().Add(8 * time.Hour).Format(time.RFC3339)
+			cmd.Closes = ana.Now().Add(8 * time.Hour).Format(time.RFC3339)
 		}
-		ana.Does(w)
+		ana.Does(cmd)
 		o := newestOrder(ana)
 		next, _ := ana.See().State.NextOrder(o, ana.Now().Local())
 		byPickup := next.Body.Title == "Groceries, "+time.UnixMilli(next.Body.Pickup).Format(time.DateOnly)

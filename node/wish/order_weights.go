@@ -101,17 +101,17 @@ func droppedWeights(lots []order.Lot, weights []order.Weight) (all []*reason.Rea
 
 // doubtOtherPortions names those whose portion changes only because of other people's weights. That happens when too
 // little has arrived.
-func (w DeliverOrder) doubtOtherPortions(
-	d *desk.Desk, o order.Order, weights []order.Weight, delivered func() []order.Lot,
+func (cmd DeliverOrder) doubtOtherPortions(
+	v *desk.View, o order.Order, weights []order.Weight, delivered func() []order.Lot,
 ) (all []*reason.Reason) {
 	if len(weights) == 0 {
 		return nil
 	}
 	after := delivered()
-	w.Weights = nil
-	before := d.State.Orders.Allocate(o).Lots
-	if len(w.Arrivals) > 0 || !w.Add {
-		before = lotsAfter(d, o, w)
+	cmd.Weights = nil
+	before := v.State.Orders.Allocate(o).Lots
+	if len(cmd.Arrivals) > 0 || !cmd.Add {
+		before = lotsAfter(v, o, cmd)
 	}
 	for i, lot := range before[:min(len(before), len(after))] {
 		var changes []*reason.Reason

@@ -131,16 +131,16 @@ type Pay struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w Pay) Statements(a *Author) ([]Statement, error) {
-	if a.isAddress(w.Who) {
-		return w.toAddress(a)
+func (cmd Pay) Records(a *Author) ([]Unsigned, error) {
+	if a.isAddress(cmd.Who) {
+		return cmd.toAddress(a)
 	}
-	isGift := w.For == desk.Gift
+	isGift := cmd.For == desk.Gift
 	if isGift {
-		w.For = ""
+		cmd.For = ""
 	}
-	p, err := a.readPayment(w.Who, w.Amount, w.Unit, w.For)
-	calledGift := w.For == "" && parse.IsGiftNote(w.Note) && amount.IsHour(p.unit)
+	p, err := a.readPayment(cmd.Who, cmd.Amount, cmd.Unit, cmd.For)
+	calledGift := cmd.For == "" && parse.IsGiftNote(cmd.Note) && amount.IsHour(p.unit)
 	if isGift || calledGift {
 		p.about = p.who
 	}
@@ -151,22 +151,22 @@ func (w Pay) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	if w.Day != "" {
-		return a.datePayment(p, a.Me.ID, p.who, w.Note, w.Day)
+	if cmd.Day != "" {
+		return a.datePayment(p, a.Me.ID, p.who, cmd.Note, cmd.Day)
 	}
-	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
-		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
+	return singleRecord(ledger.KindTransfer, ledger.TransferBody{
+		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(cmd.Note), For: p.about,
 	}), nil
 }
 
 // datePayment returns the statement of a payment or request that states its day.
-func (a *Author) datePayment(p payment, from, to record.ID, note, typed string) ([]Statement, error) {
+func (a *Author) datePayment(p payment, from, to record.ID, note, typed string) ([]Unsigned, error) {
 	debt := a.State.Ledger.LeaverDebt(a.State.People, ledger.AccountKey{Unit: p.unit, Owner: to})
 	if isGone(a.State, to) && p.amount > debt { // only a slip's review warns that this cannot be refunded
 		return nil, reason.New("member/gone", to)
 	}
 	day, err := a.readPaymentDay(typed)
-	return fieldStatement(ledger.KindDated, ledger.DatedBody{
+	return fieldRecord(ledger.KindDated, ledger.DatedBody{
 		Day: int64(day), From: from, To: to, Unit: p.unit, Amount: p.amount, Note: text.Line(note), For: p.about,
 	}), err
 }
@@ -201,16 +201,16 @@ type Request struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w Request) Statements(a *Author) ([]Statement, error) {
-	p, err := a.readPayment(w.Who, w.Amount, w.Unit, w.For)
+func (cmd Request) Records(a *Author) ([]Unsigned, error) {
+	p, err := a.readPayment(cmd.Who, cmd.Amount, cmd.Unit, cmd.For)
 	if err != nil {
 		return nil, err
 	}
-	if w.Day != "" {
-		return a.datePayment(p, p.who, a.Me.ID, w.Note, w.Day)
+	if cmd.Day != "" {
+		return a.datePayment(p, p.who, a.Me.ID, cmd.Note, cmd.Day)
 	}
-	return singleStatement(ledger.KindRequest, ledger.RequestBody{
-		From: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
+	return singleRecord(ledger.KindRequest, ledger.RequestBody{
+		From: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(cmd.Note), For: p.about,
 	}), nil
 }
 
@@ -220,14 +220,14 @@ type Accept struct {
 	Note    string `json:"note,omitempty"`
 }
 
-func (w Accept) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindPayment(a.State, w.Payment)
+func (cmd Accept) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindPayment(a.State, cmd.Payment)
 	if err != nil {
 		return nil, err
 	}
-	note := text.Line(w.Note)
+	note := text.Line(cmd.Note)
 	if !p.Asked {
-		return singleStatement(ledger.KindAccept, ledger.AnswerBody{ID: p.ID, Note: note}), nil
+		return singleRecord(ledger.KindAccept, ledger.AnswerBody{ID: p.ID, Note: note}), nil
 	}
 	if people := a.State.People; p.From != a.Me.ID && p.To != a.Me.ID && !people.Independent(a.Me.ID, p.To) {
 		return nil, reason.New("helper/not-independent", p.To)
@@ -248,8 +248,8 @@ type Decline struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w Decline) Statements(a *Author) ([]Statement, error) {
-	return a.answerPayment(ledger.KindDecline, w.Payment, w.Note)
+func (cmd Decline) Records(a *Author) ([]Unsigned, error) {
+	return a.answerPayment(ledger.KindDecline, cmd.Payment, cmd.Note)
 }
 
 // Cancel cancels this member's payment or request while it is unanswered.
@@ -258,11 +258,11 @@ type Cancel struct {
 	Note    string `json:"note,omitempty"`
 }
 
-func (w Cancel) Statements(a *Author) ([]Statement, error) {
-	return a.answerPayment(ledger.KindCancel, w.Payment, w.Note)
+func (cmd Cancel) Records(a *Author) ([]Unsigned, error) {
+	return a.answerPayment(ledger.KindCancel, cmd.Payment, cmd.Note)
 }
 
-func (a *Author) answerPayment(kind, typed, note string) ([]Statement, error) {
+func (a *Author) answerPayment(kind, typed, note string) ([]Unsigned, error) {
 	p, err := desk.FindPayment(a.State, typed)
 	if err != nil {
 		return nil, err
@@ -279,13 +279,13 @@ type Reverse struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w Reverse) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindPayment(a.State, w.Payment)
+func (cmd Reverse) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindPayment(a.State, cmd.Payment)
 	if err != nil {
 		return nil, err
 	}
 	if at, ok := outside.ReturnAddress(&a.State.Acts, p); ok && p.To == a.Me.ID {
-		return w.sendBack(a, p, at)
+		return cmd.sendBack(a, p, at)
 	}
 	if a.State.Network.Steps.Has(p.ID) || a.State.Ledger.KindOf(p.From) == ledger.OwnerNetwork {
 		return nil, reason.New("outside/no-refund")
@@ -297,21 +297,21 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	if left := a.State.Ledger.Unreturned(p); left > 0 {
 		back = left
 	}
-	if w.Amount != "" {
-		if _, back, err = readPositivePayment(a.State, w.Amount, p.Unit); err != nil {
+	if cmd.Amount != "" {
+		if _, back, err = readPositivePayment(a.State, cmd.Amount, p.Unit); err != nil {
 			return nil, err
 		}
 	}
 	if day := a.State.Ledger.StatedDay(p); day != 0 && a.State.Ledger.IsFund(a.State.People, p.To) {
-		return fieldStatement(ledger.KindDated, ledger.DatedBody{
-			Day: day, From: p.To, To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(w.Note), Reverses: p.ID,
+		return fieldRecord(ledger.KindDated, ledger.DatedBody{
+			Day: day, From: p.To, To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(cmd.Note), Reverses: p.ID,
 		}), nil
 	}
 	if err := a.Offline(p.Unit, back); err != nil {
 		return nil, err
 	}
-	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
-		To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(w.Note), Reverses: p.ID,
+	return singleRecord(ledger.KindTransfer, ledger.TransferBody{
+		To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(cmd.Note), Reverses: p.ID,
 	}), nil
 }
 
@@ -323,16 +323,16 @@ type AcceptAlways struct {
 	From []string `json:"from,omitempty"` // the payers it applies to; empty means everyone
 }
 
-func (w AcceptAlways) Statements(a *Author) ([]Statement, error) {
-	u, most, err := readPositiveAmount(a.State, w.Max, w.Unit)
+func (cmd AcceptAlways) Records(a *Author) ([]Unsigned, error) {
+	u, most, err := readPositiveAmount(a.State, cmd.Max, cmd.Unit)
 	if err != nil {
 		return nil, err
 	}
 	clause := ledger.Accept{Unit: u.Code, Max: most}
-	if clause.From, err = a.findMembers(w.From); err != nil {
+	if clause.From, err = a.findMembers(cmd.From); err != nil {
 		return nil, err
 	}
-	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: append(a.ruleWithout(u.Code), clause)}), nil
+	return singleRecord(ledger.KindRule, ledger.RuleBody{Accepts: append(a.ruleWithout(u.Code), clause)}), nil
 }
 
 // AcceptByHand turns off auto-accept.
@@ -340,15 +340,15 @@ type AcceptByHand struct {
 	Unit string `json:"unit,omitempty"` // the unit to turn it off for; empty means all
 }
 
-func (w AcceptByHand) Statements(a *Author) ([]Statement, error) {
-	if w.Unit == "" {
-		return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: []ledger.Accept{}}), nil
+func (cmd AcceptByHand) Records(a *Author) ([]Unsigned, error) {
+	if cmd.Unit == "" {
+		return singleRecord(ledger.KindRule, ledger.RuleBody{Accepts: []ledger.Accept{}}), nil
 	}
-	u, err := desk.FindUnit(a.State, w.Unit)
+	u, err := desk.FindUnit(a.State, cmd.Unit)
 	if err != nil {
 		return nil, err
 	}
-	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: a.ruleWithout(u.Code)}), nil
+	return singleRecord(ledger.KindRule, ledger.RuleBody{Accepts: a.ruleWithout(u.Code)}), nil
 }
 
 // ruleWithout returns this member's auto-accept settings for all units but the given
@@ -369,49 +369,49 @@ type PayInstalment struct {
 	Early    bool   `json:"early,omitempty"`    // pay even if the last instalment was recent
 }
 
-func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd PayInstalment) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
-	budget, ok := a.State.Ledger.Budgets.Get(ledger.BudgetKey{Proposal: p.ID, Line: w.Line})
+	budget, ok := a.State.Ledger.Budgets.Get(ledger.BudgetKey{Proposal: p.ID, Line: cmd.Line})
 	switch {
 	case !ok:
-		return nil, reason.New("budget/none", p.ID, w.Line)
+		return nil, reason.New("budget/none", p.ID, cmd.Line)
 	case budget.Ended:
-		return nil, reason.New("budget/ended", p.ID, w.Line)
+		return nil, reason.New("budget/ended", p.ID, cmd.Line)
 	case budget.Left() == 0:
-		return nil, reason.New("budget/paid-out", p.ID, w.Line)
+		return nil, reason.New("budget/paid-out", p.ID, cmd.Line)
 	case budget.Line.Payee == a.State.People.Coop:
 		return nil, reason.New("budget/by-slips")
 	}
 	n := budget.Next()
-	if w.Amount != "" {
-		if _, n, err = readPositivePayment(a.State, w.Amount, budget.Line.Unit); err != nil {
+	if cmd.Amount != "" {
+		if _, n, err = readPositivePayment(a.State, cmd.Amount, budget.Line.Unit); err != nil {
 			return nil, err
 		}
 	}
 	if a.Me.Holds(member.Treasurer) {
-		if err := w.checkIntended(a, p.ID, budget, n); err != nil {
+		if err := cmd.checkIntended(a, p.ID, budget, n); err != nil {
 			return nil, err
 		}
 	}
-	return singleStatement(ledger.KindInstalment, ledger.InstalmentBody{
-		Proposal: p.ID, Line: w.Line, Number: budget.Made + 1, Amount: n, Note: text.Line(w.Note),
+	return singleRecord(ledger.KindInstalment, ledger.InstalmentBody{
+		Proposal: p.ID, Line: cmd.Line, Number: budget.Made + 1, Amount: n, Note: text.Line(cmd.Note),
 	}), nil
 }
 
 // checkIntended refuses a payment that the rules allow but that is probably a mistake,
 // such as wages paid twice in a day. It requires only half the interval, because
 // monthly payments are rarely exactly the stated number of days apart.
-func (w PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Budget, n int64) error {
-	if apart := time.Duration(b.Line.PeriodDays) * 24 * time.Hour; apart > 0 && !b.Begun() && !w.Early {
-		key := ledger.BudgetKey{Proposal: proposal, Line: w.Line}
+func (cmd PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Budget, n int64) error {
+	if apart := time.Duration(b.Line.PeriodDays) * 24 * time.Hour; apart > 0 && !b.Begun() && !cmd.Early {
+		key := ledger.BudgetKey{Proposal: proposal, Line: cmd.Line}
 		if last := a.lastPaid(key, b.Line); a.Now.Sub(last) < apart/2 {
 			return reason.New("instalment/just-paid", last, b.Line.PeriodDays)
 		}
 	}
-	if w.Overdraw {
+	if cmd.Overdraw {
 		return nil
 	}
 	return a.checkOverdraft(b.Line.Unit, n)

@@ -11,7 +11,7 @@ import (
 
 // hours returns a balance in hundredths of an hour.
 func (p *person) hours() int64 {
-	return p.state().Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: p.id()}).Balance
+	return p.state().Committed.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: p.id()}).Balance
 }
 
 func TestBadPaymentsAreRefused(t *testing.T) {
@@ -44,13 +44,13 @@ func TestZeroAmountIsRefused(t *testing.T) {
 	gift := others[0].mustRun(wish.Pay{Who: "Ana", Amount: "5"}).String()
 	ana.mustRun(wish.Accept{Payment: gift})
 	line := ana.decides("budget:Bo,60 hour,wages,3,30").String()
-	for name, w := range map[string]wish.Wish{
+	for name, cmd := range map[string]wish.Command{
 		"accepted by itself": wish.AcceptAlways{Max: "0"},
 		"given back":         wish.Reverse{Payment: gift, Amount: "0"},
 		"granted":            wish.OpenProposal{Title: "T", Effects: []string{"budget:Bo,0,roof"}},
 		"paid of a line":     wish.PayInstalment{Proposal: line, Amount: "0"},
 	} {
-		t.Run(name, func(t *testing.T) { ana.refused(w, "amount/nothing", "0") })
+		t.Run(name, func(t *testing.T) { ana.refused(cmd, "amount/nothing", "0") })
 	}
 }
 

@@ -31,24 +31,24 @@ type PollOption struct {
 }
 
 // readPoll resolves the fields of w that only polls have into t, whose effects are already set.
-func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
-	t.Type = tally.Type(w.Type)
-	t.Seats = w.Seats
-	t.Top = w.Top
-	t.Secret = w.Secret
-	if w.Follows != "" {
-		p, err := desk.FindProposal(a.State, w.Follows)
+func (a *Author) readPoll(cmd OpenProposal, t *proposal.Terms) (err error) {
+	t.Type = tally.Type(cmd.Type)
+	t.Seats = cmd.Seats
+	t.Top = cmd.Top
+	t.Secret = cmd.Secret
+	if cmd.Follows != "" {
+		p, err := desk.FindProposal(a.State, cmd.Follows)
 		t.Follows = p.ID
 		if err != nil {
 			return err
 		}
 	}
-	if w.Meeting != "" {
-		if t.Meeting, err = a.FindMeetingID(w.Meeting); err != nil {
+	if cmd.Meeting != "" {
+		if t.Meeting, err = a.FindMeetingID(cmd.Meeting); err != nil {
 			return err
 		}
 	}
-	for i, o := range w.Options {
+	for i, o := range cmd.Options {
 		c, err := a.readOption(o, t.Type)
 		if err != nil {
 			return reason.New("poll/option", i+1, err)
@@ -59,7 +59,7 @@ func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
 		_, offset := time.UnixMilli(t.Choices[0].From).Zone()
 		t.Offset = int64(offset)
 	}
-	if err := a.readElection(w, t); err != nil {
+	if err := a.readElection(cmd, t); err != nil {
 		return err
 	}
 	if t.Type == "" && len(t.Choices) > 0 {
@@ -99,10 +99,10 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 
 // readElection completes a poll about a role. An election takes its candidates from the nominations, and its type and
 // seats from the mandate if there is one.
-func (a *Author) readElection(w OpenProposal, t *proposal.Terms) error {
-	role := RoleName(w.Role)
+func (a *Author) readElection(cmd OpenProposal, t *proposal.Terms) error {
+	role := RoleName(cmd.Role)
 	switch {
-	case w.Until != "" && (role == "" || t.Type == tally.TypeOptIn):
+	case cmd.Until != "" && (role == "" || t.Type == tally.TypeOptIn):
 		return reason.New("election/until-alone")
 	case role != "" && t.Type == tally.TypeOptIn:
 		t.Role = role
@@ -111,13 +111,13 @@ func (a *Author) readElection(w OpenProposal, t *proposal.Terms) error {
 		_, _, err := a.mandateOf(election, role)
 		return err
 	case role != "":
-		until, err := a.parseEndOfTerm(w.Until)
+		until, err := a.parseEndOfTerm(cmd.Until)
 		if err != nil {
 			return err
 		}
 		t.Effects = append(t.Effects, proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: role, Until: until}))
 	}
-	if err := a.keepSeats(w.Stay, t); err != nil {
+	if err := a.keepSeats(cmd.Stay, t); err != nil {
 		return err
 	}
 	if fill, fills := proposal.FillOf(t.Effects); fills {
@@ -202,26 +202,26 @@ type SetProxy struct {
 	Meeting  string `json:"meeting,omitempty"`  // limits it to the polls of the meeting with this id
 }
 
-func (w SetProxy) Statements(a *Author) ([]Statement, error) {
-	holder, err := desk.FindMember(a.State, w.Holder)
+func (cmd SetProxy) Records(a *Author) ([]Unsigned, error) {
+	holder, err := desk.FindMember(a.State, cmd.Holder)
 	b := proposal.ProxyBody{Holder: holder.ID}
 	switch {
 	case err != nil:
-	case w.Proposal != "" && w.Meeting != "":
+	case cmd.Proposal != "" && cmd.Meeting != "":
 		err = reason.New("proxy/two-scopes")
-	case w.Proposal != "":
+	case cmd.Proposal != "":
 		var p proposal.Proposal
-		p, err = desk.FindProposal(a.State, w.Proposal)
+		p, err = desk.FindProposal(a.State, cmd.Proposal)
 		b.Scope = p.ID
-	case w.Meeting != "":
-		b.Scope, err = a.FindMeetingID(w.Meeting)
+	case cmd.Meeting != "":
+		b.Scope, err = a.FindMeetingID(cmd.Meeting)
 	}
-	return fieldStatement(proposal.KindProxy, b), err
+	return fieldRecord(proposal.KindProxy, b), err
 }
 
 // RevokeProxy ends this member's proxy.
 type RevokeProxy struct{}
 
-func (RevokeProxy) Statements(*Author) ([]Statement, error) {
-	return fieldStatement(proposal.KindProxy, proposal.ProxyBody{}), nil
+func (RevokeProxy) Records(*Author) ([]Unsigned, error) {
+	return fieldRecord(proposal.KindProxy, proposal.ProxyBody{}), nil
 }

@@ -23,8 +23,8 @@ type ProposeAmendment struct {
 	Revision int `json:"revision,omitempty"`
 }
 
-func (w ProposeAmendment) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd ProposeAmendment) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
@@ -35,9 +35,9 @@ func (w ProposeAmendment) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	case !slices.Contains(p.Voters, a.Me.ID):
 		return nil, reason.New("vote/not-asked", a.Me.ID)
-	case w.Revision != 0 && w.Revision != int(revision):
-		return nil, reason.New("amend/revision", w.Revision, revision)
-	case text.Line(w.Text) == "" || w.Text == current:
+	case cmd.Revision != 0 && cmd.Revision != int(revision):
+		return nil, reason.New("amend/revision", cmd.Revision, revision)
+	case text.Line(cmd.Text) == "" || cmd.Text == current:
 		return nil, reason.New("amend/no-change")
 	}
 	all, _ := a.Amendments(p)
@@ -47,8 +47,9 @@ func (w ProposeAmendment) Statements(a *Author) ([]Statement, error) {
 	if len(mine) >= desk.MaxShownAmendments {
 		return nil, reason.New("amend/many-open", desk.MaxShownAmendments)
 	}
-	made := proposal.Amendment{Poll: p.ID, Base: int64(revision), Text: w.Text, Reason: text.Line(w.Reason)}.Create()
-	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
+	made := proposal.Amendment{Poll: p.ID, Base: int64(revision), Text: cmd.Text,
+		Reason: text.Line(cmd.Reason)}.Create()
+	return []Unsigned{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
 }
 
 // AcceptAmendment replaces the text of this member's motion with that of an amendment, and asks all voters again.
@@ -61,24 +62,24 @@ type AcceptAmendment struct {
 	Days int `json:"days,omitempty"`
 }
 
-func (w AcceptAmendment) Statements(a *Author) ([]Statement, error) {
-	amendment, p, err := a.FindAmendment(w.Amendment)
+func (cmd AcceptAmendment) Records(a *Author) ([]Unsigned, error) {
+	amendment, p, err := a.FindAmendment(cmd.Amendment)
 	if err != nil {
 		return nil, err
 	}
 	least := a.State.People.Bylaws.Number(member.AmendDays)
-	days := cmp.Or(int64(w.Days), least)
+	days := cmp.Or(int64(cmd.Days), least)
 	switch err := a.checkClock(); {
 	case err != nil:
 		return nil, err
-	case len(w.Version) > 0 && !slices.Equal(w.Version, a.Coop.Library().Version(amendment.ID)):
+	case len(cmd.Version) > 0 && !slices.Equal(cmd.Version, a.Coop.Library().Version(amendment.ID)):
 		return nil, reason.New("amend/changed")
 	case days < least || days > proposal.MaxDays:
 		return nil, reason.New("proposal/days", least, proposal.MaxDays, days)
 	}
 	amendment = a.Rebased(p, amendment)
 	if body := a.seconded(p, amendment); body != nil {
-		return []Statement{{Kind: proposal.KindAmend, Body: body}}, nil
+		return []Unsigned{{Kind: proposal.KindAmend, Body: body}}, nil
 	}
 	b := proposal.AmendBody{
 		Poll: p.ID, Revision: uint32(min(max(amendment.Base, 0), proposal.MaxAmendments+2)), Amendment: amendment.ID,
@@ -88,8 +89,8 @@ func (w AcceptAmendment) Statements(a *Author) ([]Statement, error) {
 		b.Doc, b.Version = doc, []record.ID{doc}
 		return record.MarshalFields(b)
 	}
-	draft, err := DraftProposal{Title: p.Title, Text: amendment.Text}.Statements(a)
-	return append(draft, Statement{Kind: proposal.KindAmend, Body: naming(amendment.ID), Naming: naming}), err
+	draft, err := DraftProposal{Title: p.Title, Text: amendment.Text}.Records(a)
+	return append(draft, Unsigned{Kind: proposal.KindAmend, Body: naming(amendment.ID), Naming: naming}), err
 }
 
 // seconded returns the body with which another voter has accepted exactly the amendment's text, or nil. Seconders must
@@ -114,10 +115,10 @@ type RefuseAmendment struct {
 	Note      string `json:"note,omitempty"` // why it is refused
 }
 
-func (w RefuseAmendment) Statements(a *Author) ([]Statement, error) {
-	amendment, p, err := a.FindAmendment(w.Amendment)
-	b := proposal.RefuseBody{Poll: p.ID, Amendment: amendment.ID, Note: text.Line(w.Note)}
-	return fieldStatement(proposal.KindRefuse, b), err
+func (cmd RefuseAmendment) Records(a *Author) ([]Unsigned, error) {
+	amendment, p, err := a.FindAmendment(cmd.Amendment)
+	b := proposal.RefuseBody{Poll: p.ID, Amendment: amendment.ID, Note: text.Line(cmd.Note)}
+	return fieldRecord(proposal.KindRefuse, b), err
 }
 
 // PromoteAmendment opens a new motion with the text of a refused amendment, and the type and effects of the original.
@@ -128,27 +129,27 @@ type PromoteAmendment struct {
 	Days      int    `json:"days,omitempty"`  // the voting period; 0 uses the default of the bylaws
 }
 
-func (w PromoteAmendment) Statements(a *Author) ([]Statement, error) {
-	amendment, p, err := a.FindAmendment(w.Amendment)
+func (cmd PromoteAmendment) Records(a *Author) ([]Unsigned, error) {
+	amendment, p, err := a.FindAmendment(cmd.Amendment)
 	if err != nil {
 		return nil, err
 	}
 	poll, awaits := a.State.Proposals.PollOf(p.ID), a.State.Proposals.AwaitsMeeting(p.ID)
 	if awaits && poll.Declared.Applies {
-		return a.putToMeeting(amendment, p, cmp.Or(text.Line(w.Title), p.Title))
+		return a.putToMeeting(amendment, p, cmp.Or(text.Line(cmd.Title), p.Title))
 	}
 	if amendment.Status != desk.AmendmentRefused {
 		return nil, reason.New("amend/not-refused")
 	}
 	t := proposal.Terms{
-		OpenBody: proposal.OpenBody{Title: cmp.Or(text.Line(w.Title), p.Title), Rule: p.Rule,
+		OpenBody: proposal.OpenBody{Title: cmp.Or(text.Line(cmd.Title), p.Title), Rule: p.Rule,
 			Effects: proposal.WithoutStruck(p.Effects)},
 		Type: poll.Type, Follows: p.ID, Secret: poll.Procedure.Secret,
 	}
 	if awaits {
 		t.Meeting = poll.Meeting
 	}
-	if err := cmp.Or(a.checkEffectsApply(t.Effects), a.setDeadline(&t, w.Days)); err != nil {
+	if err := cmp.Or(a.checkEffectsApply(t.Effects), a.setDeadline(&t, cmd.Days)); err != nil {
 		return nil, err
 	}
 	return a.openWithText(t, amendment.Text)

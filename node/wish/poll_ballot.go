@@ -22,19 +22,19 @@ type CastBallot struct {
 	Revision int `json:"revision,omitempty"`
 }
 
-func (w CastBallot) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd CastBallot) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return nil, err
 	}
-	poll, why := a.State.Proposals.PollOf(p.ID), text.Line(w.Reason)
-	if w.Revision != 0 && w.Revision != int(poll.Revision) {
+	poll, why := a.State.Proposals.PollOf(p.ID), text.Line(cmd.Reason)
+	if cmd.Revision != 0 && cmd.Revision != int(poll.Revision) {
 		if !poll.Type.Motion() {
 			return nil, reason.New("vote/option-added")
 		}
 		return nil, reason.New("vote/amended")
 	}
-	marks, err := a.newBallotReader(poll).Marks(w.Choices)
+	marks, err := a.newBallotReader(poll).Marks(cmd.Choices)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 		return a.secretBallot(p.ID, a.Me.ID, marks, why)
 	}
 	kind, body := poll.BallotRecord(poll.Revision, marks, why)
-	return []Statement{{Kind: kind, Body: body}}, nil
+	return []Unsigned{{Kind: kind, Body: body}}, nil
 }
 
 func (a *Author) newBallotReader(poll proposal.Poll) input.BallotReader {

@@ -18,8 +18,8 @@ type MeetAsPolled struct {
 	Secretary string `json:"secretary,omitempty"` // a name or id; by default, someone who can come
 }
 
-func (w MeetAsPolled) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd MeetAsPolled) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	date, won := a.ChosenDate(p)
 	switch {
 	case err != nil:
@@ -28,19 +28,19 @@ func (w MeetAsPolled) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("date/no-winner")
 	case date.Meeting != record.ID{}:
 		return nil, reason.New("date/called", date.Meeting)
-	case date.WholeDay && w.Time == "":
+	case date.WholeDay && cmd.Time == "":
 		return nil, reason.New("date/needs-time")
 	}
 	agenda, _ := desk.TextOf(a.Coop, p) // the title will do
 	call := CallMeeting{
-		Title: p.Title, Agenda: cmp.Or(strings.TrimSpace(agenda), p.Title), Place: w.Place, Secretary: w.Secretary,
-		Start: date.Start.Format(time.DateOnly) + " " + cmp.Or(w.Time, date.Start.Format("15:04")),
+		Title: p.Title, Agenda: cmp.Or(strings.TrimSpace(agenda), p.Title), Place: cmd.Place, Secretary: cmd.Secretary,
+		Start: date.Start.Format(time.DateOnly) + " " + cmp.Or(cmd.Time, date.Start.Format("15:04")),
 	}
-	if w.Secretary == "" && date.Secretary != (record.ID{}) {
+	if cmd.Secretary == "" && date.Secretary != (record.ID{}) {
 		call.Secretary = date.Secretary.String()
 	}
-	if w.Time == "" && !date.End.IsZero() {
+	if cmd.Time == "" && !date.End.IsZero() {
 		call.End = date.End.Format("2006-01-02 15:04")
 	}
-	return call.Statements(a)
+	return call.Records(a)
 }

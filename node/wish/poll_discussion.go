@@ -16,9 +16,9 @@ type StartDiscussion struct {
 	Text  string `json:"text,omitempty"` // "@Name" mentions and notifies a member
 }
 
-func (w StartDiscussion) Statements(a *Author) ([]Statement, error) {
-	title := text.Line(w.Title)
-	whole := strings.TrimSpace(title + "\n\n" + desk.StoreMentions(a.State, w.Text))
+func (cmd StartDiscussion) Records(a *Author) ([]Unsigned, error) {
+	title := text.Line(cmd.Title)
+	whole := strings.TrimSpace(title + "\n\n" + desk.StoreMentions(a.State, cmd.Text))
 	ops, err := listing.NewComment(a.State.People.Coop, whole)
 	err = cmp.Or(proposal.CheckTitle(title), err)
 	return createDocument(listing.CommentSchemaName, ops), err

@@ -43,7 +43,7 @@ func mandateSeatsField() field {
 func mandateTypeField() field {
 	return field{
 		FormField: FormField{Name: "method", Input: InputOne, Label: reason.New("form/election-type")},
-		choices: func(*desk.Desk) (choices []Choice) {
+		choices: func(*desk.View) (choices []Choice) {
 			for i, t := range proposal.ElectionTypes() {
 				choices = append(choices, Choice{Value: string(t), Label: member.PollTypeName(t), Selected: i == 0})
 			}

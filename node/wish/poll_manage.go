@@ -31,23 +31,23 @@ type ExtendProposal struct {
 	Note     string `json:"note,omitempty"`   // an explanation that all members can read
 }
 
-func (w ExtendProposal) Statements(a *Author) ([]Statement, error) {
-	p, err := a.findManaged(w.Proposal, proposal.KindExtend)
-	b, now := proposal.ExtendBody{Poll: p.ID, Note: text.Line(w.Note)}, a.Now.UnixMilli()
+func (cmd ExtendProposal) Records(a *Author) ([]Unsigned, error) {
+	p, err := a.findManaged(cmd.Proposal, proposal.KindExtend)
+	b, now := proposal.ExtendBody{Poll: p.ID, Note: text.Line(cmd.Note)}, a.Now.UnixMilli()
 	switch err = cmp.Or(err, a.checkClock()); {
 	case err != nil:
-	case w.Days < 0, (w.Days == 0) == (w.Closes == ""):
+	case cmd.Days < 0, (cmd.Days == 0) == (cmd.Closes == ""):
 		err = reason.New("deadline/days-or-time")
-	case w.Days > proposal.MaxDays:
+	case cmd.Days > proposal.MaxDays:
 		err = reason.New("manage/too-late", proposal.MaxDays)
-	case w.Days > 0:
-		b.ClosesAt = time.UnixMilli(max(p.ClosesAt, now)).AddDate(0, 0, w.Days).UnixMilli()
+	case cmd.Days > 0:
+		b.ClosesAt = time.UnixMilli(max(p.ClosesAt, now)).AddDate(0, 0, cmd.Days).UnixMilli()
 	default:
-		if b.ClosesAt, err = input.Deadline(w.Closes); err == nil && b.ClosesAt <= now {
+		if b.ClosesAt, err = input.Deadline(cmd.Closes); err == nil && b.ClosesAt <= now {
 			err = reason.New("manage/not-later")
 		}
 	}
-	return fieldStatement(proposal.KindExtend, b), err
+	return fieldRecord(proposal.KindExtend, b), err
 }
 
 // SecondChange agrees to an author's request to extend or withdraw their proposal.
@@ -57,14 +57,14 @@ type SecondChange struct {
 	Cancel   bool   `json:"cancel,omitempty"`  // takes back the user's own request instead
 }
 
-func (w SecondChange) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
+func (cmd SecondChange) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	request := a.State.Proposals.PollOf(p.ID).Procedure.Request.Record
-	if err == nil && w.Request != "" && w.Request != request.String() {
+	if err == nil && cmd.Request != "" && cmd.Request != request.String() {
 		err = reason.New("manage/no-request")
 	}
-	b := proposal.SecondBody{Poll: p.ID, Request: request, Cancel: w.Cancel}
-	return fieldStatement(proposal.KindSecond, b), err
+	b := proposal.SecondBody{Poll: p.ID, Request: request, Cancel: cmd.Cancel}
+	return fieldRecord(proposal.KindSecond, b), err
 }
 
 // AddOption adds an option to one of this member's open polls. See [PollOption] for its fields.
@@ -75,15 +75,15 @@ type AddOption struct {
 	Person   string `json:"person,omitempty"`
 }
 
-func (w AddOption) Statements(a *Author) ([]Statement, error) {
-	p, err := a.findManaged(w.Proposal, proposal.KindAddOption)
+func (cmd AddOption) Records(a *Author) ([]Unsigned, error) {
+	p, err := a.findManaged(cmd.Proposal, proposal.KindAddOption)
 	if err != nil {
 		return nil, err
 	}
-	typed := PollOption{Text: w.Text, When: w.When, Person: w.Person}
+	typed := PollOption{Text: cmd.Text, When: cmd.When, Person: cmd.Person}
 	c, err := a.readOption(typed, a.State.Proposals.PollOf(p.ID).Type)
 	b := proposal.OptionBody{Poll: p.ID, Text: c.Text, From: c.From, Until: c.Until, Person: c.Person}
-	return fieldStatement(proposal.KindAddOption, b), err
+	return fieldRecord(proposal.KindAddOption, b), err
 }
 
 // RemindVoters notifies those who have not voted on one of this member's open proposals.
@@ -94,8 +94,8 @@ type RemindVoters struct {
 // reminderPause is the least time between two reminders about one poll.
 const reminderPause = 12 * time.Hour
 
-func (w RemindVoters) Statements(a *Author) ([]Statement, error) {
-	p, err := a.findManaged(w.Proposal, proposal.KindRemind)
+func (cmd RemindVoters) Records(a *Author) ([]Unsigned, error) {
+	p, err := a.findManaged(cmd.Proposal, proposal.KindRemind)
 	silent := func(voter record.ID) bool { return voter != a.Me.ID && a.State.Proposals.Asked(p, voter) }
 	recent := func(c proposal.Change) bool { return a.Now.Sub(time.UnixMilli(c.Time)).Abs() < reminderPause }
 	switch {
@@ -105,5 +105,5 @@ func (w RemindVoters) Statements(a *Author) ([]Statement, error) {
 	case slices.ContainsFunc(a.State.Proposals.PollOf(p.ID).Procedure.ChangesOf(proposal.KindRemind), recent):
 		err = reason.New("manage/just-reminded", int(reminderPause.Hours()))
 	}
-	return fieldStatement(proposal.KindRemind, proposal.RemindBody{Poll: p.ID}), err
+	return fieldRecord(proposal.KindRemind, proposal.RemindBody{Poll: p.ID}), err
 }

@@ -22,8 +22,8 @@ type SavePollTemplate struct {
 	Proposal string `json:"proposal,omitempty"`
 }
 
-func (w SavePollTemplate) Statements(a *Author) ([]Statement, error) {
-	o, err := w.outline(a)
+func (cmd SavePollTemplate) Records(a *Author) ([]Unsigned, error) {
+	o, err := cmd.outline(a)
 	if err := cmp.Or(err, checkOutline(o)); err != nil {
 		return nil, err
 	}
@@ -47,17 +47,17 @@ func (w SavePollTemplate) Statements(a *Author) ([]Statement, error) {
 }
 
 // outline returns the tidied content of the template.
-func (w SavePollTemplate) outline(a *Author) (desk.PollOutline, error) {
-	o := w.PollOutline
+func (cmd SavePollTemplate) outline(a *Author) (desk.PollOutline, error) {
+	o := cmd.PollOutline
 	o.Name, o.Title, o.Options = text.Line(o.Name), text.Line(o.Title), nil
-	if w.Proposal == "" {
-		for _, option := range w.Options {
+	if cmd.Proposal == "" {
+		for _, option := range cmd.Options {
 			o.Options = append(o.Options, text.Line(option))
 		}
 		o.Type = cmp.Or(o.Type, string(tally.TypeSimple))
 		return o, nil
 	}
-	p, err := desk.FindProposal(a.State, w.Proposal)
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
 	if err != nil {
 		return o, err
 	}
@@ -97,28 +97,28 @@ type DeletePollTemplate struct {
 	Template string `json:"template"` // its name or id
 }
 
-func (w DeletePollTemplate) Statements(a *Author) ([]Statement, error) {
-	t, err := a.FindPollTemplate(w.Template)
-	return singleStatement(coop.KindErase, coop.EraseBody{Doc: t.ID}), err
+func (cmd DeletePollTemplate) Records(a *Author) ([]Unsigned, error) {
+	t, err := a.FindPollTemplate(cmd.Template)
+	return singleRecord(coop.KindErase, coop.EraseBody{Doc: t.ID}), err
 }
 
 // withTemplate fills in what w leaves out from its template, if it names one.
-func (w OpenProposal) withTemplate(d *desk.Desk) (OpenProposal, error) {
-	if w.Template == "" {
-		return w, nil
+func (cmd OpenProposal) withTemplate(v *desk.View) (OpenProposal, error) {
+	if cmd.Template == "" {
+		return cmd, nil
 	}
-	t, err := d.FindPollTemplate(w.Template)
-	w.Type, w.Seats, w.Top = cmp.Or(w.Type, t.Type), cmp.Or(w.Seats, t.Seats), cmp.Or(w.Top, t.Top)
-	if w.Draft == "" {
-		w.Title, w.Text = cmp.Or(w.Title, t.Title, t.Name), cmp.Or(w.Text, t.Text)
+	t, err := v.FindPollTemplate(cmd.Template)
+	cmd.Type, cmd.Seats, cmd.Top = cmp.Or(cmd.Type, t.Type), cmp.Or(cmd.Seats, t.Seats), cmp.Or(cmd.Top, t.Top)
+	if cmd.Draft == "" {
+		cmd.Title, cmd.Text = cmp.Or(cmd.Title, t.Title, t.Name), cmp.Or(cmd.Text, t.Text)
 	}
-	if w.Closes == "" && w.Meeting == "" {
-		w.Days = cmp.Or(w.Days, t.Days)
+	if cmd.Closes == "" && cmd.Meeting == "" {
+		cmd.Days = cmp.Or(cmd.Days, t.Days)
 	}
-	if len(w.Options) == 0 {
+	if len(cmd.Options) == 0 {
 		for _, option := range t.Options {
-			w.Options = append(w.Options, PollOption{Text: option})
+			cmd.Options = append(cmd.Options, PollOption{Text: option})
 		}
 	}
-	return w, err
+	return cmd, err
 }

@@ -15,11 +15,11 @@ import (
 )
 
 func pollWith(kind string, options ...string) wish.OpenProposal {
-	w := wish.OpenProposal{Title: "Which one", Type: kind}
+	cmd := wish.OpenProposal{Title: "Which one", Type: kind}
 	for _, text := range options {
-		w.Options = append(w.Options, wish.PollOption{Text: text})
+		cmd.Options = append(cmd.Options, wish.PollOption{Text: text})
 	}
-	return w
+	return cmd
 }
 
 func ballotOf(id record.ID, choices ...string) wish.CastBallot {
@@ -36,9 +36,9 @@ func (p *person) closes(id record.ID) {
 func (p *person) hasPollTasks(want ...string) {
 	p.t.Helper()
 	var got []string
-	d := p.desk()
-	d.Lately = &desk.Lately{}
-	for _, list := range d.Tasks() {
+	v := p.desk()
+	v.Cache = &desk.NotificationCache{}
+	for _, list := range v.Tasks() {
 		for _, task := range list.Tasks {
 			if task.Proposal != nil {
 				got = append(got, task.What.Code)

@@ -11,7 +11,7 @@ import (
 
 // continueThread appends the comments that link the item which the last statement creates to an earlier one. typed is
 // the ID of the earlier item or a prefix of it, or "" for no link.
-func (a *Author) continueThread(all []Statement, kind thread.Kind, typed string) ([]Statement, error) {
+func (a *Author) continueThread(all []Unsigned, kind thread.Kind, typed string) ([]Unsigned, error) {
 	if typed == "" {
 		return all, nil
 	}
@@ -27,7 +27,7 @@ func (a *Author) continueThread(all []Statement, kind thread.Kind, typed string)
 	}
 	forward := func(record.ID) []byte { return commentBody(earlier.ID, thread.ForwardText(later)) }
 	for _, naming := range []func(record.ID) []byte{back, forward} {
-		all = append(all, Statement{Kind: document.KindCreate, Body: naming(record.ID{}), Naming: naming})
+		all = append(all, Unsigned{Kind: document.KindCreate, Body: naming(record.ID{}), Naming: naming})
 	}
 	return all, nil
 }

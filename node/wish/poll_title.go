@@ -22,13 +22,13 @@ type CorrectTitle struct {
 	Restart bool `json:"restart,omitempty"`
 }
 
-func (w CorrectTitle) Statements(a *Author) ([]Statement, error) {
-	title := text.Line(w.Title)
+func (cmd CorrectTitle) Records(a *Author) ([]Unsigned, error) {
+	title := text.Line(cmd.Title)
 	if err := proposal.CheckTitle(title); err != nil {
 		return nil, err
 	}
-	p, err := desk.FindProposal(a.State, w.Proposal)
-	if draft, noDraft := desk.FindText(a.State, w.Proposal); err != nil && noDraft == nil {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
+	if draft, noDraft := desk.FindText(a.State, cmd.Proposal); err != nil && noDraft == nil {
 		return retitleDraft(draft, title)
 	}
 	if err = cmp.Or(err, a.CheckRetitle(p)); err != nil {
@@ -37,7 +37,7 @@ func (w CorrectTitle) Statements(a *Author) ([]Statement, error) {
 	if title == p.Title {
 		return nil, reason.New("title/same")
 	}
-	if err := a.checkRestart(p, w.Restart); err != nil {
+	if err := a.checkRestart(p, cmd.Restart); err != nil {
 		return nil, err
 	}
 	t, err := a.repeatTerms(p)
@@ -50,15 +50,15 @@ func (w CorrectTitle) Statements(a *Author) ([]Statement, error) {
 		return opening, err
 	}
 	withdrawal := proposal.WithdrawBody{Poll: p.ID, Note: "→ " + title}
-	return append(fieldStatement(proposal.KindWithdrawPoll, withdrawal), opening...), err
+	return append(fieldRecord(proposal.KindWithdrawPoll, withdrawal), opening...), err
 }
 
-func retitleDraft(draft proposal.Text, title string) ([]Statement, error) {
+func retitleDraft(draft proposal.Text, title string) ([]Unsigned, error) {
 	if title == draft.Title {
 		return nil, reason.New("title/same")
 	}
 	e := document.Edit{Doc: draft.ID, Ops: []document.Op{document.Put("title", title)}}
-	return []Statement{{Kind: document.KindEditText, Body: e.Encode()}}, nil
+	return []Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, nil
 }
 
 // checkRestart refuses to open p again if that needs a second member, or has a cost that the user has not confirmed.

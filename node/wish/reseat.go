@@ -11,13 +11,13 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// reseatMagic is the first line of the file that members pass around to collect
+// forcedChangeMagic is the first line of the file that members pass around to collect
 // signatures for a re-seating.
-const reseatMagic = "coop/1 reseat\n"
+const forcedChangeMagic = "coop/1 reseat\n"
 
-// Reseat is the progress of a re-seating: a forced change of the tellers (validators)
+// ForcedChangeProgress is the progress of a re-seating: a forced change of the tellers (validators)
 // that members sign when the current tellers are unreachable.
-type Reseat struct {
+type ForcedChangeProgress struct {
 	File    []byte       // the file to pass to the next signer
 	Tellers []record.Key // the devices of the new tellers
 	Signed  []record.ID  // the members who have signed validly
@@ -26,9 +26,9 @@ type Reseat struct {
 	ID      record.ID    // the id of the record, or zero until enough have signed
 }
 
-// Reseating is a command that starts, signs or inspects a re-seating.
-type Reseating interface {
-	Terms(*Author) (member.Reseat, error)
+// ForcedChangeStep is a command that starts, signs or inspects a re-seating.
+type ForcedChangeStep interface {
+	Terms(*Author) (member.ForcedChange, error)
 	Signs() (sign, again bool) // again: even if this node has signed a different one
 }
 
@@ -44,12 +44,12 @@ type ReplaceTellers struct {
 }
 
 // Terms returns the re-seating to sign.
-func (w ReplaceTellers) Terms(a *Author) (member.Reseat, error) {
+func (w ReplaceTellers) Terms(a *Author) (member.ForcedChange, error) {
 	if !w.Force && a.Reachable() {
-		return member.Reseat{}, reason.New("reseat/not-needed")
+		return member.ForcedChange{}, reason.New("reseat/not-needed")
 	}
 	keys, err := a.resolveSeats(w.Tellers, a.findReplacement)
-	return member.Reseat{After: a.State.Last, Replaces: a.State.Reseated, Tellers: keys}, err
+	return member.ForcedChange{After: a.State.Last, Replaces: a.State.ForcedBy, Tellers: keys}, err
 }
 
 // findReplacement is stricter than [Author.findSeat], because only another forced change could correct a wrong guess.
@@ -68,10 +68,10 @@ func (a *Author) findReplacement(m member.Member) (record.Key, error) {
 // Signs reports that starting a re-seating always signs it.
 func (w ReplaceTellers) Signs() (sign, again bool) { return true, w.Again }
 
-// SignReseat adds this member's signature to a forced change of the tellers. The record
+// SignForcedChange adds this member's signature to a forced change of the tellers. The record
 // is written as soon as enough members have signed. Spare signatures keep it valid if it
 // turns out that the members or their devices had changed.
-type SignReseat struct {
+type SignForcedChange struct {
 	File  []byte `json:"file"`            // the file from the previous signer
 	Again bool   `json:"again,omitempty"` // proceed even if this node has signed a different change
 	Look  bool   `json:"look,omitempty"`  // only describe the change, without signing
@@ -82,11 +82,11 @@ type SignReseat struct {
 }
 
 // Terms returns the re-seating in w.File.
-func (w SignReseat) Terms(*Author) (r member.Reseat, err error) {
-	body, ok := bytes.CutPrefix(w.File, []byte(reseatMagic))
+func (w SignForcedChange) Terms(*Author) (r member.ForcedChange, err error) {
+	body, ok := bytes.CutPrefix(w.File, []byte(forcedChangeMagic))
 	if ok {
 		if body, err = base64.StdEncoding.DecodeString(string(bytes.TrimSpace(body))); err == nil {
-			r, err = member.ParseReseat(body)
+			r, err = member.ParseForcedChange(body)
 		}
 	}
 	if !ok || err != nil {
@@ -96,36 +96,36 @@ func (w SignReseat) Terms(*Author) (r member.Reseat, err error) {
 }
 
 // Signs reports that the command signs unless w.Look is set.
-func (w SignReseat) Signs() (sign, again bool) { return !w.Look, w.Again }
+func (w SignForcedChange) Signs() (sign, again bool) { return !w.Look, w.Again }
 
-// CheckReseat returns an error if r should not be signed, because by this node's state
+// CheckForcedChange returns an error if r should not be signed, because by this node's state
 // it would undo committed operations or could not take effect.
-func (a *Author) CheckReseat(r member.Reseat) error {
+func (a *Author) CheckForcedChange(r member.ForcedChange) error {
 	s := a.State
-	done := func(o coop.Reseating) bool {
+	done := func(o coop.ForcedChange) bool {
 		return o.Reason.Zero() && o.After == r.After && o.Replaces == r.Replaces && slices.Equal(o.Tellers, r.Tellers)
 	}
 	switch {
-	case slices.ContainsFunc(s.Reseatings, done):
+	case slices.ContainsFunc(s.ForcedChanges, done):
 		return reason.New("reseat/done")
 	case r.After != s.Last:
 		return reason.New("reseat/elsewhere")
-	case r.Replaces != s.Reseated:
+	case r.Replaces != s.ForcedBy:
 		return reason.New("reseat/replaced-since")
 	}
 	for _, key := range r.Tellers {
-		if s.People.Devices.Has(key) && !s.Minuted.People.Devices.Has(key) {
+		if s.People.Devices.Has(key) && !s.Committed.People.Devices.Has(key) {
 			return reason.New("reseat/device-not-minuted", key)
 		}
 	}
-	return s.Minuted.People.CheckTellers(r.Tellers)
+	return s.Committed.People.CheckTellers(r.Tellers)
 }
 
-// ReseatKey returns the key with which this computer signs a re-seating. That is its
+// ForcedChangeKey returns the key with which this computer signs a re-seating. That is its
 // device key, or the root key if the computer was added after the log stopped being
 // committed.
-func (a *Author) ReseatKey() (*record.Private, error) {
-	people := a.State.Minuted.People
+func (a *Author) ForcedChangeKey() (*record.Private, error) {
+	people := a.State.Committed.People
 	switch {
 	case people.Consents(a.Me.ID, a.Device):
 		return a.Key, nil
@@ -137,11 +137,13 @@ func (a *Author) ReseatKey() (*record.Private, error) {
 	return a.Root("")
 }
 
-// ReseatOf returns the progress of collecting signatures for r.
-func (a *Author) ReseatOf(r member.Reseat) Reseat {
-	people := a.State.Minuted.People
-	file := append([]byte(reseatMagic), base64.StdEncoding.EncodeToString(r.Encode())...)
-	out := Reseat{File: append(file, '\n'), Tellers: r.Tellers, Needs: member.ReseatNeeds(len(people.Voters()))}
+// ProgressOfForcedChange returns the progress of collecting signatures for r.
+func (a *Author) ProgressOfForcedChange(r member.ForcedChange) ForcedChangeProgress {
+	people := a.State.Committed.People
+	file := append([]byte(forcedChangeMagic), base64.StdEncoding.EncodeToString(r.Encode())...)
+	out := ForcedChangeProgress{
+		File: append(file, '\n'), Tellers: r.Tellers, Needs: member.ForcedChangeNeeds(len(people.Voters())),
+	}
 	for _, s := range r.Sigs {
 		if people.Consents(s.Member, s.Key) && r.Verify(people.Coop, s) {
 			out.Signed = append(out.Signed, s.Member)

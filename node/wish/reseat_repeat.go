@@ -16,8 +16,8 @@ type RepeatProposal struct {
 	ID string `json:"id"` // the id of the lost proposal
 }
 
-func (w RepeatProposal) Statements(a *Author) ([]Statement, error) {
-	p, err := a.findLostDecision(w.ID)
+func (cmd RepeatProposal) Records(a *Author) ([]Unsigned, error) {
+	p, err := a.findLostDecision(cmd.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -25,38 +25,38 @@ func TestMembersReplaceTellersBySigningFile(t *testing.T) {
 	if err != nil || r.After != bo.state().Last || !slices.Equal(r.Tellers, []record.Key{bo.key.Public(), chi.key.Public()}) {
 		t.Fatalf("got %v, %+v", err, r)
 	}
-	signs := func(p *person, r member.Reseat) member.Reseat {
+	signs := func(p *person, r member.ForcedChange) member.ForcedChange {
 		t.Helper()
 		a := p.author()
-		key, err := a.ReseatKey()
+		key, err := a.ForcedChangeKey()
 		if err == nil {
-			err = a.CheckReseat(r)
+			err = a.CheckForcedChange(r)
 		}
 		if err != nil {
 			t.Fatalf("%s cannot sign: %v", p.name, err)
 		}
 		return r.Signed(a.State.People.Coop, a.Me.ID, key)
 	}
-	far := bo.author().ReseatOf(signs(bo, r))
+	far := bo.author().ProgressOfForcedChange(signs(bo, r))
 	if !slices.Equal(far.Signed, []record.ID{bo.id()}) || len(far.Missing) != 2 || far.Needs != 2 {
 		t.Errorf("after Bo signed: %+v", far)
 	}
-	handed := wish.SignReseat{File: far.File}
+	handed := wish.SignForcedChange{File: far.File}
 	along, err := handed.Terms(chi.author())
 	if err != nil || !bytes.Equal(along.Encode(), signs(bo, r).Encode()) {
 		t.Errorf("Chi is to sign %+v, %v", along, err)
 	}
-	if far = chi.author().ReseatOf(signs(chi, along)); len(far.Signed) != far.Needs {
+	if far = chi.author().ProgressOfForcedChange(signs(chi, along)); len(far.Signed) != far.Needs {
 		t.Errorf("after Chi signed: %+v", far)
 	}
-	if sign, _ := (wish.SignReseat{File: far.File, Look: true}).Signs(); sign {
+	if sign, _ := (wish.SignForcedChange{File: far.File, Look: true}).Signs(); sign {
 		t.Error("who only looks signs")
 	}
-	if _, err := (wish.SignReseat{File: []byte("a letter")}).Terms(chi.author()); !reason.Is(err, "reseat/file") {
+	if _, err := (wish.SignForcedChange{File: []byte("a letter")}).Terms(chi.author()); !reason.Is(err, "reseat/file") {
 		t.Errorf("of another file: got %v", err)
 	}
 	ana.mustRun(wish.AcceptAlways{Max: "5"}) // advances the minutes
-	if err := chi.author().CheckReseat(along); !reason.Is(err, "reseat/elsewhere") {
+	if err := chi.author().CheckForcedChange(along); !reason.Is(err, "reseat/elsewhere") {
 		t.Errorf("after the minutes went on: got %v", err)
 	}
 }

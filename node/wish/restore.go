@@ -34,7 +34,7 @@ func (a *Author) checkConflictsKept(doc record.ID, base []record.ID, ops []docum
 }
 
 // editWithText is [Author.editDocument] for a document with the field "text", whose conflicts it protects.
-func (a *Author) editWithText(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Statement, error) {
+func (a *Author) editWithText(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Unsigned, error) {
 	return a.editDocument(doc, func(v document.Value) ([]document.Op, error) {
 		list, err := ops(v)
 		if err != nil {

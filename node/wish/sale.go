@@ -21,12 +21,12 @@ type PublishListings struct {
 	Private  bool     `json:"private,omitempty"` // whether to take them out
 }
 
-func (w PublishListings) Statements(a *Author) (all []Statement, err error) {
-	if len(w.Listings) == 0 {
+func (cmd PublishListings) Records(a *Author) (all []Unsigned, err error) {
+	if len(cmd.Listings) == 0 {
 		return nil, reason.New("sale/lines", sale.MaxPublished)
 	}
-	for chunk := range slices.Chunk(w.Listings, sale.MaxPublished) {
-		b := sale.PublishBody{Public: !w.Private}
+	for chunk := range slices.Chunk(cmd.Listings, sale.MaxPublished) {
+		b := sale.PublishBody{Public: !cmd.Private}
 		for _, typed := range chunk {
 			l, err := desk.FindListing(a.State, typed)
 			if err != nil {
@@ -37,7 +37,7 @@ func (w PublishListings) Statements(a *Author) (all []Statement, err error) {
 			}
 			b.Listings = append(b.Listings, l.ID)
 		}
-		all = append(all, fieldStatement(sale.KindPublish, b)...)
+		all = append(all, fieldRecord(sale.KindPublish, b)...)
 	}
 	return all, nil
 }
@@ -49,41 +49,41 @@ type OpenSale struct {
 	Amount string          `json:"amount,omitempty"` // the total; defaults to the listed prices
 }
 
-func (w OpenSale) Statements(a *Author) ([]Statement, error) {
-	return w.open(a, func(int) (source record.ID) {
+func (cmd OpenSale) Records(a *Author) ([]Unsigned, error) {
+	return cmd.open(a, func(int) (source record.ID) {
 		rand.Read(source[:])
 		return source
 	})
 }
 
 // open returns the sales. Unless they answer a request, sourceOf gives the source of each, counted from 0.
-func (w OpenSale) open(a *Author, sourceOf func(nth int) record.ID) ([]Statement, error) {
-	q, err := a.Quote(w.Items)
+func (cmd OpenSale) open(a *Author, sourceOf func(nth int) record.ID) ([]Unsigned, error) {
+	q, err := a.Quote(cmd.Items)
 	if err != nil {
 		return nil, err
 	}
 	b := q.Body(record.ID{})
-	if w.Source == "" {
+	if cmd.Source == "" {
 		b.Source = sourceOf(0)
-	} else if b.Source, err = record.ParseID(w.Source); err != nil {
-		return nil, reason.New("sale/source", w.Source)
+	} else if b.Source, err = record.ParseID(cmd.Source); err != nil {
+		return nil, reason.New("sale/source", cmd.Source)
 	}
-	if strings.TrimSpace(w.Amount) != "" {
-		_, b.Amount, err = ReadAmount(a.State, w.Amount, q.Unit)
+	if strings.TrimSpace(cmd.Amount) != "" {
+		_, b.Amount, err = ReadAmount(a.State, cmd.Amount, q.Unit)
 	} else if !q.Priced {
 		err = reason.New("sale/no-price")
 	}
 	days := desk.SplitCart(a.State, q.Lines)
-	if len(days) > 1 && w.Source == "" {
+	if len(days) > 1 && cmd.Source == "" {
 		return a.openEach(days, q, b.Amount, sourceOf), err
 	}
-	return fieldStatement(sale.KindOpen, b), err
+	return fieldRecord(sale.KindOpen, b), err
 }
 
 // openEach returns a sale for each part of a quote. They share the total in proportion to their goods.
 func (a *Author) openEach(
 	parts [][]desk.QuoteLine, whole desk.Quote, total int64, sourceOf func(nth int) record.ID,
-) (all []Statement) {
+) (all []Unsigned) {
 	for i, lines := range parts {
 		var goods int64
 		for _, l := range lines {
@@ -94,7 +94,7 @@ func (a *Author) openEach(
 		if goods < whole.Total {
 			b.Amount, _ = arith.MulDiv(total, goods, whole.Total, arith.HalfUp) // it is at most the total
 		}
-		all = append(all, fieldStatement(sale.KindOpen, b)...)
+		all = append(all, fieldRecord(sale.KindOpen, b)...)
 		total = total - b.Amount
 		whole.Total = whole.Total - goods
 	}
@@ -111,18 +111,18 @@ type CloseSale struct {
 	Date string `json:"date,omitempty"`
 }
 
-func (w CloseSale) Statements(a *Author) ([]Statement, error) {
-	x, err := desk.FindSale(a.State, w.Sale)
-	if !w.Cancel && !w.Unordered {
-		if err == nil && w.Date != "" {
-			return a.completeSaleOn(x, w.Date)
+func (cmd CloseSale) Records(a *Author) ([]Unsigned, error) {
+	x, err := desk.FindSale(a.State, cmd.Sale)
+	if !cmd.Cancel && !cmd.Unordered {
+		if err == nil && cmd.Date != "" {
+			return a.completeSaleOn(x, cmd.Date)
 		}
 		all, early := a.completeSale(x, record.ID{})
 		return all, cmp.Or(err, early)
 	}
-	b := sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel, Unordered: w.Unordered}
-	b.Uncollected = w.Cancel && x.Status == sale.Open
-	return fieldStatement(sale.KindClose, b), err
+	b := sale.CloseBody{Sale: x.ID, Cancelled: cmd.Cancel, Unordered: cmd.Unordered}
+	b.Uncollected = cmd.Cancel && x.Status == sale.Open
+	return fieldRecord(sale.KindClose, b), err
 }
 
 // PaySale gives the first signature for a cash or bank entry that pays or refunds a sale.
@@ -134,15 +134,15 @@ type PaySale struct {
 	Refund  bool   `json:"refund,omitempty"`
 }
 
-func (w PaySale) Statements(a *Author) ([]Statement, error) {
-	entry, err := w.entry(a)
+func (cmd PaySale) Records(a *Author) ([]Unsigned, error) {
+	entry, err := cmd.entry(a)
 	if err != nil {
 		return nil, err
 	}
-	if w.Refund {
+	if cmd.Refund {
 		return a.refundSale(entry)
 	}
-	return entry.Statements(a)
+	return entry.Records(a)
 }
 
 // PaySales is [PaySale] for all that is due on several sales, such as the cash of a pickup day. It also records that
@@ -152,19 +152,19 @@ type PaySales struct {
 	Account string   `json:"account,omitempty"` // defaults to the only cash box, or the only account
 }
 
-func (w PaySales) Statements(a *Author) ([]Statement, error) { return w.roundedTo(a, "", false) }
+func (cmd PaySales) Records(a *Author) ([]Unsigned, error) { return cmd.roundedTo(a, "", false) }
 
 // roundedTo first rounds what is due to a multiple of the smallest coin, unless that is empty. ticked says that
 // [ReopenSale] shall undo the payments of completed sales too.
-func (w PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Statement, err error) {
-	if len(w.Sales) == 0 {
+func (cmd PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Unsigned, err error) {
+	if len(cmd.Sales) == 0 {
 		return nil, reason.New("sale/none-chosen")
 	}
 	paid := map[record.ID]bool{}
 	var taken []bank.Key
-	for _, typed := range w.Sales {
+	for _, typed := range cmd.Sales {
 		x, _ := desk.FindSale(a.State, typed) // the entry reports an unknown one
-		entry, err := PaySale{Sale: typed, Account: w.Account}.entry(a)
+		entry, err := PaySale{Sale: typed, Account: cmd.Account}.entry(a)
 		if err != nil {
 			return nil, err
 		} else if !a.State.Sales.IsFinal(x) {
@@ -177,7 +177,7 @@ func (w PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Statemen
 		if err != nil {
 			return nil, err
 		}
-		line, k, err := entry.statementsAfter(a, taken)
+		line, k, err := entry.recordsAfter(a, taken)
 		if err != nil {
 			return nil, err
 		}
@@ -195,7 +195,7 @@ func (w PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Statemen
 }
 
 // roundCash rounds the entry that pays the rest of a sale to at least one coin, and corrects the total to match.
-func (a *Author) roundCash(x sale.Sale, entry *EnterBankLine, typedCoin string) ([]Statement, error) {
+func (a *Author) roundCash(x sale.Sale, entry *EnterBankLine, typedCoin string) ([]Unsigned, error) {
 	if strings.TrimSpace(typedCoin) == "" {
 		return nil, nil
 	}
@@ -208,31 +208,32 @@ func (a *Author) roundCash(x sale.Sale, entry *EnterBankLine, typedCoin string) 
 	}
 	rounded := max(1, (due+coin/2)/coin) * coin
 	entry.Amount = ledger.FormatAmount(rounded, unit)
-	return fieldStatement(sale.KindReprice, a.repriceBody(x, x.Amount+rounded-due, coin)), nil
+	return fieldRecord(sale.KindReprice, a.repriceBody(x, x.Amount+rounded-due, coin)), nil
 }
 
 // maxCoin, in minor units, catches 50 typed for 0.50.
 const maxCoin = 100
 
-func (w PaySale) entry(a *Author) (EnterBankLine, error) {
-	x, err := desk.FindSale(a.State, w.Sale)
+func (cmd PaySale) entry(a *Author) (EnterBankLine, error) {
+	x, err := desk.FindSale(a.State, cmd.Sale)
 	if err != nil {
 		return EnterBankLine{}, err
 	}
-	if strings.TrimSpace(w.Amount) == "" {
+	if strings.TrimSpace(cmd.Amount) == "" {
 		due := desk.StillDue(a.State, x)
-		if due == 0 || due < 0 != w.Refund {
+		if due == 0 || due < 0 != cmd.Refund {
 			return EnterBankLine{}, reason.New("sale/nothing-due")
 		}
 		unit, _ := a.State.People.Unit(x.Unit)
-		w.Amount = ledger.FormatAmount(max(due, -due), unit)
+		cmd.Amount = ledger.FormatAmount(max(due, -due), unit)
 	}
 	boxes := desk.CashBoxes(a.State, x.Unit)
-	if w.Account == "" && len(boxes) == 1 {
-		w.Account = boxes[0].ID.String()
+	if cmd.Account == "" && len(boxes) == 1 {
+		cmd.Account = boxes[0].ID.String()
 	}
 	return EnterBankLine{
-		Account: w.Account, Amount: w.Amount, Out: w.Refund, Day: w.Date, EntryPurpose: EntryPurpose{Sale: w.Sale},
+		Account: cmd.Account, Amount: cmd.Amount, Out: cmd.Refund, Day: cmd.Date,
+		EntryPurpose: EntryPurpose{Sale: cmd.Sale},
 	}, nil
 }
 

@@ -18,17 +18,17 @@ type RepriceSale struct {
 	For string `json:"for,omitempty"`
 }
 
-func (w RepriceSale) Statements(a *Author) ([]Statement, error) {
-	x, err := desk.FindSale(a.State, w.Sale)
+func (cmd RepriceSale) Records(a *Author) ([]Unsigned, error) {
+	x, err := desk.FindSale(a.State, cmd.Sale)
 	if err != nil {
 		return nil, err
 	}
-	_, n, err := ReadAmount(a.State, w.Amount, x.Unit)
+	_, n, err := ReadAmount(a.State, cmd.Amount, x.Unit)
 	b := a.repriceBody(x, n, 0)
-	if typed := strings.TrimSpace(w.For); typed != "" && err == nil {
+	if typed := strings.TrimSpace(cmd.For); typed != "" && err == nil {
 		err = a.readCorrected(x, typed, &b)
 	}
-	return fieldStatement(sale.KindReprice, b), err
+	return fieldRecord(sale.KindReprice, b), err
 }
 
 // repriceBody returns a correction of today. coin is 0 unless it rounds cash.
@@ -70,7 +70,7 @@ func (a *Author) readCorrected(x sale.Sale, typed string, b *sale.RepriceBody) (
 }
 
 // undoRounding takes back the rounding of cash, if that was the last correction of x.
-func (a *Author) undoRounding(x sale.Sale) []Statement {
+func (a *Author) undoRounding(x sale.Sale) []Unsigned {
 	h, _ := a.State.Sales.HistoryOf(x.ID)
 	var rounding, coin int64
 	for _, c := range slices.Backward(h.Corrections) {
@@ -82,5 +82,5 @@ func (a *Author) undoRounding(x sale.Sale) []Statement {
 	if rounding == 0 {
 		return nil
 	}
-	return fieldStatement(sale.KindReprice, a.repriceBody(x, max(0, x.Amount-rounding), coin))
+	return fieldRecord(sale.KindReprice, a.repriceBody(x, max(0, x.Amount-rounding), coin))
 }

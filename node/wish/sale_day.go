@@ -18,13 +18,13 @@ import (
 // AddOwnGoods starts a list of products that the co-op makes itself.
 type AddOwnGoods AddSupplier
 
-func (w AddOwnGoods) Statements(a *Author) ([]Statement, error) {
-	all, err := AddSupplier(w).Statements(a)
-	own := order.OwnBody{Supplier: order.SupplierID(a.State.People.Coop, text.Line(w.Name)), Own: true}
+func (cmd AddOwnGoods) Records(a *Author) ([]Unsigned, error) {
+	all, err := AddSupplier(cmd).Records(a)
+	own := order.OwnBody{Supplier: order.SupplierID(a.State.People.Coop, text.Line(cmd.Name)), Own: true}
 	if a.State.Orders.Suppliers.Has(own.Supplier) {
-		return nil, reason.New("sale/goods-exist", text.Line(w.Name))
+		return nil, reason.New("sale/goods-exist", text.Line(cmd.Name))
 	}
-	return append(all, fieldStatement(order.KindOwn, own)...), err
+	return append(all, fieldRecord(order.KindOwn, own)...), err
 }
 
 // HandOver records that several customers and members have collected their goods.
@@ -41,22 +41,22 @@ type HandOver struct {
 	WholeDay bool `json:"whole_day,omitempty"`
 }
 
-func (w HandOver) Statements(a *Author) (all []Statement, err error) {
-	if len(w.Sales)+len(w.Members) == 0 {
+func (cmd HandOver) Records(a *Author) (all []Unsigned, err error) {
+	if len(cmd.Sales)+len(cmd.Members) == 0 {
 		return nil, reason.New("sale/none-chosen")
 	}
-	paying := PaySales{Account: w.Account}
-	for i, typed := range w.Sales {
+	paying := PaySales{Account: cmd.Account}
+	for i, typed := range cmd.Sales {
 		x, err := desk.FindSale(a.State, typed)
 		unit, _ := a.State.People.Unit(x.Unit)
 		switch due := desk.StillDue(a.State, x); {
 		case err != nil:
 			return nil, err
-		case slices.Contains(w.Sales[:i], typed):
-		case w.Cash && i < len(w.Seen) && w.Seen[i] != ledger.FormatAmount(due, unit):
+		case slices.Contains(cmd.Sales[:i], typed):
+		case cmd.Cash && i < len(cmd.Seen) && cmd.Seen[i] != ledger.FormatAmount(due, unit):
 			now := reason.Amount{N: due, Unit: x.Unit}
 			return nil, reason.New("sale/due-changed", desk.SaleReference(x.Source), now)
-		case w.Cash && due > 0:
+		case cmd.Cash && due > 0:
 			paying.Sales = append(paying.Sales, typed)
 			if len(desk.CashBoxes(a.State, x.Unit)) == 0 {
 				return nil, reason.New("sale/no-cash-box")
@@ -69,12 +69,12 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 			}
 		}
 	}
-	var paid, collected []Statement
+	var paid, collected []Unsigned
 	if len(paying.Sales) > 0 {
-		paid, err = paying.roundedTo(a, w.Coin, true)
+		paid, err = paying.roundedTo(a, cmd.Coin, true)
 	}
-	if len(w.Members) > 0 && err == nil {
-		collected, err = w.collect(a)
+	if len(cmd.Members) > 0 && err == nil {
+		collected, err = cmd.collect(a)
 	}
 	if all = slices.Concat(all, paid, collected); len(all) == 0 && err == nil {
 		err = reason.New("sale/is-completed")
@@ -83,26 +83,26 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 }
 
 // collect returns the members' ticks.
-func (w HandOver) collect(a *Author) (all []Statement, err error) {
-	first, err := desk.FindOrder(a.State, w.Order)
-	if !w.WholeDay || err != nil {
-		return CollectOrder{Order: w.Order, Who: w.Members}.Statements(a)
+func (cmd HandOver) collect(a *Author) (all []Unsigned, err error) {
+	first, err := desk.FindOrder(a.State, cmd.Order)
+	if !cmd.WholeDay || err != nil {
+		return CollectOrder{Order: cmd.Order, Who: cmd.Members}.Records(a)
 	}
 	for _, o := range a.SameDay(first) {
 		if o.Status != order.Delivered {
 			continue
 		}
-		members := slices.DeleteFunc(slices.Clone(w.Members), func(typed string) bool {
+		members := slices.DeleteFunc(slices.Clone(cmd.Members), func(typed string) bool {
 			who, err := a.FindBasketOwner(o, typed) // ticks reports an error
 			return err == nil && !a.State.Orders.Baskets.Has(order.Key{In: o.ID, Of: who})
 		})
-		ticks, err := CollectOrder{Who: members}.ticks(a.Desk, o)
+		ticks, err := CollectOrder{Who: members}.ticks(a.View, o)
 		all = append(all, ticks...)
 		if err != nil {
 			return nil, err
 		}
 	}
-	if len(all)+len(w.Sales) == 0 {
+	if len(all)+len(cmd.Sales) == 0 {
 		return nil, reason.New("order/nothing-changed")
 	}
 	return all, nil
@@ -110,10 +110,10 @@ func (w HandOver) collect(a *Author) (all []Statement, err error) {
 
 // completeSale returns the statement that a customer has what the user now sees for them. cash is the payment
 // that is entered with it, or zero.
-func (a *Author) completeSale(x sale.Sale, cash record.ID) ([]Statement, error) {
+func (a *Author) completeSale(x sale.Sale, cash record.ID) ([]Unsigned, error) {
 	b := x.HandOver(&a.State.Orders)
 	b.Cash = cash
-	return fieldStatement(sale.KindHandOver, b), a.checkGetsAll(x)
+	return fieldRecord(sale.KindHandOver, b), a.checkGetsAll(x)
 }
 
 // checkGetsAll refuses a hand-over before the delivery if the packing list has less than was ordered. The customer
@@ -130,7 +130,7 @@ func (a *Author) checkGetsAll(x sale.Sale) error {
 }
 
 // completeSaleOn records a hand-over on a day in the co-op's time zone.
-func (a *Author) completeSaleOn(x sale.Sale, typed string) ([]Statement, error) {
+func (a *Author) completeSaleOn(x sale.Sale, typed string) ([]Unsigned, error) {
 	local := desk.ZoneOf(a.State.People)
 	first, today := bank.DayOf(time.UnixMilli(x.Time).In(local)), bank.DayOf(a.Now.In(local))
 	day, err := readDayOr(typed, today)
@@ -139,7 +139,7 @@ func (a *Author) completeSaleOn(x sale.Sale, typed string) ([]Statement, error) 
 	}
 	b, d := x.HandOver(&a.State.Orders), day.Time()
 	b.At = time.Date(d.Year(), d.Month(), d.Day(), 12, 0, 0, 0, local).UnixMilli()
-	return fieldStatement(sale.KindHandOver, b), cmp.Or(err, a.checkGetsAll(x))
+	return fieldRecord(sale.KindHandOver, b), cmp.Or(err, a.checkGetsAll(x))
 }
 
 // ReopenSale takes back that a customer has their goods. It also discards the cash that was entered with the
@@ -148,8 +148,8 @@ type ReopenSale struct {
 	Sale string `json:"sale"` // its reference, its ID or a prefix of that
 }
 
-func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
-	x, err := desk.FindSale(a.State, w.Sale)
+func (cmd ReopenSale) Records(a *Author) (all []Unsigned, err error) {
+	x, err := desk.FindSale(a.State, cmd.Sale)
 	if err != nil {
 		return nil, err
 	}
@@ -158,8 +158,8 @@ func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 		if a.State.Ledger.KindOf(k.Account) != ledger.OwnerCash || k.Payment() != cash {
 			continue
 		}
-		discard := bookStatements(bank.BookBody{Account: k.Account, Lines: []bank.LineBody{k.Signed(bank.Version{})}})
-		if a.checkStatement(discard[0]) == nil {
+		discard := bookRecords(bank.BookBody{Account: k.Account, Lines: []bank.LineBody{k.Signed(bank.Version{})}})
+		if a.checkRecord(discard[0]) == nil {
 			all = append(all, discard...)
 		}
 	}
@@ -169,13 +169,13 @@ func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 			return all, nil
 		}
 	}
-	return append(all, fieldStatement(sale.KindHandOver, sale.HandOverBody{Sale: x.ID, Undo: true})...), nil
+	return append(all, fieldRecord(sale.KindHandOver, sale.HandOverBody{Sale: x.ID, Undo: true})...), nil
 }
 
 // latestTick returns the payment that was entered with the latest hand-over of a sale, or zero. second is true if the
 // customer already had the goods.
 func (a *Author) latestTick(id record.ID) (cash record.ID, second bool) {
-	for b := range recentBodies[sale.HandOverBody](a.Desk, sale.KindHandOver) {
+	for b := range recentBodies[sale.HandOverBody](a.View, sale.KindHandOver) {
 		switch {
 		case b.Sale != id:
 		case cash != record.ID{}:

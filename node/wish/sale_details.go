@@ -26,28 +26,28 @@ type EditStorefront struct {
 	Prepay   *bool   `json:"prepay,omitempty"` // ask customers to pay fixed prices on acceptance; any buyer may set it
 }
 
-func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
+func (cmd EditStorefront) Records(a *Author) (_ []Unsigned, err error) {
 	f, open := a.State.Sales.Storefront()
 	d := f.Details
-	setIfGiven(&d.Name, w.Name)
-	setIfGiven(&d.Tagline, w.Tagline)
-	setIfGiven(&d.Colour, w.Colour)
-	setIfGiven(&d.Language, w.Language)
-	setIfGiven(&d.Contact, w.Contact)
-	setIfGiven(&d.Pickup, w.Pickup)
-	setIfGiven(&d.Legal, w.Legal)
-	setIfGiven(&d.Privacy, w.Privacy)
-	setIfGiven(&d.Prepay, w.Prepay)
+	setIfGiven(&d.Name, cmd.Name)
+	setIfGiven(&d.Tagline, cmd.Tagline)
+	setIfGiven(&d.Colour, cmd.Colour)
+	setIfGiven(&d.Language, cmd.Language)
+	setIfGiven(&d.Contact, cmd.Contact)
+	setIfGiven(&d.Pickup, cmd.Pickup)
+	setIfGiven(&d.Legal, cmd.Legal)
+	setIfGiven(&d.Privacy, cmd.Privacy)
+	setIfGiven(&d.Prepay, cmd.Prepay)
 	tidyDetails(&d)
-	if w.Logo != nil {
-		if d.Logo = nil; len(*w.Logo) > 0 {
-			d.Logo, err = picture.Logo(*w.Logo, sale.MaxLogoLen)
+	if cmd.Logo != nil {
+		if d.Logo = nil; len(*cmd.Logo) > 0 {
+			d.Logo, err = picture.Logo(*cmd.Logo, sale.MaxLogoLen)
 		}
 	}
 	if open && err == nil && bytes.Equal(record.MarshalFields(d), record.MarshalFields(f.Details)) {
 		err = reason.New("document/nothing-changed")
 	}
-	return fieldStatement(sale.KindEdit, d), cmp.Or(err, sale.Storefront{Details: d}.Check())
+	return fieldRecord(sale.KindEdit, d), cmp.Or(err, sale.Storefront{Details: d}.Check())
 }
 
 func tidyDetails(d *sale.Details) {

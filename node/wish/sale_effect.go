@@ -47,7 +47,7 @@ func storefrontSwitch() field {
 			return nil
 		})
 	f.syntax, f.scan = []string{",SETTING=VALUE,SETTING=VALUE", ",off"}, scanStorefront
-	return offering(func(*desk.Desk) []Choice {
+	return offering(func(*desk.View) []Choice {
 		return []Choice{
 			{Value: "on", Label: reason.New("form/storefront-on"), Selected: true},
 			{Value: "off", Label: reason.New("form/storefront-off")},
@@ -117,9 +117,9 @@ func readSiteHost(a *Author, typed string, _ Values, f *sale.Storefront) (err er
 }
 
 // siteHostChoices offers the current host and the archives, because sellers fetch requests only from an archive.
-func siteHostChoices(d *desk.Desk) []Choice {
-	f, _ := d.State.Sales.Storefront()
-	all := personChoices(d, func(m member.Member) bool { return m.Status == member.StatusArchive || m.ID == f.Host })
+func siteHostChoices(v *desk.View) []Choice {
+	f, _ := v.State.Sales.Storefront()
+	all := personChoices(v, func(m member.Member) bool { return m.Status == member.StatusArchive || m.ID == f.Host })
 	for i := range all {
 		all[i].Selected = all[i].Value == f.Host.String()
 	}
@@ -133,10 +133,10 @@ func shownParts(f *sale.Storefront) map[string]*bool {
 }
 
 // shownChoices offers the [shownParts], "supplier=ID", and "decision=ID" for the decisions that are public.
-func shownChoices(d *desk.Desk) []Choice {
-	f, _ := d.State.Sales.Storefront()
+func shownChoices(v *desk.View) []Choice {
+	f, _ := v.State.Sales.Storefront()
 	all := []Choice{{Value: "shelf", Label: reason.New("form/show-shelf"), Selected: f.Shelf}}
-	for id := range d.State.Orders.Suppliers.All() {
+	for id := range v.State.Orders.Suppliers.All() {
 		all = append(all, Choice{Value: "supplier=" + id.String(), Label: reason.New("form/show-supplier", id),
 			Selected: slices.Contains(f.Suppliers, id)})
 	}
@@ -145,7 +145,7 @@ func shownChoices(d *desk.Desk) []Choice {
 		Choice{Value: "bylaws", Label: reason.New("form/show-bylaws"), Selected: f.Bylaws},
 		Choice{Value: "totals", Label: reason.New("form/show-totals"), Selected: f.Totals})
 	for _, id := range f.Decisions {
-		p, _ := d.State.Proposals.Proposals.Get(id)
+		p, _ := v.State.Proposals.Proposals.Get(id)
 		label := reason.New("form/show-decision", p.Title)
 		all = append(all, Choice{Value: "decision=" + id.String(), Label: label, Selected: true})
 	}
@@ -153,11 +153,11 @@ func shownChoices(d *desk.Desk) []Choice {
 }
 
 // unpublishedChoices offers the latest decisions that are not public.
-func unpublishedChoices(d *desk.Desk) (all []Choice) {
-	f, _ := d.State.Sales.Storefront()
+func unpublishedChoices(v *desk.View) (all []Choice) {
+	f, _ := v.State.Sales.Storefront()
 	var decided []proposal.Proposal
-	for id, p := range d.State.Proposals.Proposals.All() {
-		if !d.State.Proposals.Undecided.Has(id) && !slices.Contains(f.Decisions, id) {
+	for id, p := range v.State.Proposals.Proposals.All() {
+		if !v.State.Proposals.Undecided.Has(id) && !slices.Contains(f.Decisions, id) {
 			decided = append(decided, p)
 		}
 	}
@@ -211,7 +211,7 @@ var settingStart = regexp.MustCompile(`(?:^|,) *([a-z]+)=`)
 
 // scanStorefront takes "off" or a list of SETTING=VALUE. What it does not name stays as it is.
 func scanStorefront(a *Author, name, typed string, v Values) (string, error) {
-	for _, c := range shownChoices(a.Desk) {
+	for _, c := range shownChoices(a.View) {
 		if c.Selected {
 			v["show"] = append(v["show"], c.Value)
 		}

@@ -27,8 +27,8 @@ type ImportSale struct {
 	Encoding string `json:"encoding,omitempty"` // of a CSV file that is not UTF-8, such as "Windows-1252"
 }
 
-func (w ImportSale) Statements(a *Author) ([]Statement, error) {
-	file, err := sheet.Read(bytes.NewReader(w.File), sheet.Options{Encoding: w.Encoding})
+func (cmd ImportSale) Records(a *Author) ([]Unsigned, error) {
+	file, err := sheet.Read(bytes.NewReader(cmd.File), sheet.Options{Encoding: cmd.Encoding})
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +37,7 @@ func (w ImportSale) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("sale/not-an-order", sale.MaxLines)
 	}
 	products := append(desk.PublicProducts(a.State, a.Now), desk.LateProducts(&a.State.Acts, a.Now)...)
-	open := OpenSale{Amount: w.Amount}
+	open := OpenSale{Amount: cmd.Amount}
 	var facts []any // what tells this order from others
 	var wrong []error
 	for _, row := range rows[1:] {
@@ -48,7 +48,7 @@ func (w ImportSale) Statements(a *Author) ([]Statement, error) {
 		if cell("article") == "" || cell("quantity") == "" {
 			return nil, reason.New("sale/not-an-order", sale.MaxLines)
 		}
-		item, err := w.readItem(a, products, cell)
+		item, err := cmd.readItem(a, products, cell)
 		if err != nil {
 			wrong = append(wrong, reason.New("import/row", row.Number, err))
 		}
@@ -113,7 +113,7 @@ func (a *Author) findDelivered(products []desk.Product, cell func(string) string
 }
 
 // readItem reads one row. Coop wrote its numbers, so a comma or a point in them is the decimal mark.
-func (w ImportSale) readItem(
+func (cmd ImportSale) readItem(
 	a *Author, products []desk.Product, cell func(string) string,
 ) (item desk.SaleItem, err error) {
 	number := func(heading string, decimals int) (int64, error) {
@@ -136,7 +136,7 @@ func (w ImportSale) readItem(
 	price, _ := number("net price", int(unit.Scale))
 	currency := cmp.Or(cell("currency"), unit.Code)
 	switch {
-	case !isBlank(w.Amount):
+	case !isBlank(cmd.Amount):
 	case currency != unit.Code && desk.UnitCalled(a.State, currency) != unit.Code:
 		return item, reason.New("sale/file-currency", p.Title, p.Price, text.Begin(currency, 60))
 	case price != p.Price.N:

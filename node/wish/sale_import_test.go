@@ -21,9 +21,9 @@ type bakery struct {
 func newBakery(t *testing.T) bakery {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana.Does(wish.ImportCatalogue{SupplierFile: millFile("Mill", weeklyList)})
-	w := weeklyOrder(ana)
-	w.SupplierFile = wish.SupplierFile{Supplier: "Mill"}
-	b := bakery{House: ana, order: ana.Does(w).String()}
+	cmd := weeklyOrder(ana)
+	cmd.SupplierFile = wish.SupplierFile{Supplier: "Mill"}
+	b := bakery{House: ana, order: ana.Does(cmd).String()}
 	nodetest.Decide([]string{"storefront:supplier=Mill"}, ana)
 	nodetest.AwaitSame(ana)
 	flour, err := desk.FindProduct(desk.PublicProducts(ana.See().State, ana.Now()), "Flour", ana.See().Sells)
@@ -77,10 +77,10 @@ func TestOrderFileKeepsItsDays(t *testing.T) {
 
 func TestOrderFileInAnotherCurrencyNeedsATotal(t *testing.T) {
 	b := newBakery(t)
-	w := b.file("gbp", b.day(4))
-	b.Refuses(w, "import/row", "sale/file-currency")
-	w.Amount = "3.50"
-	b.Does(w)
+	cmd := b.file("gbp", b.day(4))
+	b.Refuses(cmd, "import/row", "sale/file-currency")
+	cmd.Amount = "3.50"
+	b.Does(cmd)
 }
 
 func TestOrderFileIsEnteredOnce(t *testing.T) {
@@ -90,11 +90,11 @@ func TestOrderFileIsEnteredOnce(t *testing.T) {
 	b.Does(undated)
 	b.Refuses(undated, "sale/twice")
 
-	tomorrow := func(w wish.ImportSale) []wish.Statement {
-		return nodetest.Ask(b.House, func(d *desk.Desk) []wish.Statement {
-			later := *d
-			later.Now = d.Now.AddDate(0, 0, 1)
-			all, _ := w.Statements(&wish.Author{Desk: &later})
+	tomorrow := func(cmd wish.ImportSale) []wish.Unsigned {
+		return nodetest.Ask(b.House, func(v *desk.View) []wish.Unsigned {
+			later := *v
+			later.Now = v.Now.AddDate(0, 0, 1)
+			all, _ := cmd.Records(&wish.Author{View: &later})
 			return all
 		})
 	}
@@ -107,6 +107,6 @@ func TestOrderFileIsEnteredOnce(t *testing.T) {
 }
 
 // prepared is a command that signs given statements.
-type prepared []wish.Statement
+type prepared []wish.Unsigned
 
-func (w prepared) Statements(*wish.Author) ([]wish.Statement, error) { return w, nil }
+func (cmd prepared) Records(*wish.Author) ([]wish.Unsigned, error) { return cmd, nil }

@@ -9,8 +9,8 @@ import (
 )
 
 // refundSale signs an entry that refunds a sale. Unlike the rules, it counts the entries that are waiting.
-func (a *Author) refundSale(entry EnterBankLine) ([]Statement, error) {
-	all, refund, err := entry.statementsAfter(a, nil)
+func (a *Author) refundSale(entry EnterBankLine) ([]Unsigned, error) {
+	all, refund, err := entry.recordsAfter(a, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +37,7 @@ func (a *Author) refundSale(entry EnterBankLine) ([]Statement, error) {
 	}
 	unit, _ := a.State.People.Unit(x.Unit)
 	entry.Amount, entry.Out = ledger.FormatAmount(paid.Amount-refund.Magnitude(), unit), false
-	rest, err := entry.Statements(a)
+	rest, err := entry.Records(a)
 	return append(all, rest...), err
 }
 

@@ -7,10 +7,10 @@ import (
 )
 
 // seal returns the statement that creates a sealed text. A helper signs it in their own name.
-func (a *Author) seal(to sealed.Address, text string) ([]Statement, error) {
+func (a *Author) seal(to sealed.Address, text string) ([]Unsigned, error) {
 	body, err := seal.Text(a.Coop, a.Device, to, text)
 	if err != nil {
 		return nil, err
 	}
-	return []Statement{{Kind: document.KindCreate, Body: body, inOwnName: true}}, nil
+	return []Unsigned{{Kind: document.KindCreate, Body: body, inOwnName: true}}, nil
 }

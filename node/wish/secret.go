@@ -16,13 +16,13 @@ type SupportProposal struct {
 	Proposal string `json:"proposal"` // the id of the proposal, or a prefix of it
 }
 
-func (w SupportProposal) Statements(a *Author) ([]Statement, error) {
-	p, err := desk.FindProposal(a.State, w.Proposal)
-	return fieldStatement(proposal.KindSupport, proposal.SupportBody{Poll: p.ID}), err
+func (cmd SupportProposal) Records(a *Author) ([]Unsigned, error) {
+	p, err := desk.FindProposal(a.State, cmd.Proposal)
+	return fieldRecord(proposal.KindSupport, proposal.SupportBody{Poll: p.ID}), err
 }
 
 // secretBallot encrypts the marks that count for voter.
-func (a *Author) secretBallot(poll, voter record.ID, marks []int, why string) ([]Statement, error) {
+func (a *Author) secretBallot(poll, voter record.ID, marks []int, why string) ([]Unsigned, error) {
 	if why != "" {
 		return nil, reason.New("secret/reason")
 	}
@@ -32,7 +32,7 @@ func (a *Author) secretBallot(poll, voter record.ID, marks []int, why string) ([
 		return nil, err
 	}
 	b, err := s.EncryptBallot(poll, voter, marks, rand.Reader)
-	return fieldStatement(proposal.KindSecretBallot, b), err
+	return fieldRecord(proposal.KindSecretBallot, b), err
 }
 
 var secretEffects = []effectSpec{{
@@ -57,8 +57,8 @@ func trusteesField() field {
 }
 
 // trusteeChoices lists the computers that could be trustees. It selects the current ones, or else the tellers.
-func trusteeChoices(d *desk.Desk) (choices []Choice) {
-	people, labels, selected := d.State.People, d.Labels(), d.State.Proposals.Trustees().Devices
+func trusteeChoices(v *desk.View) (choices []Choice) {
+	people, labels, selected := v.State.People, v.Labels(), v.State.Proposals.Trustees().Devices
 	if len(selected) == 0 {
 		selected = people.Tellers[:min(len(people.Tellers), proposal.MaxTrustees)]
 	}
@@ -66,7 +66,7 @@ func trusteeChoices(d *desk.Desk) (choices []Choice) {
 		if !people.InGoodStanding(m) {
 			continue
 		}
-		for _, key := range d.Computers(m) {
+		for _, key := range v.Computers(m) {
 			device, _ := people.Devices.Get(key)
 			choices = append(choices, Choice{
 				Value: m.ID.String() + "/" + key.String(), Name: labels.Name(m.ID), Note: device.Name,

@@ -38,10 +38,10 @@ type ShelfItem struct {
 	Existing bool `json:"existing,omitempty"` // whether to refuse an unknown code instead of adding an item
 }
 
-func (w StockShelf) Statements(a *Author) (all []Statement, err error) {
+func (cmd StockShelf) Records(a *Author) (all []Unsigned, err error) {
 	var bodies []shelf.StockBody
-	for _, in := range w.Items {
-		item, line, err := w.readItem(a, in)
+	for _, in := range cmd.Items {
+		item, line, err := cmd.readItem(a, in)
 		if err != nil {
 			return nil, err
 		}
@@ -52,7 +52,7 @@ func (w StockShelf) Statements(a *Author) (all []Statement, err error) {
 		bodies[last].Lines = append(bodies[last].Lines, line)
 	}
 	for _, b := range bodies {
-		all = append(all, stockStatements(b)...)
+		all = append(all, stockRecords(b)...)
 	}
 	if all == nil {
 		return nil, reason.New("shelf/lines", shelf.MaxLines)
@@ -60,11 +60,11 @@ func (w StockShelf) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-// stockStatements splits b into as many records as it needs. Only the first names its source.
-func stockStatements(b shelf.StockBody) (all []Statement) {
+// stockRecords splits b into as many records as it needs. Only the first names its source.
+func stockRecords(b shelf.StockBody) (all []Unsigned) {
 	for _, run := range splitForBodies(b.Lines, fieldsSize) {
 		for b.Lines = range slices.Chunk(run, shelf.MaxLines) {
-			all = append(all, fieldStatement(shelf.KindStock, b)...)
+			all = append(all, fieldRecord(shelf.KindStock, b)...)
 			b.Source = record.ID{}
 		}
 	}
@@ -72,7 +72,7 @@ func stockStatements(b shelf.StockBody) (all []Statement) {
 }
 
 // readItem returns the item as in changes it, and the line that says so.
-func (w StockShelf) readItem(a *Author, in ShelfItem) (item shelf.Item, l shelf.StockLine, err error) {
+func (cmd StockShelf) readItem(a *Author, in ShelfItem) (item shelf.Item, l shelf.StockLine, err error) {
 	name := text.Line(in.Name)
 	code := cmp.Or(text.Line(in.Code), text.Begin(name, order.MaxCodeLen-1))
 	item, unknown := desk.FindItem(a.State, cmp.Or(in.Code, name))
@@ -84,7 +84,7 @@ func (w StockShelf) readItem(a *Author, in ShelfItem) (item shelf.Item, l shelf.
 	case in.Add != "" && in.Counted != "":
 		return item, l, reason.New("shelf/add-or-count")
 	case unknown != nil:
-		item = shelf.Item{Code: code, Unit: w.Unit, Per: 1}
+		item = shelf.Item{Code: code, Unit: cmd.Unit, Per: 1}
 		if in.Weighed {
 			item.Per = order.Kilogram
 		}
@@ -101,8 +101,8 @@ func (w StockShelf) readItem(a *Author, in ShelfItem) (item shelf.Item, l shelf.
 		}
 		item.Unit, item.Price = u.Code, n
 	}
-	if w.Fund != "" {
-		if item.Fund, err = a.fundOrTreasury(w.Fund); err != nil {
+	if cmd.Fund != "" {
+		if item.Fund, err = a.fundOrTreasury(cmd.Fund); err != nil {
 			return item, l, err
 		}
 	}
@@ -148,8 +148,8 @@ type ShelveSurplus struct {
 	Order string `json:"order"`
 }
 
-func (w ShelveSurplus) Statements(a *Author) ([]Statement, error) {
-	o, err := desk.FindOrder(a.State, w.Order)
+func (cmd ShelveSurplus) Records(a *Author) ([]Unsigned, error) {
+	o, err := desk.FindOrder(a.State, cmd.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -166,7 +166,7 @@ func (w ShelveSurplus) Statements(a *Author) ([]Statement, error) {
 	if len(b.Lines) == 0 {
 		return nil, reason.New("shelf/no-surplus", o.ID)
 	}
-	return stockStatements(b), nil
+	return stockRecords(b), nil
 }
 
 // usedOtherwise reports whether the code of a line belongs to an item with another name, measure or unit.
@@ -190,9 +190,9 @@ type TakenItem struct {
 }
 
 // Booking returns the booking that w would make now.
-func (w TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
+func (cmd TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
 	var lines []shelf.TakeLine
-	for _, in := range w.Items {
+	for _, in := range cmd.Items {
 		item, err := desk.FindItem(s, in.Code)
 		if err != nil {
 			return shelf.Booking{}, err
@@ -214,13 +214,13 @@ func (w TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
 	return b, err
 }
 
-func (w TakeFromShelf) Statements(a *Author) ([]Statement, error) {
-	b, err := w.Booking(a.State)
+func (cmd TakeFromShelf) Records(a *Author) ([]Unsigned, error) {
+	b, err := cmd.Booking(a.State)
 	if err != nil {
 		return nil, err
 	}
-	u, agreed, err := ReadAmount(a.State, w.Total, cmp.Or(w.Unit, b.Unit))
-	if w.Total != "" && (err != nil || agreed != b.Total || u.Code != b.Unit) {
+	u, agreed, err := ReadAmount(a.State, cmd.Total, cmp.Or(cmd.Unit, b.Unit))
+	if cmd.Total != "" && (err != nil || agreed != b.Total || u.Code != b.Unit) {
 		return nil, cmp.Or[error](err, reason.New("shelf/total-changed", reason.Amount{N: b.Total, Unit: b.Unit}))
 	}
 	// The rules would accept it as unpaid, but that is only for bookings that were covered when they were signed.
@@ -235,7 +235,7 @@ func (w TakeFromShelf) Statements(a *Author) ([]Statement, error) {
 		line := shelf.TakeLine{Code: l.Code, Quantity: l.Quantity, Price: l.Price, Per: l.Per, Unit: b.Unit}
 		body.Lines = append(body.Lines, line)
 	}
-	return fieldStatement(shelf.KindTake, body), a.checkOffline(b.Unit, b.Total)
+	return fieldRecord(shelf.KindTake, body), a.checkOffline(b.Unit, b.Total)
 }
 
 // PayBooking pays one of the user's unpaid bookings.
@@ -243,12 +243,12 @@ type PayBooking struct {
 	Booking string `json:"booking"`
 }
 
-func (w PayBooking) Statements(a *Author) ([]Statement, error) {
-	b, err := desk.FindBooking(a.State, w.Booking)
+func (cmd PayBooking) Records(a *Author) ([]Unsigned, error) {
+	b, err := desk.FindBooking(a.State, cmd.Booking)
 	if err == nil && b.Status == shelf.Unpaid {
 		err = a.checkOffline(b.Unit, b.Total)
 	}
-	return fieldStatement(shelf.KindPay, shelf.BookingBody{Booking: b.ID}), err
+	return fieldRecord(shelf.KindPay, shelf.BookingBody{Booking: b.ID}), err
 }
 
 // RefundBooking reverses someone else's booking: the goods return to the stock, and any payment is refunded.
@@ -256,7 +256,7 @@ type RefundBooking struct {
 	Booking string `json:"booking"`
 }
 
-func (w RefundBooking) Statements(a *Author) ([]Statement, error) {
-	b, err := desk.FindBooking(a.State, w.Booking)
-	return fieldStatement(shelf.KindRefund, shelf.BookingBody{Booking: b.ID}), err
+func (cmd RefundBooking) Records(a *Author) ([]Unsigned, error) {
+	b, err := desk.FindBooking(a.State, cmd.Booking)
+	return fieldRecord(shelf.KindRefund, shelf.BookingBody{Booking: b.ID}), err
 }

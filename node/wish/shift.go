@@ -23,23 +23,23 @@ type OpenShift struct {
 	Note   string `json:"note,omitempty"`   // such as where to meet
 }
 
-func (w OpenShift) Statements(a *Author) ([]Statement, error) {
-	start, startErr := readShiftStart(w.Start)
-	end, endErr := readShiftEnd(w.End)
+func (cmd OpenShift) Records(a *Author) ([]Unsigned, error) {
+	start, startErr := readShiftStart(cmd.Start)
+	end, endErr := readShiftEnd(cmd.End)
 	switch {
 	case startErr != nil || endErr != nil:
 		return nil, cmp.Or(startErr, endErr)
-	case w.Dates > shift.MaxSlots:
+	case cmd.Dates > shift.MaxSlots:
 		return nil, reason.New("shift/slots", shift.MaxSlots)
 	}
 	b := shift.OpenBody{
-		Title: text.Line(w.Title), Note: text.Line(w.Note), Points: w.Points, Places: cmp.Or(w.Places, 1),
+		Title: text.Line(cmd.Title), Note: text.Line(cmd.Note), Points: cmd.Points, Places: cmp.Or(cmd.Places, 1),
 	}
-	for i := range int(cmp.Or(w.Dates, 1)) {
-		from := start.AddDate(0, 0, i*int(cmp.Or(w.Every, 7))) // keeps the time of day when clocks change
+	for i := range int(cmp.Or(cmd.Dates, 1)) {
+		from := start.AddDate(0, 0, i*int(cmp.Or(cmd.Every, 7))) // keeps the time of day when clocks change
 		b.Slots = append(b.Slots, shiftSpan(from, end))
 	}
-	return fieldStatement(shift.KindOpen, b), nil
+	return fieldRecord(shift.KindOpen, b), nil
 }
 
 // readShiftStart reads a date with a time, and returns it in the local zone.
@@ -83,12 +83,12 @@ func (w ShiftDate) find(a *Author) (shift.Shift, shift.Slot, error) {
 	return a.State.Shifts.Find(s.ID, cmp.Or(w.Date, 1))
 }
 
-func (w ShiftDate) statements(a *Author, kind string) ([]Statement, error) {
+func (w ShiftDate) records(a *Author, kind string) ([]Unsigned, error) {
 	s, slot, err := w.find(a)
 	if err == nil && kind == shift.KindJoin && slot.Until <= a.Now.UnixMilli() {
 		err = reason.New("shift/over")
 	}
-	return fieldStatement(kind, shift.SlotBody{Shift: s.ID, Slot: slot.Key.Number}), err
+	return fieldRecord(kind, shift.SlotBody{Shift: s.ID, Slot: slot.Key.Number}), err
 }
 
 type (
@@ -100,16 +100,16 @@ type (
 	CancelShift ShiftDate
 )
 
-func (w JoinShift) Statements(a *Author) ([]Statement, error) {
-	return ShiftDate(w).statements(a, shift.KindJoin)
+func (cmd JoinShift) Records(a *Author) ([]Unsigned, error) {
+	return ShiftDate(cmd).records(a, shift.KindJoin)
 }
 
-func (w LeaveShift) Statements(a *Author) ([]Statement, error) {
-	return ShiftDate(w).statements(a, shift.KindLeave)
+func (cmd LeaveShift) Records(a *Author) ([]Unsigned, error) {
+	return ShiftDate(cmd).records(a, shift.KindLeave)
 }
 
-func (w CancelShift) Statements(a *Author) ([]Statement, error) {
-	return ShiftDate(w).statements(a, shift.KindCancel)
+func (cmd CancelShift) Records(a *Author) ([]Unsigned, error) {
+	return ShiftDate(cmd).records(a, shift.KindCancel)
 }
 
 // ConfirmShift records who attended. The organizer confirms the others, and one of them confirms the organizer.
@@ -119,8 +119,8 @@ type ConfirmShift struct {
 	Attended []string `json:"attended"` // names or IDs; empty if nobody came
 }
 
-func (w ConfirmShift) Statements(a *Author) ([]Statement, error) {
-	s, slot, err := ShiftDate{w.Shift, w.Date}.find(a)
+func (cmd ConfirmShift) Records(a *Author) ([]Unsigned, error) {
+	s, slot, err := ShiftDate{cmd.Shift, cmd.Date}.find(a)
 	if err != nil {
 		return nil, err
 	}
@@ -128,6 +128,6 @@ func (w ConfirmShift) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("shift/not-begun", time.UnixMilli(slot.From))
 	}
 	b := shift.ConfirmBody{Shift: s.ID, Slot: slot.Key.Number}
-	b.Attended, err = a.findMembers(w.Attended)
-	return fieldStatement(shift.KindConfirm, b), err
+	b.Attended, err = a.findMembers(cmd.Attended)
+	return fieldRecord(shift.KindConfirm, b), err
 }

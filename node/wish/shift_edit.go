@@ -30,65 +30,65 @@ type EditShift struct {
 	Every uint32 `json:"every,omitempty"` // days from one added date to the next; 0 means 7
 }
 
-func (w EditShift) Statements(a *Author) ([]Statement, error) {
-	s, err := desk.FindShift(a.State, w.Shift)
+func (cmd EditShift) Records(a *Author) ([]Unsigned, error) {
+	s, err := desk.FindShift(a.State, cmd.Shift)
 	if err != nil {
 		return nil, err
 	}
 	details, _ := a.State.Shifts.Details.Get(s.ID)
 	b := shift.EditBody{Shift: s.ID}
-	if w.Title != nil && text.Line(*w.Title) != s.Title {
-		if b.Title = text.Line(*w.Title); b.Title == "" {
+	if cmd.Title != nil && text.Line(*cmd.Title) != s.Title {
+		if b.Title = text.Line(*cmd.Title); b.Title == "" {
 			return nil, reason.New("shift/title", shift.MaxTitleLen)
 		}
 	}
-	if w.Places != nil && *w.Places != s.Places {
-		if b.Places = *w.Places; b.Places == 0 {
+	if cmd.Places != nil && *cmd.Places != s.Places {
+		if b.Places = *cmd.Places; b.Places == 0 {
 			return nil, reason.New("shift/places", shift.MaxPlaces)
 		}
 	}
-	if w.Note != nil && text.Line(*w.Note) != details.Note {
-		b.SetNote, b.Note = true, text.Line(*w.Note)
+	if cmd.Note != nil && text.Line(*cmd.Note) != details.Note {
+		b.SetNote, b.Note = true, text.Line(*cmd.Note)
 	}
-	if w.Points != nil && *w.Points != s.Points {
-		b.SetPoints, b.Points = true, *w.Points
+	if cmd.Points != nil && *cmd.Points != s.Points {
+		b.SetPoints, b.Points = true, *cmd.Points
 	}
-	if b.Moves, err = w.moves(a); err != nil {
+	if b.Moves, err = cmd.moves(a); err != nil {
 		return nil, err
 	}
 	if err := checkDateOrder(a, s, b.Moves); err != nil {
 		return nil, err
 	}
-	if b.Added, err = w.added(a, s, b.Moves); err != nil {
+	if b.Added, err = cmd.added(a, s, b.Moves); err != nil {
 		return nil, err
 	}
 	if b.Title == "" && b.Places == 0 && !b.SetNote && !b.SetPoints && len(b.Moves)+len(b.Added) == 0 {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return fieldStatement(shift.KindEdit, b), nil
+	return fieldRecord(shift.KindEdit, b), nil
 }
 
 // moves returns the new times of the dates whose time changes.
-func (w EditShift) moves(a *Author) (all []shift.Move, err error) {
-	if w.Start == "" && w.End == "" {
+func (cmd EditShift) moves(a *Author) (all []shift.Move, err error) {
+	if cmd.Start == "" && cmd.End == "" {
 		return nil, nil
 	}
-	s, first, err := ShiftDate{w.Shift, w.Date}.find(a)
+	s, first, err := ShiftDate{cmd.Shift, cmd.Date}.find(a)
 	if err != nil {
 		return nil, err
 	}
 	if !first.Open() {
 		return nil, reason.New("shift/final", first.Key.Number)
 	}
-	start, end, err := w.readTimes(first)
+	start, end, err := cmd.readTimes(first)
 	if err != nil {
 		return nil, err
 	}
 	days := int(bank.DayOf(start)) - int(bank.DayOf(time.UnixMilli(first.From)))
-	for n := first.Key.Number; n == first.Key.Number || (w.Later && n <= s.Slots); n++ {
+	for n := first.Key.Number; n == first.Key.Number || (cmd.Later && n <= s.Slots); n++ {
 		_, slot, _ := a.State.Shifts.Find(s.ID, n)
 		span := shiftSpan(parse.At(time.UnixMilli(slot.From).AddDate(0, 0, days), start), end)
-		if w.End == "" {
+		if cmd.End == "" {
 			span.Until = span.From + slot.Until - slot.From
 		}
 		if slot.Open() && (span.From != slot.From || span.Until != slot.Until) {
@@ -117,30 +117,30 @@ func checkDateOrder(a *Author, s shift.Shift, moves []shift.Move) error {
 }
 
 // readTimes returns the new start of a slot, and the time of day of its end if that was typed.
-func (w EditShift) readTimes(slot shift.Slot) (start, end time.Time, err error) {
+func (cmd EditShift) readTimes(slot shift.Slot) (start, end time.Time, err error) {
 	start = time.UnixMilli(slot.From)
-	if clock, ok := parse.Clock(w.Start); ok {
+	if clock, ok := parse.Clock(cmd.Start); ok {
 		start = parse.At(start, clock)
-	} else if w.Start != "" {
-		start, err = readShiftStart(w.Start)
+	} else if cmd.Start != "" {
+		start, err = readShiftStart(cmd.Start)
 	}
-	if err == nil && w.End != "" {
-		end, err = readShiftEnd(w.End)
+	if err == nil && cmd.End != "" {
+		end, err = readShiftEnd(cmd.End)
 	}
 	return start, end, err
 }
 
 // added returns the dates that follow the last one, which may just have been moved.
-func (w EditShift) added(a *Author, s shift.Shift, moves []shift.Move) (all []shift.Span, err error) {
-	if w.Add > shift.MaxSlots {
+func (cmd EditShift) added(a *Author, s shift.Shift, moves []shift.Move) (all []shift.Span, err error) {
+	if cmd.Add > shift.MaxSlots {
 		return nil, reason.New("shift/slots", shift.MaxSlots)
 	}
 	_, last, _ := a.State.Shifts.Find(s.ID, s.Slots)
 	if n := len(moves); n > 0 && moves[n-1].Slot == s.Slots {
 		last.From, last.Until = moves[n-1].From, moves[n-1].Until
 	}
-	for i := range int(w.Add) {
-		from := time.UnixMilli(last.From).AddDate(0, 0, (i+1)*int(cmp.Or(w.Every, 7)))
+	for i := range int(cmd.Add) {
+		from := time.UnixMilli(last.From).AddDate(0, 0, (i+1)*int(cmp.Or(cmd.Every, 7)))
 		all = append(all, shiftSpan(from, time.UnixMilli(last.Until)))
 	}
 	return all, nil

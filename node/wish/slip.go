@@ -55,27 +55,27 @@ type PlannedSlip struct {
 	Awaits   record.ID // the account for which someone must still accept it, or zero
 	Corrects bool      // whether Earlier has another amount
 
-	private   bool  // whether its note is sealed instead of being part of the payment
-	drift     int64 // by how much [fitLimits] may lower its amount
-	again     bool  // see [EnterSlips.Again]
-	statement Statement
-	doubts    []*reason.Reason // about how it was read; they matter only if it is not skipped
-	guess     *reason.Reason   // which budget was assumed, or nil
+	private  bool  // whether its note is sealed instead of being part of the payment
+	drift    int64 // by how much [fitLimits] may lower its amount
+	again    bool  // see [EnterSlips.Again]
+	unsigned Unsigned
+	doubts   []*reason.Reason // about how it was read; they matter only if it is not skipped
+	guess    *reason.Reason   // which budget was assumed, or nil
 }
 
-func (w EnterSlips) Statements(a *Author) ([]Statement, error) {
-	plan, err := w.Plan(a.Desk)
+func (cmd EnterSlips) Records(a *Author) ([]Unsigned, error) {
+	plan, err := cmd.Plan(a.View)
 	if err != nil {
 		return nil, err
 	}
 	var paid []ledger.Payment
-	var all []Statement
+	var all []Unsigned
 	for _, s := range plan.entered {
 		note, err := s.sealNote(a)
 		if err != nil {
 			return nil, reason.New("import/row", s.Row, err)
 		}
-		all = append(append(all, s.statement), note...)
+		all = append(append(all, s.unsigned), note...)
 		if s.Awaits != s.From && s.Budget == 0 {
 			paid = append(paid, ledger.Payment{From: s.From, To: s.To, Unit: s.Unit, Amount: s.Amount})
 		}
@@ -84,7 +84,7 @@ func (w EnterSlips) Statements(a *Author) ([]Statement, error) {
 }
 
 // sealNote returns the private note that follows a slip, if it has one.
-func (s *PlannedSlip) sealNote(a *Author) ([]Statement, error) {
+func (s *PlannedSlip) sealNote(a *Author) ([]Unsigned, error) {
 	if !s.private || s.Note == "" {
 		return nil, nil
 	}
@@ -104,29 +104,29 @@ func (s *PlannedSlip) sealNote(a *Author) ([]Statement, error) {
 	if to.To == (record.ID{}) {
 		return nil, reason.New("message/coop-account")
 	}
-	return aboutPrevious(func(payment record.ID) ([]Statement, error) {
+	return aboutPrevious(func(payment record.ID) ([]Unsigned, error) {
 		to.About = payment
 		return a.seal(to, s.Note)
 	})
 }
 
 // Plan reads the slips and tries them on a copy of the state.
-func (w EnterSlips) Plan(d *desk.Desk) (plan SlipPlan, err error) {
-	if d.Own() != d { // each slip says whose account it uses
+func (cmd EnterSlips) Plan(v *desk.View) (plan SlipPlan, err error) {
+	if v.Own() != v { // each slip says whose account it uses
 		return plan, reason.New("helper/personal")
 	}
-	if err := d.Coop.Backlogged(d.Device); err != nil {
+	if err := v.Coop.Backlogged(v.Device); err != nil {
 		return plan, err
 	}
-	if plan, err = w.read(&Author{Desk: d}); err != nil {
+	if plan, err = cmd.read(&Author{View: v}); err != nil {
 		return plan, err
 	}
-	if !w.Again {
-		plan.skipEarlier(d, len(w.Table) > 0)
+	if !cmd.Again {
+		plan.skipEarlier(v, len(cmd.Table) > 0)
 	} else if len(plan.Slips) > 1 {
-		plan.warnOfRepeats(d)
+		plan.warnOfRepeats(v)
 	}
-	err = plan.try(d)
+	err = plan.try(v)
 	return plan, err
 }
 
@@ -138,7 +138,7 @@ func (p *SlipPlan) warn(row int, what *reason.Reason) {
 const maxSlipPasses = 3
 
 // try finds the statements for the slips that are not skipped, the earliest first.
-func (p *SlipPlan) try(d *desk.Desk) error {
+func (p *SlipPlan) try(v *desk.View) error {
 	var left []*PlannedSlip
 	skipped := 0
 	for i, s := range p.Slips {
@@ -160,18 +160,18 @@ func (p *SlipPlan) try(d *desk.Desk) error {
 	slices.SortStableFunc(left, func(a, b *PlannedSlip) int { return cmp.Compare(a.Day, b.Day) })
 	var wrong []error
 	forOthers := map[int]bool{} // by row
-	trial := d.Coop.Trial(d.Device)
+	trial := v.Coop.Trial(v.Device)
 	for pass := range maxSlipPasses {
 		todo := left
 		left, wrong = nil, nil
 		for _, s := range todo {
-			switch statement, err := s.try(d, trial); {
+			switch unsigned, err := s.try(v, trial); {
 			case reason.Is(err, coop.BugTrial):
 				return err
 			case reason.Is(err, "slip/own-budget") && len(p.Slips) > 1: // two treasurers may share the sheet
 				p.warn(s.Row, reason.New("slip/for-colleague"))
 				forOthers[s.Row] = true
-			case reason.Is(err, "payment/needs-helper") && len(p.Slips) > 1 && !isGone(d.State, s.From): // or helpers
+			case reason.Is(err, "payment/needs-helper") && len(p.Slips) > 1 && !isGone(v.State, s.From): // or helpers
 				p.warn(s.Row, reason.New("slip/for-helper", s.From))
 				forOthers[s.Row] = true
 			case pass == maxSlipPasses-1 && p.awaitedBy(s, err) != nil:
@@ -179,10 +179,10 @@ func (p *SlipPlan) try(d *desk.Desk) error {
 				p.warn(s.Row, reason.New("slip/after-acceptance", first.Awaits, first.Row))
 				forOthers[s.Row] = true
 			case err != nil:
-				left, wrong = append(left, s), append(wrong, reason.New("import/row", s.Row, s.explain(d.State, err)))
+				left, wrong = append(left, s), append(wrong, reason.New("import/row", s.Row, s.explain(v.State, err)))
 			default:
-				s.statement, p.entered = statement, append(p.entered, s)
-				p.warnOfEntered(d.State, s)
+				s.unsigned, p.entered = unsigned, append(p.entered, s)
+				p.warnOfEntered(v.State, s)
 				if s.Budget != 0 {
 					p.warnOfMaximum(trial.Acts(), s)
 				}
@@ -243,13 +243,13 @@ func (p *SlipPlan) warnOfEntered(state *coop.State, s *PlannedSlip) {
 }
 
 // try applies a slip in the name of its payer, or else of its payee, or else of the user.
-func (s *PlannedSlip) try(d *desk.Desk, trial *coop.Trial) (statement Statement, err error) {
-	accounts := []record.ID{s.From, s.To, d.Me.ID}
-	if s.From == d.State.People.Coop {
-		if err := s.chooseBudget(d, trial.Acts()); err != nil {
-			return statement, err
+func (s *PlannedSlip) try(v *desk.View, trial *coop.Trial) (unsigned Unsigned, err error) {
+	accounts := []record.ID{s.From, s.To, v.Me.ID}
+	if s.From == v.State.People.Coop {
+		if err := s.chooseBudget(v, trial.Acts()); err != nil {
+			return unsigned, err
 		}
-		accounts = []record.ID{d.Me.ID}
+		accounts = []record.ID{v.Me.ID}
 	}
 	id, body := trial.NextID(), s.DatedBody
 	body.Amount = fitLimits(trial.Acts(), ledger.Payment{From: s.From, To: s.To, Unit: s.Unit, Amount: s.Amount})
@@ -267,18 +267,18 @@ func (s *PlannedSlip) try(d *desk.Desk, trial *coop.Trial) (statement Statement,
 	}
 	var signer record.ID
 	write := func() {
-		statement = fieldStatement(ledger.KindDated, body)[0]
-		if signer != d.Me.ID {
-			statement = statement.onBehalfOf(signer)
+		unsigned = fieldRecord(ledger.KindDated, body)[0]
+		if signer != v.Me.ID {
+			unsigned = unsigned.onBehalfOf(signer)
 		}
 	}
 	for _, account := range accounts {
-		if !d.PaysFor(account) || (account != d.Me.ID && isGone(d.State, account)) {
+		if !v.PaysFor(account) || (account != v.Me.ID && isGone(v.State, account)) {
 			continue
 		}
 		signer = account
 		write()
-		if err = trial.Apply(id, statement.Kind, statement.Body); !reason.Is(err, coop.OwnBenefit) {
+		if err = trial.Apply(id, unsigned.Kind, unsigned.Body); !reason.Is(err, coop.OwnBenefit) {
 			break
 		}
 	}
@@ -286,7 +286,7 @@ func (s *PlannedSlip) try(d *desk.Desk, trial *coop.Trial) (statement Statement,
 		s.Awaits, body.Copy = made.Answerer(), 0 // rejecting it as a copy would lose its answer
 		write()
 	}
-	return statement, err
+	return unsigned, err
 }
 
 // checkOfflineTogether applies the offline limit to the sum of some payments from each account.
@@ -310,28 +310,28 @@ type AcceptSlips struct {
 	Payments []string `json:"payments"` // ID prefixes
 }
 
-func (w AcceptSlips) Statements(a *Author) ([]Statement, error) {
-	if len(w.Payments) == 0 || len(w.Payments) > maxSlips {
+func (cmd AcceptSlips) Records(a *Author) ([]Unsigned, error) {
+	if len(cmd.Payments) == 0 || len(cmd.Payments) > maxSlips {
 		return nil, reason.New("slip/choose", maxSlips)
 	}
-	var incoming, outgoing []Statement // what comes in may be needed for what goes out
+	var incoming, outgoing []Unsigned // what comes in may be needed for what goes out
 	var requests []ledger.Payment
-	for _, typed := range w.Payments {
+	for _, typed := range cmd.Payments {
 		p, err := desk.FindPayment(a.State, typed)
 		if err != nil {
 			return nil, err
 		}
-		var accept Wish = Accept{Payment: typed}
+		var accept Command = Accept{Payment: typed}
 		if !a.State.Countersigns(a.Me, p) {
 			accept = OnBehalfOf(p.Answerer().String(), accept)
 		}
-		switch statements, err := accept.Statements(a); {
+		switch records, err := accept.Records(a); {
 		case err != nil:
 			return nil, err
 		case p.Asked:
-			outgoing, requests = append(outgoing, statements...), append(requests, p)
+			outgoing, requests = append(outgoing, records...), append(requests, p)
 		default:
-			incoming = append(incoming, statements...)
+			incoming = append(incoming, records...)
 		}
 	}
 	return append(incoming, outgoing...), a.checkOfflineTogether(requests)

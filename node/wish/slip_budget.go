@@ -19,8 +19,8 @@ const anyRecipient = "anyone"
 func recipientField() field {
 	person := personField(traders).labelled(reason.New("form/recipient"))
 	f := person
-	f.choices = func(d *desk.Desk) []Choice {
-		return append(person.choices(d), Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})
+	f.choices = func(v *desk.View) []Choice {
+		return append(person.choices(v), Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})
 	}
 	f.read = func(a *Author, v Values, e *proposal.Effect) error {
 		err := person.read(a, v, e)
@@ -61,7 +61,7 @@ func noteFit(note, purpose string) int64 {
 // chooseBudget finds the line that pays a slip from the treasury: the one whose purpose fits the note best, even if it
 // has too little left. Among equals it prefers one that has enough, and then one that names the recipient or, if no
 // purpose fits, one for anyone. It notes a choice that is a guess.
-func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
+func (s *PlannedSlip) chooseBudget(v *desk.View, acts *coop.Acts) error {
 	var chosen ledger.BudgetKey
 	var best []int64
 	lines := 0
@@ -69,7 +69,7 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 		if !b.Covers(acts.People, ledger.Payment{From: s.From, To: s.To, Unit: s.Unit}) { // whatever the amount
 			continue
 		}
-		fit := noteFit(s.Note, d.BudgetPurpose(key))
+		fit := noteFit(s.Note, v.BudgetPurpose(key))
 		enough := min(b.Next(), s.Amount)
 		payee := int64(0)
 		if fit == noteUnrelated && acts.Proposals.CheckPayee(acts.People, acts.Ledger, key, s.To) != nil {
@@ -87,7 +87,7 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 	if lines == 0 || (best[0] == noteUnrelated && b.Next() < s.Amount) {
 		return reason.New("slip/no-budget")
 	}
-	fit, purpose := best[0], d.BudgetPurpose(chosen)
+	fit, purpose := best[0], v.BudgetPurpose(chosen)
 	if b.Next() < s.Amount {
 		return reason.New("slip/budget-short", purpose, reason.Amount{N: b.Next(), Unit: s.Unit})
 	}

@@ -27,12 +27,12 @@ type paymentOnDay struct {
 // skipEarlier marks the slips that equal a payment or an open request in people, amount and day. Each of those accounts
 // for one slip, so a sheet can be entered again after it has grown. A file still has the slips that were undone since,
 // while someone who types such a slip means to enter it again.
-func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
-	l := d.State.Ledger
+func (p *SlipPlan) skipEarlier(v *desk.View, fromFile bool) {
+	l := v.State.Ledger
 	first := slices.MinFunc(p.Slips, func(a, b PlannedSlip) int { return cmp.Compare(a.Day, b.Day) }).Day
 	first -= maxDateSlip
-	unmatched, unlisted := map[ledger.AccountKey][]paymentOnDay{}, redirected(d.State)
-	for id, b := range d.DeferredSlips() {
+	unmatched, unlisted := map[ledger.AccountKey][]paymentOnDay{}, redirected(v.State)
+	for id, b := range v.DeferredSlips() {
 		k := ledger.AccountKey{Unit: b.Unit, Owner: b.From}
 		slip := ledger.Payment{ID: id, From: b.From, To: b.To, Unit: b.Unit, Amount: b.Amount, Note: b.Note, For: b.For}
 		unlisted[k] = append(unlisted[k], paymentOnDay{slip, b.Day, b.Amount})
@@ -40,7 +40,7 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 	for _, s := range p.Slips {
 		k := ledger.AccountKey{Unit: s.Unit, Owner: s.From}
 		if _, read := unmatched[k]; !read {
-			unmatched[k] = append(paymentsSince(d.State, k, bank.Day(first)), unlisted[k]...)
+			unmatched[k] = append(paymentsSince(v.State, k, bank.Day(first)), unlisted[k]...)
 			if fromFile {
 				unmatched[k] = append(unmatched[k], undoneSince(l, k, bank.Day(first))...)
 			}
@@ -53,8 +53,8 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 				if !o.isLike(l, s) || !o.isOf(l, s.Day) {
 					return false
 				}
-				reworded := !byNote && o.changesPurpose(d, s)
-				return ((fromFile && !reworded) || o.net > 0) && (!byNote || o.hasNote(d, s.Note))
+				reworded := !byNote && o.changesPurpose(v, s)
+				return ((fromFile && !reworded) || o.net > 0) && (!byNote || o.hasNote(v, s.Note))
 			}
 			at := slices.IndexFunc(unmatched[k], equal)
 			if at < 0 || s.Earlier != (record.ID{}) {
@@ -66,7 +66,7 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 				p.warn(s.Row, reason.New("slip/undone-note", o.ID.Short()))
 			} else if !byNote && o.Note != "" && s.Note != "" {
 				p.warn(s.Row, reason.New("slip/other-note", o.Note))
-			} else if !byNote && s.Note != "" && (s.private || len(d.TradeMessages(o.ID)) > 0) {
+			} else if !byNote && s.Note != "" && (s.private || len(v.TradeMessages(o.ID)) > 0) {
 				p.warn(s.Row, reason.New("slip/private-note", o.ID.Short()))
 			}
 			unmatched[k] = slices.Delete(unmatched[k], at, at+1)
@@ -74,18 +74,18 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 	}
 	for i, s := range p.Slips {
 		if s.Earlier == (record.ID{}) {
-			p.doubtSlip(&p.Slips[i], d, unmatched[ledger.AccountKey{Unit: s.Unit, Owner: s.From}], fromFile)
+			p.doubtSlip(&p.Slips[i], v, unmatched[ledger.AccountKey{Unit: s.Unit, Owner: s.From}], fromFile)
 		}
 	}
 	if fromFile {
-		p.doubtPayers(d)
+		p.doubtPayers(v)
 	}
 }
 
 // warnOfRepeats names the rows that [EnterSlips.Again] pays a second time. The user may have meant only one of them.
-func (p *SlipPlan) warnOfRepeats(d *desk.Desk) {
+func (p *SlipPlan) warnOfRepeats(v *desk.View) {
 	compared := SlipPlan{Slips: slices.Clone(p.Slips)}
-	compared.skipEarlier(d, false)
+	compared.skipEarlier(v, false)
 	for _, s := range compared.Slips {
 		if s.Earlier != (record.ID{}) {
 			p.warn(s.Row, reason.New("slip/repeated", s.Earlier.Short()))
@@ -94,8 +94,8 @@ func (p *SlipPlan) warnOfRepeats(d *desk.Desk) {
 }
 
 // doubtPayers warns of the new rows of a file that equal a slip of another payer, which no row accounts for.
-func (p *SlipPlan) doubtPayers(d *desk.Desk) {
-	l, known := d.State.Ledger, map[record.ID]bool{}
+func (p *SlipPlan) doubtPayers(v *desk.View) {
+	l, known := v.State.Ledger, map[record.ID]bool{}
 	for _, s := range p.Slips {
 		known[s.Earlier] = true
 	}
@@ -116,7 +116,7 @@ func (p *SlipPlan) doubtPayers(d *desk.Desk) {
 				was.To = s.To
 			}
 			if !known[o.ID] && o.From != s.From && o.Unit == s.Unit && was.day == s.Day && was.isLike(l, s) &&
-				was.mayHaveNote(d, s.Note) {
+				was.mayHaveNote(v, s.Note) {
 				p.warn(s.Row, reason.New("slip/other-payer", o.From, o.ID.Short()))
 				break
 			}
@@ -126,15 +126,15 @@ func (p *SlipPlan) doubtPayers(d *desk.Desk) {
 
 // changesPurpose reports whether a slip differs from o in being a gift, or names another budget. If o was undone, the
 // slip is then its correction. Any other new note may just be a remark.
-func (o paymentOnDay) changesPurpose(d *desk.Desk, s PlannedSlip) bool {
-	l := d.State.Ledger
+func (o paymentOnDay) changesPurpose(v *desk.View, s PlannedSlip) bool {
+	l := v.State.Ledger
 	if s.Note == "" {
 		return false
 	}
-	if s.From == d.State.People.Coop {
-		was := noteFit(s.Note, d.PaymentPurpose(o.Payment))
+	if s.From == v.State.People.Coop {
+		was := noteFit(s.Note, v.PaymentPurpose(o.Payment))
 		for key := range l.Budgets.All() {
-			if noteFit(s.Note, d.BudgetPurpose(key)) > was {
+			if noteFit(s.Note, v.BudgetPurpose(key)) > was {
 				return true
 			}
 		}
@@ -143,18 +143,18 @@ func (o paymentOnDay) changesPurpose(d *desk.Desk, s PlannedSlip) bool {
 }
 
 // hasNote reports whether o has a note, either openly or as a private one that the user can read.
-func (o paymentOnDay) hasNote(d *desk.Desk, note string) bool {
-	return text.Same(o.Note, note) || slices.ContainsFunc(d.TradeMessages(o.ID), func(m *desk.Message) bool {
-		private, err := d.Unseal(m.ID)
+func (o paymentOnDay) hasNote(v *desk.View, note string) bool {
+	return text.Same(o.Note, note) || slices.ContainsFunc(v.TradeMessages(o.ID), func(m *desk.Message) bool {
+		private, err := v.Unseal(m.ID)
 		return err == nil && text.Same(private, note)
 	})
 }
 
 // mayHaveNote is like hasNote, and is also true of a private note that the user cannot read.
-func (o paymentOnDay) mayHaveNote(d *desk.Desk, note string) bool {
-	return o.hasNote(d, note) ||
-		(o.Note == "" && slices.ContainsFunc(d.TradeMessages(o.ID), func(m *desk.Message) bool {
-			_, err := d.Unseal(m.ID)
+func (o paymentOnDay) mayHaveNote(v *desk.View, note string) bool {
+	return o.hasNote(v, note) ||
+		(o.Note == "" && slices.ContainsFunc(v.TradeMessages(o.ID), func(m *desk.Message) bool {
+			_, err := v.Unseal(m.ID)
 			return err != nil
 		}))
 }
@@ -187,21 +187,21 @@ func (o paymentOnDay) isLike(l *ledger.State, s PlannedSlip) bool {
 
 // doubtSlip compares a new slip with its payer's payments that no row accounts for. A file's row that differs from one
 // only in its amount was probably corrected in the file, and is skipped. One with another payee gets a warning.
-func (p *SlipPlan) doubtSlip(s *PlannedSlip, d *desk.Desk, others []paymentOnDay, fromFile bool) {
-	l := d.State.Ledger
+func (p *SlipPlan) doubtSlip(s *PlannedSlip, v *desk.View, others []paymentOnDay, fromFile bool) {
+	l := v.State.Ledger
 	for _, o := range others {
 		samePayee := o.hasPayee(l, *s)
-		isSlip := l.StatedDay(o.Payment) != 0 || d.State.Deferred.Has(o.ID)
+		isSlip := l.StatedDay(o.Payment) != 0 || v.State.Deferred.Has(o.ID)
 		sum := reason.Amount{N: o.net, Unit: o.Unit}
 		sameNote := o.day == s.Day || o.isLike(l, *s) // which spares opening the others
-		sameNote = sameNote && o.mayHaveNote(d, s.Note)
+		sameNote = sameNote && o.mayHaveNote(v, s.Note)
 		switch sameRow := isSlip && o.net > 0 && o.day == s.Day && sameNote; {
 		case sameRow && samePayee && fromFile:
 			s.Earlier, s.Corrects = o.ID, true
 			p.warn(s.Row, o.refundAdvice(l, reason.New("slip/corrected", sum, o.ID.Short())))
 		case isSlip && o.net <= 0 && o.day == s.Day && o.isLike(l, *s):
 			p.warn(s.Row, reason.New("slip/replaces", o.ID.Short()))
-		case sameRow && (samePayee || (o.net == s.Amount && s.From != d.State.People.Coop)),
+		case sameRow && (samePayee || (o.net == s.Amount && s.From != v.State.People.Coop)),
 			fromFile && isSlip && o.net > 0 && o.day == s.Day && samePayee:
 			p.warn(s.Row, o.refundAdvice(l, reason.New("slip/resembles", sum, o.To, o.ID.Short())))
 		case !isSlip && o.isLike(l, *s) && (o.day > s.Day || o.Asked),

@@ -42,16 +42,16 @@ type slipRow struct {
 	unit   string // what the table states apart from the amount, or ""
 }
 
-func (w EnterSlips) rows() (rows []slipRow, warnings []*reason.Reason, err error) {
-	for i, s := range w.Slips {
+func (cmd EnterSlips) rows() (rows []slipRow, warnings []*reason.Reason, err error) {
+	for i, s := range cmd.Slips {
 		if s != (Slip{}) {
 			rows = append(rows, slipRow{Slip: s, number: i + 1})
 		}
 	}
-	if w.Table == nil {
+	if cmd.Table == nil {
 		return rows, nil, nil
 	}
-	t, err := tabular.Read(w.Table, w.Layout, slipColumns)
+	t, err := tabular.Read(cmd.Table, cmd.Layout, slipColumns)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -65,9 +65,9 @@ func (w EnterSlips) rows() (rows []slipRow, warnings []*reason.Reason, err error
 }
 
 // read resolves the names, amounts and days of all rows.
-func (w EnterSlips) read(a *Author) (plan SlipPlan, err error) {
+func (cmd EnterSlips) read(a *Author) (plan SlipPlan, err error) {
 	var rows []slipRow
-	if rows, plan.Warnings, err = w.rows(); err != nil {
+	if rows, plan.Warnings, err = cmd.rows(); err != nil {
 		return plan, err
 	}
 	if len(rows) == 0 || len(rows) > maxSlips {
@@ -76,8 +76,8 @@ func (w EnterSlips) read(a *Author) (plan SlipPlan, err error) {
 	var wrong []error
 	plan.respelled = map[string]record.ID{}
 	for _, r := range rows {
-		err := plan.addRow(a, r, w)
-		if err != nil && w.Table != nil {
+		err := plan.addRow(a, r, cmd)
+		if err != nil && cmd.Table != nil {
 			err = tabular.Explain(err)
 		}
 		if err != nil {
@@ -111,7 +111,7 @@ func plainTime(typed string) string {
 	return typed
 }
 
-func (p *SlipPlan) addRow(a *Author, r slipRow, w EnterSlips) error {
+func (p *SlipPlan) addRow(a *Author, r slipRow, cmd EnterSlips) error {
 	if r.unit != "" {
 		r.unit = cmp.Or(desk.UnitCalled(a.State, r.unit), r.unit)
 	}
@@ -119,7 +119,7 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, w EnterSlips) error {
 	day, badDay := a.readPaymentDay(r.Day)
 	from, noPayer := p.findAccount(a, r.From)
 	to, noPayee := p.findAccount(a, r.To)
-	u, n, badAmount := readPositivePayment(a.State, r.Amount, cmp.Or(r.unit, namedUnit(a.State, r.Amount), w.Unit))
+	u, n, badAmount := readPositivePayment(a.State, r.Amount, cmp.Or(r.unit, namedUnit(a.State, r.Amount), cmd.Unit))
 	var away payment // set if the payee is in another co-op
 	if a.isAddress(r.To) && !a.State.People.IsNetwork() {
 		away, noPayee = a.readAddressed(r.To, r.Amount, u.Code)
@@ -157,7 +157,7 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, w EnterSlips) error {
 	if at := slices.IndexFunc(p.Slips, func(s PlannedSlip) bool { return s.DatedBody == b }); at >= 0 {
 		doubts = append(doubts, reason.New("slip/twice", p.Slips[at].Row))
 	}
-	p.Slips = append(p.Slips, PlannedSlip{DatedBody: b, Row: r.number, private: w.PrivateNotes, again: w.Again,
+	p.Slips = append(p.Slips, PlannedSlip{DatedBody: b, Row: r.number, private: cmd.PrivateNotes, again: cmd.Again,
 		doubts: doubts, drift: roundingDrift(a.State.People, u.Code, n)})
 	return nil
 }

@@ -14,8 +14,8 @@ func init() {
 	importers = append(importers, importer{"slips", "amount", "Amount", rows, false, importSlips})
 }
 
-func importSlips(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	plan, err := wish.EnterSlips{Table: file, Layout: l}.Plan(d)
+func importSlips(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+	plan, err := wish.EnterSlips{Table: file, Layout: l}.Plan(v)
 	for _, s := range plan.Slips {
 		cents = append(cents, s.Amount)
 	}

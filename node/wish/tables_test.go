@@ -32,7 +32,7 @@ type importer struct {
 	others         [3]string // the other cells of the header and of two rows, separated by |
 	signed         bool      // whether it takes negative amounts
 	// read returns the amounts in cents, and whether the user is told of anything that was guessed or left out.
-	read func(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error)
+	read func(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error)
 }
 
 var (
@@ -49,7 +49,7 @@ var (
 	}
 )
 
-func importStatement(_ *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+func importStatement(_ *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
 	f, err := statement.Read(file, statement.Layout{Sheet: l.Sheet, Columns: l.Columns, Decimal: l.Decimals,
 		Encoding: l.Encoding, HeaderRow: l.HeaderRow})
 	for _, s := range f.Statements {
@@ -71,8 +71,8 @@ func priceOptions(l sheet.Layout) pricelist.Options {
 		HeaderRow: l.HeaderRow, Unit: "euro"}
 }
 
-func importListings(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	list, err := pricelist.Read(file, desk.Units(d.State), priceOptions(l))
+func importListings(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+	list, err := pricelist.Read(file, desk.Units(v.State), priceOptions(l))
 	for _, r := range list.Rows {
 		number, unit, _ := strings.Cut(r.Price, " ")
 		if unit == "euro" {
@@ -84,7 +84,7 @@ func importListings(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, w
 	return cents, warns || len(list.Unused) > 0, cmp.Or(err, list.Check())
 }
 
-func importCatalogue(_ *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+func importCatalogue(_ *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
 	c, err := pricelist.ReadCatalogue(file, priceOptions(l), pricelist.Pricing{},
 		pricelist.Context{Scales: map[string]int{"euro": 2}})
 	for _, e := range c.Entries {
@@ -93,40 +93,40 @@ func importCatalogue(_ *desk.Desk, file []byte, l sheet.Layout) (cents []int64, 
 	return cents, len(c.Notices)+len(c.Skipped) > 0, cmp.Or(err, c.Check())
 }
 
-func importOpening(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	w := wish.ProposeOpening{Day: "2020-12-31", Table: file, Layout: l}
-	_, warnings, _ := w.ReadTable(d)
-	b, err := w.Body(&wish.Author{Desk: d})
+func importOpening(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+	cmd := wish.ProposeOpening{Day: "2020-12-31", Table: file, Layout: l}
+	_, warnings, _ := cmd.ReadTable(v)
+	b, err := cmd.Body(&wish.Author{View: v})
 	for _, i := range b.Items {
 		cents = append(cents, i.Amount)
 	}
 	return cents, len(warnings) > 0, err
 }
 
-func importMembers(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	_, out, err := wish.MoveIn{From: "komunitin", File: file, Layout: l}.Plan(&wish.Author{Desk: d})
+func importMembers(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+	_, out, err := wish.MoveIn{From: "komunitin", File: file, Layout: l}.Plan(&wish.Author{View: v})
 	for _, r := range out.Rows {
 		cents = append(cents, r.Amount)
 	}
 	return cents, len(out.LeftOut)+len(out.Warnings) > 0, err
 }
 
-func importBill(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	w := wish.SendBill{Note: "Oil", BatchFile: wish.BatchFile{Table: file, Layout: l}}
-	b, err := w.Body(d)
+func importBill(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+	cmd := wish.SendBill{Note: "Oil", BatchFile: wish.BatchFile{Table: file, Layout: l}}
+	b, err := cmd.Body(v)
 	for _, line := range b.Lines {
 		cents = append(cents, line.Amount)
 	}
-	return cents, w.TableWarnings() != nil, err
+	return cents, cmd.TableWarnings() != nil, err
 }
 
-func importJournal(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	w := wish.ProposeJournal{Note: "Oil", BatchFile: wish.BatchFile{Table: file, Layout: l}}
-	b, err := w.Body(d)
+func importJournal(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
+	cmd := wish.ProposeJournal{Note: "Oil", BatchFile: wish.BatchFile{Table: file, Layout: l}}
+	b, err := cmd.Body(v)
 	for _, leg := range b.Legs {
 		cents = append(cents, leg.Amount)
 	}
-	return cents, w.TableWarnings() != nil, err
+	return cents, cmd.TableWarnings() != nil, err
 }
 
 // csv returns a table with semicolons whose header and rows end with the given cells. # is the heading of the amounts.
@@ -184,8 +184,8 @@ type importerCheck struct {
 }
 
 func (c importerCheck) run(file string, l sheet.Layout) (cents []int64, warns bool, err error) {
-	err = nodetest.Ask(c.house, func(d *desk.Desk) (err error) {
-		cents, warns, err = c.read(d, []byte(file), l)
+	err = nodetest.Ask(c.house, func(v *desk.View) (err error) {
+		cents, warns, err = c.read(v, []byte(file), l)
 		return err
 	})
 	return cents, warns, err
@@ -246,7 +246,7 @@ func (c importerCheck) ambiguousFiles() {
 			c.Errorf("a file is read without --%s", option)
 			continue
 		}
-		said := api.AsError(err).Said
+		said := api.AsError(err).Localized
 		q := api.TableQuestionIn(said)
 		if q == nil || q.Option != option || len(q.Choices) < 2 || !strings.Contains(said.Text+said.Hint, "--"+option) {
 			c.Errorf("%v asks %+v, want --%s", err, q, option)

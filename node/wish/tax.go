@@ -22,32 +22,32 @@ type SetTax struct {
 	Name  string   `json:"name,omitempty"`  // defaults to VAT
 }
 
-func (w SetTax) Statements(a *Author) (_ []Statement, err error) {
+func (cmd SetTax) Records(a *Author) (_ []Unsigned, err error) {
 	tax := a.State.Invoices.Tax()
-	tax.Name = cmp.Or(text.Line(w.Name), tax.Name, "VAT")
-	if len(w.Rates) > 0 {
+	tax.Name = cmp.Or(text.Line(cmd.Name), tax.Name, "VAT")
+	if len(cmd.Rates) > 0 {
 		tax.Rates = nil
 	}
-	for i, typed := range w.Rates {
+	for i, typed := range cmd.Rates {
 		if rate, ok := parse.Percent(typed); !ok {
 			return nil, reason.New("tax/unreadable", text.Begin(typed, 40))
 		} else if rate != 0 {
 			tax.Rates = append(tax.Rates, rate)
-		} else if i == 0 && len(w.Rates) > 1 {
+		} else if i == 0 && len(cmd.Rates) > 1 {
 			return nil, reason.New("tax/usual-zero")
 		}
 	}
 	if len(tax.Rates) == 0 && tax.From == 0 {
 		return nil, reason.New("tax/rates", invoice.MaxRates)
 	}
-	if tax.From, err = readDayOr(w.From, tax.From); err == nil && tax.From == 0 {
+	if tax.From, err = readDayOr(cmd.From, tax.From); err == nil && tax.From == 0 {
 		err = reason.New("tax/no-start")
 	}
 	was := a.State.Invoices.Tax()
 	if err == nil && len(was.Rates) > 0 && tax.From > was.From && !slices.Equal(tax.Rates, was.Rates) {
 		err = reason.New("tax/later-start", tax.From.String())
 	}
-	return fieldStatement(invoice.KindTax, tax), err
+	return fieldRecord(invoice.KindTax, tax), err
 }
 
 // readDayOr reads any date. It returns otherwise for an empty text.

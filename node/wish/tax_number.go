@@ -19,19 +19,19 @@ type SetTaxNumber struct {
 	Number string `json:"number,omitempty"` // empty for none
 }
 
-func (w SetTaxNumber) Statements(a *Author) ([]Statement, error) {
-	party, known := desk.FindOwner(a.State, text.Line(w.Party), ledger.OwnerSupplier)
-	number := strings.TrimSpace(text.Line(w.Number))
+func (cmd SetTaxNumber) Records(a *Author) ([]Unsigned, error) {
+	party, known := desk.FindOwner(a.State, text.Line(cmd.Party), ledger.OwnerSupplier)
+	number := strings.TrimSpace(text.Line(cmd.Number))
 	switch err := a.checkBiller(); {
 	case err != nil:
 		return nil, err
 	case !known:
-		return nil, reason.New("supplier/none", w.Party)
+		return nil, reason.New("supplier/none", cmd.Party)
 	case utf8.RuneCountInString(number) > maxTaxNumberLen:
 		return nil, reason.New("tax/long-number", maxTaxNumberLen)
 	case a.State.Clients.Clients.Has(party.ID):
-		return SaveClient{Client: party.ID.String(), TaxNumber: &number}.Statements(a)
+		return SaveClient{Client: party.ID.String(), TaxNumber: &number}.Records(a)
 	}
 	stated := invoice.Details{Reference: party.ID.String(), Seller: invoice.Party{TaxNumber: number}}
-	return createDocument(invoice.DetailsSchemaName, stated.Ops()), nil // see [desk.Desk.TaxNumbers]
+	return createDocument(invoice.DetailsSchemaName, stated.Ops()), nil // see [desk.View.TaxNumbers]
 }

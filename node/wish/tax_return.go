@@ -25,30 +25,30 @@ type RecordTaxReturn struct {
 }
 
 // Doubts says what the return would count twice or never. It has none if w is invalid.
-func (w RecordTaxReturn) Doubts(d *desk.Desk) []*reason.Reason {
-	days, err := w.days(d)
+func (cmd RecordTaxReturn) Doubts(v *desk.View) []*reason.Reason {
+	days, err := cmd.days(v)
 	if err != nil {
 		return nil
 	}
-	return d.TaxBooks(days.Unit).Breaks(days)
+	return v.TaxBooks(days.Unit).Breaks(days)
 }
 
-func (w RecordTaxReturn) days(d *desk.Desk) (invoice.ReturnDays, error) {
-	days, err := (&Author{Desk: d}).readReturnDays(w.From, w.Until, w.Unit)
+func (cmd RecordTaxReturn) days(v *desk.View) (invoice.ReturnDays, error) {
+	days, err := (&Author{View: v}).readReturnDays(cmd.From, cmd.Until, cmd.Unit)
 	switch {
 	case err != nil:
-	case w.Basis == "":
-		days.ByPayment = d.TaxBooks(days.Unit).UsesPaymentDays()
-	case w.Basis == "invoice", w.Basis == "payment":
-		days.ByPayment = w.Basis == "payment"
+	case cmd.Basis == "":
+		days.ByPayment = v.TaxBooks(days.Unit).UsesPaymentDays()
+	case cmd.Basis == "invoice", cmd.Basis == "payment":
+		days.ByPayment = cmd.Basis == "payment"
 	default:
 		err = reason.New("request/field", "basis")
 	}
 	return days, err
 }
 
-func (w RecordTaxReturn) Statements(a *Author) ([]Statement, error) {
-	days, err := w.days(a.Desk)
+func (cmd RecordTaxReturn) Records(a *Author) ([]Unsigned, error) {
+	days, err := cmd.days(a.View)
 	if err != nil {
 		return nil, err
 	}
@@ -57,21 +57,21 @@ func (w RecordTaxReturn) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("tax/not-ended", days.Last.String())
 	}
 	b := invoice.ReturnBody{Days: days, Figures: books.Figures(days), Corrections: books.Corrections(days)}
-	if strings.TrimSpace(w.Amount) != "" {
-		filed, err := a.readSignedAmount(w.Amount, days.Unit)
+	if strings.TrimSpace(cmd.Amount) != "" {
+		filed, err := a.readSignedAmount(cmd.Amount, days.Unit)
 		if err != nil {
 			return nil, err
 		}
 		b.Figures.Due += filed - b.Total()
 	}
-	all := fieldStatement(invoice.KindReturn, b)
-	if !w.Book {
+	all := fieldRecord(invoice.KindReturn, b)
+	if !cmd.Book {
 		return all, nil
 	}
 	for _, move := range books.Report(days).Moves() {
 		m := move.Positive()
 		entry := bank.EntryBody{Day: days.Last, Unit: days.Unit, Debit: m.Debit, Credit: m.Credit, Amount: m.Amount}
-		all = append(all, fieldStatement(bank.KindEntry, entry)...)
+		all = append(all, fieldRecord(bank.KindEntry, entry)...)
 	}
 	return all, nil
 }
@@ -82,13 +82,13 @@ type WithdrawTaxReturn struct {
 	Unit   string `json:"unit,omitempty"` // defaults to that of the bank account
 }
 
-func (w WithdrawTaxReturn) Statements(a *Author) ([]Statement, error) {
-	unit, err := desk.FindTaxUnit(a.State, w.Unit)
+func (cmd WithdrawTaxReturn) Records(a *Author) ([]Unsigned, error) {
+	unit, err := desk.FindTaxUnit(a.State, cmd.Unit)
 	if err != nil {
 		return nil, err
 	}
 	books := a.TaxBooks(unit)
-	r, err := books.Find(w.Return)
+	r, err := books.Find(cmd.Return)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (w WithdrawTaxReturn) Statements(a *Author) ([]Statement, error) {
 			return nil, reason.New("tax/corrected-later", days.First.String(), days.Last.String())
 		}
 	}
-	return fieldStatement(invoice.KindWithdrawReturn, invoice.WithdrawReturnBody{Return: r.ID}), nil
+	return fieldRecord(invoice.KindWithdrawReturn, invoice.WithdrawReturnBody{Return: r.ID}), nil
 }
 
 func (a *Author) readReturnDays(from, until, unit string) (invoice.ReturnDays, error) {

@@ -35,13 +35,13 @@ type town struct {
 // person is a member at one of their computers.
 type person struct {
 	*town
-	name       string
-	key        *record.Private
-	root       *record.Private
-	words      string // recovery phrase, or empty if it is not on this computer
-	alone      bool   // no peer is reachable
-	cards      []desk.Card
-	clockDoubt *reason.Reason // why this computer's clock is suspect
+	name         string
+	key          *record.Private
+	root         *record.Private
+	words        string // recovery phrase, or empty if it is not on this computer
+	alone        bool   // no peer is reachable
+	joinRequests []desk.PendingJoin
+	clockDoubt   *reason.Reason // why this computer's clock is suspect
 }
 
 // found returns a co-op on the latest rules that uses hours and euros. Its founder Ana is the only teller.
@@ -100,41 +100,41 @@ func (w *town) person(name string) *person {
 // join has a sponsor admit a new guest.
 func (w *town) join(sponsor *person, name string) *person {
 	w.t.Helper()
-	p, card := w.newcomer(sponsor, name)
-	sponsor.sign(member.KindAdmit, member.Admit(card, sponsor.key))
+	p, request := w.newcomer(sponsor, name)
+	sponsor.sign(member.KindAdmit, member.Admit(request, sponsor.key))
 	w.commitAll()
 	return p
 }
 
 // newcomer returns an invited person and their join request.
-func (w *town) newcomer(sponsor *person, name string) (*person, member.Card) {
+func (w *town) newcomer(sponsor *person, name string) (*person, member.JoinRequest) {
 	w.t.Helper()
 	p, invite := w.person(name), w.newKey()
 	sponsor.sign(member.KindInvite, member.NewInvite(invite.Public(), 1, 0, false))
-	terms := member.CardTerms{Coop: w.coop.History().Coop(), Name: name, DeviceName: "laptop"}
-	card, err := member.NewCard(terms, invite, p.root, p.key)
+	terms := member.JoinRequestTerms{Coop: w.coop.History().Coop(), Name: name, DeviceName: "laptop"}
+	request, err := member.NewJoinRequest(terms, invite, p.root, p.key)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return p, card
+	return p, request
 }
 
 // receiveJoinRequest delivers a join request to p's computer.
-func (p *person) receiveJoinRequest(c member.Card) {
+func (p *person) receiveJoinRequest(c member.JoinRequest) {
 	words := func() string { return desk.WordsOf(c.Encode()) }
-	p.cards = append(p.cards, desk.Card{Card: c, Bytes: c.Encode(), Seen: p.now, Words: words})
+	p.joinRequests = append(p.joinRequests, desk.PendingJoin{Request: c, Bytes: c.Encode(), Seen: p.now, Words: words})
 }
 
 // addDevice returns another computer of p, without the recovery phrase.
 func (p *person) addDevice(name string) *person {
 	p.t.Helper()
 	o := &person{town: p.town, name: p.name, key: p.newKey(), root: p.root}
-	card, err := member.SignDeviceCard(member.DeviceTerms{Coop: p.coop.History().Coop(), Name: name}, p.root, o.key)
+	grant, err := member.SignDeviceGrant(member.DeviceTerms{Coop: p.coop.History().Coop(), Name: name}, p.root, o.key)
 	if err != nil {
 		p.t.Fatal(err)
 	}
 	p.all = append(p.all, o)
-	p.sign(member.KindDeviceAdd, card.Encode())
+	p.sign(member.KindDeviceAdd, grant.Encode())
 	p.commitAll()
 	return o
 }
@@ -184,7 +184,7 @@ func (w *town) commitAll() {
 			if w.coop.Provisional() == 0 {
 				return
 			}
-			if _, due := w.coop.Minutes().Due(p.key.Public()); due {
+			if _, due := w.coop.Log().Due(p.key.Public()); due {
 				p.sign(coop.KindAck, nil)
 				waits = true
 			}
@@ -193,19 +193,19 @@ func (w *town) commitAll() {
 }
 
 // desk returns the read view of p's node.
-func (p *person) desk() *desk.Desk {
-	d := &desk.Desk{
+func (p *person) desk() *desk.View {
+	v := &desk.View{
 		Load: func(ref history.Ref) *record.Record { return p.held[ref] },
-		Coop: p.coop, State: p.coop.State(), Device: p.key.Public(), Now: p.now, Since: p.now.Add(-time.Hour), Cards: p.cards,
-		Here: desk.Here{Joined: true, Known: true, Words: p.words != "", Clock: p.clockDoubt, ClockBlocked: p.clockDoubt != nil},
+		Coop: p.coop, State: p.coop.State(), Device: p.key.Public(), Now: p.now, Since: p.now.Add(-time.Hour), Joins: p.joinRequests,
+		Local: desk.Local{Joined: true, Known: true, Words: p.words != "", Clock: p.clockDoubt, ClockBlocked: p.clockDoubt != nil},
 	}
-	d.Me, _ = d.State.People.Author(d.Device)
+	v.Me, _ = v.State.People.Author(v.Device)
 	for _, o := range p.all {
 		if o != p && !p.alone {
-			d.Peers = append(d.Peers, replica.Peer{Device: o.key.Public(), Live: true})
+			v.Peers = append(v.Peers, replica.Peer{Device: o.key.Public(), Live: true})
 		}
 	}
-	return d
+	return v
 }
 
 // state returns the state that all computers share.
@@ -220,17 +220,17 @@ func (p *person) author() *wish.Author {
 		ref, _ := h.Find(id)
 		return h.At(ref).Time
 	}
-	return &wish.Author{Desk: p.desk(), Key: p.key, Words: p.words, Held: held}
+	return &wish.Author{View: p.desk(), Key: p.key, Words: p.words, Held: held}
 }
 
 // tryRun signs the statements of a command, or returns why it is refused.
-func (p *person) tryRun(w wish.Wish) (ids []record.ID, err error) {
+func (p *person) tryRun(cmd wish.Command) (ids []record.ID, err error) {
 	p.t.Helper()
-	statements, err := p.author().Permitted(w)
+	records, err := p.author().Permitted(cmd)
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range statements {
+	for _, s := range records {
 		if s.Naming != nil {
 			s.Body = s.Naming(ids[len(ids)-1])
 		}
@@ -238,7 +238,7 @@ func (p *person) tryRun(w wish.Wish) (ids []record.ID, err error) {
 	}
 	for _, id := range ids {
 		if problem, is := p.state().Problem(id); is {
-			p.t.Errorf("%s's %T was permitted, and has no effect: %v", p.name, w, problem.Reason)
+			p.t.Errorf("%s's %T was permitted, and has no effect: %v", p.name, cmd, problem.Reason)
 		}
 	}
 	p.commitAll()
@@ -246,32 +246,32 @@ func (p *person) tryRun(w wish.Wish) (ids []record.ID, err error) {
 }
 
 // mustRun runs a command that must succeed, and returns the id of its last record.
-func (p *person) mustRun(w wish.Wish) record.ID {
+func (p *person) mustRun(cmd wish.Command) record.ID {
 	p.t.Helper()
-	ids, err := p.tryRun(w)
+	ids, err := p.tryRun(cmd)
 	if err != nil || len(ids) == 0 {
-		p.t.Fatalf("%s's %#v: %d records, %v", p.name, w, len(ids), err)
+		p.t.Fatalf("%s's %#v: %d records, %v", p.name, cmd, len(ids), err)
 	}
 	return ids[len(ids)-1]
 }
 
 // refused checks that a command is refused with the code, that the error's log form
 // contains each of says, and that nothing was signed.
-func (p *person) refused(w wish.Wish, code string, says ...string) {
+func (p *person) refused(cmd wish.Command, code string, says ...string) {
 	p.t.Helper()
 	before := len(p.held)
-	_, err := p.tryRun(w)
+	_, err := p.tryRun(cmd)
 	if !reason.Is(err, code) {
-		p.t.Errorf("%s's %#v: got %v, want %s", p.name, w, err, code)
+		p.t.Errorf("%s's %#v: got %v, want %s", p.name, cmd, err, code)
 		return
 	}
 	for _, word := range says {
 		if !strings.Contains(err.Error(), word) {
-			p.t.Errorf("%s's %#v: got %v, want it to say %q", p.name, w, err, word)
+			p.t.Errorf("%s's %#v: got %v, want it to say %q", p.name, cmd, err, word)
 		}
 	}
 	if n := len(p.held) - before; n > 0 {
-		p.t.Errorf("%s's %#v was refused, and %d records were written", p.name, w, n)
+		p.t.Errorf("%s's %#v was refused, and %d records were written", p.name, cmd, n)
 	}
 }
 

@@ -34,24 +34,24 @@ type WageFigures struct {
 	Employer string `json:"employer,omitempty"`
 }
 
-func (w EnterWages) Statements(a *Author) ([]Statement, error) {
-	l, err := a.findPayList(w.Month, w.Version)
+func (cmd EnterWages) Records(a *Author) ([]Unsigned, error) {
+	l, err := a.findPayList(cmd.Month, cmd.Version)
 	if err != nil {
 		return nil, err
 	}
 	saved := l.Slips
-	if w.AddHours {
+	if cmd.AddHours {
 		l.Slips = slices.Clone(l.Slips)
 		for i, slip := range l.Slips {
 			more := max(0, l.FurtherWork(slip.Worker).Earned)
 			l.Slips[i].Gross, l.Slips[i].Net = slip.Gross+more, slip.Net+more
 		}
 	}
-	slips, err := w.slips(a, l)
+	slips, err := cmd.slips(a, l)
 	l.Slips = saved
 	added := map[record.ID][]hours.Item{}
 	for i, slip := range slips {
-		more := w.addedWork(l, slip)
+		more := cmd.addedWork(l, slip)
 		if more.Minutes != 0 {
 			added[slip.Worker] = more.Items
 		}
@@ -63,11 +63,11 @@ func (w EnterWages) Statements(a *Author) ([]Statement, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case w.Cancel && !a.State.Wages.Booked.Has(l.ID()):
+	case cmd.Cancel && !a.State.Wages.Booked.Has(l.ID()):
 		return nil, reason.New("wage/not-booked")
 	case l.Record != record.ID{} && slices.Equal(slips, l.Slips) && len(added) == 0:
 		return nil, reason.New("wage/unchanged")
-	case len(slips) == 0 && !w.Cancel:
+	case len(slips) == 0 && !cmd.Cancel:
 		return nil, reason.New("wage/nobody")
 	}
 	b := wage.EnterBody{Day: l.Day, Before: l.Before, Unit: l.Unit, Replaces: l.Record}
@@ -78,26 +78,26 @@ func (w EnterWages) Statements(a *Author) ([]Statement, error) {
 		}
 		b.Lines = append(b.Lines, line)
 	}
-	return fieldStatement(wage.KindEnter, b), nil
+	return fieldRecord(wage.KindEnter, b), nil
 }
 
 // addedWork returns a worker's further work if w asks for it, or if their gross pay changes by exactly its pay.
-func (w EnterWages) addedWork(l desk.PayList, slip wage.Slip) desk.Work {
+func (cmd EnterWages) addedWork(l desk.PayList, slip wage.Slip) desk.Work {
 	was, _ := l.SlipOf(slip.Worker)
 	more := l.FurtherWork(slip.Worker)
-	if (w.AddHours && more.Minutes > 0) || (more.Earned != 0 && slip.Gross == was.Gross+more.Earned) {
+	if (cmd.AddHours && more.Minutes > 0) || (more.Earned != 0 && slip.Gross == was.Gross+more.Earned) {
 		return more
 	}
 	return desk.Work{}
 }
 
 // slips applies the typed figures to those of l.
-func (w EnterWages) slips(a *Author, l desk.PayList) (all []wage.Slip, err error) {
-	if w.Cancel {
+func (cmd EnterWages) slips(a *Author, l desk.PayList) (all []wage.Slip, err error) {
+	if cmd.Cancel {
 		return nil, nil
 	}
 	named := map[record.ID]bool{}
-	for _, figures := range w.Slips {
+	for _, figures := range cmd.Slips {
 		m, err := desk.FindMember(a.State, figures.Who)
 		if err != nil {
 			return nil, err
@@ -160,9 +160,9 @@ type ReviewWages struct {
 	Discard bool   `json:"discard,omitempty"`
 }
 
-func (w ReviewWages) Statements(a *Author) ([]Statement, error) {
-	l, err := a.findPayList(w.Month, w.Version)
-	return fieldStatement(wage.KindReview, wage.ReviewBody{List: l.ID(), Version: l.Record, Agree: !w.Discard}), err
+func (cmd ReviewWages) Records(a *Author) ([]Unsigned, error) {
+	l, err := a.findPayList(cmd.Month, cmd.Version)
+	return fieldRecord(wage.KindReview, wage.ReviewBody{List: l.ID(), Version: l.Record, Agree: !cmd.Discard}), err
 }
 
 // AdvanceWage gives the first signature for a bank or cash entry that pays a worker in advance. Their next slip
@@ -174,15 +174,15 @@ type AdvanceWage struct {
 	Day     string `json:"day,omitempty"`     // a date; defaults to today
 }
 
-func (w AdvanceWage) Statements(a *Author) ([]Statement, error) {
-	m, err := desk.FindMember(a.State, w.Who)
+func (cmd AdvanceWage) Records(a *Author) ([]Unsigned, error) {
+	m, err := desk.FindMember(a.State, cmd.Who)
 	if err != nil {
 		return nil, err
 	}
 	if !a.State.Ledger.Owners.Has(wage.AccountID(m.ID)) {
 		return nil, reason.New("wage/no-rate", m.ID)
 	}
-	k, err := EnterBankLine{Account: w.Account, Amount: w.Amount, Out: true, Day: w.Day}.freeKey(a, nil)
+	k, err := EnterBankLine{Account: cmd.Account, Amount: cmd.Amount, Out: true, Day: cmd.Day}.freeKey(a, nil)
 	if err != nil {
 		return nil, err
 	}

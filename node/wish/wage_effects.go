@@ -25,19 +25,19 @@ type ProposePayRate struct {
 	Class   string `json:"class,omitempty"`
 }
 
-func (w ProposePayRate) Statements(a *Author) ([]Statement, error) {
-	fields := Values{"amount": {w.Amount}, "unit": {w.Unit}, "per": {"hour"}, "who": {w.Who},
-		"from": {cmp.Or(w.From, a.Today().Time().Format("2006-01")+"-01")}}
-	if w.Monthly {
+func (cmd ProposePayRate) Records(a *Author) ([]Unsigned, error) {
+	fields := Values{"amount": {cmd.Amount}, "unit": {cmd.Unit}, "per": {"hour"}, "who": {cmd.Who},
+		"from": {cmp.Or(cmd.From, a.Today().Time().Format("2006-01")+"-01")}}
+	if cmd.Monthly {
 		fields.set("per", "month")
 	}
-	if w.Class != "" {
-		if w.Who != "" {
+	if cmd.Class != "" {
+		if cmd.Who != "" {
 			return nil, reason.New("wage/two-scopes")
 		}
-		fields.set("who", classScope+w.Class)
+		fields.set("who", classScope+cmd.Class)
 	}
-	return OpenProposal{Title: w.Title, Changes: []Change{{Kind: proposal.EffectPayRate, Fields: fields}}}.Statements(a)
+	return OpenProposal{Title: cmd.Title, Changes: []Change{{Kind: proposal.EffectPayRate, Fields: fields}}}.Records(a)
 }
 
 // classScope precedes the name of a class where a person's is also possible. No person's name has a slash.
@@ -65,7 +65,7 @@ func readPayAmount(a *Author, typed string, v Values, r *wage.Rate) error {
 	return err
 }
 
-func payPeriods(*desk.Desk) []Choice {
+func payPeriods(*desk.View) []Choice {
 	return []Choice{
 		{Value: "hour", Label: reason.New("form/pay-hourly"), Selected: true},
 		{Value: "month", Label: reason.New("form/pay-monthly")},
@@ -85,12 +85,12 @@ func readPayStart(_ *Author, typed string, _ Values, r *wage.Rate) error {
 	return err
 }
 
-func payScopes(d *desk.Desk) []Choice {
+func payScopes(v *desk.View) []Choice {
 	choices := []Choice{{Label: reason.New("form/pay-everyone"), Selected: true}}
-	for _, c := range d.Classes() {
+	for _, c := range v.Classes() {
 		choices = append(choices, Choice{Value: classScope + c.Name, Label: reason.New("form/pay-class", c.Name)})
 	}
-	return append(choices, personChoices(d, member.Member.Full)...)
+	return append(choices, personChoices(v, member.Member.Full)...)
 }
 
 // readPayScope accepts a class that an earlier effect of the same proposal may create.

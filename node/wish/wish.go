@@ -12,22 +12,22 @@ import (
 	"coop/node/desk"
 )
 
-// Wish is a command. Its Statements method returns the records to sign, or an error
+// Command is a command. Its Statements method returns the records to sign, or an error
 // that says why the command is refused.
-type Wish interface {
-	Statements(*Author) ([]Statement, error)
+type Command interface {
+	Records(*Author) ([]Unsigned, error)
 }
 
 // Author is the member who gives a command, with their node's read view and their keys.
 type Author struct {
-	*desk.Desk
+	*desk.View
 	Key   *record.Private       // this device's signing key
 	Words string                // the recovery phrase, or "" if it is not stored here
 	Held  func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
-// Statement is the kind and body of a record that is yet to be signed.
-type Statement struct {
+// Unsigned is the kind and body of a record that is yet to be signed.
+type Unsigned struct {
 	Kind string
 	Body []byte
 
@@ -40,38 +40,38 @@ type Statement struct {
 
 // Permitted returns the statements of w if the rules allow each in turn, so that a
 // record that would be rejected is never signed. It binds each consent to what the user sees.
-func (a *Author) Permitted(w Wish) ([]Statement, error) {
-	statements, err := a.statementsOf(w)
+func (a *Author) Permitted(cmd Command) ([]Unsigned, error) {
+	records, err := a.recordsOf(cmd)
 	if err != nil {
 		return nil, err
 	}
 	trial, id := a.Coop.Trial(a.Device), record.ID{}
-	for i, s := range statements {
+	for i, s := range records {
 		if s.Naming != nil {
 			s.Body = s.Naming(id)
 		} else {
 			s.Kind, s.Body = trial.Acts().Bind(s.Kind, s.Body)
-			statements[i] = s
+			records[i] = s
 		}
 		id = trial.NextID()
-		if err := a.tryStatement(trial, id, s); err != nil {
+		if err := a.tryRecord(trial, id, s); err != nil {
 			return nil, err
 		}
 	}
-	return statements, nil
+	return records, nil
 }
 
-// checkStatement returns an error if s cannot be signed or would be rejected.
-func (a *Author) checkStatement(s Statement) error {
+// checkRecord returns an error if s cannot be signed or would be rejected.
+func (a *Author) checkRecord(s Unsigned) error {
 	s, err := a.asSigned(s)
 	if err != nil {
 		return err
 	}
-	return a.tryStatement(a.Coop.Trial(a.Device), record.ID{}, s)
+	return a.tryRecord(a.Coop.Trial(a.Device), record.ID{}, s)
 }
 
-// tryStatement is like checkStatement, after the earlier acts of a trial.
-func (a *Author) tryStatement(trial *coop.Trial, id record.ID, s Statement) error {
+// tryRecord is like checkRecord, after the earlier acts of a trial.
+func (a *Author) tryRecord(trial *coop.Trial, id record.ID, s Unsigned) error {
 	err := a.checkRules(trial, id, s)
 	switch n := len(s.Body); {
 	case n <= record.MaxBodyLen, err != nil && strings.HasSuffix(reason.Of(err).Code, "/too-long"):
@@ -83,8 +83,8 @@ func (a *Author) tryStatement(trial *coop.Trial, id record.ID, s Statement) erro
 	}
 }
 
-// checkRules is like tryStatement, whatever the size of s.
-func (a *Author) checkRules(trial *coop.Trial, id record.ID, s Statement) error {
+// checkRules is like tryRecord, whatever the size of s.
+func (a *Author) checkRules(trial *coop.Trial, id record.ID, s Unsigned) error {
 	if err := a.Me.MayWrite(s.Kind); err != nil {
 		return err
 	}
@@ -121,18 +121,18 @@ func (a *Author) checkEdit(e document.Edit) error {
 	return err
 }
 
-func singleStatement(kind string, body any) []Statement {
-	return []Statement{{Kind: kind, Body: record.Marshal(body)}}
+func singleRecord(kind string, body any) []Unsigned {
+	return []Unsigned{{Kind: kind, Body: record.Marshal(body)}}
 }
 
-// fieldStatement is like singleStatement for a body that is a field list.
-func fieldStatement(kind string, body any) []Statement {
-	return []Statement{{Kind: kind, Body: record.MarshalFields(body)}}
+// fieldRecord is like singleRecord for a body that is a field list.
+func fieldRecord(kind string, body any) []Unsigned {
+	return []Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}
 }
 
 // editDocument returns the statement that applies the result of ops to a document. It
 // refuses an edit that changes nothing.
-func (a *Author) editDocument(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Statement, error) {
+func (a *Author) editDocument(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Unsigned, error) {
 	v, ok := a.Coop.Library().Value(doc)
 	if !ok {
 		return nil, reason.New("document/none", doc.Short())
@@ -144,22 +144,22 @@ func (a *Author) editDocument(doc record.ID, ops func(document.Value) ([]documen
 	if list = a.Coop.Library().Typed(doc, list); len(list) == 0 {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return []Statement{a.editStatement(doc, list)}, nil
+	return []Unsigned{a.editRecord(doc, list)}, nil
 }
 
-// editStatement returns an edit of a listing or comment. If the bodies of some of the
+// editRecord returns an edit of a listing or comment. If the bodies of some of the
 // owner's records are still missing, the edit names its base version, because its
 // meaning could otherwise change when they arrive.
-func (a *Author) editStatement(doc record.ID, ops []document.Op) Statement {
+func (a *Author) editRecord(doc record.ID, ops []document.Op) Unsigned {
 	e := document.Edit{Doc: doc, Ops: ops}
-	if version := a.Coop.Library().Version(doc); a.Coop.HollowOf(a.Owner()) && len(version) <= record.MaxParents {
+	if version := a.Coop.Library().Version(doc); a.Coop.HasHeaderOnly(a.Owner()) && len(version) <= record.MaxParents {
 		e.Base = version
 	}
-	return Statement{Kind: document.KindEdit, Body: e.Encode()}
+	return Unsigned{Kind: document.KindEdit, Body: e.Encode()}
 }
 
-func createDocument(schema string, ops []document.Op) []Statement {
-	return []Statement{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
+func createDocument(schema string, ops []document.Op) []Unsigned {
+	return []Unsigned{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
 }
 
 // checkClock returns an error while this computer's clock is too doubtful to base a

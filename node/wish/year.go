@@ -20,23 +20,23 @@ type SignYear struct {
 	Incomplete bool   `json:"incomplete,omitempty"` // whether to sign although something is missing
 }
 
-func (w SignYear) Statements(a *Author) ([]Statement, error) {
-	y, err := a.FindYear(w.Year)
+func (cmd SignYear) Records(a *Author) ([]Unsigned, error) {
+	y, err := a.FindYear(cmd.Year)
 	if err != nil {
 		return nil, err
 	}
 	if err := cmp.Or(a.MaySignYear(y), a.checkClock()); err != nil {
 		return nil, err
 	}
-	b := year.SignBody{First: y.First, Until: y.Until, Digest: a.State.YearEnv().Digest(y), Note: text.Line(w.Note)}
-	if w.Digest != "" && w.Digest != b.Digest.String() {
+	b := year.SignBody{First: y.First, Until: y.Until, Digest: a.State.YearEnv().Digest(y), Note: text.Line(cmd.Note)}
+	if cmd.Digest != "" && cmd.Digest != b.Digest.String() {
 		return nil, reason.New("year/changed", y.Name())
 	}
 	var kinds []string
 	for _, g := range a.YearGaps(y) {
 		if g.Advisory() {
 			continue
-		} else if !w.Incomplete {
+		} else if !cmd.Incomplete {
 			return nil, reason.New("year/incomplete", y.Name(), g.What)
 		}
 		if !slices.Contains(kinds, g.Kind) {
@@ -44,7 +44,7 @@ func (w SignYear) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	b.Lacks = strings.Join(kinds, " ")
-	return fieldStatement(year.KindSign, b), nil
+	return fieldRecord(year.KindSign, b), nil
 }
 
 // WithdrawYearSignature takes back the user's signature of a financial year that is not final.
@@ -53,12 +53,12 @@ type WithdrawYearSignature struct {
 	Note string `json:"note,omitempty"` // why
 }
 
-func (w WithdrawYearSignature) Statements(a *Author) ([]Statement, error) {
-	y, err := a.FindYear(w.Year)
+func (cmd WithdrawYearSignature) Records(a *Author) ([]Unsigned, error) {
+	y, err := a.FindYear(cmd.Year)
 	if err != nil {
 		return nil, err
 	}
-	return fieldStatement(year.KindSign, year.SignBody{First: y.First, Until: y.Until, Note: text.Line(w.Note)}), nil
+	return fieldRecord(year.KindSign, year.SignBody{First: y.First, Until: y.Until, Note: text.Line(cmd.Note)}), nil
 }
 
 // yearEffects describes the effects that concern financial years.
@@ -78,9 +78,9 @@ func readAdoption(a *Author, typed string, _ Values, b *year.AdoptBody) error {
 	return a.CheckYearOver(y)
 }
 
-func adoptableYears(d *desk.Desk) (choices []Choice) {
-	for _, y := range d.State.YearEnv().UpTo(d.Today()) {
-		if d.MayAdoptYear(y) {
+func adoptableYears(v *desk.View) (choices []Choice) {
+	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
+		if v.MayAdoptYear(y) {
 			choices = append(choices, Choice{Value: y.Name(), Name: y.Name(), Selected: choices == nil})
 		}
 	}

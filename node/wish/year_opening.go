@@ -43,25 +43,25 @@ type ProposeOpening struct {
 	Assign map[string]string `json:"assign,omitempty"` // what a name in the table means, or "-"
 }
 
-func (w ProposeOpening) Statements(a *Author) ([]Statement, error) {
-	b, err := w.Body(a)
+func (cmd ProposeOpening) Records(a *Author) ([]Unsigned, error) {
+	b, err := cmd.Body(a)
 	if err != nil {
 		return nil, err
 	}
-	return w.propose(a, b)
+	return cmd.propose(a, b)
 }
 
 // Preview is like [ProposeOpening.Body], and also fails if the sheet could not be proposed.
-func (w ProposeOpening) Preview(a *Author) (year.OpeningBody, error) {
-	b, err := w.Body(a)
+func (cmd ProposeOpening) Preview(a *Author) (year.OpeningBody, error) {
+	b, err := cmd.Body(a)
 	if err == nil {
-		_, err = w.propose(a, b)
+		_, err = cmd.propose(a, b)
 	}
 	return b, err
 }
 
-func (w ProposeOpening) propose(a *Author, b year.OpeningBody) ([]Statement, error) {
-	return a.proposeEach(cmp.Or(text.Line(w.Title), b.Day.String()), openingProposals(b))
+func (cmd ProposeOpening) propose(a *Author, b year.OpeningBody) ([]Unsigned, error) {
+	return a.proposeEach(cmp.Or(text.Line(cmd.Title), b.Day.String()), openingProposals(b))
 }
 
 // maxOpeningBytes limits the effects of one proposal, and leaves room in its record for the other terms.
@@ -74,54 +74,54 @@ func openingProposals(b year.OpeningBody) (all [][]proposal.Effect) {
 			b.Items = rest[:n]
 			return proposal.NewEffect(proposal.EffectOpening, b)
 		}
-		if len(first(1).Card) > room {
+		if len(first(1).Body) > room {
 			all, room = append(all, nil), maxOpeningBytes
 		}
 		n := min(len(rest), year.MaxOpeningItems)
 		e := first(n)
-		for n > 1 && len(e.Card) > room { // items have similar sizes
-			n = max(1, n*room/len(e.Card))
+		for n > 1 && len(e.Body) > room { // items have similar sizes
+			n = max(1, n*room/len(e.Body))
 			e = first(n)
 		}
-		all[len(all)-1], rest, room = append(all[len(all)-1], e), rest[n:], room-len(e.Card)
+		all[len(all)-1], rest, room = append(all[len(all)-1], e), rest[n:], room-len(e.Body)
 	}
 	return all
 }
 
-func (w ProposeOpening) findUnit(d *desk.Desk) (member.Unit, error) {
-	if accounts := desk.BankAccounts(d.State); w.Unit == "" && len(accounts) > 0 {
-		w.Unit = accounts[0].Unit
+func (cmd ProposeOpening) findUnit(v *desk.View) (member.Unit, error) {
+	if accounts := desk.BankAccounts(v.State); cmd.Unit == "" && len(accounts) > 0 {
+		cmd.Unit = accounts[0].Unit
 	}
-	return desk.FindUnit(d.State, w.Unit)
+	return desk.FindUnit(v.State, cmd.Unit)
 }
 
 // Body returns the sheet that w proposes, which may have more items than one effect can.
-func (w ProposeOpening) Body(a *Author) (b year.OpeningBody, err error) {
-	if w, _, err = w.ReadTable(a.Desk); err != nil {
+func (cmd ProposeOpening) Body(a *Author) (b year.OpeningBody, err error) {
+	if cmd, _, err = cmd.ReadTable(a.View); err != nil {
 		return b, err
 	}
-	unit, wrongUnit := w.findUnit(a.Desk)
-	if strings.TrimSpace(w.Day) == "" {
-		earlier := StatedOpening(a.Desk, unit.Code)
+	unit, wrongUnit := cmd.findUnit(a.View)
+	if strings.TrimSpace(cmd.Day) == "" {
+		earlier := StatedOpening(a.View, unit.Code)
 		if earlier.Day == 0 {
 			return b, reason.New("opening/which-day")
 		}
-		w.Day = earlier.Day.String()
+		cmd.Day = earlier.Day.String()
 	}
-	b.Day, err = a.readEntryDay(w.Day)
+	b.Day, err = a.readEntryDay(cmd.Day)
 	if b.Unit, err = unit.Code, cmp.Or(wrongUnit, err); err != nil {
 		return b, err
 	}
-	if b.Items, err = w.items(a, b.Unit); err != nil {
+	if b.Items, err = cmd.items(a, b.Unit); err != nil {
 		return b, err
 	}
 	return checkOpening(a, b)
 }
 
 // items returns the items of all lines, added up.
-func (w ProposeOpening) items(a *Author, unit string) (all []year.OpeningItem, err error) {
-	names, index := NewOpeningNames(a.Desk), map[year.OpeningItem]int{}
-	for _, l := range w.Lines {
+func (cmd ProposeOpening) items(a *Author, unit string) (all []year.OpeningItem, err error) {
+	names, index := NewOpeningNames(a.View), map[year.OpeningItem]int{}
+	for _, l := range cmd.Lines {
 		items, err := l.items(a, names, unit)
 		if err != nil && l.Row != 0 {
 			err = reason.New("import/row", l.Row, tabular.Explain(err))
@@ -147,8 +147,8 @@ func withoutAmount(i year.OpeningItem) year.OpeningItem {
 
 // StatedOpening returns the opening balance sheet in a unit as decisions have stated it so far, without items that are
 // zero. Its day is zero if there is none.
-func StatedOpening(d *desk.Desk, unit string) year.OpeningBody {
-	s, b := d.State, year.OpeningBody{Unit: unit}
+func StatedOpening(v *desk.View, unit string) year.OpeningBody {
+	s, b := v.State, year.OpeningBody{Unit: unit}
 	add := func(i year.OpeningItem) {
 		if day, amount := s.Years.Opened(unit, i); amount != 0 {
 			i.Amount = amount
@@ -171,8 +171,8 @@ func StatedOpening(d *desk.Desk, unit string) year.OpeningBody {
 }
 
 // unchangedOpening returns the earlier items that b does not replace.
-func unchangedOpening(d *desk.Desk, b year.OpeningBody) year.OpeningBody {
-	earlier, replaced := StatedOpening(d, b.Unit), map[year.OpeningItem]bool{}
+func unchangedOpening(v *desk.View, b year.OpeningBody) year.OpeningBody {
+	earlier, replaced := StatedOpening(v, b.Unit), map[year.OpeningItem]bool{}
 	for _, i := range b.Items {
 		replaced[withoutAmount(i)] = true
 	}
@@ -184,7 +184,7 @@ func unchangedOpening(d *desk.Desk, b year.OpeningBody) year.OpeningBody {
 
 // checkOpening compares the treasury's item with what is left, and removes it and the items that change nothing.
 func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
-	if rest := unchangedOpening(a.Desk, b); len(rest.Items) > 0 && rest.Day != b.Day {
+	if rest := unchangedOpening(a.View, b); len(rest.Items) > 0 && rest.Day != b.Day {
 		return b, reason.New("opening/other-day", rest.Day.String())
 	}
 	isTreasury := func(i year.OpeningItem) bool { return i.Account == a.State.People.Coop && i.Class == "" }
@@ -201,7 +201,7 @@ func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
 			return b, reason.New("opening/negative", c.Title())
 		}
 	}
-	if left := OpeningEquity(a.Desk, b); len(stated) > 0 && stated[0].Amount != left {
+	if left := OpeningEquity(a.View, b); len(stated) > 0 && stated[0].Amount != left {
 		return b, reason.New("opening/unbalanced", reason.Amount{N: stated[0].Amount, Unit: b.Unit},
 			reason.Amount{N: left, Unit: b.Unit})
 	}
@@ -217,19 +217,19 @@ func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
 }
 
 // OpeningValue returns the value of an item, and whether it is an asset.
-func OpeningValue(d *desk.Desk, i year.OpeningItem) (value int64, asset bool) {
-	class, _ := d.State.Books.Classes.Get(i.Class)
+func OpeningValue(v *desk.View, i year.OpeningItem) (value int64, asset bool) {
+	class, _ := v.State.Books.Classes.Get(i.Class)
 	if i.Class != "" {
 		return i.Amount * class.Price, false
 	}
-	c, _ := d.State.Categories.Get(i.Category)
-	return i.Amount, c.Kind == category.Asset || d.State.Bank.Accounts.Has(i.Account)
+	c, _ := v.State.Categories.Get(i.Category)
+	return i.Amount, c.Kind == category.Asset || v.State.Bank.Accounts.Has(i.Account)
 }
 
 // OpeningEquity returns what the opening balance sheet leaves for the treasury once b is part of it.
-func OpeningEquity(d *desk.Desk, b year.OpeningBody) (left int64) {
-	for _, i := range slices.Concat(b.Items, unchangedOpening(d, b).Items) {
-		value, asset := OpeningValue(d, i)
+func OpeningEquity(v *desk.View, b year.OpeningBody) (left int64) {
+	for _, i := range slices.Concat(b.Items, unchangedOpening(v, b).Items) {
+		value, asset := OpeningValue(v, i)
 		if !asset {
 			value = -value
 		}

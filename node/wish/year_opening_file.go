@@ -32,12 +32,12 @@ func openingLineOf(r tabular.Row) OpeningLine {
 }
 
 // findRows returns the table without the rows that state nothing. It warns of those that have a name.
-func (w ProposeOpening) findRows() (tabular.Table, error) {
+func (cmd ProposeOpening) findRows() (tabular.Table, error) {
 	spec := tabular.Spec{Fields: openingFields, Leftmost: true, Joins: true}
-	if day, err := parse.Day(w.Day); err == nil {
+	if day, err := parse.Day(cmd.Day); err == nil {
 		spec.Year = strconv.Itoa(day.Year())
 	}
-	t, err := tabular.Read(w.Table, w.Layout, spec)
+	t, err := tabular.Read(cmd.Table, cmd.Layout, spec)
 	var blank []string
 	t.Rows = slices.DeleteFunc(t.Rows, func(r tabular.Row) bool {
 		statesNothing := r.Text("balance")+r.Text("shares") == ""
@@ -71,19 +71,19 @@ func warnOfBlank(names []string) []*reason.Reason {
 
 // emptiedLines returns the names of the lines that have no balance, although one is in force. A form lists every
 // account, so other empty lines are no doubt.
-func (w ProposeOpening) emptiedLines(d *desk.Desk) (emptied []string) {
+func (cmd ProposeOpening) emptiedLines(v *desk.View) (emptied []string) {
 	isBlank := func(l OpeningLine) bool { return strings.TrimSpace(l.Balance) == "" }
-	unit, err := w.findUnit(d)
-	if err != nil || !slices.ContainsFunc(w.Lines, isBlank) {
+	unit, err := cmd.findUnit(v)
+	if err != nil || !slices.ContainsFunc(cmd.Lines, isBlank) {
 		return nil
 	}
-	names, stated := NewOpeningNames(d), map[string]bool{}
-	for _, l := range w.Lines {
+	names, stated := NewOpeningNames(v), map[string]bool{}
+	for _, l := range cmd.Lines {
 		stated[l.Name] = stated[l.Name] || !isBlank(l)
 	}
-	for _, l := range w.Lines {
+	for _, l := range cmd.Lines {
 		if all := names.Meanings(l); len(all) == 1 && !stated[l.Name] {
-			if _, was := d.State.Years.Opened(unit.Code, all[0].Item); was != 0 {
+			if _, was := v.State.Years.Opened(unit.Code, all[0].Item); was != 0 {
 				stated[l.Name], emptied = true, append(emptied, all[0].Name)
 			}
 		}
@@ -92,21 +92,21 @@ func (w ProposeOpening) emptiedLines(d *desk.Desk) (emptied []string) {
 }
 
 // ReadTable returns w with lines in place of its table, and what was guessed or skipped.
-func (w ProposeOpening) ReadTable(d *desk.Desk) (_ ProposeOpening, warnings []*reason.Reason, err error) {
-	if w.Table == nil {
-		return w, warnOfBlank(w.emptiedLines(d)), nil
+func (cmd ProposeOpening) ReadTable(v *desk.View) (_ ProposeOpening, warnings []*reason.Reason, err error) {
+	if cmd.Table == nil {
+		return cmd, warnOfBlank(cmd.emptiedLines(v)), nil
 	}
-	t, err := w.findRows()
-	unit, wrongUnit := w.findUnit(d)
+	t, err := cmd.findRows()
+	unit, wrongUnit := cmd.findUnit(v)
 	if err := cmp.Or(err, wrongUnit); err != nil {
-		return w, nil, err
+		return cmd, nil, err
 	}
-	means, err := w.assignments(t.Rows)
+	means, err := cmd.assignments(t.Rows)
 	if err != nil {
-		return w, nil, err
+		return cmd, nil, err
 	}
-	names, checked := NewOpeningNames(d), map[string]bool{}
-	out := ProposeOpening{Day: w.Day, Unit: w.Unit, Title: w.Title, Lines: slices.Clone(w.Lines)}
+	names, checked := NewOpeningNames(v), map[string]bool{}
+	out := ProposeOpening{Day: cmd.Day, Unit: cmd.Unit, Title: cmd.Title, Lines: slices.Clone(cmd.Lines)}
 	for _, r := range t.Rows {
 		l := openingLineOf(r)
 		l.Row, l.Name = r.Number, cmp.Or(means[text.Fold(l.Name)], l.Name)
@@ -114,16 +114,16 @@ func (w ProposeOpening) ReadTable(d *desk.Desk) (_ ProposeOpening, warnings []*r
 			t.Warnings = append(t.Warnings, reason.New("import/sum", r.Number, l.Name))
 			continue
 		}
-		if w.Layout.Ask && l.Name != "-" { // a form keeps only the lines, so it cannot ask later
-			if _, err := (&Author{Desk: d}).readSignedAmount(l.Balance, unit.Code); reason.Is(err, "amount/unclear") {
-				return w, nil, reason.New("import/row", r.Number, tabular.Explain(err))
+		if cmd.Layout.Ask && l.Name != "-" { // a form keeps only the lines, so it cannot ask later
+			if _, err := (&Author{View: v}).readSignedAmount(l.Balance, unit.Code); reason.Is(err, "amount/unclear") {
+				return cmd, nil, reason.New("import/row", r.Number, tabular.Explain(err))
 			}
 		}
 		out.Lines = append(out.Lines, l)
 		if stated := cmp.Or(r.Text("unit"), r.Value("balance").Unit); l.Name != "-" && !checked[stated] {
-			doubts, err := checkTableCurrency(d, stated, unit.Code, w.Unit != "")
+			doubts, err := checkTableCurrency(v, stated, unit.Code, cmd.Unit != "")
 			if err != nil {
-				return w, nil, reason.New("import/row", r.Number, err)
+				return cmd, nil, reason.New("import/row", r.Number, err)
 			}
 			checked[stated], t.Warnings = true, append(t.Warnings, doubts...)
 		}
@@ -132,16 +132,16 @@ func (w ProposeOpening) ReadTable(d *desk.Desk) (_ ProposeOpening, warnings []*r
 }
 
 // assignments returns w.Assign by folded name. Each name must be that of a row.
-func (w ProposeOpening) assignments(rows []tabular.Row) (map[string]string, error) {
+func (cmd ProposeOpening) assignments(rows []tabular.Row) (map[string]string, error) {
 	means := map[string]string{}
 	for _, r := range rows {
 		means[text.Fold(r.Text("name"))] = ""
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.Assign)) {
+	for _, name := range slices.Sorted(maps.Keys(cmd.Assign)) {
 		if _, has := means[text.Fold(name)]; !has {
 			return nil, reason.New("opening/no-line", name)
 		}
-		means[text.Fold(name)] = w.Assign[name]
+		means[text.Fold(name)] = cmd.Assign[name]
 	}
 	return means, nil
 }

@@ -34,8 +34,8 @@ func TestOpeningSheetReadsNegativeHours(t *testing.T) {
 		part.Write([]byte(content))
 	}
 	book.Close()
-	d := nodetest.Found(t, nodetest.NewStreet(), "Ana").See()
-	b, err := wish.ProposeOpening{Day: "2020-12-31", Unit: "hour", Table: file.Bytes()}.Body(&wish.Author{Desk: d})
+	v := nodetest.Found(t, nodetest.NewStreet(), "Ana").See()
+	b, err := wish.ProposeOpening{Day: "2020-12-31", Unit: "hour", Table: file.Bytes()}.Body(&wish.Author{View: v})
 	if err != nil || b.Items[0].Amount != -650 {
 		t.Errorf("got %+v, %v; want -6.50 hours", b.Items, err)
 	}

@@ -26,13 +26,13 @@ type OpeningName struct {
 // OpeningNames finds what the lines of a sheet name, without searching all members for each line. A name can begin
 // with its kind, as in "cash:Till".
 type OpeningNames struct {
-	desk   *desk.Desk
+	view   *desk.View
 	byName map[string][]OpeningName
 }
 
 // NewOpeningNames indexes the people, the other accounts, and the categories of assets and liabilities.
-func NewOpeningNames(d *desk.Desk) OpeningNames {
-	x := OpeningNames{d, map[string][]OpeningName{}}
+func NewOpeningNames(v *desk.View) OpeningNames {
+	x := OpeningNames{v, map[string][]OpeningName{}}
 	add := func(item year.OpeningItem, aliases ...string) {
 		n := x.Of(item)
 		for _, name := range append(aliases, n.Name) {
@@ -45,18 +45,18 @@ func NewOpeningNames(d *desk.Desk) OpeningNames {
 	}
 	for _, gone := range []bool{false, true} { // as in [desk.FindMember], a current member hides a former one
 		current := maps.Clone(x.byName)
-		for id, m := range d.State.People.Members.All() {
+		for id, m := range v.State.People.Members.All() {
 			if m.Gone() == gone && current[text.Fold(m.Name)] == nil {
 				add(year.OpeningItem{Account: id}, m.Names()...)
 			}
 		}
 	}
-	for id, o := range d.State.Ledger.Owners.All() {
+	for id, o := range v.State.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerCapital && o.Kind != ledger.OwnerSuspense {
 			add(year.OpeningItem{Account: id})
 		}
 	}
-	for _, c := range d.State.Categories.All() {
+	for _, c := range v.State.Categories.All() {
 		if c.Kind == category.Asset || c.Kind == category.Liability {
 			add(year.OpeningItem{Category: c.Code}, string(c.Code))
 		}
@@ -66,7 +66,7 @@ func NewOpeningNames(d *desk.Desk) OpeningNames {
 
 // Of returns the kind and the name of an item.
 func (x OpeningNames) Of(item year.OpeningItem) OpeningName {
-	s := x.desk.State
+	s := x.view.State
 	item.Amount, item.Class = 0, ""
 	if item.Category != "" {
 		c, _ := s.Categories.Get(item.Category)
@@ -81,7 +81,7 @@ func (x OpeningNames) Meanings(l OpeningLine) []OpeningName {
 	all := x.byName[text.Fold(text.Line(l.Name))]
 	hasApostrophe := strings.ContainsAny(l.Name, "'’") // either form matches
 	if all == nil && (hasApostrophe || text.LooksLikeID(l.Name) || text.Same(l.Name, member.Treasury)) {
-		if item, err := FindOpeningItem(x.desk, l.Name); err == nil {
+		if item, err := FindOpeningItem(x.view, l.Name); err == nil {
 			return []OpeningName{x.Of(item)}
 		}
 	}
@@ -115,16 +115,16 @@ func (x OpeningNames) find(l OpeningLine) (year.OpeningItem, error) {
 	case len(all) == 1 && (all[0].Kind != "member" || text.Same(strings.TrimPrefix(name, "member:"), all[0].Name)):
 		return all[0].Item, nil
 	}
-	return FindOpeningItem(x.desk, name) // which explains namesakes, former names and typos
+	return FindOpeningItem(x.view, name) // which explains namesakes, former names and typos
 }
 
 // FindOpeningItem returns the account or the category that a line of an opening balance sheet names.
-func FindOpeningItem(d *desk.Desk, name string) (year.OpeningItem, error) {
-	id, err := desk.FindAccount(d.State, name)
+func FindOpeningItem(v *desk.View, name string) (year.OpeningItem, error) {
+	id, err := desk.FindAccount(v.State, name)
 	if err == nil {
 		return year.OpeningItem{Account: id}, nil
 	}
-	if c, unknown := desk.FindCategory(d.State, name); unknown == nil {
+	if c, unknown := desk.FindCategory(v.State, name); unknown == nil {
 		return year.OpeningItem{Category: c.Code}, nil
 	}
 	if id == (record.ID{}) && reason.Is(err, "member/none") {

@@ -27,17 +27,17 @@ func addDeviceless(ana *nodetest.House, names ...string) *nodetest.House {
 	return ana
 }
 
-func passProposals(h *nodetest.House, w wish.Wish) {
-	h.Does(w)
+func passProposals(h *nodetest.House, cmd wish.Command) {
+	h.Does(cmd)
 	for _, p := range h.See().Open() {
 		h.Votes(p.ID, proposal.Yes)
 	}
-	h.Await("the decisions", func(d *desk.Desk) bool { return len(d.Open()) == 0 })
+	h.Await("the decisions", func(v *desk.View) bool { return len(v.Open()) == 0 })
 }
 
 func TestOpeningSheetGuessesOnlyWhatIsLikely(t *testing.T) {
 	t.Parallel()
-	d := coopWithRegister(t, "Bo", "Total").See()
+	v := coopWithRegister(t, "Bo", "Total").See()
 	for _, c := range []struct{ file, want, question string }{
 		{"Name,Balance 2020,Balance 2019\nBo,1,2", "[100] true", "table/which-column"},
 		{"Name,Balance 2019,Balance 2020\nBo,1,2", "[] false", "table/which-column"},
@@ -52,10 +52,10 @@ func TestOpeningSheetGuessesOnlyWhatIsLikely(t *testing.T) {
 		{workbookOf(t, "People", "Name;Balance\nBo;1", "Things", "Name;Balance\nStock;2"), "[100 200] true",
 			"table/which-sheets"},
 	} {
-		if cents, warns, err := importOpening(d, []byte(c.file), sheet.Layout{}); fmt.Sprint(cents, warns) != c.want {
+		if cents, warns, err := importOpening(v, []byte(c.file), sheet.Layout{}); fmt.Sprint(cents, warns) != c.want {
 			t.Errorf("%.80q: got %v %t, %v; want %s", c.file, cents, warns, err, c.want)
 		}
-		_, _, err := importOpening(d, []byte(c.file), sheet.Layout{Ask: true})
+		_, _, err := importOpening(v, []byte(c.file), sheet.Layout{Ask: true})
 		if (err != nil || c.question != "") && !reason.Is(err, c.question) {
 			t.Errorf("%.80q asks %v, want %q", c.file, err, c.question)
 		}
@@ -63,9 +63,9 @@ func TestOpeningSheetGuessesOnlyWhatIsLikely(t *testing.T) {
 }
 
 func TestOpeningSheetTakesEitherApostrophe(t *testing.T) {
-	d := coopWithRegister(t, "Jo O'Brien", "Kim D’Angelo").See()
+	v := coopWithRegister(t, "Jo O'Brien", "Kim D’Angelo").See()
 	for _, name := range []string{"Jo O’Brien", "Kim D'Angelo"} {
-		if item, err := wish.FindOpeningItem(d, name); err != nil || !d.State.People.Members.Has(item.Account) {
+		if item, err := wish.FindOpeningItem(v, name); err != nil || !v.State.People.Members.Has(item.Account) {
 			t.Errorf("%s means %v: %v", name, item, err)
 		}
 	}

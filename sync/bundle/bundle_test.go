@@ -267,7 +267,7 @@ func TestFileHasAtMostOneJoinRequest(t *testing.T) {
 		t.Fatal(err)
 	}
 	for n := range 2 {
-		if err := i.Message(now, wire.Vouch{Card: []byte("card")}); (err == nil) != (n == 0) {
+		if err := i.Message(now, wire.Vouch{JoinRequest: []byte("card")}); (err == nil) != (n == 0) {
 			t.Errorf("card %d: %v", n, err)
 		}
 	}
@@ -283,12 +283,12 @@ func TestUnauthorizedRecordsAreNotImported(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.commit()
-	card, err := member.NewCard(member.CardTerms{Coop: founding, Name: "X", DeviceName: "none"}, i.Key(), key("root of x"), key("x"))
+	request, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: founding, Name: "X", DeviceName: "none"}, i.Key(), key("root of x"), key("x"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	// A record of someone who was never admitted, placed after valid ones.
-	stranger, err := record.New(record.Header{Coop: founding, Seq: 1, Depth: 2, Parents: []record.ID{founding}, Kind: member.KindIntroduce}, card.Encode(), key("x"))
+	stranger, err := record.New(record.Header{Coop: founding, Seq: 1, Depth: 2, Parents: []record.ID{founding}, Kind: member.KindIntroduce}, request.Encode(), key("x"))
 	if err != nil {
 		t.Fatal(err)
 	}

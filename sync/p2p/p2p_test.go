@@ -95,13 +95,13 @@ type node struct {
 
 // options are the settings that a test may change.
 type options struct {
-	listen string
-	name   string
-	relay  bool
-	secret [32]byte
-	card   []byte
-	addrs  []string
-	seed   [32]byte // of the transport key
+	listen      string
+	name        string
+	relay       bool
+	secret      [32]byte
+	joinRequest []byte
+	addrs       []string
+	seed        [32]byte // of the transport key
 }
 
 func start(t *testing.T, name string, change ...func(*options)) *node {
@@ -114,16 +114,16 @@ func start(t *testing.T, name string, change ...func(*options)) *node {
 	transport := wire.TransportIdentity(record.NewPrivate(o.seed).Public())
 	held := coop.New(func(ref history.Ref) *record.Record { return must(n.r.Load(ref)) })
 	cfg := replica.Config{
-		Coop: held, CoopID: founding.ID, Key: n.key, Device: n.key.Public(), Transport: transport, Secret: o.secret, Card: o.card, Agent: "test",
+		Coop: held, CoopID: founding.ID, Key: n.key, Device: n.key.Public(), Transport: transport, Secret: o.secret, JoinRequest: o.joinRequest, Agent: "test",
 		Load:    func(ref history.Ref) (*record.Record, error) { return n.disk[ref], nil },
 		Random:  rand.New(rand.NewChaCha8(seedOf(name))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(founding.ID, transport)),
 	}
-	if o.card != nil {
+	if o.joinRequest != nil {
 		cfg.Joined = func(c *coop.Coop) bool { return c.History().Len() > 0 && c.Stands(n.key.Public()) }
 	}
 	n.r = replica.New(cfg)
-	if o.card == nil {
+	if o.joinRequest == nil {
 		if err := n.r.Found(founding); err != nil {
 			t.Fatal(err)
 		}
@@ -272,7 +272,7 @@ func (n *node) handshakeCodes() (codes []string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for _, e := range n.events {
-		if e.Kind == replica.EventDoorClosed {
+		if e.Kind == replica.EventHandshakeRefused {
 			codes = append(codes, e.Reason.Code)
 		}
 	}
@@ -794,8 +794,8 @@ func TestWrongSecretIsRefused(t *testing.T) {
 func newcomer(t *testing.T, to *node) (dan *node, code member.Invite) {
 	t.Helper()
 	code = member.Invite{Coop: founding.ID, Seed: seedOf("code")}
-	card := must(member.NewCard(member.CardTerms{Coop: founding.ID, Name: "Dan", DeviceName: "laptop"}, code.Key(), keyOf("root Dan"), keyOf("Dan")))
-	return start(t, "Dan", func(o *options) { o.card, o.addrs = card.Encode(), to.net.Addrs() }), code
+	request := must(member.NewJoinRequest(member.JoinRequestTerms{Coop: founding.ID, Name: "Dan", DeviceName: "laptop"}, code.Key(), keyOf("root Dan"), keyOf("Dan")))
+	return start(t, "Dan", func(o *options) { o.joinRequest, o.addrs = request.Encode(), to.net.Addrs() }), code
 }
 
 // TestRejectedNewcomerRetries checks that a newcomer that was rejected for a temporary reason retries and gets
@@ -805,7 +805,7 @@ func TestRejectedNewcomerRetries(t *testing.T) {
 	ana := start(t, "Ana")
 	dan, code := newcomer(t, ana)
 	until(t, "the door closes, as Ana's node has not heard of the invite", func() bool { return len(dan.handshakeCodes()) > 0 })
-	if got := dan.handshakeCodes()[0]; got != replica.DoorUnknownCode {
+	if got := dan.handshakeCodes()[0]; got != replica.HandshakeUnknownCode {
 		t.Errorf("told %q", got)
 	}
 	ana.write(member.KindInvite, member.NewInvite(code.Key().Public(), 1, 0, false))

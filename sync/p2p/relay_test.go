@@ -266,10 +266,10 @@ func invitedThrough(t *testing.T, relay, sponsor *node, name string, asks bool) 
 	code := member.Invite{Coop: founding.ID, Seed: seedOf("code " + name)}
 	invite := sponsor.write(member.KindInvite, member.NewInvite(code.Key().Public(), 1, 0, asks))
 	until(t, "the relay knows the invite", func() bool { return relay.holds(invite) })
-	terms := member.CardTerms{Coop: founding.ID, Name: name, DeviceName: "laptop"}
-	card := must(member.NewCard(terms, code.Key(), keyOf("root "+name), keyOf(name)))
+	terms := member.JoinRequestTerms{Coop: founding.ID, Name: name, DeviceName: "laptop"}
+	request := must(member.NewJoinRequest(terms, code.Key(), keyOf("root "+name), keyOf(name)))
 	return start(t, name, func(o *options) {
-		o.card, o.addrs = card.Encode(), append(sponsor.net.Relays(), sponsor.hidden())
+		o.joinRequest, o.addrs = request.Encode(), append(sponsor.net.Relays(), sponsor.hidden())
 	})
 }
 

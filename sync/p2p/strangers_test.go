@@ -383,7 +383,7 @@ func TestReconnectsOfRemovedDeviceAreCheap(t *testing.T) {
 		knock()
 	}
 	until(t, "all sessions end", over)
-	if doors := ana.handshakeCodes(); len(doors) != knocks+1 || slices.Compact(doors)[0] != replica.DoorOut {
+	if doors := ana.handshakeCodes(); len(doors) != knocks+1 || slices.Compact(doors)[0] != replica.HandshakeOut {
 		t.Errorf("%d doors closed, want %d for being out", len(doors), knocks+1)
 	}
 	if got := ana.messageCount.Load() - told; got > messagesOut*knocks {

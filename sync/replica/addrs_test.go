@@ -218,8 +218,8 @@ func TestAddrsAreForMembers(t *testing.T) {
 	mallory := w.newNode("Mallory")
 	i := ana.invite("for Mallory", 1, 0)
 	waits := w.call(ana, "Mallory", true).greet()
-	namesake := must(member.NewCard(member.CardTerms{Coop: w.coop, Name: "Bo", DeviceName: "laptop"}, i.Key(), mallory.root, mallory.key))
-	waits.sendCard(mallory.key, i.Key().Public(), namesake.Encode())
+	namesake := must(member.NewJoinRequest(member.JoinRequestTerms{Coop: w.coop, Name: "Bo", DeviceName: "laptop"}, i.Key(), mallory.root, mallory.key))
+	waits.sendJoinRequest(mallory.key, i.Key().Public(), namesake.Encode())
 	w.pass(10 * time.Second)
 	waits.listen()
 	if len(waits.addrLists()) > 0 || waits.closed {
@@ -240,7 +240,7 @@ func TestAddrsAreForMembers(t *testing.T) {
 	p.say(wire.Addrs{Lists: []wire.AddrList{w.list(mallory.key, "transport Mallory", 1, "/ip4/10.6.6.6/tcp/1")}})
 	p.advance(10 * time.Second)
 	ana.wantAddrs("not admitted yet", mallory, "")
-	ana.write(member.KindAdmit, member.Admit(cardOf(mallory, i), ana.key))
+	ana.write(member.KindAdmit, member.Admit(joinRequestOf(mallory, i), ana.key))
 	p.advance(10 * time.Second)
 	ana.wantAddrs("admitted", mallory, "/ip4/10.6.6.6/tcp/1")
 	chi.wantAddrs("admitted", mallory, "/ip4/10.6.6.6/tcp/1")
@@ -274,8 +274,8 @@ func TestAddrsFloodDisplacesNobody(t *testing.T) {
 	for i := range 20 {
 		key := keyOf(fmt.Sprint("phone ", i))
 		phones = append(phones, key)
-		card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: fmt.Sprint("phone ", i)}, bo.root, key))
-		bo.writeAny(member.KindDeviceAdd, card.Encode())
+		grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: fmt.Sprint("phone ", i)}, bo.root, key))
+		bo.writeAny(member.KindDeviceAdd, grant.Encode())
 	}
 	w.pass(10 * time.Second)
 	links[0].close()
@@ -322,8 +322,8 @@ func TestAddrsFloodDisplacesNobody(t *testing.T) {
 	var intro []*record.Private
 	for _, i := range []int{0, 639} {
 		intro = append(intro, keyOf(fmt.Sprint("ghost ", i)))
-		card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: fmt.Sprint("ghost ", i)}, dora.root, intro[len(intro)-1]))
-		dora.writeAny(member.KindDeviceAdd, card.Encode())
+		grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: fmt.Sprint("ghost ", i)}, dora.root, intro[len(intro)-1]))
+		dora.writeAny(member.KindDeviceAdd, grant.Encode())
 	}
 	w.pass(10 * time.Second)
 	if ana.addrsOf(intro[0].Public()) == "" || ana.addrsOf(intro[1].Public()) != "" {

@@ -273,9 +273,9 @@ func (w *world) hangUp() {
 func TestEquivocationCutsNoOwnerOff(t *testing.T) {
 	w, ana, bo, chi, eve, fay := partitionedCoop(t, 0)
 	stolen := keyOf("stolen")
-	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "t"}, bo.root, stolen))
+	grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: "t"}, bo.root, stolen))
 	pen := flood.Pen{Key: stolen}
-	bo.importRecords([]*record.Record{pen.Write(coop.KindAck, nil, bo.write(member.KindDeviceAdd, card.Encode()))})
+	bo.importRecords([]*record.Record{pen.Write(coop.KindAck, nil, bo.write(member.KindDeviceAdd, grant.Encode()))})
 	w.connectAll(w.nodes...)
 	w.pass(time.Minute)
 	w.hangUp()
@@ -321,19 +321,19 @@ func TestOldRecoveryPhraseVouchesForNothing(t *testing.T) {
 	chi.write(member.KindSpare, member.NewSpare(w.coop, chi.root, spare.Public()))
 	w.connectAll(ana, bo, chi)
 	w.pass(time.Minute)
-	terms := member.CardTerms{Coop: w.coop, Recovers: chi.member(), Name: "Chi", DeviceName: "n"}
-	ana.write(member.KindRotate, must(member.NewRecoveryCard(terms, spare, keyOf("new"))).Encode())
+	terms := member.JoinRequestTerms{Coop: w.coop, Recovers: chi.member(), Name: "Chi", DeviceName: "n"}
+	ana.write(member.KindRotate, must(member.NewRecoveryRequest(terms, spare, keyOf("new"))).Encode())
 	w.pass(time.Minute)
 	w.hangUp()
-	card := func(root *record.Private) []byte {
-		return must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "t"}, root, both)).Encode()
+	request := func(root *record.Private) []byte {
+		return must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: "t"}, root, both)).Encode()
 	}
 	c := bo.chain()
-	rs := []*record.Record{c.next(member.KindDeviceAdd, card(bo.root))}
+	rs := []*record.Record{c.next(member.KindDeviceAdd, request(bo.root))}
 	for i := range 2000 {
 		rs = append(rs, c.next(document.KindCreate, flood.Listing(i)))
 	}
-	ana.importRecords(append(rs, (&flood.Pen{Key: both}).Write(member.KindDeviceAdd, card(chi.root), c.prev)))
+	ana.importRecords(append(rs, (&flood.Pen{Key: both}).Write(member.KindDeviceAdd, request(chi.root), c.prev)))
 	ana.wantListings(1, 1024)
 }
 
@@ -364,7 +364,7 @@ func TestDelayOutlastsStaging(t *testing.T) {
 	ana.startWith(func(c *replica.Config) { c.Burst, c.StagedMost = smallBurst<<10, 2<<20 })
 	eve.lists(4000)
 	w.dial(ana, eve)
-	if got := ana.r.Delays(); len(ana.eventReasons(replica.EventDoorClosed)) == 0 || len(ana.eventReasons(replica.EventDropped)) > 0 || len(got) != 1 || got[0].Person != eve.member() {
+	if got := ana.r.Delays(); len(ana.eventReasons(replica.EventHandshakeRefused)) == 0 || len(ana.eventReasons(replica.EventDropped)) > 0 || len(got) != 1 || got[0].Person != eve.member() {
 		t.Errorf("delays: %v", got)
 	}
 }

@@ -45,7 +45,7 @@ func TestNamesAreForMembers(t *testing.T) {
 
 		key := keyOf("device of nobody")
 		holder := w.call(to, "holder at "+to.name, true).greet()
-		holder.sendCard(key, used.Key().Public(), cardOf(w.newNode("Finn"), used).Encode())
+		holder.sendJoinRequest(key, used.Key().Public(), joinRequestOf(w.newNode("Finn"), used).Encode())
 		attackers["a used code, at "+to.name] = holder
 
 		asks := w.call(to, "asks "+to.name, true).greet()
@@ -114,13 +114,13 @@ func (p *peer) stream(t *testing.T, rs []*record.Record) {
 	}
 }
 
-// cards returns the first records of many devices, each of which adds itself with a card signed by
+// joinRequests returns the first records of many devices, each of which adds itself with a card signed by
 // one person's root key.
-func (w *world) cards(of *node, name string, n int, last *record.Record) (rs []*record.Record) {
+func (w *world) joinRequests(of *node, name string, n int, last *record.Record) (rs []*record.Record) {
 	for i := range n {
 		key := keyOf(fmt.Sprint(name, i))
-		card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "n"}, of.root, key))
-		rs = append(rs, (&chain{w: w, key: key}).next(member.KindDeviceAdd, card.Encode(), last))
+		grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: "n"}, of.root, key))
+		rs = append(rs, (&chain{w: w, key: key}).next(member.KindDeviceAdd, grant.Encode(), last))
 	}
 	return rs
 }
@@ -136,7 +136,7 @@ func TestOnePersonsDeviceRequestsAreBounded(t *testing.T) {
 	w.pass(time.Minute)
 	w.links[0].close()
 	p := w.call(ana, "Eve", true).enter(eve.key)
-	rs := w.cards(eve, "card ", 1000, ana.disk[len(ana.disk)-1])
+	rs := w.joinRequests(eve, "card ", 1000, ana.disk[len(ana.disk)-1])
 	held, folded := len(ana.disk), ana.coop.Work().Folded
 	p.stream(t, rs)
 	if got := len(ana.disk) - held; got > member.MaxDevices {
@@ -160,10 +160,10 @@ func TestDifferentDeviceRequestSetsConverge(t *testing.T) {
 	for i, n := range []*node{v.bo, v.cy} {
 		helper := &chain{w: v.world, key: v.others[1+i].key}
 		note := helper.next("note", nil, v.last)
-		n.receiveRecords(append(v.cards(eve, "card for "+n.name, member.MaxDevices-1, v.last), note)...)
+		n.receiveRecords(append(v.joinRequests(eve, "card for "+n.name, member.MaxDevices-1, v.last), note)...)
 		// One is deeper, so it sorts last in every order and is authorized nowhere. At the other
 		// node it therefore displaces no card that would need an acknowledgement there.
-		late := v.cards(eve, "late card for "+n.name, 1, note)
+		late := v.joinRequests(eve, "late card for "+n.name, 1, note)
 		n.receiveRecords(late...)
 		if n.coop.Stands(late[0].Device) {
 			t.Fatalf("all cards at %s stand: there is nothing that her helper covers", n.name)
@@ -199,7 +199,7 @@ func garbage(c *chain, size int) *record.Record { return c.next("note", make([]b
 func TestOnePersonsDevicesShareStagingLimit(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	phones := []*peer{s.p}
-	for i, r := range s.cards(s.chi, "phone ", 3, s.ana.disk[len(s.ana.disk)-1]) {
+	for i, r := range s.joinRequests(s.chi, "phone ", 3, s.ana.disk[len(s.ana.disk)-1]) {
 		s.ana.receiveRecords(r)
 		phones = append(phones, s.call(s.ana, fmt.Sprint("Chi's phone ", i), true).enter(keyOf(fmt.Sprint("phone ", i))))
 	}

@@ -35,7 +35,7 @@ type bodyTransfer struct {
 }
 
 func (f *bodyTransfer) ended(m wire.End) {
-	f.peerDigest = &m.Hollow
+	f.peerDigest = &m.HeaderOnly
 	f.ownDigest = [32]byte{}
 }
 
@@ -59,7 +59,7 @@ func (r *Replica) askForBodies(now time.Time) {
 		if s.stage != stageLive || s.pulling || f.peerDigest == nil || len(f.left) > 0 {
 			continue
 		}
-		if ours := r.coop.HollowDigest(); ours != *f.peerDigest && ours != f.ownDigest && r.roundPauseOver(now, s) {
+		if ours := r.coop.HeaderOnlyDigest(); ours != *f.peerDigest && ours != f.ownDigest && r.roundPauseOver(now, s) {
 			f.ownDigest = ours
 			f.left = r.coop.Lacking()
 			f.work = 0
@@ -124,7 +124,7 @@ func (r *Replica) nextBodies(s *session) wire.Message {
 	var rs []*record.Record
 	ids := s.filling.request.IDs
 	for size := 0; len(ids) > 0 && size < wire.RecordsLen; ids = ids[1:] {
-		if ref, held := r.coop.History().Find(ids[0]); held && !r.coop.Hollow(ref) && !r.repairs.damaged[ref] {
+		if ref, held := r.coop.History().Find(ids[0]); held && !r.coop.HeaderOnly(ref) && !r.repairs.damaged[ref] {
 			rec := r.coop.Record(ref)
 			rs = append(rs, rec)
 			size += sentLen(rec)
@@ -150,7 +150,7 @@ func (r *Replica) lackInBundle() []wire.Message {
 // bodies.
 func (r *Replica) heldWhole(tips, lacks []record.ID) []record.ID {
 	known, _ := r.known(lacks)
-	known = slices.DeleteFunc(known, r.coop.Hollow)
+	known = slices.DeleteFunc(known, r.coop.HeaderOnly)
 	if len(known) == 0 {
 		return tips
 	}

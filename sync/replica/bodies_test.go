@@ -73,7 +73,7 @@ func TestBodiesCostLittle(t *testing.T) {
 		rs = append(rs, c.next(document.KindEdit, []byte("x")).Erase())
 	}
 	s.p.say(records(rs...))
-	same := wire.End{Hollow: s.ana.coop.HollowDigest()}
+	same := wire.End{HeaderOnly: s.ana.coop.HeaderOnlyDigest()}
 	if s.p.say(same); s.requestsBodies(same) {
 		t.Error("who lacks the same is asked")
 	}

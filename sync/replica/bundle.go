@@ -30,22 +30,22 @@ func (r *Replica) Export(readers ...[]record.ID) *Export {
 	own := wire.Pull{Digest: h.Digest(), Tips: r.ids(r.deepestFirst(r.Frontier()), wire.MaxTips)}
 	head := wire.Bundle{Coop: r.coopID(), Assumes: []record.ID{}}
 	if !r.joined {
-		return &Export{r: r, first: append([]wire.Message{head, own}, r.cardInBundle()...),
+		return &Export{r: r, first: append([]wire.Message{head, own}, r.joinRequestInBundle()...),
 			s: session{responding: true, ownDigest: own.Digest}}
 	}
 	lacking := r.missingRecords(readers)
 	head.Assumes = record.SortIDs(r.ids(r.externalParents(lacking), wire.MaxTips))
-	return &Export{r: r, first: slices.Concat([]wire.Message{head, own}, r.lackInBundle(), r.cardInBundle()),
+	return &Export{r: r, first: slices.Concat([]wire.Message{head, own}, r.lackInBundle(), r.joinRequestInBundle()),
 		s: session{responding: true, serving: lacking, ownDigest: own.Digest}}
 }
 
-// cardInBundle returns the message with this device's request, unless that has been granted. A node can hold the
+// joinRequestInBundle returns the message with this device's request, unless that has been granted. A node can hold the
 // co-op's records before then, as that of a returning member does.
-func (r *Replica) cardInBundle() []wire.Message {
-	if len(r.cfg.Card) == 0 || (r.joined && r.coop.Introduced(r.cfg.Device)) {
+func (r *Replica) joinRequestInBundle() []wire.Message {
+	if len(r.cfg.JoinRequest) == 0 || (r.joined && r.coop.Introduced(r.cfg.Device)) {
 		return nil
 	}
-	return []wire.Message{wire.Vouch{Card: r.cfg.Card, Certificates: []record.Certificate{}}}
+	return []wire.Message{wire.Vouch{JoinRequest: r.cfg.JoinRequest, Certificates: []record.Certificate{}}}
 }
 
 // missingRecords returns the records that at least one reader lacks, in topological order.
@@ -108,7 +108,7 @@ type Import struct {
 	delayed        *reason.Reason
 	unattended     bool        // see [Import.Unattended]
 	keepWaiting    bool        // see [Import.KeepWaiting]
-	hadCard        bool        // whether the file has had a join request
+	hadJoinRequest bool        // whether the file has had a join request
 	writerFrontier *wire.Pull  // the writer's frontier, once it has been read
 	headerOnly     []record.ID // records that the writer holds header-only
 }
@@ -162,7 +162,7 @@ func (i *Import) message(now time.Time, m wire.Message) error {
 		i.writerFrontier = &m
 		return nil
 	case wire.Vouch:
-		return i.handleCard(now, m.Card)
+		return i.handleJoinRequest(now, m.JoinRequest)
 	case wire.Lack:
 		i.headerOnly = m.IDs
 		return nil
@@ -181,7 +181,7 @@ const bodyBatchBytes = 16 << 20
 
 func (i *Import) gather(rs []*record.Record) {
 	for _, r := range rs {
-		if ref, held := i.r.coop.History().Find(r.ID); held && !r.Hollow && i.r.coop.Hollow(ref) {
+		if ref, held := i.r.coop.History().Find(r.ID); held && !r.HeaderOnly && i.r.coop.HeaderOnly(ref) {
 			i.bodies, i.size = append(i.bodies, r), i.size+sentLen(r)
 		}
 	}
@@ -250,27 +250,27 @@ func (i *Import) Holds() ([]record.ID, bool) {
 	return i.r.heldWhole(i.writerFrontier.Tips, i.headerOnly), true
 }
 
-// handleCard treats a join request in a file like one in a handshake. A file may have only one, or
+// handleJoinRequest treats a join request in a file like one in a handshake. A file may have only one, or
 // its writer could fill the list of pending requests.
-func (i *Import) handleCard(now time.Time, shown []byte) error {
-	if i.hadCard {
+func (i *Import) handleJoinRequest(now time.Time, shown []byte) error {
+	if i.hadJoinRequest {
 		return wire.ErrUnexpected
 	}
-	i.hadCard = true
+	i.hadJoinRequest = true
 	device := deviceOf(shown)
 	if !i.r.joined || i.r.coop.Introduced(device) || i.r.refused(shown) {
 		return nil
 	}
-	if card, err := member.ParseDeviceCard(shown); err == nil {
+	if grant, err := member.ParseDeviceGrant(shown); err == nil {
 		// Such a device adds itself once it has the records, so the driver must let it read them.
-		if err = i.r.checkCertificates(device, []record.Certificate{card.Certificate()}); err == nil {
-			i.r.event(Event{Kind: EventCard, Device: device, Card: shown})
+		if err = i.r.checkCertificates(device, []record.Certificate{grant.Certificate()}); err == nil {
+			i.r.event(Event{Kind: EventJoinRequest, Device: device, JoinRequest: shown})
 		}
 		return err
 	}
-	in, _, err := i.r.judgeCard(now, device, shown)
+	in, _, err := i.r.judgeJoinRequest(now, device, shown)
 	if err == nil && !in {
-		i.r.event(Event{Kind: EventCard, Device: device, Card: shown})
+		i.r.event(Event{Kind: EventJoinRequest, Device: device, JoinRequest: shown})
 	}
 	return err
 }
@@ -280,6 +280,6 @@ func deviceOf(shown []byte) record.Key {
 	if request, err := member.ParseDeviceRequest(shown); err == nil { // or a device card
 		return request.Device
 	}
-	card, _ := member.ParseCard(shown)
-	return card.Device
+	request, _ := member.ParseJoinRequest(shown)
+	return request.Device
 }

@@ -80,8 +80,8 @@ func TestNoCheckpointDuringASync(t *testing.T) {
 
 func TestForcedChangeIsSupportedAtOnce(t *testing.T) {
 	w, ana, bo := afterAdmission(t)
-	r := member.Reseat{After: bo.coop.State().Last, Tellers: []record.Key{bo.device()}}
-	bo.write(member.KindReseat, r.Signed(w.coop, ana.member(), ana.key).Signed(w.coop, bo.member(), bo.key).Encode())
+	r := member.ForcedChange{After: bo.coop.State().Last, Tellers: []record.Key{bo.device()}}
+	bo.write(member.KindForcedChange, r.Signed(w.coop, ana.member(), ana.key).Signed(w.coop, bo.member(), bo.key).Encode())
 	w.pass(3 * time.Second)
 	ana.wantCheckpoints("after the replacement", 1)
 }

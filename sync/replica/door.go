@@ -13,27 +13,28 @@ import (
 // Reason codes with which a node ends a session (docs/protocol/sync.md 17.3). Both sides display the same
 // sentence, so none of them may refer to "this" computer.
 const (
-	DoorLate        = "door/late"         // the peer timed out
-	DoorAnew        = "door/anew"         // a newer session of the same device replaced this one
-	DoorBroken      = "door/broken"       // protocol violation; argument: what was wrong
-	DoorTooNew      = "door/too-new"      // a record of a newer version arrived
-	DoorUnsigned    = "door/unsigned"     // the device's signature over the transport key is invalid
-	DoorUnknown     = "door/unknown"      // no known device or root key certifies the device
-	DoorUnknownCode = "door/unknown-code" // the key that the newcomer's card refers to is unknown
-	DoorOtherCode   = "door/other-code"   // the peer could not prove that it knows the card's key
-	DoorNotIn       = "door/not-in"       // the device that was asked for credentials is no longer authorized
-	// DoorOut means that the device or its owner was removed. The argument says why. After an
+	HandshakeLate        = "door/late"         // the peer timed out
+	HandshakeAnew        = "door/anew"         // a newer session of the same device replaced this one
+	HandshakeBroken      = "door/broken"       // protocol violation; argument: what was wrong
+	HandshakeTooNew      = "door/too-new"      // a record of a newer version arrived
+	HandshakeUnsigned    = "door/unsigned"     // the device's signature over the transport key is invalid
+	HandshakeUnknown     = "door/unknown"      // no known device or root key certifies the device
+	HandshakeUnknownCode = "door/unknown-code" // the key that the newcomer's card refers to is unknown
+	HandshakeOtherCode   = "door/other-code"   // the peer could not prove that it knows the card's key
+	HandshakeNotIn       = "door/not-in"       // the device that was asked for credentials is no longer authorized
+	// HandshakeOut means that the device or its owner was removed. The argument says why. After an
 	// equivocation, the bye also carries both records.
-	DoorOut       = "door/out"
-	DoorDevice    = "door/device"     // the owner may not add this device; argument: why
-	DoorCard      = "door/card"       // the card is malformed; argument: why
-	DoorOtherCard = "door/other-card" // the card is for another device or another co-op
-	DoorInvite    = "door/invite"     // the invite does not admit this person; argument: why
-	DoorAwaited   = "door/awaited"    // the name is reserved for someone with other keys; argument: the name
-	DoorNobody    = "door/nobody"     // the person to be recovered is not in the co-op
-	DoorFlood     = "door/flood"      // unacceptable records exceeded the staging limit; argument: MiB
-	DoorRefused   = "door/refused"    // the user refused the join request
-	DoorUnread    = "door/unread"     // the sender cannot read its own store
+	HandshakeOut              = "door/out"
+	HandshakeDevice           = "door/device"     // the owner may not add this device; argument: why
+	HandshakeJoinRequest      = "door/card"       // the card is malformed; argument: why
+	HandshakeOtherJoinRequest = "door/other-card" // the card is for another device or another co-op
+	HandshakeInvite           = "door/invite"     // the invite does not admit this person; argument: why
+	// the name is reserved for someone with other keys; argument: the name
+	HandshakeAwaited = "door/awaited"
+	HandshakeNobody  = "door/nobody"  // the person to be recovered is not in the co-op
+	HandshakeFlood   = "door/flood"   // unacceptable records exceeded the staging limit; argument: MiB
+	HandshakeRefused = "door/refused" // the user refused the join request
+	HandshakeUnread  = "door/unread"  // the sender cannot read its own store
 )
 
 // Reason codes for ending a session before the peer has proved anything. They are reported locally
@@ -57,7 +58,7 @@ func byeReason(why error) *reason.Reason {
 	if r := (*reason.Reason)(nil); errors.As(why, &r) {
 		return r
 	}
-	return reason.New(DoorBroken, why)
+	return reason.New(HandshakeBroken, why)
 }
 
 // forPeer prepares a reason for sending. It replaces the ids of people and devices with their

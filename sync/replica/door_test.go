@@ -32,7 +32,7 @@ func TestStrangerLearnsNothing(t *testing.T) {
 		if got, want := kinds(l.sentMessages[i]), "hello proof"; got != want {
 			t.Errorf("%s says %q, want %q", n.name, got, want)
 		}
-		if got := n.eventReasons(replica.EventDoorClosed); len(got) != 1 || got[0] != "peer/secret" {
+		if got := n.eventReasons(replica.EventHandshakeRefused); len(got) != 1 || got[0] != "peer/secret" {
 			t.Errorf("%s is told %q", n.name, got)
 		}
 	}
@@ -112,7 +112,7 @@ func TestHelloOfAnotherVersionEndsSession(t *testing.T) {
 	w := newWorld(t, "Ana")
 	p := w.call(w.nodes[0], "Bo", true)
 	p.say(wire.Hello{Version: wire.Version + 1, Nonce: p.nonce})
-	got := strings.Join(w.nodes[0].eventReasons(replica.EventDoorClosed), " ")
+	got := strings.Join(w.nodes[0].eventReasons(replica.EventHandshakeRefused), " ")
 	if !p.closed || kinds(p.received) != "hello" || got != "peer/version(2, 1)" {
 		t.Errorf("closed %v after %q, told %q", p.closed, kinds(p.received), got)
 	}
@@ -290,9 +290,9 @@ func TestCertificatesMayFollowWelcome(t *testing.T) {
 	key := i.Key().Public()
 	show.Code = [8]byte(key[:8])
 	p.say(show)
-	card := cardOf(chi, i)
-	ana.write(member.KindAdmit, member.Admit(card, ana.key))
-	p.say(wire.Vouch{Card: card.Encode()})
+	request := joinRequestOf(chi, i)
+	ana.write(member.KindAdmit, member.Admit(request, ana.key))
+	p.say(wire.Vouch{JoinRequest: request.Encode()})
 	if p.say(wire.Vouch{Certificates: []record.Certificate{certify(ana.key, chi, chi.key)}}); p.closed {
 		t.Errorf("the door closes on who was let in: %s", p.reason())
 	}
@@ -325,7 +325,7 @@ var removals = []struct {
 		w.decide(ana, proposal.Effect{Kind: proposal.EffectExpel, Member: bo.member()}, ana)
 	}},
 	{"revoked", "door/out(device/revoked(Bo/laptop))", func(w *world, ana, bo *node) {
-		phone := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "phone"}, bo.root, keyOf("phone")))
+		phone := must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: "phone"}, bo.root, keyOf("phone")))
 		bo.write(member.KindDeviceAdd, phone.Encode())
 		bo.write(member.KindRevoke, member.NewRevoke(bo.device()))
 	}},
@@ -344,7 +344,7 @@ func TestRemovedDeviceIsDisconnected(t *testing.T) {
 			if l.up {
 				t.Error("the session that was open then is still open")
 			}
-			if got := bo.eventReasons(replica.EventDoorClosed); len(got) == 0 || got[0] != c.want {
+			if got := bo.eventReasons(replica.EventHandshakeRefused); len(got) == 0 || got[0] != c.want {
 				t.Errorf("at the open session Bo is told %q, want %q", got, c.want)
 			}
 			later := ana.writeAny(coop.KindAck, nil)
@@ -354,7 +354,7 @@ func TestRemovedDeviceIsDisconnected(t *testing.T) {
 			if l.up || kinds(l.sentMessages[0]) != "hello proof show bye" {
 				t.Errorf("Ana's node says %q", kinds(l.sentMessages[0]))
 			}
-			if got := bo.eventReasons(replica.EventDoorClosed); len(got) == 0 || got[0] != c.want {
+			if got := bo.eventReasons(replica.EventHandshakeRefused); len(got) == 0 || got[0] != c.want {
 				t.Errorf("Bo is told %q, want %q", got, c.want)
 			}
 			if bo.holds(later) {
@@ -403,7 +403,7 @@ func TestUncommittedRemovalAllowsHandshake(t *testing.T) {
 		t.Error("Chi's node closed the door on an act that is not minuted")
 	}
 	l.close()
-	if l := w.dial(bo, chi); !l.up || len(chi.eventReasons(replica.EventDoorClosed)) > 0 {
+	if l := w.dial(bo, chi); !l.up || len(chi.eventReasons(replica.EventHandshakeRefused)) > 0 {
 		t.Errorf("Chi's node did not let Bo in: %v", chi.events)
 	}
 }
@@ -438,7 +438,7 @@ func TestEquivocatorIsSentBothRecords(t *testing.T) {
 			t.Fatalf("%s ends with %T %+v", name, last, last)
 		}
 		a, b := must(record.Decode(bye.Evidence[0])), must(record.Decode(bye.Evidence[1]))
-		if a.Verify() != nil || b.Verify() != nil || !a.Hollow || !b.Hollow {
+		if a.Verify() != nil || b.Verify() != nil || !a.HeaderOnly || !b.HeaderOnly {
 			t.Errorf("%s: the evidence is not two signed headers", name)
 		}
 		if a.Device != bo.device() || b.Device != bo.device() || a.Seq != b.Seq || a.ID == b.ID {
@@ -545,7 +545,7 @@ func TestInvitersNodeAdmitsNewcomer(t *testing.T) {
 	if got := ana.count(member.KindAdmit); got != 1 {
 		t.Errorf("%d admissions, want 1", got)
 	}
-	if len(ana.eventReasons(replica.EventCard)) > 0 || strings.Contains(kinds(l.sentMessages[1]), "wait") {
+	if len(ana.eventReasons(replica.EventJoinRequest)) > 0 || strings.Contains(kinds(l.sentMessages[1]), "wait") {
 		t.Error("a person was asked")
 	}
 	if !bo.r.Joined() || len(bo.eventReasons(replica.EventWelcome)) != 1 {
@@ -608,7 +608,7 @@ func TestUnusableInvitesAdmitNobody(t *testing.T) {
 			people := ana.coop.People().Members.Len()
 			// The node belongs to the code's co-op, but names the right co-op in the handshake.
 			p := w.call(ana, "Mallory", true).greet()
-			p.sendCard(mallory.key, must(member.ParseCard(mallory.card)).Invite, mallory.card)
+			p.sendJoinRequest(mallory.key, must(member.ParseJoinRequest(mallory.joinRequest)).Invite, mallory.joinRequest)
 			if got := ana.coop.People().Members.Len(); got != people {
 				t.Errorf("%d people, want %d", got, people)
 			}
@@ -619,7 +619,7 @@ func TestUnusableInvitesAdmitNobody(t *testing.T) {
 			if got := kinds(p.received); got != "hello proof show ask wait" || p.closed {
 				t.Errorf("the node says %q (%s), closed %v", got, p.reason(), p.closed)
 			}
-			if got := len(ana.eventReasons(replica.EventCard)); got != 1 {
+			if got := len(ana.eventReasons(replica.EventJoinRequest)); got != 1 {
 				t.Errorf("the person was told of %d cards, want 1", got)
 			}
 			if said := p.say(wire.Pull{Tips: []record.ID{}}); strings.Contains(kinds(said), "records") || !p.closed {
@@ -638,10 +638,10 @@ func TestNamesakeWaitsForApproval(t *testing.T) {
 	i := ana.invite("code", 2, 0)
 	other := w.newcomer("bO", i)
 	l := w.dial(other, ana)
-	if !l.up || len(ana.eventReasons(replica.EventCard)) == 0 || ana.coop.Introduced(other.device()) {
+	if !l.up || len(ana.eventReasons(replica.EventJoinRequest)) == 0 || ana.coop.Introduced(other.device()) {
 		t.Fatalf("a second Bo: session %v, admitted %v", l.up, ana.coop.Introduced(other.device()))
 	}
-	ana.write(member.KindAdmit, admission(other.card, ana.key))
+	ana.write(member.KindAdmit, admission(other.joinRequest, ana.key))
 	w.run()
 	if !other.r.Joined() {
 		t.Error("admitted by the sponsor, the second Bo has not joined")
@@ -673,7 +673,7 @@ func TestAnotherDevicesJoinRequestIsRejected(t *testing.T) {
 	ana := w.nodes[0]
 	bo := w.newcomer("Bo", ana.invite("code", 1, 0))
 	p := w.call(ana, "Mallory", true).greet()
-	p.sendCard(keyOf("device Mallory"), must(member.ParseCard(bo.card)).Invite, bo.card)
+	p.sendJoinRequest(keyOf("device Mallory"), must(member.ParseJoinRequest(bo.joinRequest)).Invite, bo.joinRequest)
 	checkHandshake(t, p, "door/other-card")
 	if got := ana.count(member.KindAdmit); got != 0 {
 		t.Errorf("%d admissions", got)
@@ -693,7 +693,7 @@ func TestInviteCanRequireApprovalAtIssuer(t *testing.T) {
 	if got := bo.eventReasons(replica.EventWaiting); len(got) != 1 || got[0] != "wait/sponsor" || ana.count(member.KindAdmit) != 0 {
 		t.Errorf("Bo is told %q", got)
 	}
-	ana.write(member.KindAdmit, admission(bo.card, ana.key))
+	ana.write(member.KindAdmit, admission(bo.joinRequest, ana.key))
 	w.pass(3 * time.Second)
 	if !bo.r.Joined() {
 		t.Errorf("Bo was not let in once admitted: %v", bo.events)
@@ -710,14 +710,14 @@ func TestNewcomerWaitsUntilAdmittedElsewhere(t *testing.T) {
 	w.pass(3 * time.Second) // Bo learns of the invitation
 	w.links[0].close()
 	l := w.dial(bo, chi)
-	cards := 0
+	requests := 0
 	for _, e := range bo.events {
-		if e.Kind == replica.EventCard && e.Device == chi.device() && string(e.Card) == string(chi.card) {
-			cards++
+		if e.Kind == replica.EventJoinRequest && e.Device == chi.device() && string(e.JoinRequest) == string(chi.joinRequest) {
+			requests++
 		}
 	}
-	if cards != 1 {
-		t.Errorf("Bo is told of %d cards, want 1: %v", cards, bo.events)
+	if requests != 1 {
+		t.Errorf("Bo is told of %d cards, want 1: %v", requests, bo.events)
 	}
 	if got := chi.eventReasons(replica.EventWaiting); len(got) != 1 || got[0] != "wait/sponsor" {
 		t.Errorf("Chi is told %q", got)
@@ -728,7 +728,7 @@ func TestNewcomerWaitsUntilAdmittedElsewhere(t *testing.T) {
 	if len(chi.disk) > 0 {
 		t.Errorf("who waits holds %d records", len(chi.disk))
 	}
-	ana.write(member.KindAdmit, admission(chi.card, ana.key))
+	ana.write(member.KindAdmit, admission(chi.joinRequest, ana.key))
 	w.dial(ana, bo)
 	w.pass(3 * time.Second)
 	if !l.up || !chi.r.Joined() {
@@ -862,21 +862,21 @@ func TestAdditionalDeviceWaitsUntilAdded(t *testing.T) {
 		ana = w.nodes[0]
 		phone = w.newNode("phone")
 		i = member.Invite{Coop: w.coop, Seed: seedOf("code"), Secret: w.secret, Leader: ana.coop.State().Last, Member: ana.member(), Root: ana.root.Public()}
-		phone.card, phone.leader = must(member.NewDeviceRequest(i, "phone", phone.key)).Encode(), i.Leader
+		phone.joinRequest, phone.leader = must(member.NewDeviceRequest(i, "phone", phone.key)).Encode(), i.Leader
 		phone.start()
 		return w, ana, phone, i
 	}
 	t.Run("granted", func(t *testing.T) {
 		w, ana, phone, i := setUp(t)
 		w.dial(ana, phone)
-		if got := ana.eventReasons(replica.EventCard); len(got) != 1 {
+		if got := ana.eventReasons(replica.EventJoinRequest); len(got) != 1 {
 			t.Fatalf("Ana is told of %d cards, want 1", len(got))
 		}
 		if got := phone.eventReasons(replica.EventWaiting); len(got) != 1 || len(phone.disk) > 0 {
 			t.Errorf("the phone is told %q and holds %d records", got, len(phone.disk))
 		}
-		card := must(must(member.ParseDeviceRequest(phone.card)).Grant(w.coop, i.Key().Public(), ana.root))
-		ana.write(member.KindDeviceAdd, card.Encode())
+		grant := must(must(member.ParseDeviceRequest(phone.joinRequest)).Grant(w.coop, i.Key().Public(), ana.root))
+		ana.write(member.KindDeviceAdd, grant.Encode())
 		w.run()
 		if !phone.r.Joined() {
 			t.Errorf("the phone was not let in: %v", phone.events)
@@ -886,7 +886,7 @@ func TestAdditionalDeviceWaitsUntilAdded(t *testing.T) {
 	t.Run("of another device", func(t *testing.T) {
 		w, ana, phone, _ := setUp(t)
 		p := w.call(ana, "Mallory", true).greet()
-		p.sendCard(keyOf("device Mallory"), ana.root.Public(), phone.card)
+		p.sendJoinRequest(keyOf("device Mallory"), ana.root.Public(), phone.joinRequest)
 		checkHandshake(t, p, "door/card")
 	})
 }

@@ -37,16 +37,16 @@ type world struct {
 type node struct {
 	heard []byte // the latest [replica.Output.Heard], encoded
 
-	w         *world
-	name      string
-	root, key *record.Private
-	transport []byte
-	secret    [32]byte
-	card      []byte
-	leader    record.ID // for a newcomer, the leader that the invitation names
-	skew      time.Duration
-	joined    bool // has joined; survives a restart
-	accused   bool // has seen proof that its device equivocated; survives a restart
+	w           *world
+	name        string
+	root, key   *record.Private
+	transport   []byte
+	secret      [32]byte
+	joinRequest []byte
+	leader      record.ID // for a newcomer, the leader that the invitation names
+	skew        time.Duration
+	joined      bool // has joined; survives a restart
+	accused     bool // has seen proof that its device equivocated; survives a restart
 
 	doubts        *replica.Doubts
 	disk          []*record.Record
@@ -129,19 +129,19 @@ func (n *node) now() time.Time { return n.w.now.Add(n.skew) }
 
 func (n *node) config() replica.Config {
 	cfg := replica.Config{
-		Coop: n.coop, CoopID: n.w.coop, Key: n.key, Forked: n.accused, Device: n.device(), Transport: n.transport, TransportKey: n.transportKey(), Secret: n.secret, Card: n.card, Agent: "test", Doubts: n.doubts,
+		Coop: n.coop, CoopID: n.w.coop, Key: n.key, Forked: n.accused, Device: n.device(), Transport: n.transport, TransportKey: n.transportKey(), Secret: n.secret, JoinRequest: n.joinRequest, Agent: "test", Doubts: n.doubts,
 		Load:    func(ref history.Ref) (*record.Record, error) { return n.disk[ref], nil },
 		Random:  rand.New(rand.NewChaCha8(seedOf(n.name))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(n.w.coop, n.transport)),
 	}
-	if n.card != nil && !n.joined {
+	if n.joinRequest != nil && !n.joined {
 		cfg.Joined = func(c *coop.Coop) bool {
 			if c.History().Len() == 0 {
 				return false
 			}
 			leader, ok := c.History().Find(n.leader)
-			own, noCard := member.ParseDeviceCard(n.card)
-			return ok && c.Minutes().Minuted(leader) && (c.Stands(n.device()) || noCard == nil && c.MayAdd(own.Root, own.Device))
+			own, noRequest := member.ParseDeviceGrant(n.joinRequest)
+			return ok && c.Log().Committed(leader) && (c.Stands(n.device()) || noRequest == nil && c.MayAdd(own.Root, own.Device))
 		}
 	}
 	return cfg
@@ -391,18 +391,18 @@ func (n *node) invite(code string, uses uint32, expires int64) member.Invite {
 // newcomer returns a node that wants to join with an invite.
 func (w *world) newcomer(name string, i member.Invite) *node {
 	n := w.newNode(name)
-	n.card, n.leader = cardOf(n, i).Encode(), i.Leader
+	n.joinRequest, n.leader = joinRequestOf(n, i).Encode(), i.Leader
 	n.start()
 	return n
 }
 
-func cardOf(n *node, i member.Invite) member.Card {
-	return must(member.NewCard(member.CardTerms{Coop: i.Coop, Name: n.name, DeviceName: "laptop"}, i.Key(), n.root, n.key))
+func joinRequestOf(n *node, i member.Invite) member.JoinRequest {
+	return must(member.NewJoinRequest(member.JoinRequestTerms{Coop: i.Coop, Name: n.name, DeviceName: "laptop"}, i.Key(), n.root, n.key))
 }
 
 // admission returns the body of the record that admits a card.
-func admission(card []byte, by *record.Private) []byte {
-	return member.Admit(must(member.ParseCard(card)), by)
+func admission(request []byte, by *record.Private) []byte {
+	return member.Admit(must(member.ParseJoinRequest(request)), by)
 }
 
 // join admits a new person through a node that may admit.
@@ -551,9 +551,9 @@ func (p *peer) showMessage(key *record.Private) wire.Show {
 	return wire.Show{Device: key.Public(), Sig: sig}
 }
 
-// sendCard identifies a newcomer's device, and sends its card once the node has proved that it
+// sendJoinRequest identifies a newcomer's device, and sends its card once the node has proved that it
 // knows the card's key.
-func (p *peer) sendCard(key *record.Private, about [32]byte, card []byte) {
+func (p *peer) sendJoinRequest(key *record.Private, about [32]byte, request []byte) {
 	s := p.showMessage(key)
 	s.Code = [8]byte(about[:8])
 	for _, m := range p.say(s) {
@@ -562,7 +562,7 @@ func (p *peer) sendCard(key *record.Private, about [32]byte, card []byte) {
 			p.to.w.t.Error("the node asks, and does not prove that it knows what the card is about")
 		}
 		if asked {
-			p.say(wire.Vouch{Card: card})
+			p.say(wire.Vouch{JoinRequest: request})
 		}
 	}
 }

@@ -102,7 +102,7 @@ func (r *Replica) runDuties(now time.Time) {
 		r.reviewAddrs(now)
 	}
 	if r.canSign() && r.joined && r.mayAddOwnDevice() && r.coop.ReadOnly() == nil {
-		r.writeDuty(now, member.KindDeviceAdd, r.cfg.Card)
+		r.writeDuty(now, member.KindDeviceAdd, r.cfg.JoinRequest)
 	}
 	if !r.mayWriteDuties() {
 		// The node cannot write. Clear the timers, or NextTick would keep
@@ -198,7 +198,7 @@ func (r *Replica) writeCoveringAck(now time.Time) {
 // once its turn has come (docs/protocol/log.md 9.6).
 func (r *Replica) ack(now time.Time) {
 	r.duty.ackAt = time.Time{}
-	turn, ok := r.coop.Minutes().Due(r.cfg.Device)
+	turn, ok := r.coop.Log().Due(r.cfg.Device)
 	if !ok || r.coop.Provisional() == 0 {
 		return
 	}

@@ -166,7 +166,7 @@ func TestTellerAcksOnlyOrderedOperations(t *testing.T) {
 	if got := acks() - before; got != 1 {
 		t.Errorf("%d acks for an act, want 1", got)
 	}
-	if !bo.coop.State().InMinutes(act.ID) {
+	if !bo.coop.State().InLog(act.ID) {
 		t.Error("Bo does not see that it is minuted")
 	}
 	if got := bo.count(coop.KindAck); got != 1 {
@@ -207,15 +207,15 @@ func TestTellersWaitForAbsentLeadersInTurn(t *testing.T) {
 			author := here[2]
 			began := w.now
 			act := author.writeAny("note", nil)
-			minuted := func() bool { return author.coop.State().InMinutes(act.ID) }
+			committed := func() bool { return author.coop.State().InLog(act.ID) }
 			if c.want > 0 {
 				w.pass(c.want - time.Millisecond)
-				if minuted() {
+				if committed() {
 					t.Errorf("minuted %v after it was written, want %v", w.now.Sub(began), c.want)
 				}
 			}
 			w.pass(began.Add(c.want).Sub(w.now))
-			if !minuted() {
+			if !committed() {
 				t.Errorf("not minuted %v after it was written", w.now.Sub(began))
 			}
 			w.pass(10 * time.Second)
@@ -244,7 +244,7 @@ func TestTellersFallSilentWithoutQuorum(t *testing.T) {
 	}
 	w.dial(ana, bo)
 	w.pass(25 * time.Hour)
-	if !ana.coop.State().InMinutes(act.ID) || !bo.coop.State().InMinutes(act.ID) {
+	if !ana.coop.State().InLog(act.ID) || !bo.coop.State().InLog(act.ID) {
 		t.Error("two of three tellers met and did not minute it")
 	}
 }

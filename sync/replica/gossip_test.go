@@ -197,7 +197,7 @@ func TestGossipIsAcceptedOnlyAfterWelcome(t *testing.T) {
 
 	q := w.call(bo, "y", true).greet()
 	i := bo.invite("code", 1, 1)
-	q.sendCard(keyOf("device Mallory"), i.Key().Public(), cardOf(w.newNode("Mallory"), i).Encode())
+	q.sendJoinRequest(keyOf("device Mallory"), i.Key().Public(), joinRequestOf(w.newNode("Mallory"), i).Encode())
 	if kinds(q.received) != "hello proof show ask wait" {
 		t.Fatalf("the node says %q", kinds(q.received))
 	}

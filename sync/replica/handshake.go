@@ -60,23 +60,23 @@ func (r *Replica) mac(s *session, key [32]byte, byDialer bool) (mac [32]byte) {
 func (r *Replica) show() wire.Show {
 	show := wire.Show{Device: r.cfg.Device, Sig: r.cfg.ShowSig, Agent: r.cfg.Agent}
 	if !r.coop.Stands(r.cfg.Device) {
-		key := cardKey(r.cfg.Card)
+		key := joinRequestKey(r.cfg.JoinRequest)
 		copy(show.Code[:], key[:])
 	}
 	return show
 }
 
-// cardKey returns the key that a newcomer's card refers to, which is known to everyone who could
+// joinRequestKey returns the key that a newcomer's card refers to, which is known to everyone who could
 // admit the device. That is the invite key, the member id for a recovery, or the root key for an
 // additional device. It returns zeros if card is none of these.
-func cardKey(card []byte) [32]byte {
-	if c, err := member.ParseCard(card); err == nil {
+func joinRequestKey(request []byte) [32]byte {
+	if c, err := member.ParseJoinRequest(request); err == nil {
 		if c.Recovers != (record.ID{}) {
 			return c.Recovers
 		}
 		return c.Invite
 	}
-	if req, err := member.ParseDeviceRequest(card); err == nil {
+	if req, err := member.ParseDeviceRequest(request); err == nil {
 		return req.Root
 	}
 	return [32]byte{}
@@ -89,7 +89,7 @@ func (r *Replica) ask(now time.Time, s *session) error {
 	if s.code != ([8]byte{}) {
 		key, ok := r.coop.People().KeyBeginning(s.code)
 		if !ok {
-			return reason.New(DoorUnknownCode)
+			return reason.New(HandshakeUnknownCode)
 		}
 		ask.MAC = r.mac(s, key, s.dialer)
 	}
@@ -108,19 +108,19 @@ func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 		return nil
 	}
 	if m.MAC == ([32]byte{}) { // our show had no code, as the device was authorized then; the next will
-		return reason.New(DoorNotIn)
+		return reason.New(HandshakeNotIn)
 	}
-	mac := r.mac(s, cardKey(r.cfg.Card), !s.dialer)
-	if len(r.cfg.Card) == 0 || !hmac.Equal(m.MAC[:], mac[:]) {
-		return reason.New(DoorOtherCode)
+	mac := r.mac(s, joinRequestKey(r.cfg.JoinRequest), !s.dialer)
+	if len(r.cfg.JoinRequest) == 0 || !hmac.Equal(m.MAC[:], mac[:]) {
+		return reason.New(HandshakeOtherCode)
 	}
-	r.send(s, wire.Vouch{Card: r.cfg.Card})
+	r.send(s, wire.Vouch{JoinRequest: r.cfg.JoinRequest})
 	return nil
 }
 
 // answerAsk sends this device's certificates if the peer has asked for them and they exist by now.
 func (r *Replica) answerAsk(s *session) {
-	if s.peerAsked && !s.vouched && (r.ownCard != nil || r.coop.Stands(r.cfg.Device)) {
+	if s.peerAsked && !s.vouched && (r.ownJoinRequest != nil || r.coop.Stands(r.cfg.Device)) {
 		s.vouched = true
 		r.send(s, wire.Vouch{Certificates: r.certificates()})
 	}
@@ -132,9 +132,9 @@ func (r *Replica) answerAsk(s *session) {
 func (r *Replica) certificates() (all []record.Certificate) {
 	h := r.coop.History()
 	ref, ok := h.IntroducedBy(r.cfg.Device)
-	if !ok && r.ownCard != nil {
-		all = append(all, r.ownCard.Certificate())
-		ref, ok = h.RootIntroducedBy(r.ownCard.Root)
+	if !ok && r.ownJoinRequest != nil {
+		all = append(all, r.ownJoinRequest.Certificate())
+		ref, ok = h.RootIntroducedBy(r.ownJoinRequest.Root)
 	}
 	for ok && len(all) < wire.MaxVouch {
 		rec, err := r.Load(ref)
@@ -195,7 +195,7 @@ func (r *Replica) checkForkEvidence(s *session, evidence [][]byte) {
 func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	claim := wire.TransportClaim(r.coopID(), s.transport)
 	if m.Device.Check() != nil || !m.Device.Verify(record.DomainTransport, claim, m.Sig) {
-		return reason.New(DoorUnsigned)
+		return reason.New(HandshakeUnsigned)
 	}
 	s.device = m.Device
 	s.agent = m.Agent
@@ -218,7 +218,7 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 
 // handleVouch decides whether to accept an unknown device, given its certificates or its card.
 func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
-	first := s.card == nil && len(m.Card) > 0
+	first := s.joinRequest == nil && len(m.JoinRequest) > 0
 	s.awaitsVouch = first // a newcomer that is admitted elsewhere sends a second vouch
 	s.deadline = time.Time{}
 	if s.welcomed {
@@ -232,10 +232,10 @@ func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 	if !first || r.coop.Introduced(s.device) {
 		return err
 	}
-	if r.refused(m.Card) {
-		return reason.New(DoorRefused)
+	if r.refused(m.JoinRequest) {
+		return reason.New(HandshakeRefused)
 	}
-	s.card = m.Card
+	s.joinRequest = m.JoinRequest
 	return r.handleNewcomer(now, s)
 }
 
@@ -246,7 +246,7 @@ func Check(m wire.Message) {
 	if !ok {
 		return
 	}
-	cardKey(vouch.Card)
+	joinRequestKey(vouch.JoinRequest)
 	for _, c := range vouch.Certificates {
 		if !c.Good() {
 			return
@@ -258,7 +258,7 @@ func Check(m wire.Message) {
 // root key that may add it. Otherwise it returns the reason for rejecting the device. Each
 // certificate must be about the signer of the one before it.
 func (r *Replica) checkCertificates(device record.Key, vouch []record.Certificate) error {
-	var unknown error = reason.New(DoorUnknown)
+	var unknown error = reason.New(HandshakeUnknown)
 	by, root := device, record.ID{}
 	for _, c := range vouch {
 		continuesChain := by == c.Device || root == c.Owner
@@ -296,9 +296,9 @@ func (r *Replica) checkRootCertified(root, device record.Key) (known bool, why e
 		why = reason.New("device/new-keys")
 	}
 	if m.Gone() {
-		return known, reason.New(DoorOut, why)
+		return known, reason.New(HandshakeOut, why)
 	}
-	return known, reason.New(DoorDevice, why)
+	return known, reason.New(HandshakeDevice, why)
 }
 
 // exclusionReason returns the reason why an unauthorized device can never become authorized, or nil if the
@@ -308,13 +308,13 @@ func (r *Replica) exclusionReason(device record.Key) error {
 		return r.forked(device, a, b)
 	}
 	if r.coop.Introduced(device) {
-		return reason.New(DoorOut, r.coop.WhyNot(device))
+		return reason.New(HandshakeOut, r.coop.WhyNot(device))
 	}
 	return nil
 }
 
 func (r *Replica) forked(device record.Key, a, b history.Ref) error {
-	e := &forkedError{Reason: reason.New(DoorOut, r.coop.WhyNot(device))}
+	e := &forkedError{Reason: reason.New(HandshakeOut, r.coop.WhyNot(device))}
 	for _, ref := range []history.Ref{a, b} {
 		if rec, err := r.Load(ref); err == nil {
 			e.evidence = append(e.evidence, rec.Erase().Encode())
@@ -328,7 +328,7 @@ func (r *Replica) forked(device record.Key, a, b history.Ref) error {
 func (r *Replica) acceptPeer(s *session) {
 	for _, id := range r.sessionIDs() {
 		if old := r.sessions[id]; old != s && old.welcomed && old.stage != stageClosed && old.device == s.device {
-			r.bye(old, reason.New(DoorAnew))
+			r.bye(old, reason.New(HandshakeAnew))
 		}
 	}
 	s.welcomed = true

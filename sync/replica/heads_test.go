@@ -33,7 +33,7 @@ func newVillage(t *testing.T, others int) village {
 	i := v.ana.invite("for the others", uint32(others), 0)
 	for n := range others {
 		o := &node{w: w, name: fmt.Sprint("Other ", n), root: keyOf(fmt.Sprint("root ", n)), key: keyOf(fmt.Sprint("device ", n))}
-		v.ana.write(member.KindAdmit, member.Admit(cardOf(o, i), v.ana.key))
+		v.ana.write(member.KindAdmit, member.Admit(joinRequestOf(o, i), v.ana.key))
 		v.others = append(v.others, o)
 	}
 	w.pass(5 * time.Minute)

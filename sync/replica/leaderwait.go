@@ -30,7 +30,7 @@ type LeaderWait struct {
 // exportsToWait returns how many exports wait for the current wave's leader. It is zero until every teller has had two
 // turns to lead, and then grows until it outlasts any rotation.
 func (r *Replica) exportsToWait() int {
-	failed, tellers := r.coop.Minutes().FailedWaves()
+	failed, tellers := r.coop.Log().FailedWaves()
 	return max(0, failed-2*len(tellers)+1)
 }
 
@@ -39,7 +39,7 @@ func (r *Replica) waitsByExports(now time.Time) bool {
 	if r.coop.Provisional() == 0 || r.exportsToWait() == 0 {
 		return false
 	}
-	_, tellers := r.coop.Minutes().FailedWaves()
+	_, tellers := r.coop.Log().FailedWaves()
 	peers := r.Peers()
 	connected := 1
 	for _, teller := range tellers {
@@ -64,7 +64,7 @@ func (r *Replica) exportNeedsAck() bool {
 	if r.coop.Provisional() == 0 {
 		return false
 	}
-	log := r.coop.Minutes()
+	log := r.coop.Log()
 	if turn, ok := log.Due(r.cfg.Device); ok {
 		return turn.Wait == 0 || r.cfg.LeaderWait.exportsIn(turn) >= r.exportsToWait()
 	}
@@ -74,12 +74,12 @@ func (r *Replica) exportNeedsAck() bool {
 
 // countExport updates the [LeaderWait] for a file that is about to leave.
 func (r *Replica) countExport(now time.Time) {
-	failed, tellers := r.coop.Minutes().FailedWaves()
+	failed, tellers := r.coop.Log().FailedWaves()
 	if failed < eagerAfterWaves || !slices.Contains(tellers, r.cfg.Device) || r.coop.Provisional() == 0 {
 		return
 	}
 	w := LeaderWait{Exported: now.UnixMilli()}
-	if turn, withheld := r.coop.Minutes().Due(r.cfg.Device); withheld {
+	if turn, withheld := r.coop.Log().Due(r.cfg.Device); withheld {
 		w.Epoch = turn.Epoch
 		w.Wave = turn.Wave
 		w.Exports = r.cfg.LeaderWait.exportsIn(turn) + 1

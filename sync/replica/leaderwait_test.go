@@ -33,7 +33,7 @@ func waitingForLeader(t *testing.T) (w *world, waiting, other *node) {
 func TestOnlyExportsEndALongWaitForTheLeader(t *testing.T) {
 	w, waiting, other := waitingForLeader(t)
 	before := waiting.count("ack")
-	if failed, _ := waiting.coop.Minutes().FailedWaves(); failed != 7 {
+	if failed, _ := waiting.coop.Log().FailedWaves(); failed != 7 {
 		t.Fatalf("%d waves have failed", failed)
 	}
 	if err := other.r.Ping(other.now()); err != nil {

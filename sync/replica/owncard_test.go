@@ -15,8 +15,8 @@ import (
 // devices.
 func (w *world) returning(who *node, name string) *node {
 	n := w.newNode(name)
-	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: name}, who.root, n.key))
-	n.card, n.root, n.leader = card.Encode(), who.root, w.nodes[0].coop.State().Last
+	grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: w.coop, Name: name}, who.root, n.key))
+	n.joinRequest, n.root, n.leader = grant.Encode(), who.root, w.nodes[0].coop.State().Last
 	n.start()
 	return n
 }
@@ -70,7 +70,7 @@ func TestInvalidSelfCertifiedDeviceIsRejected(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n := w.returning(test.of, name)
 			w.dial(ana, n)
-			if got := strings.Join(n.eventReasons(replica.EventDoorClosed), " "); got != test.want {
+			if got := strings.Join(n.eventReasons(replica.EventHandshakeRefused), " "); got != test.want {
 				t.Errorf("the door says %q, want %q", got, test.want)
 			}
 			if n.r.Joined() || len(n.disk) > 0 {
@@ -98,9 +98,9 @@ func certify(by *record.Private, owner *node, device *record.Private) record.Cer
 }
 
 // recovery returns the recovery request, with new keys, of a person who lost all keys.
-func (w *world) recovery(of *node, device string) member.Card {
-	terms := member.CardTerms{Coop: w.coop, Recovers: of.member(), Name: of.name, DeviceName: device}
-	return must(member.NewRecoveryCard(terms, keyOf(device+" root of "+of.name), keyOf(device+" device of "+of.name)))
+func (w *world) recovery(of *node, device string) member.JoinRequest {
+	terms := member.JoinRequestTerms{Coop: w.coop, Recovers: of.member(), Name: of.name, DeviceName: device}
+	return must(member.NewRecoveryRequest(terms, keyOf(device+" root of "+of.name), keyOf(device+" device of "+of.name)))
 }
 
 // TestRecoveryRequestWaitsUnlessMemberLeft checks that a recovery request waits and is told why, and that one for a
@@ -113,17 +113,17 @@ func TestRecoveryRequestWaitsUnlessMemberLeft(t *testing.T) {
 	w.pass(3 * time.Second)
 	call := func(of *node) *peer {
 		p := w.call(ana, "new "+of.name, true).greet()
-		p.sendCard(keyOf("new device of "+of.name), of.member(), w.recovery(of, "new").Encode())
+		p.sendJoinRequest(keyOf("new device of "+of.name), of.member(), w.recovery(of, "new").Encode())
 		return p
 	}
 	p := call(bo)
 	if wait, ok := p.received[len(p.received)-1].(wire.Wait); !ok || wait.Reason.Code != replica.WaitDecision {
 		t.Errorf("Bo hears %v", p.received[len(p.received)-1])
 	}
-	if n := len(ana.eventReasons(replica.EventCard)); n != 1 {
+	if n := len(ana.eventReasons(replica.EventJoinRequest)); n != 1 {
 		t.Errorf("Ana is told of %d cards", n)
 	}
-	if p.say(wire.Vouch{Card: w.recovery(bo, "another").Encode()}); !p.closed {
+	if p.say(wire.Vouch{JoinRequest: w.recovery(bo, "another").Encode()}); !p.closed {
 		t.Error("a session shows a second card")
 	}
 	checkHandshake(t, call(chi), "door/nobody")

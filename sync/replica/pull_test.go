@@ -291,7 +291,7 @@ func TestTooNewRecordEndsSessionWithCode(t *testing.T) {
 		t.Errorf("the reason is %s", s.p.reason())
 	}
 	s.ana.r.Garbage(s.p.id, errors.New("again"))
-	if s.ana.commit(); len(s.ana.eventReasons(replica.EventDoorClosed)) != 1 {
+	if s.ana.commit(); len(s.ana.eventReasons(replica.EventHandshakeRefused)) != 1 {
 		t.Errorf("the door closed twice: %v", s.ana.events)
 	}
 }
@@ -373,7 +373,7 @@ func TestStagedRecordsAreAcceptedOnceInviteArrives(t *testing.T) {
 	founding := ana.disk[0]
 	invite := cleo.next(member.KindInvite, member.NewInvite(code.Key().Public(), 1, 0, false), founding)
 	note := bo.next("note", nil, founding)
-	admission := bo.next(member.KindAdmit, member.Admit(cardOf(dan, code), bo.key))
+	admission := bo.next(member.KindAdmit, member.Admit(joinRequestOf(dan, code), bo.key))
 	dans := (&chain{w: w, key: dan.key}).next("note", nil, admission)
 
 	p := w.call(ana, "x", true).enter(bo.key)
@@ -392,9 +392,9 @@ func TestStagedRecordsAreAcceptedOnceInviteArrives(t *testing.T) {
 func TestNewcomersRecordsAreStagedUntilAdmission(t *testing.T) {
 	s := newStage(t)
 	dan := s.newNode("Dan")
-	dan.card = cardOf(dan, member.Invite{Coop: s.coop, Seed: seedOf("made up")}).Encode()
+	dan.joinRequest = joinRequestOf(dan, member.Invite{Coop: s.coop, Seed: seedOf("made up")}).Encode()
 	by := s.chi.chain()
-	a := by.next(member.KindAdmit, admission(dan.card, by.key), s.head()) // no effect: Chi may not admit people
+	a := by.next(member.KindAdmit, admission(dan.joinRequest, by.key), s.head()) // no effect: Chi may not admit people
 	dans := &chain{w: s.world, key: dan.key}
 	b := dans.next("note", nil, a)
 	s.p.say(records(a, b))
@@ -431,7 +431,7 @@ func TestUnexpectedMessageEndsSession(t *testing.T) {
 	newcomer := func(p *peer) {
 		mallory := p.to.w.newNode("Mallory")
 		i := p.to.invite("code", 1, 1) // expired long ago
-		p.greet().sendCard(mallory.key, i.Key().Public(), cardOf(mallory, i).Encode())
+		p.greet().sendJoinRequest(mallory.key, i.Key().Public(), joinRequestOf(mallory, i).Encode())
 	}
 	for _, stage := range []struct {
 		name, fine string
@@ -655,7 +655,7 @@ func TestNewcomerReactsToPeersPull(t *testing.T) {
 				bo.commit()
 			}
 			phone.leader = ana.coop.State().Last
-			if at, held := bo.coop.History().Find(phone.leader); phone.leader == before || !held || !bo.coop.Minutes().Minuted(at) {
+			if at, held := bo.coop.History().Find(phone.leader); phone.leader == before || !held || !bo.coop.Log().Committed(at) {
 				t.Fatal("nothing was minuted")
 			}
 		}

@@ -7,13 +7,13 @@ import (
 )
 
 // Refuse ends the sessions in which device waits for approval of its join
-// request, and tells it so with the code [DoorRefused]. The replica does not
+// request, and tells it so with the code [HandshakeRefused]. The replica does not
 // remember the refusal. To keep the request from returning, the caller must
 // report it through [Config.Refused] from now on.
 func (r *Replica) Refuse(device record.Key) {
 	for _, id := range r.sessionIDs() {
-		if s := r.sessions[id]; s.device == device && s.stage == stageHandshake && !s.welcomed && s.card != nil {
-			r.bye(s, reason.New(DoorRefused))
+		if s := r.sessions[id]; s.device == device && s.stage == stageHandshake && !s.welcomed && s.joinRequest != nil {
+			r.bye(s, reason.New(HandshakeRefused))
 		}
 	}
 }
@@ -23,6 +23,6 @@ func (r *Replica) refused(encoded []byte) bool {
 	if r.cfg.Refused == nil {
 		return false
 	}
-	card, err := member.ParseCard(encoded)
-	return err == nil && r.cfg.Refused(card)
+	request, err := member.ParseJoinRequest(encoded)
+	return err == nil && r.cfg.Refused(request)
 }

@@ -14,12 +14,12 @@ func TestRefusedRequestDoesNotReturn(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	refused := false
-	ana.startWith(func(c *replica.Config) { c.Refused = func(member.Card) bool { return refused } })
+	ana.startWith(func(c *replica.Config) { c.Refused = func(member.JoinRequest) bool { return refused } })
 	invite := ana.invite("code", 1, w.now.UnixMilli()-1) // expired, so the request waits for approval
 	bo := w.newcomer("Bo", invite)
 	knock := func() *peer {
 		p := w.call(ana, "Bo", true).greet()
-		p.sendCard(bo.key, must(member.ParseCard(bo.card)).Invite, bo.card)
+		p.sendJoinRequest(bo.key, must(member.ParseJoinRequest(bo.joinRequest)).Invite, bo.joinRequest)
 		return p
 	}
 	first := knock()
@@ -32,15 +32,15 @@ func TestRefusedRequestDoesNotReturn(t *testing.T) {
 	ana.r.Refuse(bo.device())
 	first.listen()
 	for name, p := range map[string]*peer{"waiting": first, "returning": knock()} {
-		if !p.closed || p.reason() != replica.DoorRefused {
+		if !p.closed || p.reason() != replica.HandshakeRefused {
 			t.Errorf("the %s caller: closed %v, told %q", name, p.closed, p.reason())
 		}
 	}
 	file := must(ana.r.Import(wire.Bundle{Coop: w.coop}))
-	if err := file.Message(ana.now(), wire.Vouch{Card: bo.card}); err != nil {
+	if err := file.Message(ana.now(), wire.Vouch{JoinRequest: bo.joinRequest}); err != nil {
 		t.Errorf("a sync file with the request: %v", err)
 	}
-	if ana.commit(); len(ana.eventReasons(replica.EventCard)) != 1 {
-		t.Errorf("the request was shown %d times, want once", len(ana.eventReasons(replica.EventCard)))
+	if ana.commit(); len(ana.eventReasons(replica.EventJoinRequest)) != 1 {
+		t.Errorf("the request was shown %d times, want once", len(ana.eventReasons(replica.EventJoinRequest)))
 	}
 }

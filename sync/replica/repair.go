@@ -97,9 +97,9 @@ func (r *Replica) collectRepair(ref history.Ref, rec *record.Record) {
 	switch {
 	case !p.damaged[ref]:
 		return
-	case r.coop.Hollow(ref):
+	case r.coop.HeaderOnly(ref):
 		rec = rec.Erase()
-	case rec.Hollow:
+	case rec.HeaderOnly:
 		return
 	}
 	if p.copies == nil {

@@ -29,19 +29,19 @@ type Config struct {
 	Forked    bool                                      // whether the device equivocated and must not sign
 	Transport []byte                                    // this node's transport identity, as peers see it
 	Secret    [32]byte                                  // the network secret
-	// Card is a newcomer's credential in the handshake: a join or recovery request, a device
+	// JoinRequest is a newcomer's credential in the handshake: a join or recovery request, a device
 	// request, or its own device card. It is nil on other nodes.
-	Card   []byte
-	Agent  string     // the program's name for peers, such as "coop 0.1.0"
-	Device record.Key // the public half of Key, known even while Key is nil
+	JoinRequest []byte
+	Agent       string     // the program's name for peers, such as "coop 0.1.0"
+	Device      record.Key // the public half of Key, known even while Key is nil
 	// ShowSig is the device's signature over Transport. See [wire.TransportClaim].
 	ShowSig record.Sig
 	// Joined reports whether a newcomer has received everything that its invite names. It is nil on
 	// other nodes.
 	Joined func(*coop.Coop) bool
 	// Refused reports whether this node's user has refused a join or recovery request. Such a
-	// request ends the session with [DoorRefused] and causes no [EventCard]. It may be nil.
-	Refused func(member.Card) bool
+	// request ends the session with [HandshakeRefused] and causes no [EventJoinRequest]. It may be nil.
+	Refused func(member.JoinRequest) bool
 	// Announce makes acknowledgements carry [coop.Coop.AckBody].
 	Announce bool
 	// CatchUp makes the node sync with others after a start or a sleep, or try for a minute, before
@@ -97,16 +97,16 @@ type EventKind int
 
 // The kinds of events.
 const (
-	EventDoorClosed EventKind = iota + 1 // this node or the peer ended the session with a reason
-	EventWaiting                         // a peer told this node, a newcomer, to wait
-	EventWelcome                         // a peer accepted this node
-	EventCard                            // a join request needs the user's decision
-	EventPulled                          // a pull is complete
-	EventDropped                         // records of unauthorized devices were dropped
-	EventTooNew                          // a peer sent records of a newer version
-	EventDuty                            // an automatic record could not be written
-	EventGap                             // a peer sent records without their ancestors
-	EventGarbage                         // a peer sent a malformed message or an invalid record
+	EventHandshakeRefused EventKind = iota + 1 // this node or the peer ended the session with a reason
+	EventWaiting                               // a peer told this node, a newcomer, to wait
+	EventWelcome                               // a peer accepted this node
+	EventJoinRequest                           // a join request needs the user's decision
+	EventPulled                                // a pull is complete
+	EventDropped                               // records of unauthorized devices were dropped
+	EventTooNew                                // a peer sent records of a newer version
+	EventDuty                                  // an automatic record could not be written
+	EventGap                                   // a peer sent records without their ancestors
+	EventGarbage                               // a peer sent a malformed message or an invalid record
 	// EventForked means that a peer proved that this device signed two records with one sequence
 	// number. The device signs nothing more.
 	EventForked
@@ -116,34 +116,34 @@ const (
 
 // Event is something to report to the user or the log.
 type Event struct {
-	Kind    EventKind
-	Session SessionID
-	Device  record.Key
-	Count   int               // the number of records concerned, if any
-	Card    []byte            // for EventCard, the encoded request
-	Theirs  bool              // for EventDoorClosed, whether the peer ended the session
-	Proof   [2]*record.Record // for EventForked, the two conflicting records, header-only
-	Reason  reason.Reason     // details, if Kind does not say everything
+	Kind        EventKind
+	Session     SessionID
+	Device      record.Key
+	Count       int               // the number of records concerned, if any
+	JoinRequest []byte            // for EventJoinRequest, the encoded request
+	Theirs      bool              // for EventHandshakeRefused, whether the peer ended the session
+	Proof       [2]*record.Record // for EventForked, the two conflicting records, header-only
+	Reason      reason.Reason     // details, if Kind does not say everything
 }
 
 // Replica is the sync state machine of one node. It is not safe for concurrent use.
 type Replica struct {
-	cfg          Config
-	coop         *coop.Coop
-	sessions     map[SessionID]*session
-	sortedIDs    []SessionID // the cache of sessionIDs, or nil
-	orphans      *history.Orphans
-	out          Output
-	unstored     []*record.Record // records admitted since the last Take
-	stored       int              // number of records that the driver has stored or was told to store
-	duty         duty
-	doubts       Doubts
-	addrs        addrs
-	blobs        blobs
-	floods       map[record.ID]*flood        // recent floods, by the person who owns the peer
-	stagingUsage map[record.ID]*stagingUsage // staging in use, by the person who owns the peer
-	joined       bool
-	ownCard      *member.DeviceCard // the card with which this device adds itself, or nil
+	cfg            Config
+	coop           *coop.Coop
+	sessions       map[SessionID]*session
+	sortedIDs      []SessionID // the cache of sessionIDs, or nil
+	orphans        *history.Orphans
+	out            Output
+	unstored       []*record.Record // records admitted since the last Take
+	stored         int              // number of records that the driver has stored or was told to store
+	duty           duty
+	doubts         Doubts
+	addrs          addrs
+	blobs          blobs
+	floods         map[record.ID]*flood        // recent floods, by the person who owns the peer
+	stagingUsage   map[record.ID]*stagingUsage // staging in use, by the person who owns the peer
+	joined         bool
+	ownJoinRequest *member.DeviceGrant // the card with which this device adds itself, or nil
 
 	quotas     quotas
 	repairs    repairs
@@ -168,8 +168,8 @@ func New(cfg Config) *Replica {
 			spent: map[account]int64{}},
 		nextRound: map[record.ID]time.Time{},
 	}
-	if card, err := member.ParseDeviceCard(cfg.Card); err == nil {
-		r.ownCard = &card
+	if grant, err := member.ParseDeviceGrant(cfg.JoinRequest); err == nil {
+		r.ownJoinRequest = &grant
 	}
 	if cfg.Doubts != nil {
 		r.doubts = *cfg.Doubts
@@ -276,7 +276,7 @@ func (r *Replica) gossiped(now time.Time, from SessionID, rec *record.Record) er
 func (r *Replica) Tick(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		if s := r.sessions[id]; !s.deadline.IsZero() && !now.Before(s.deadline) {
-			r.bye(s, reason.New(DoorLate))
+			r.bye(s, reason.New(HandshakeLate))
 		}
 	}
 	r.quotas.replenish(now)

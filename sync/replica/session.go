@@ -59,7 +59,7 @@ type session struct {
 	awaitsVouch  bool    // whether this node awaits the peer's vouch
 	peerAsked    bool    // whether the peer has asked for this node's credentials
 	vouched      bool    // whether this node has sent its certificates
-	card         []byte  // the peer's join request, if it is a newcomer
+	joinRequest  []byte  // the peer's join request, if it is a newcomer
 	waitReason   reason.Reason
 	welcomed     bool // whether this node has accepted the peer
 	peerWelcomed bool // whether the peer has accepted this node
@@ -132,7 +132,7 @@ func (r *Replica) byeAfterResponse(s *session, why error) {
 	if s.stage > stageShow || (s.stage == stageShow && s.welcomed) {
 		s.bye = &wire.Bye{Reason: r.forPeer(said), Evidence: evidence(why)}
 	}
-	r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Reason: *said})
+	r.event(Event{Kind: EventHandshakeRefused, Session: s.id, Device: s.device, Reason: *said})
 	r.out.Ready = append(r.out.Ready, s.id)
 	r.out.Close = append(r.out.Close, s.id)
 	s.stage = stageClosed
@@ -161,7 +161,7 @@ func (r *Replica) Next(id SessionID) (wire.Message, bool) {
 		m = r.nextBodies(s)
 	}
 	if err != nil {
-		r.bye(s, reason.New(DoorUnread))
+		r.bye(s, reason.New(HandshakeUnread))
 		return r.Next(s.id)
 	}
 	if m == nil && s.stage == stageClosed {
@@ -197,7 +197,7 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 		s.serving = nil
 		s.responded = true
 		// The digest is the one from the start, because later records are not in this response.
-		return wire.End{Digest: s.ownDigest, Hollow: r.coop.HollowDigest()}, nil
+		return wire.End{Digest: s.ownDigest, HeaderOnly: r.coop.HeaderOnlyDigest()}, nil
 	}
 	return wire.Records{Records: rs, Left: uint64(len(s.serving))}, nil
 }
@@ -305,7 +305,7 @@ func (r *Replica) Garbage(id SessionID, err error) {
 	e := Event{Kind: EventGarbage, Session: id, Device: s.device, Reason: *reason.Of(err)}
 	if errors.Is(err, record.ErrTooNew) {
 		e.Kind = EventTooNew
-		err = reason.New(DoorTooNew)
+		err = reason.New(HandshakeTooNew)
 	}
 	r.event(e)
 	r.bye(s, err)
@@ -338,7 +338,7 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 		return nil
 	case wire.Bye:
 		r.endPull(s)
-		r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Theirs: true, Reason: m.Reason})
+		r.event(Event{Kind: EventHandshakeRefused, Session: s.id, Device: s.device, Theirs: true, Reason: m.Reason})
 		r.checkForkEvidence(s, m.Evidence)
 		s.stage = stageClosed
 		s.responding = false

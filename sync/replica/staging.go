@@ -192,7 +192,7 @@ func (st *staging) spill(first int) error {
 		if !st.fits(cost(e.record)) {
 			st.full = true
 			st.dropped++
-			return reason.New(DoorFlood, st.limit>>20)
+			return reason.New(HandshakeFlood, st.limit>>20)
 		}
 		st.addUsage(cost(e.record))
 		b := e.record.Encode()

@@ -265,18 +265,18 @@ func TestStagedDeviceIsAcceptedWithItsOwner(t *testing.T) {
 	s, _ := newAreaStage(t, 0)
 	dan := s.newNode("Dan")
 	invite := s.ana.invite("code for Dan", 1, 0)
-	dan.card = cardOf(dan, invite).Encode()
+	dan.joinRequest = joinRequestOf(dan, invite).Encode()
 	chi := s.chi.chain()
-	useless := chi.next(member.KindAdmit, admission(dan.card, chi.key), s.head()) // no effect: Chi may not admit people
+	useless := chi.next(member.KindAdmit, admission(dan.joinRequest, chi.key), s.head()) // no effect: Chi may not admit people
 	phone := &chain{w: s.world, key: keyOf("Dan's phone")}
-	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: s.coop, Name: "phone"}, dan.root, phone.key))
-	first := phone.next(member.KindDeviceAdd, card.Encode(), useless)
+	grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: s.coop, Name: "phone"}, dan.root, phone.key))
+	first := phone.next(member.KindDeviceAdd, grant.Encode(), useless)
 	second := phone.next("note", nil)
 	s.p.say(records(useless, first, second))
 	if s.ana.holds(first) {
 		t.Fatal("the card of somebody unknown was taken")
 	}
-	s.ana.write(member.KindAdmit, admission(dan.card, s.ana.key))
+	s.ana.write(member.KindAdmit, admission(dan.joinRequest, s.ana.key))
 	s.p.say(wire.End{})
 	if !s.ana.holds(first) || !s.ana.holds(second) {
 		t.Errorf("holds the card %v, what the device wrote %v", s.ana.holds(first), s.ana.holds(second))
@@ -293,8 +293,8 @@ func TestDeviceRequestFloodTakesBoundedWork(t *testing.T) {
 	rs := make([]*record.Record, messages*each)
 	for i := range rs {
 		key := keyOf(fmt.Sprint("device ", i))
-		card := must(member.SignDeviceCard(member.DeviceTerms{Coop: s.coop, Name: "phone"}, root, key))
-		rs[i] = (&chain{w: s.world, key: key}).next(member.KindDeviceAdd, card.Encode(), s.head())
+		grant := must(member.SignDeviceGrant(member.DeviceTerms{Coop: s.coop, Name: "phone"}, root, key))
+		rs[i] = (&chain{w: s.world, key: key}).next(member.KindDeviceAdd, grant.Encode(), s.head())
 	}
 	chi.next(coop.KindAck, nil, s.head())
 	s.p.say(records(chi.prev))

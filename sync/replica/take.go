@@ -103,10 +103,10 @@ func (r *Replica) vouchersOf(st *staging, from int) []vouchers {
 			continue
 		}
 		v, ok := known[e.claim.Device]
-		if !ok || e.claim.Card() {
+		if !ok || e.claim.JoinRequest() {
 			v = r.voucherOf(e.claim)
 		}
-		if !e.claim.Card() {
+		if !e.claim.JoinRequest() {
 			known[e.claim.Device] = v
 		}
 		all[i].add(v)

@@ -25,12 +25,12 @@ const (
 	// ids in a [Lack]
 	MaxLack = 4096
 	// ids in a [Probe] or a [Have]
-	MaxProbe     = 4096
-	MaxCardLen   = 1 << 10 // bytes of a newcomer's card
-	MaxVouch     = 16      // certificates in a [Vouch], and so the longest chain of unknown devices
-	MaxReasonLen = 400     // bytes of an encoded reason
-	MaxAgentLen  = 64      // bytes of [Show.Agent]
-	MaxWant      = 256     // blobs listed in a [Want]
+	MaxProbe          = 4096
+	MaxJoinRequestLen = 1 << 10 // bytes of a newcomer's card
+	MaxVouch          = 16      // certificates in a [Vouch], and so the longest chain of unknown devices
+	MaxReasonLen      = 400     // bytes of an encoded reason
+	MaxAgentLen       = 64      // bytes of [Show.Agent]
+	MaxWant           = 256     // blobs listed in a [Want]
 
 	// RecordsLen is the number of record bytes at which a sender considers a message full.
 	RecordsLen = 160 << 10
@@ -47,7 +47,8 @@ const (
 // Each value is the sum of the limits on the message's fields, rounded up.
 var maxLens = [...]int{
 	1: 64, 2: 64, 3: 256, 4: 2, 5: 512, 6: 8 << 10,
-	7: idsLen, 8: idsLen, 9: idsLen, 10: MaxMessageLen, 11: 80, 12: 64, 13: idsLen, 14: 64, 15: MaxCardLen + 4<<10,
+	7: idsLen, 8: idsLen, 9: idsLen, 10: MaxMessageLen, 11: 80, 12: 64, 13: idsLen, 14: 64,
+	15: MaxJoinRequestLen + 4<<10,
 	16: 64, 17: MaxLists*(maxListLen+4) + 16, 18: MaxWant*34 + 16, 19: blob.PieceLen + blob.MaxPieces*34 + 64,
 	20: idsLen, 21: MaxMessageLen,
 }
@@ -140,9 +141,9 @@ type (
 	// End completes the response to a [Pull]. It has the digests of the sender's frontier and of
 	// its header-only (hollow) records.
 	End struct {
-		_      struct{} `cbor:",toarray"`
-		Digest [32]byte
-		Hollow [32]byte
+		_          struct{} `cbor:",toarray"`
+		Digest     [32]byte
+		HeaderOnly [32]byte
 	}
 	// Hint announces the sender's frontier digest. A peer whose digest differs should pull.
 	Hint struct {
@@ -163,7 +164,7 @@ type (
 	// Vouch answers an [Ask] with a join request or a certificate chain.
 	Vouch struct {
 		_            struct{}             `cbor:",toarray"`
-		Card         []byte               // a newcomer's signed join request, or empty
+		JoinRequest  []byte               // a newcomer's signed join request, or empty
 		Certificates []record.Certificate // the device's certificate, then its signer's, and so on
 	}
 )
@@ -289,7 +290,9 @@ func Decode(b []byte) (Message, error) {
 	case 14:
 		return decode[Ask](b, nil)
 	case 15:
-		return decode(b, func(m Vouch) bool { return len(m.Card) <= MaxCardLen && len(m.Certificates) <= MaxVouch })
+		return decode(b, func(m Vouch) bool {
+			return len(m.JoinRequest) <= MaxJoinRequestLen && len(m.Certificates) <= MaxVouch
+		})
 	case 16:
 		return decode(b, func(m Clock) bool { return isTime(m.Time) })
 	case 17:
@@ -464,7 +467,7 @@ func openGossip(encoded [][]byte) ([]*record.Record, error) {
 		return nil, fmt.Errorf("gossip has %d records, not 1 to %d", len(encoded), MaxGossip)
 	}
 	rs, err := OpenRecords(encoded)
-	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.Hollow }) {
+	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.HeaderOnly }) {
 		return nil, errors.New("gossip has a record without its body") // a new record cannot have been erased yet
 	}
 	return rs, err

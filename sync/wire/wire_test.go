@@ -55,7 +55,7 @@ func messages(t testing.TB) []wire.Message {
 		wire.Hint{Digest: [32]byte{12}},
 		wire.Bundle{Coop: record.ID{13}, Assumes: []record.ID{{1}, {2}}},
 		wire.Ask{MAC: [32]byte{14}},
-		wire.Vouch{Card: []byte{15}, Certificates: make([]record.Certificate, 2)},
+		wire.Vouch{JoinRequest: []byte{15}, Certificates: make([]record.Certificate, 2)},
 		wire.Clock{Time: 16},
 		wire.Addrs{Lists: []wire.AddrList{where(1, asItIs)}},
 		wire.Want{Blobs: []record.ID{{17}, {18}}},
@@ -243,7 +243,7 @@ func TestLongestMessagesFitFrames(t *testing.T) {
 	full := record.NewPrivate([32]byte{1}).Certify(record.CertificateTerms{})
 	for _, m := range []wire.Message{
 		wire.Hello{Version: 1<<64 - 1, Time: record.MaxTime}, wire.Proof{}, wire.Show{Agent: strings.Repeat("x", wire.MaxAgentLen)},
-		wire.Vouch{Card: make([]byte, wire.MaxCardLen), Certificates: slices.Repeat([]record.Certificate{full}, wire.MaxVouch)},
+		wire.Vouch{JoinRequest: make([]byte, wire.MaxJoinRequestLen), Certificates: slices.Repeat([]record.Certificate{full}, wire.MaxVouch)},
 		wire.Wait{Reason: why}, wire.Bye{Reason: why, Evidence: proof}, wire.Pull{Tips: ids}, wire.Probe{IDs: ids}, wire.Have{IDs: ids},
 		wire.End{}, wire.Hint{}, wire.Bundle{Assumes: ids}, wire.Ask{}, wire.Clock{Time: record.MaxTime},
 		wire.Want{Blobs: ids[:wire.MaxWant]}, wire.Want{Blobs: ids[:1], At: blob.MaxPieces - 1}, piece(blob.MaxLen),
@@ -276,7 +276,7 @@ func TestMessagesBeyondLimitsAreRefused(t *testing.T) {
 		wire.Pull{Tips: ids}, wire.Probe{IDs: ids}, wire.Have{IDs: ids},
 		wire.Wait{Reason: long}, wire.Bye{Reason: long}, wire.Wait{Reason: deep}, wire.Bye{Reason: deep},
 		wire.Bye{Evidence: make([][]byte, 3)}, wire.Show{Agent: strings.Repeat("x", wire.MaxAgentLen+1)},
-		wire.Vouch{Certificates: make([]record.Certificate, wire.MaxVouch+1)}, wire.Vouch{Card: make([]byte, wire.MaxCardLen+1)},
+		wire.Vouch{Certificates: make([]record.Certificate, wire.MaxVouch+1)}, wire.Vouch{JoinRequest: make([]byte, wire.MaxJoinRequestLen+1)},
 		wire.Want{}, wire.Want{Blobs: ids[:wire.MaxWant+1]}, wire.Want{Blobs: ids[:2], At: 1}, wire.Want{Blobs: ids[:1], At: blob.MaxPieces},
 		wire.Want{Blobs: []record.ID{{1}, {1}}}, wire.Piece{Piece: blob.Piece{Blob: record.ID{1}}}, wire.Piece{Piece: blob.Piece{At: 1}},
 	}

@@ -13,24 +13,24 @@ import (
 )
 
 // allowanceCommands lists the commands for buyers' allowances.
-var allowanceCommands = []Wish{
+var allowanceCommands = []CommandSpec{
 	declareCommand[wish.ApproveCosts]("approve-costs", "approve what buyers have cost the co-op, as a second signer"),
 	declareCommand[wish.DeclineCost]("decline-cost", "decline a cost that exceeds a buyer's allowance"),
 }
 
-// CostsR is the endpoint for buyers' allowances.
-var CostsR = query((*View).costs, Route[CostsQ, CostsA]{Path: "costs",
+// CostsRoute is the endpoint for buyers' allowances.
+var CostsRoute = query((*Presenter).costs, Route[CostsRequest, CostsResponse]{Path: "costs",
 	Does: "list what buyers' invoices and refunds have cost the co-op, and what is left of their allowances"})
 
 type (
-	// CostsQ selects costs.
-	CostsQ struct {
+	// CostsRequest selects costs.
+	CostsRequest struct {
 		Page
 		Open bool `json:"open,omitempty"` // only those that await review
 	}
 
-	// CostsA lists costs, newest first.
-	CostsA struct {
+	// CostsResponse lists costs, newest first.
+	CostsResponse struct {
 		Costs      []Cost              `json:"costs"`
 		Next       string              `json:"next,omitempty"`
 		Allowances []SpendingAllowance `json:"allowances"` // on the first page: of buyers, and all that are partly used
@@ -46,21 +46,21 @@ type (
 
 	// Cost is a refund, or the part of an invoice that members' payments do not cover.
 	Cost struct {
-		ID     record.ID `json:"id"`
-		By     Who       `json:"by"`
-		Time   time.Time `json:"time"`
-		What   *Said     `json:"what"`
-		About  *Thing    `json:"about,omitempty"` // the order or the purchase
-		Fund   Who       `json:"fund"`
-		To     Who       `json:"to"`
-		Amount string    `json:"amount"`
-		Unit   string    `json:"unit"`
+		ID     record.ID  `json:"id"`
+		By     Who        `json:"by"`
+		Time   time.Time  `json:"time"`
+		What   *Localized `json:"what"`
+		About  *Item      `json:"about,omitempty"` // the order or the purchase
+		Fund   Who        `json:"fund"`
+		To     Who        `json:"to"`
+		Amount string     `json:"amount"`
+		Unit   string     `json:"unit"`
 		// spent (within the allowance, not reviewed), waiting (beyond it, not booked), approved, declined, or
 		// replaced (not booked, because its invoice was corrected)
 		Status     string `json:"status"`
 		Reviewer   *Who   `json:"reviewer,omitempty"`
 		Answer     string `json:"answer,omitempty"` // the reviewer's note
-		Minuted    bool   `json:"minuted"`          // whether its status is committed
+		Committed  bool   `json:"minuted"`          // whether its status is committed
 		MayApprove bool   `json:"may_approve"`
 		MayDecline bool   `json:"may_decline"`
 		// what is left of a spent cost whose invoice was lowered or withdrawn since; absent if all of it is
@@ -68,56 +68,57 @@ type (
 	}
 )
 
-func (v *View) costs(q CostsQ) (out CostsA, err error) {
+func (pr *Presenter) costs(q CostsRequest) (out CostsResponse, err error) {
 	newestFirst := func(a, b allowance.Cost) int { return cmp.Compare(b.Rank, a.Rank) }
-	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindCost))
+	page, err := newPager(q.Page, newestFirst, findIn(pr, desk.FindCost))
 	if err != nil {
 		return out, err
 	}
-	all := v.State.Allowances.Of(record.ID{})
+	all := pr.State.Allowances.Of(record.ID{})
 	if q.Open {
-		all = v.State.Allowances.Unreviewed()
+		all = pr.State.Allowances.Unreviewed()
 	}
 	page.offerSorted(all)
-	reviewers := allowance.ReviewersOf(v.State.People)
-	out.Costs, out.Next = convertPage(page, func(c allowance.Cost) Cost { return costRow(v, reviewers, c) },
+	reviewers := allowance.ReviewersOf(pr.State.People)
+	out.Costs, out.Next = convertPage(page, func(c allowance.Cost) Cost { return costRow(pr, reviewers, c) },
 		func(row Cost) record.ID { return row.ID })
 	out.Allowances = []SpendingAllowance{}
 	if q.After == "" {
-		out.Allowances = spendingAllowances(v)
+		out.Allowances = spendingAllowances(pr)
 	}
 	return out, nil
 }
 
-func costRow(v *View, reviewers allowance.Reviewers, c allowance.Cost) Cost {
-	committed, _ := v.State.Minuted.Allowances.Costs.Get(c.ID)
+func costRow(pr *Presenter, reviewers allowance.Reviewers, c allowance.Cost) Cost {
+	committed, _ := pr.State.Committed.Allowances.Costs.Get(c.ID)
 	out := Cost{
-		ID: c.ID, By: v.who(c.By), Time: time.UnixMilli(c.Time).UTC(), What: v.localize(v.CostPurpose(c)),
-		About: v.thing(c.Cause), Fund: v.who(c.Fund), To: v.who(c.To), Amount: v.amount(c.Amount, c.Unit), Unit: c.Unit,
-		Status: string(c.Status), Answer: c.Answer, Minuted: committed.Status == c.Status,
-		MayApprove: c.Status != allowance.Approved && reviewers.MayApprove(c, v.Me.ID),
-		MayDecline: reviewers.MayDecline(c, v.Me.ID),
+		ID: c.ID, By: pr.who(c.By), Time: time.UnixMilli(c.Time).UTC(), What: pr.localize(pr.CostPurpose(c)),
+		About: pr.item(c.Cause), Fund: pr.who(c.Fund), To: pr.who(c.To), Amount: pr.amount(c.Amount,
+			c.Unit), Unit: c.Unit,
+		Status: string(c.Status), Answer: c.Answer, Committed: committed.Status == c.Status,
+		MayApprove: c.Status != allowance.Approved && reviewers.MayApprove(c, pr.Me.ID),
+		MayDecline: reviewers.MayDecline(c, pr.Me.ID),
 	}
 	if c.To == (record.ID{}) { // the customer of a sale has no name
 		out.To = Who{}
 	}
-	if n := desk.TakenBack(v.State, c); n > 0 {
-		out.Remaining = v.amount(c.Amount-n, c.Unit)
+	if n := desk.TakenBack(pr.State, c); n > 0 {
+		out.Remaining = pr.amount(c.Amount-n, c.Unit)
 	}
-	out.Reviewer = v.optionalWho(c.Reviewer)
+	out.Reviewer = pr.optionalWho(c.Reviewer)
 	return out
 }
 
-func spendingAllowances(v *View) []SpendingAllowance {
+func spendingAllowances(pr *Presenter) []SpendingAllowance {
 	all := []SpendingAllowance{}
-	people := v.State.People
-	costs := &v.State.Allowances
+	people := pr.State.People
+	costs := &pr.State.Allowances
 	for id, m := range people.Members.All() {
 		for _, u := range people.Units {
 			if k := (ledger.AccountKey{Unit: u.Code, Owner: id}); people.MayBuy(m) || costs.Used(k) > 0 {
 				all = append(all, SpendingAllowance{
-					Who: v.who(id), Unit: u.Code, Total: v.amount(people.SpendingAllowance(u.Code), u.Code),
-					Left: v.amount(costs.Left(people, k), u.Code),
+					Who: pr.who(id), Unit: u.Code, Total: pr.amount(people.SpendingAllowance(u.Code), u.Code),
+					Left: pr.amount(costs.Left(people, k), u.Code),
 				})
 			}
 		}
@@ -126,7 +127,7 @@ func spendingAllowances(v *View) []SpendingAllowance {
 	return all
 }
 
-// WouldWait is [desk.Desk.AllowanceWarning] in the user's language.
-func (v *View) WouldWait(unit string, amount int64) *Said {
-	return v.localize(v.AllowanceWarning(unit, amount))
+// WouldWait is [desk.View.AllowanceWarning] in the user's language.
+func (pr *Presenter) WouldWait(unit string, amount int64) *Localized {
+	return pr.localize(pr.AllowanceWarning(unit, amount))
 }

@@ -15,12 +15,12 @@ func TestCorrectedInvoiceLeavesOnlyItsRealCostToReview(t *testing.T) {
 	want := func(remaining, hasTask string) {
 		t.Helper()
 		var all []string
-		for _, c := range askBank(k.bo, api.CostsR, api.CostsQ{Open: true}).Costs {
+		for _, c := range askBank(k.bo, api.CostsRoute, api.CostsRequest{Open: true}).Costs {
 			all = append(all, c.Amount+">"+c.Remaining)
 		}
 		k.wantBilled("the costs", all, remaining)
 		isReview := func(task api.Task) bool { return task.Kind == string(desk.TaskReviewCosts) }
-		tasks := askBank(k.bo, api.StatusR, api.StatusQ{}).Tasks
+		tasks := askBank(k.bo, api.StatusRoute, api.StatusRequest{}).Tasks
 		k.wantBilled("the task", slices.ContainsFunc(tasks, isReview), hasTask)
 		time.Sleep(2 * time.Millisecond) // a correction is later than its cost
 	}

@@ -14,9 +14,9 @@ func allowanceSubject() subject {
 	}
 }
 
-func costRows(v *View, p *rowPage) error {
-	rank, reviewers := func(c allowance.Cost) int64 { return c.Rank }, allowance.ReviewersOf(v.State.People)
-	return addRows(p, v.State.Allowances.Costs, rank, func(c allowance.Cost) Cost { return costRow(v, reviewers, c) })
+func costRows(pr *Presenter, p *rowPage) error {
+	rank, reviewers := func(c allowance.Cost) int64 { return c.Rank }, allowance.ReviewersOf(pr.State.People)
+	return addRows(p, pr.State.Allowances.Costs, rank, func(c allowance.Cost) Cost { return costRow(pr, reviewers, c) })
 }
 
 func (c Cost) cells() []cell {

@@ -75,7 +75,7 @@ func startPairOn(t *testing.T, street *nodetest.Street) (ana, bo *handlerEntry) 
 	}
 	b := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(a, b)
-	b.Await("joined", func(d *desk.Desk) bool { return d.Joined && d.Me.ID != record.ID{} })
+	b.Await("joined", func(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} })
 	ana, bo = serve(t, a), serve(t, b)
 	id := ana.do(t, wish.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})
 	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
@@ -84,14 +84,14 @@ func startPairOn(t *testing.T, street *nodetest.Street) (ana, bo *handlerEntry) 
 }
 
 // do runs a command that must create a record, and returns its ID.
-func (s *handlerEntry) do(t *testing.T, w wish.Wish) string {
+func (s *handlerEntry) do(t *testing.T, cmd wish.Command) string {
 	t.Helper()
-	m, err := s.client.Do(t.Context(), w)
+	m, err := s.client.Do(t.Context(), cmd)
 	if err != nil {
-		t.Fatalf("%T %+v: %v", w, w, err)
+		t.Fatalf("%T %+v: %v", cmd, cmd, err)
 	}
 	if m.ID == (record.ID{}) {
-		t.Errorf("%T: got %+v", w, m)
+		t.Errorf("%T: got %+v", cmd, m)
 	}
 	return m.ID.String()
 }
@@ -99,7 +99,7 @@ func (s *handlerEntry) do(t *testing.T, w wish.Wish) string {
 // ask runs a query that must succeed.
 func ask[Q, A any](t *testing.T, s *handlerEntry, r api.Route[Q, A], q Q) A {
 	t.Helper()
-	out, err := api.Ask(t.Context(), s.client, r, q)
+	out, err := api.Call(t.Context(), s.client, r, q)
 	if err != nil {
 		t.Fatalf("%s %+v: %v", r.Path, q, err)
 	}
@@ -150,7 +150,7 @@ func TestSocketIsPrivate(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.Close()
-	if _, err := api.Ask(t.Context(), api.Dial(left), api.StatusR, api.StatusQ{}); statusOf(t, err) != words.Unavailable {
+	if _, err := api.Call(t.Context(), api.Dial(left), api.StatusRoute, api.StatusRequest{}); statusOf(t, err) != words.Unavailable {
 		t.Errorf("nobody listens: got %v", err)
 	}
 	// What is no socket stays, and nobody listens where others could come in.
@@ -188,11 +188,11 @@ func TestClientsNoticeSuspendedNode(t *testing.T) {
 	c := api.Dial(socket)
 	for what, ask := range map[string]func() error{
 		"a call": func() error {
-			_, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
+			_, err := api.Call(ctx, c, api.StatusRoute, api.StatusRequest{})
 			return err
 		},
 		"the log": func() error {
-			return api.Follow(ctx, c, api.FollowR, api.FollowQ{}, func(api.LogEntry) error { return nil })
+			return api.Follow(ctx, c, api.FollowRoute, api.FollowRequest{}, func(api.LogEntry) error { return nil })
 		},
 	} {
 		if err := ask(); statusOf(t, err) != words.Unavailable || !strings.Contains(err.Error(), "process is suspended") {
@@ -227,7 +227,7 @@ func TestLongCallOutlastsLivenessTimeout(t *testing.T) {
 		server.Close()
 		<-done
 	}()
-	if s, err := api.Ask(t.Context(), api.Dial(filepath.Join(dir, "s")), api.StatusR, api.StatusQ{}); err != nil || s.DeviceName != "laptop" {
+	if s, err := api.Call(t.Context(), api.Dial(filepath.Join(dir, "s")), api.StatusRoute, api.StatusRequest{}); err != nil || s.DeviceName != "laptop" {
 		t.Errorf("got %+v, %v", s, err)
 	}
 }
@@ -239,54 +239,54 @@ func TestEveryRouteAnswers(t *testing.T) {
 	ana, bo := startPair(t)
 	same := func() { nodetest.AwaitSame(ana.House, bo.House) }
 
-	status := ask(t, bo, api.StatusR, api.StatusQ{Full: true})
+	status := ask(t, bo, api.StatusRoute, api.StatusRequest{Full: true})
 	if status.Coop.Name != "Willow Street" || status.Me == nil || status.Me.Name != "Bo" || status.Standing != "member" || !status.Joined ||
 		len(status.Peers) != 1 || len(status.Balances) != 2 {
 		t.Errorf("status: got %+v", status)
 	}
-	if other := ask(t, ana, api.StatusR, api.StatusQ{Full: true}); other.Full.Digest != status.Full.Digest || other.Records != status.Records {
+	if other := ask(t, ana, api.StatusRoute, api.StatusRequest{Full: true}); other.Full.Digest != status.Full.Digest || other.Records != status.Records {
 		t.Error("two nodes that hold the same show another digest")
 	}
-	if s := ask(t, ana, api.StatusR, api.StatusQ{}); s.Full != nil {
+	if s := ask(t, ana, api.StatusRoute, api.StatusRequest{}); s.Full != nil {
 		t.Error("what engineers compare is there unasked")
 	}
-	if peers := ask(t, ana, api.PeersR, none).Peers; len(peers) != 1 || peers[0].Member.Name != "Bo" || !peers[0].Live || peers[0].Addr == "" {
+	if peers := ask(t, ana, api.PeersRoute, none).Peers; len(peers) != 1 || peers[0].Member.Name != "Bo" || !peers[0].Live || peers[0].Addr == "" {
 		t.Errorf("peers: got %+v", peers)
 	}
-	members := ask(t, bo, api.MembersR, api.MembersQ{}).Members
+	members := ask(t, bo, api.MembersRoute, api.MembersRequest{}).Members
 	if len(members) != 2 || members[0].Name != "Ana" || !members[0].Teller || members[1].Sponsor.Name != "Ana" || members[0].Heard == nil {
 		t.Errorf("members: got %+v", members)
 	}
-	if m := ask(t, bo, api.MemberR, api.WhoQ{Who: "ana"}); m.ID != members[0].ID || m.Standing != "member" {
+	if m := ask(t, bo, api.MemberRoute, api.WhoRequest{Who: "ana"}); m.ID != members[0].ID || m.Standing != "member" {
 		t.Errorf("member: got %+v", m)
 	}
-	r := ask(t, bo, api.RegisterR, api.RegisterQ{Page: api.Page{Limit: 1, After: "Ana"}})
+	r := ask(t, bo, api.RegisterRoute, api.RegisterRequest{Page: api.Page{Limit: 1, After: "Ana"}})
 	if !r.Final || r.AsOf != nil || r.Next != "" || len(r.People) != 1 || r.People[0].Name != "Bo" || r.People[0].Decision.Title != "Bo" {
 		t.Errorf("register: got %+v", r)
 	}
 	founded := status.Coop.ID
-	r = ask(t, bo, api.RegisterR, api.RegisterQ{AsOf: founded.String()})
+	r = ask(t, bo, api.RegisterRoute, api.RegisterRequest{AsOf: founded.String()})
 	if len(r.People) != 1 || *r.AsOf != founded || r.People[0].Act != founded || r.People[0].Decision != nil || r.People[0].Since != r.Time {
 		t.Errorf("the register as of the founding: got %+v", r)
 	}
 	if h := status.Heard; h == nil || h.Text != "everyone has synced in the last 24 hours" {
 		t.Errorf("who was heard: got %+v", h)
 	}
-	if d := ask(t, bo, api.DevicesR, none).Devices; len(d) != 1 || !d[0].Here || d[0].State != "in use" {
+	if d := ask(t, bo, api.DevicesRoute, none).Devices; len(d) != 1 || !d[0].Here || d[0].State != "in use" {
 		t.Errorf("devices: got %+v", d)
 	}
-	if n := ask(t, ana, api.NewcomersR, none).Newcomers; n == nil || len(n) != 0 {
+	if n := ask(t, ana, api.NewcomersRoute, none).Newcomers; n == nil || len(n) != 0 {
 		t.Errorf("newcomers: got %v, want an empty list", n)
 	}
-	invite := ask(t, ana, api.InviteR, api.InviteQ{Uses: 3, Hours: 2})
+	invite := ask(t, ana, api.InviteRoute, api.InviteRequest{Uses: 3, Hours: 2})
 	if invite.Uses != 3 || !strings.HasPrefix(invite.Code, "coop1") {
 		t.Errorf("invite: got %+v", invite)
 	}
 	ana.do(t, wish.TakeBackInvite{Invite: invite.Code})
-	if i := ask(t, ana, api.InvitesR, api.InvitesQ{}).Invites; len(i) != 2 || i[0].State == i[1].State {
+	if i := ask(t, ana, api.InvitesRoute, api.InvitesRequest{}).Invites; len(i) != 2 || i[0].State == i[1].State {
 		t.Errorf("invites: got %+v, want one used up and one taken back", i)
 	}
-	if tellers := ask(t, ana, api.TellersR, none); len(tellers.Tellers) != 1 || tellers.Needs != 1 {
+	if tellers := ask(t, ana, api.TellersRoute, none); len(tellers.Tellers) != 1 || tellers.Needs != 1 {
 		t.Errorf("tellers: got %+v", tellers)
 	}
 
@@ -297,34 +297,34 @@ func TestEveryRouteAnswers(t *testing.T) {
 	bo.do(t, wish.Comment{About: apples, Text: "how many?"})
 	same()
 	if !build.Default.CgoEnabled {
-		_, err := api.Ask(t.Context(), ana.client, api.DocumentR, api.IDQ{ID: apples})
+		_, err := api.Call(t.Context(), ana.client, api.DocumentRoute, api.IDRequest{ID: apples})
 		if api.AsError(err).Code != "document/no-automerge" {
 			t.Errorf("document, without Automerge: got %v", err)
 		}
-	} else if d := ask(t, ana, api.DocumentR, api.IDQ{ID: apples}); d.ID.String() != apples || !bytes.Contains(d.Automerge, []byte("red ones")) {
+	} else if d := ask(t, ana, api.DocumentRoute, api.IDRequest{ID: apples}); d.ID.String() != apples || !bytes.Contains(d.Automerge, []byte("red ones")) {
 		t.Errorf("document: got %s, %d bytes", d.ID, len(d.Automerge))
 	}
-	if a, err := api.Audit(ask(t, ana, api.EvidenceR, api.EvidenceQ{}).Evidence); err != nil || a.Accounts == nil {
+	if a, err := api.Audit(ask(t, ana, api.EvidenceRoute, api.EvidenceRequest{}).Evidence); err != nil || a.Accounts == nil {
 		t.Errorf("evidence: got %+v, %v", a, err)
 	}
-	l := ask(t, ana, api.ListingR, api.IDQ{ID: apples})
+	l := ask(t, ana, api.ListingRoute, api.IDRequest{ID: apples})
 	if l.Title != "Apples" || l.Text != "red ones" || l.Price != "2 hour/kg" || !l.Mine || l.Owner.Name != "Ana" || l.Made == nil ||
 		len(l.Comments) != 1 || l.Comments[0].Author.Name != "Bo" || l.Comments[0].Time == nil {
 		t.Errorf("listing: got %+v", l)
 	}
 	ana.do(t, wish.CloseListing{ID: apples})
-	if n := len(ask(t, ana, api.ListingsR, api.ListingsQ{}).Listings); n != 0 {
+	if n := len(ask(t, ana, api.ListingsRoute, api.ListingsRequest{}).Listings); n != 0 {
 		t.Errorf("%d open listings, want 0", n)
 	}
-	if n := len(ask(t, ana, api.ListingsR, api.ListingsQ{All: true, Mine: true, Search: "appl", Tag: "fruit", Kind: "offer", Owner: "Ana"}).Listings); n != 1 {
+	if n := len(ask(t, ana, api.ListingsRoute, api.ListingsRequest{All: true, Mine: true, Search: "appl", Tag: "fruit", Kind: "offer", Owner: "Ana"}).Listings); n != 1 {
 		t.Errorf("%d of all listings found, want 1", n)
 	}
 	ana.do(t, wish.ReopenListing{ID: apples})
 	file := wish.Import{File: []byte("kind,title,price\noffer,Pears,1\nneed,Eggs,gift\n"), Unit: "hour"}
-	if look := ask(t, bo, api.ImportR, api.ImportQ{Import: file, Look: true}); len(look.New) != 2 || look.IDs != nil {
+	if look := ask(t, bo, api.ImportRoute, api.ImportRequest{Import: file, Look: true}); len(look.New) != 2 || look.IDs != nil {
 		t.Errorf("a look at an import: got %+v", look)
 	}
-	if made := ask(t, bo, api.ImportR, api.ImportQ{Import: file}); len(made.IDs) != 2 || len(made.New) != 2 {
+	if made := ask(t, bo, api.ImportRoute, api.ImportRequest{Import: file}); len(made.IDs) != 2 || len(made.New) != 2 {
 		t.Errorf("import: got %+v", made)
 	}
 
@@ -332,39 +332,39 @@ func TestEveryRouteAnswers(t *testing.T) {
 	same()
 	bo.do(t, wish.EditText{Draft: draft, Text: "Let us drink green tea."})
 	same()
-	if d := ask(t, ana, api.DraftR, api.IDQ{ID: draft}); d.Text != "Let us drink green tea." || d.Owner.Name != "Ana" {
+	if d := ask(t, ana, api.DraftRoute, api.IDRequest{ID: draft}); d.Text != "Let us drink green tea." || d.Owner.Name != "Ana" {
 		t.Errorf("draft: got %+v", d)
 	}
-	if d := ask(t, ana, api.DraftsR, api.DraftsQ{}).Drafts; len(d) != 1 {
+	if d := ask(t, ana, api.DraftsRoute, api.DraftsRequest{}).Drafts; len(d) != 1 {
 		t.Errorf("got %d drafts", len(d))
 	}
 	tea := ana.do(t, wish.OpenProposal{Draft: draft, Effects: []string{"budget:Bo,4 hour,tea"}})
 	same()
-	if open := ask(t, ana, api.ProposalsR, api.ProposalsQ{Status: "open"}).Proposals; len(open) != 1 || open[0].ID.String() != tea {
+	if open := ask(t, ana, api.ProposalsRoute, api.ProposalsRequest{Status: "open"}).Proposals; len(open) != 1 || open[0].ID.String() != tea {
 		t.Errorf("open proposals: got %+v", open)
 	}
 	bo.do(t, wish.Vote{Proposal: tea, Option: "yes", Reason: "thirst"})
 	same()
 	ana.do(t, wish.Vote{Proposal: tea, Option: "yes"})
 	same()
-	p := ask(t, bo, api.ProposalR, api.IDQ{ID: tea})
-	if p.Status != "passed" || p.Text != "Let us drink green tea." || len(p.Votes) != 2 || p.Yes != 2 || !p.Minuted ||
+	p := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: tea})
+	if p.Status != "passed" || p.Text != "Let us drink green tea." || len(p.Votes) != 2 || p.Yes != 2 || !p.Committed ||
 		p.Effects[0].Does.Text != "approve a budget of 4.00 hours to pay Bo for tea" || p.Effects[0].Amount != "4.00" || p.Effects[0].Who[0].Name != "Bo" {
 		t.Errorf("proposal: got %+v", p)
 	}
-	if d := ask(t, bo, api.DraftR, api.IDQ{ID: tea}); d.ID.String() != draft {
+	if d := ask(t, bo, api.DraftRoute, api.IDRequest{ID: tea}); d.ID.String() != draft {
 		t.Errorf("the draft of a proposal: got %+v", d)
 	}
 	ana.do(t, wish.PayInstalment{Proposal: tea, Amount: "1", Overdraw: true})
 	poll := bo.do(t, wish.OpenProposal{Title: "Coffee?", Text: "Or not."})
-	if d := ask(t, bo, api.ProposalR, api.IDQ{ID: poll}); d.Text != "Or not." {
+	if d := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: poll}); d.Text != "Or not." {
 		t.Errorf("a proposal with a new text has %q", d.Text)
 	}
 	bo.do(t, wish.WithdrawProposal{Proposal: poll})
 
 	gift := bo.do(t, wish.Pay{Who: "Ana", Amount: "3", Note: "thanks"})
 	same()
-	if s := ask(t, ana, api.StatusR, api.StatusQ{}); len(s.TasksOf(desk.TaskConfirm)) != 1 || s.TasksOf(desk.TaskConfirm)[0].Payment.ID.String() != gift {
+	if s := ask(t, ana, api.StatusRoute, api.StatusRequest{}); len(s.TasksOf(desk.TaskConfirm)) != 1 || s.TasksOf(desk.TaskConfirm)[0].Payment.ID.String() != gift {
 		t.Errorf("to confirm: got %+v", s.TasksOf(desk.TaskConfirm))
 	}
 	if m, err := ana.client.Do(t.Context(), wish.Accept{Payment: gift, Note: "welcome"}); err != nil || m.Payment == nil || m.Payment.Amount != "3.00" {
@@ -380,48 +380,48 @@ func TestEveryRouteAnswers(t *testing.T) {
 		end(asked)
 	}
 	bo.do(t, wish.AcceptAlways{Max: "5", Unit: "hour", From: []string{"Ana"}})
-	if r := ask(t, bo, api.RulesR, none).Rules; len(r) != 1 || r[0].Max != "5.00" || r[0].From[0].Name != "Ana" {
+	if r := ask(t, bo, api.RulesRoute, none).Rules; len(r) != 1 || r[0].Max != "5.00" || r[0].From[0].Name != "Ana" {
 		t.Errorf("rules: got %+v", r)
 	}
 	bo.do(t, wish.AcceptByHand{})
 	same()
-	if a := ask(t, bo, api.AccountsR, api.AccountQ{Who: "Bo"}); len(a.Balances) != 2 || a.Balances[0].Balance != "-1.00" {
+	if a := ask(t, bo, api.AccountsRoute, api.AccountRequest{Who: "Bo"}); len(a.Balances) != 2 || a.Balances[0].Balance != "-1.00" {
 		t.Errorf("Bo's account: got %+v", a)
 	}
-	if all := ask(t, bo, api.AccountsR, api.AccountQ{}); len(all.Balances) != 6 {
+	if all := ask(t, bo, api.AccountsRoute, api.AccountRequest{}); len(all.Balances) != 6 {
 		t.Errorf("all accounts: got %+v", all.Balances)
 	}
-	if n := len(ask(t, bo, api.PaymentsR, api.PaymentsQ{Who: "Bo"}).Payments); n != 5 {
+	if n := len(ask(t, bo, api.PaymentsRoute, api.PaymentsRequest{Who: "Bo"}).Payments); n != 5 {
 		t.Errorf("%d payments of Bo, want 5", n)
 	}
-	if p := ask(t, bo, api.PaymentR, api.IDQ{ID: gift}); len(p.ReversedBy) != 1 || p.Returned != "1.00" {
+	if p := ask(t, bo, api.PaymentRoute, api.IDRequest{ID: gift}); len(p.ReversedBy) != 1 || p.Returned != "1.00" {
 		t.Errorf("the payment that was given back in part: got %+v", p)
 	}
 
-	if synced := ask(t, bo, api.SyncR, api.SyncQ{Peer: "Ana"}); synced.Peers != 1 {
+	if synced := ask(t, bo, api.SyncRoute, api.SyncRequest{Peer: "Ana"}); synced.Peers != 1 {
 		t.Errorf("sync: got %+v", synced)
 	}
-	if log := ask(t, bo, api.LogR, api.LogQ{After: 1, Limit: 2}); len(log.Entries) != 2 || log.Entries[0].Place != 2 || log.Next != 3 {
+	if log := ask(t, bo, api.LogRoute, api.LogRequest{After: 1, Limit: 2}); len(log.Entries) != 2 || log.Entries[0].Place != 2 || log.Next != 3 {
 		t.Errorf("log: got %+v", log)
 	}
-	if r := ask(t, bo, api.RecordR, api.IDQ{ID: gift}); r.Says.Text != `sent 3.00 hours to Ana ("thanks")` ||
+	if r := ask(t, bo, api.RecordRoute, api.IDRequest{ID: gift}); r.Says.Text != `sent 3.00 hours to Ana ("thanks")` ||
 		len(r.HeldBy) != 2 || len(r.Unknown) != 0 || len(r.Tellers) != 1 || r.Waits != nil {
 		t.Errorf("record: got %+v", r)
 	} else if to := r.Fields[0]; to.Name != "to" || to.Text != "Ana" || r.Depth < 2 || r.Previous == nil {
 		t.Errorf("record: got %+v", r)
 	}
-	ask(t, ana, api.AliveR, none)
-	ask(t, ana, api.ClockOKR, none)
-	ask(t, ana, api.AllowR, api.AllowQ{Who: "Bo"})
-	ask(t, ana, api.TrustHomeR, none)
-	if words := ask(t, ana, api.WordsR, none).Words; len(strings.Fields(words)) != 24 {
+	ask(t, ana, api.AliveRoute, none)
+	ask(t, ana, api.ClockOKRoute, none)
+	ask(t, ana, api.AllowRoute, api.AllowRequest{Who: "Bo"})
+	ask(t, ana, api.TrustHomeRoute, none)
+	if words := ask(t, ana, api.WordsRoute, none).Words; len(strings.Fields(words)) != 24 {
 		t.Errorf("words: got %d", len(strings.Fields(words)))
 	}
-	ask(t, ana, api.ForgetWordsR, api.ForgetWordsQ{})
-	if ask(t, ana, api.StatusR, api.StatusQ{}).Words {
+	ask(t, ana, api.ForgetWordsRoute, api.ForgetWordsRequest{})
+	if ask(t, ana, api.StatusRoute, api.StatusRequest{}).Words {
 		t.Error("the words are still there")
 	}
-	ask(t, ana, api.DownR, none)
+	ask(t, ana, api.DownRoute, none)
 	select {
 	case <-ana.downs:
 	default:
@@ -436,8 +436,8 @@ func TestPendingPaymentKeepsCommittedBalance(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := serve(t, others[0])
 	balance := func() string {
-		b := ask(t, bo, api.AccountsR, api.AccountQ{Who: "Bo"}).Balances[0]
-		return b.Balance + " " + b.Minuted
+		b := ask(t, bo, api.AccountsRoute, api.AccountRequest{Who: "Bo"}).Balances[0]
+		return b.Balance + " " + b.Committed
 	}
 	street.Part(bo.House)
 	bo.do(t, wish.Pay{Who: "treasury", Amount: "1"})
@@ -462,9 +462,9 @@ func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 		ana.do(t, wish.Pay{Who: "treasury", Amount: "0.01"})
 	}
 	var titles []string
-	q := api.ListingsQ{Page: api.Page{Limit: 4}}
+	q := api.ListingsRequest{Page: api.Page{Limit: 4}}
 	for pages := 1; ; pages++ {
-		out := ask(t, ana, api.ListingsR, q)
+		out := ask(t, ana, api.ListingsRoute, q)
 		for _, l := range out.Listings {
 			titles = append(titles, l.Title)
 		}
@@ -479,8 +479,8 @@ func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 		t.Errorf("got %q", titles)
 	}
 	paid := map[string]bool{}
-	for p := (api.PaymentsQ{Page: api.Page{Limit: 10}}); ; {
-		out := ask(t, ana, api.PaymentsR, p)
+	for p := (api.PaymentsRequest{Page: api.Page{Limit: 10}}); ; {
+		out := ask(t, ana, api.PaymentsRoute, p)
 		for _, one := range out.Payments {
 			paid[one.ID.String()] = true
 		}
@@ -504,8 +504,8 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	for n := range 4 {
 		ana.do(t, wish.EditListing{ID: id, Listing: title(n + 1)})
 	}
-	titles := func(q api.HistoryQ) []string {
-		return pages(t, ana, api.HistoryR, q, func(a api.HistoryA) (all []string, next string) {
+	titles := func(q api.HistoryRequest) []string {
+		return pages(t, ana, api.HistoryRoute, q, func(a api.HistoryResponse) (all []string, next string) {
 			for _, e := range a.Edits {
 				c := e.Changes[len(e.Changes)-1]
 				all = append(all, c.Field+": "+c.Was+" → "+c.Is)
@@ -517,7 +517,7 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	for n := range 4 {
 		want = append(want, fmt.Sprintf("title: Bread %d → Bread %d", n, n+1))
 	}
-	q := api.HistoryQ{ID: id, Page: api.Page{Limit: 2}}
+	q := api.HistoryRequest{ID: id, Page: api.Page{Limit: 2}}
 	if got := titles(q); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -527,7 +527,7 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 		t.Errorf("the latest first came %q, want %q", got, want)
 	}
 	other := api.Page{After: ana.do(t, wish.AddListing{Listing: title(5)})}
-	_, err := api.Ask(t.Context(), ana.client, api.HistoryR, api.HistoryQ{ID: id, Page: other})
+	_, err := api.Call(t.Context(), ana.client, api.HistoryRoute, api.HistoryRequest{ID: id, Page: other})
 	if statusOf(t, err) != words.Refused {
 		t.Errorf("behind an edit of another listing: got %v", err)
 	}
@@ -670,7 +670,7 @@ func TestNewcomerIsToldToWait(t *testing.T) {
 		t.Fatal(err)
 	}
 	bo := serve(t, nodetest.Join(t, street, code.Code, "Bo"))
-	if s := ask(t, bo, api.StatusR, api.StatusQ{}); s.Joined || s.Coop.Name != "" || s.Me != nil || s.Peers == nil || s.Tasks == nil || s.CardWords == "" {
+	if s := ask(t, bo, api.StatusRoute, api.StatusRequest{}); s.Joined || s.Coop.Name != "" || s.Me != nil || s.Peers == nil || s.Tasks == nil || s.VerificationCode == "" {
 		t.Errorf("status: got %+v", s)
 	}
 	for _, path := range []string{
@@ -680,7 +680,7 @@ func TestNewcomerIsToldToWait(t *testing.T) {
 			t.Errorf("GET %s: got %+v, want that it is pending", path, got.Error)
 		}
 	}
-	for _, w := range api.Wanted {
+	for _, w := range api.Commands {
 		if _, got := sendRaw(t, bo, "POST", api.Base+"do/"+w.Name, "{}"); got.Error == nil || got.Error.Status != words.Pending {
 			t.Errorf("%s: got %+v, want that it is pending", w.Name, got.Error)
 		}
@@ -698,7 +698,7 @@ func TestFollowStreamsNewRecords(t *testing.T) {
 			stop := errors.New("enough")
 			var places []int
 			written := false
-			err := api.Follow(ctx, client, api.FollowR, api.FollowQ{After: before - 1}, func(e api.LogEntry) error {
+			err := api.Follow(ctx, client, api.FollowRoute, api.FollowRequest{After: before - 1}, func(e api.LogEntry) error {
 				if places = append(places, e.Place); !written {
 					written = true
 					ana.do(t, wish.Pay{Who: "treasury", Amount: "1"})
@@ -717,12 +717,12 @@ func TestFollowStreamsNewRecords(t *testing.T) {
 func TestDirectClientAgreesWithSocket(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	client := api.Direct(api.New(ana.Node, words.English, api.Process{}))
-	full := api.StatusQ{Full: true}
-	direct, err := api.Ask(t.Context(), client, api.StatusR, full)
+	full := api.StatusRequest{Full: true}
+	direct, err := api.Call(t.Context(), client, api.StatusRoute, full)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if socket := ask(t, ana, api.StatusR, full); direct.Full.Digest != socket.Full.Digest {
+	if socket := ask(t, ana, api.StatusRoute, full); direct.Full.Digest != socket.Full.Digest {
 		t.Errorf("got %s and %s", direct.Full.Digest, socket.Full.Digest)
 	}
 	if _, err := client.Do(t.Context(), wish.Pay{Who: "Zoe"}); statusOf(t, err) != words.NotFound {
@@ -730,14 +730,14 @@ func TestDirectClientAgreesWithSocket(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := api.Ask(ctx, client, api.StatusR, full); err != nil && !errors.Is(err, context.Canceled) {
+	if _, err := api.Call(ctx, client, api.StatusRoute, full); err != nil && !errors.Is(err, context.Canceled) {
 		t.Errorf("a call that was given up: got %v", err)
 	}
 	ana.Close()
-	if _, err := api.Ask(t.Context(), client, api.StatusR, full); statusOf(t, err) != words.Unavailable {
+	if _, err := api.Call(t.Context(), client, api.StatusRoute, full); statusOf(t, err) != words.Unavailable {
 		t.Errorf("a node that is closed: got %v", err)
 	}
-	if err := api.Follow(t.Context(), ana.client, api.FollowR, api.FollowQ{}, nil); statusOf(t, err) != words.Unavailable {
+	if err := api.Follow(t.Context(), ana.client, api.FollowRoute, api.FollowRequest{}, nil); statusOf(t, err) != words.Unavailable {
 		t.Errorf("the log of a node that is closed: got %v", err)
 	}
 }
@@ -748,8 +748,8 @@ func TestDoctorNamesPeerWithOtherClock(t *testing.T) {
 	s := serve(t, ana)
 	says := func(peers int, want string) {
 		t.Helper()
-		ana.Await("its peers", func(d *desk.Desk) bool { return len(d.Peers) == peers && (peers == 0 || d.Peers[0].Live) })
-		out, err := api.Ask(t.Context(), s.client, api.DoctorR, api.Nothing{})
+		ana.Await("its peers", func(v *desk.View) bool { return len(v.Peers) == peers && (peers == 0 || v.Peers[0].Live) })
+		out, err := api.Call(t.Context(), s.client, api.DoctorRoute, api.Nothing{})
 		if err != nil {
 			t.Fatal(err)
 		}

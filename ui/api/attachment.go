@@ -45,26 +45,26 @@ type (
 		Booked bool       `json:"booked"`          // whether it belongs to the books
 	}
 
-	// AttachmentsQ requests attachments that have files.
-	AttachmentsQ struct {
+	// AttachmentsRequest requests attachments that have files.
+	AttachmentsRequest struct {
 		Of      string `json:"of,omitempty"`      // only those of this proposal or meeting
 		Search  string `json:"search,omitempty"`  // words in the description or the names of the files
 		Missing bool   `json:"missing,omitempty"` // only those with a file that is not on this computer
 		Page
 	}
-	// AttachmentsA is a page of attachments, newest first.
-	AttachmentsA struct {
+	// AttachmentsResponse is a page of attachments, newest first.
+	AttachmentsResponse struct {
 		Attachments []Attachment `json:"attachments"`
 		Next        string       `json:"next,omitempty"`
 	}
 
-	// AddAttachmentQ accompanies an uploaded file.
-	AddAttachmentQ struct {
+	// AddAttachmentRequest accompanies an uploaded file.
+	AddAttachmentRequest struct {
 		Name string `json:"name"` // the name of the file
 	}
 
-	// AttachedFileQ requests the content of one file.
-	AttachedFileQ struct {
+	// AttachedFileRequest requests the content of one file.
+	AttachedFileRequest struct {
 		ID     string `json:"id"`     // of the attachment
 		Number int    `json:"number"` // of the file, from 1
 	}
@@ -97,31 +97,31 @@ func (a Attached) summary() string {
 }
 
 // Attached converts the document that an act names. It returns nil if doc is zero.
-func (v *View) Attached(doc record.ID) *Attached {
+func (pr *Presenter) Attached(doc record.ID) *Attached {
 	if doc == (record.ID{}) {
 		return nil
 	}
-	set, held := v.State.Attached.Get(doc)
-	out := attachedSet(v, set)
-	out.ID, out.Erased = doc, v.State.Erased.Has(doc)
+	set, held := pr.State.Attached.Get(doc)
+	out := attachedSet(pr, set)
+	out.ID, out.Erased = doc, pr.State.Erased.Has(doc)
 	out.Missing = !held && !out.Erased
 	return out
 }
 
 // previewAttached returns what a command would make of the document was, or nil if that is nothing.
-func (v *View) previewAttached(w wish.Attached, was record.ID) *Attached {
-	before, _ := v.State.Attached.Get(was)
+func (pr *Presenter) previewAttached(w wish.Attached, was record.ID) *Attached {
+	before, _ := pr.State.Attached.Get(was)
 	set, _ := w.Apply(before) // the command reports the error
 	if set.Description == "" && len(set.Files) == 0 {
 		return nil
 	}
-	return attachedSet(v, set)
+	return attachedSet(pr, set)
 }
 
-func attachedSet(v *View, set attachment.Set) *Attached {
+func attachedSet(pr *Presenter, set attachment.Set) *Attached {
 	out := &Attached{Description: set.Description, Files: []AttachedFile{}}
 	for _, f := range set.Files {
-		out.Files = append(out.Files, attachedFile(f, v.HasAttachment != nil && v.HasAttachment(f)))
+		out.Files = append(out.Files, attachedFile(f, pr.HasAttachment != nil && pr.HasAttachment(f)))
 	}
 	return out
 }
@@ -131,37 +131,37 @@ func attachedFile(f attachment.File, here bool) AttachedFile {
 }
 
 // attachment converts a document that this computer holds.
-func (v *View) attachment(id record.ID) Attachment {
-	doc, _ := v.State.Documents.Get(id)
-	author, _ := v.State.People.Person(doc.Owner)
-	out := Attachment{Attached: *v.Attached(id), By: v.who(doc.Owner), Time: time.UnixMilli(doc.Created).UTC(),
-		Booked: v.State.Attachments.Booked(id)}
-	if use, ok := v.State.Attachments.UseBy(id, author.ID); ok {
+func (pr *Presenter) attachment(id record.ID) Attachment {
+	doc, _ := pr.State.Documents.Get(id)
+	author, _ := pr.State.People.Person(doc.Owner)
+	out := Attachment{Attached: *pr.Attached(id), By: pr.who(doc.Owner), Time: time.UnixMilli(doc.Created).UTC(),
+		Booked: pr.State.Attachments.Booked(id)}
+	if use, ok := pr.State.Attachments.UseBy(id, author.ID); ok {
 		out.About = &use.About
 	}
 	return out
 }
 
 // papers returns the attachments of a proposal or a meeting in log order, including erased ones.
-func (v *View) papers(of record.ID) (all []Attachment) {
-	papers, _ := v.State.Attachments.Papers.Get(of)
+func (pr *Presenter) papers(of record.ID) (all []Attachment) {
+	papers, _ := pr.State.Attachments.Papers.Get(of)
 	for _, p := range papers {
-		all = append(all, Attachment{Attached: *v.Attached(p.Doc), By: v.who(p.By), About: &of,
-			Time: time.UnixMilli(v.recordTime(p.Record)).UTC(), Booked: v.State.Attachments.Booked(p.Doc)})
+		all = append(all, Attachment{Attached: *pr.Attached(p.Doc), By: pr.who(p.By), About: &of,
+			Time: time.UnixMilli(pr.recordTime(p.Record)).UTC(), Booked: pr.State.Attachments.Booked(p.Doc)})
 	}
 	return all
 }
 
-func getAttachment(v *View, q IDQ) (Attachment, error) {
-	id, err := desk.FindAttached(v.State, q.ID)
+func getAttachment(pr *Presenter, q IDRequest) (Attachment, error) {
+	id, err := desk.FindAttached(pr.State, q.ID)
 	if err != nil {
 		return Attachment{}, err
 	}
-	return v.attachment(id), nil
+	return pr.attachment(id), nil
 }
 
-func listAttachments(v *View, q AttachmentsQ) (out AttachmentsA, err error) {
-	matches, err := attachmentFilter(v, q)
+func listAttachments(pr *Presenter, q AttachmentsRequest) (out AttachmentsResponse, err error) {
+	matches, err := attachmentFilter(pr, q)
 	if err != nil {
 		return out, err
 	}
@@ -169,30 +169,30 @@ func listAttachments(v *View, q AttachmentsQ) (out AttachmentsA, err error) {
 	if err != nil {
 		return out, err
 	}
-	for doc := range v.State.WithFiles() {
+	for doc := range pr.State.WithFiles() {
 		if matches(doc.ID) {
 			page.offer(rankedID{doc.Created, doc.ID})
 		}
 	}
-	out.Attachments, out.Next = convertRanked(page, v.attachment)
+	out.Attachments, out.Next = convertRanked(page, pr.attachment)
 	return out, nil
 }
 
-func attachmentFilter(v *View, q AttachmentsQ) (matches func(doc record.ID) bool, err error) {
-	var of desk.Thing
+func attachmentFilter(pr *Presenter, q AttachmentsRequest) (matches func(doc record.ID) bool, err error) {
+	var of desk.Item
 	if q.Of != "" {
-		of, err = desk.FindAttachable(v.State, q.Of)
+		of, err = desk.FindAttachable(pr.State, q.Of)
 	}
-	papers, _ := v.State.Attachments.Papers.Get(of.ID)
+	papers, _ := pr.State.Attachments.Papers.Get(of.ID)
 	words := strings.Fields(text.Fold(q.Search))
 	return func(doc record.ID) bool {
 		if q.Of != "" && !slices.ContainsFunc(papers, func(p attachment.Paper) bool { return p.Doc == doc }) {
 			return false
 		}
-		set, _ := v.State.Attached.Get(doc)
+		set, _ := pr.State.Attached.Get(doc)
 		searched, wanted := set.Description, !q.Missing
 		for _, f := range set.Files {
-			searched, wanted = searched+" "+f.Name, wanted || !v.HasAttachment(f)
+			searched, wanted = searched+" "+f.Name, wanted || !pr.HasAttachment(f)
 		}
 		searched = text.Fold(searched)
 		return wanted && !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(searched, w) })
@@ -200,32 +200,34 @@ func attachmentFilter(v *View, q AttachmentsQ) (matches func(doc record.ID) bool
 }
 
 // FindAttachedFile returns the file that q names.
-func (v *View) FindAttachedFile(q AttachedFileQ) (f attachment.File, err error) {
-	if v.State == nil || !v.Known {
-		return f, v.NotIn
+func (pr *Presenter) FindAttachedFile(q AttachedFileRequest) (f attachment.File, err error) {
+	if pr.State == nil || !pr.Known {
+		return f, pr.NotIn
 	}
-	id, err := desk.FindAttached(v.State, q.ID)
+	id, err := desk.FindAttached(pr.State, q.ID)
 	if err != nil {
 		return f, err
 	}
-	if !v.seesAttachment(id) {
+	if !pr.seesAttachment(id) {
 		return f, reason.New(MembersOnly)
 	}
-	set, _ := v.State.Attached.Get(id)
+	set, _ := pr.State.Attached.Get(id)
 	if q.Number < 1 || q.Number > len(set.Files) {
 		return f, reason.New("attachment/number", q.Number, len(set.Files))
 	}
 	return set.Files[q.Number-1], nil
 }
 
-func (s *Server) addAttachment(_ context.Context, q AddAttachmentQ, from io.Reader) (AttachedFile, error) {
+func (s *Server) addAttachment(_ context.Context, q AddAttachmentRequest, from io.Reader) (AttachedFile, error) {
 	f, err := s.node.AddAttachment(q.Name, from)
 	return attachedFile(f, true), err
 }
 
-func (s *Server) writeAttachedFile(ctx context.Context, q AttachedFileQ, to io.Writer, begin func(int)) (err error) {
+func (s *Server) writeAttachedFile(
+	ctx context.Context, q AttachedFileRequest, to io.Writer, begin func(int),
+) (err error) {
 	var f attachment.File
-	stopped := s.node.Read(ctx, func(d *desk.Desk) { f, err = s.viewOf(d).FindAttachedFile(q) })
+	stopped := s.node.Read(ctx, func(v *desk.View) { f, err = s.presenterOf(v).FindAttachedFile(q) })
 	if err := cmp.Or(stopped, err); err != nil {
 		return err
 	}

@@ -16,9 +16,9 @@ func attachmentSubject() subject {
 	}
 }
 
-func attachmentRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.Attached, nil, func(id record.ID, _ attachment.Set) error {
-		p.add(v.attachment(id))
+func attachmentRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.Attached, nil, func(id record.ID, _ attachment.Set) error {
+		p.add(pr.attachment(id))
 		return nil
 	})
 }

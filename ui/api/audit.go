@@ -17,50 +17,50 @@ import (
 )
 
 type (
-	// EvidenceQ selects the subject of an audit export. The export leaves out the erasable text that its subject
+	// EvidenceRequest selects the subject of an audit export. The export leaves out the erasable text that its subject
 	// does not need. If all fields are empty, the subject is the ledger and nothing is left out.
-	EvidenceQ struct {
+	EvidenceRequest struct {
 		Decision string `json:"decision,omitempty"` // ID of a proposal
 		Record   string `json:"record,omitempty"`   // ID of a record; takes precedence over Decision
 		Ledger   bool   `json:"ledger,omitempty"`
 	}
-	// EvidenceA is an export with which others can verify a decision, a record or the ledger without a node.
+	// EvidenceResponse is an export with which others can verify a decision, a record or the ledger without a node.
 	// See [Audit].
-	EvidenceA struct {
+	EvidenceResponse struct {
 		Evidence []byte `json:"evidence"`
 	}
 )
 
 // Audited is the result of verifying an export: the committed state, computed from the signed records alone.
 type Audited struct {
-	Coop    record.ID `json:"coop"`
-	Name    string    `json:"name"`
-	Records int       `json:"records"`
-	Minuted int       `json:"minuted"` // number of committed records
-	Leader  record.ID `json:"leader"`  // leader of the last committed batch
+	Coop      record.ID `json:"coop"`
+	Name      string    `json:"name"`
+	Records   int       `json:"records"`
+	Committed int       `json:"minuted"` // number of committed records
+	Leader    record.ID `json:"leader"`  // leader of the last committed batch
 	// Latest is the median of the timestamps of the tellers' last records.
 	Latest time.Time `json:"latest"`
 	// Tellers are the validators at the end of the committed log. They attest that nothing else was committed.
-	Tellers    []Who       `json:"tellers"`
-	MayLie     int         `json:"may_lie"`    // number of dishonest tellers that the result tolerates
-	LeaderBy   Who         `json:"leader_by"`  // author of Leader
-	Forked     []Seat      `json:"forked"`     // devices that signed two records with the same sequence number
-	Reseatings []Reseating `json:"reseatings"` // forced changes of the tellers
-	Proposal   *Proposal   `json:"proposal,omitempty"`
-	Accounts   *AccountsA  `json:"accounts,omitempty"`
-	Budgets    []Budget    `json:"budgets,omitempty"`
-	Payments   []Payment   `json:"payments,omitempty"`
-	Record     *Signed     `json:"record,omitempty"` // may be uncommitted, and says so if it is
+	Tellers       []Who             `json:"tellers"`
+	MayLie        int               `json:"may_lie"`    // number of dishonest tellers that the result tolerates
+	LeaderBy      Who               `json:"leader_by"`  // author of Leader
+	Forked        []Seat            `json:"forked"`     // devices that signed two records with the same sequence number
+	ForcedChanges []ForcedChange    `json:"reseatings"` // forced changes of the tellers
+	Proposal      *Proposal         `json:"proposal,omitempty"`
+	Accounts      *AccountsResponse `json:"accounts,omitempty"`
+	Budgets       []Budget          `json:"budgets,omitempty"`
+	Payments      []Payment         `json:"payments,omitempty"`
+	Record        *Signed           `json:"record,omitempty"` // may be uncommitted, and says so if it is
 
-	Minutes *MeetingMinutes `json:"minutes,omitempty"` // if Record called a meeting
-	Secret  *SecretAudit    `json:"secret,omitempty"`  // if Proposal is a secret poll that has a key
+	Log    *MeetingMinutes `json:"minutes,omitempty"` // if Record called a meeting
+	Secret *SecretAudit    `json:"secret,omitempty"`  // if Proposal is a secret poll that has a key
 
-	Entitled  []Who `json:"entitled,omitempty"`  // who could vote on Proposal when it was opened
-	Discloses *Said `json:"discloses,omitempty"` // what anyone who has the file can read
+	Entitled  []Who      `json:"entitled,omitempty"`  // who could vote on Proposal when it was opened
+	Discloses *Localized `json:"discloses,omitempty"` // what anyone who has the file can read
 
 	Format0 bool `json:"format0,omitempty"` // the file is from release 3a2c32c and was checked by its rules
 	// Incomplete says why the results may be wrong. If it is set, the check has failed.
-	Incomplete *Said       `json:"incomplete,omitempty"`
+	Incomplete *Localized  `json:"incomplete,omitempty"`
 	Unreadable []record.ID `json:"unreadable,omitempty"` // confirmed records that this version cannot read
 }
 
@@ -71,33 +71,33 @@ const (
 )
 
 // getEvidence returns the export for the ledger, or for the requested decision or record.
-func getEvidence(v *View, q EvidenceQ) (EvidenceA, error) {
+func getEvidence(pr *Presenter, q EvidenceRequest) (EvidenceResponse, error) {
 	about := aboutLedger
-	if q == (EvidenceQ{}) {
-		return EvidenceA{v.Coop.Evidence(about)}, nil
+	if q == (EvidenceRequest{}) {
+		return EvidenceResponse{pr.Coop.Evidence(about)}, nil
 	}
 	var keep []record.ID
 	if q.Decision != "" {
-		p, err := desk.FindProposal(v.State, q.Decision)
+		p, err := desk.FindProposal(pr.State, q.Decision)
 		if err != nil {
-			return EvidenceA{}, err
+			return EvidenceResponse{}, err
 		}
 		about = aboutDecision + p.ID.String()
 	}
 	if q.Record != "" {
-		id, err := v.FindRecord(q.Record)
+		id, err := pr.FindRecord(q.Record)
 		if err != nil {
-			return EvidenceA{}, err
+			return EvidenceResponse{}, err
 		}
-		about, keep = aboutRecord+id.String(), neededFor(v, id)
+		about, keep = aboutRecord+id.String(), neededFor(pr, id)
 	}
-	return EvidenceA{v.Coop.Excerpt(about, v.Coop.History().Len(), keep...)}, nil
+	return EvidenceResponse{pr.Coop.Excerpt(about, pr.Coop.History().Len(), keep...)}, nil
 }
 
 // neededFor returns a record and, if it is an edit, the document without which it would seem invalid.
-func neededFor(v *View, id record.ID) []record.ID {
-	ref, _ := v.Coop.History().Find(id)
-	if r := v.Coop.Record(ref); r.Kind == document.KindEdit {
+func neededFor(pr *Presenter, id record.ID) []record.ID {
+	ref, _ := pr.Coop.History().Find(id)
+	if r := pr.Coop.Record(ref); r.Kind == document.KindEdit {
 		edit, _ := document.DecodeEdit(r.Body) // a malformed one names no document
 		return []record.ID{id, edit.Doc}
 	}
@@ -108,7 +108,7 @@ func neededFor(v *View, id record.ID) []record.ID {
 func disclosure(c *coop.Coop) *reason.Reason {
 	h, readable := c.History(), 0
 	for ref := range history.Ref(h.Len()) {
-		if document.Erasable(h.At(ref).Kind) && !c.Hollow(ref) {
+		if document.Erasable(h.At(ref).Kind) && !c.HeaderOnly(ref) {
 			readable++
 		}
 	}
@@ -147,7 +147,7 @@ func Examine(file []byte) (Audited, error) {
 		return Audited{}, err
 	}
 	out, err := committedView(report.Coop, defaultSpeaker).auditReport(report, report.Subject)
-	out.Minutes = auditedMinutes(report, file)
+	out.Log = auditedLog(report, file)
 	return out, err
 }
 
@@ -156,19 +156,19 @@ func (a Audited) Failure() error {
 	if a.Incomplete == nil {
 		return nil
 	}
-	return &Error{Said: *a.Incomplete, Status: words.Refused}
+	return &Error{Localized: *a.Incomplete, Status: words.Refused}
 }
 
-func (v *View) auditReport(report coop.Report, about string) (Audited, error) {
-	out, err := v.audit(about)
-	out.Discloses = v.localize(disclosure(report.Coop))
+func (pr *Presenter) auditReport(report coop.Report, about string) (Audited, error) {
+	out, err := pr.audit(about)
+	out.Discloses = pr.localize(disclosure(report.Coop))
 	if report.Incomplete == nil {
 		return out, err
 	}
 	if err != nil { // what was asked for may be among the unreadable records
 		return out, report.Incomplete
 	}
-	out.Incomplete = v.localize(reason.Of(report.Incomplete))
+	out.Incomplete = pr.localize(reason.Of(report.Incomplete))
 	for _, p := range report.Unreadable {
 		out.Unreadable = append(out.Unreadable, p.Record)
 	}
@@ -176,40 +176,40 @@ func (v *View) auditReport(report coop.Report, about string) (Audited, error) {
 }
 
 // committedView returns a view of the committed state of a co-op that has no running node.
-func committedView(c *coop.Coop, speaker words.Speaker) *View {
+func committedView(c *coop.Coop, speaker words.Speaker) *Presenter {
 	s := *c.State()
-	s.Acts, s.Pending = *s.Minuted, nil
-	d := &desk.Desk{Coop: c, State: &s, Load: c.Record}
-	d.HasPhoto = func(record.ID) bool { return false }
-	return ViewOf(d, speaker)
+	s.Acts, s.Pending = *s.Committed, nil
+	v := &desk.View{Coop: c, State: &s, Load: c.Record}
+	v.HasPhoto = func(record.ID) bool { return false }
+	return NewPresenter(v, speaker)
 }
 
 // auditHead returns what every export shows, whatever its subject.
-func (v *View) auditHead(h *history.History) Audited {
-	s := v.State
+func (pr *Presenter) auditHead(h *history.History) Audited {
+	s := pr.State
 	out := Audited{
-		Coop: s.People.Coop, Name: s.People.Name, Records: s.Records, Minuted: s.Order, Leader: s.Last,
-		Latest: medianTellerTime(s, h), Reseatings: v.tellerReplacements(), Forked: v.forkedDevices(h),
+		Coop: s.People.Coop, Name: s.People.Name, Records: s.Records, Committed: s.Order, Leader: s.Last,
+		Latest: medianTellerTime(s, h), ForcedChanges: pr.tellerReplacements(), Forked: pr.forkedDevices(h),
 	}
 	for _, key := range s.People.Tellers {
-		out.Tellers = append(out.Tellers, v.seat(key).Member)
+		out.Tellers = append(out.Tellers, pr.seat(key).Member)
 	}
 	out.MayLie = (len(out.Tellers) - 1) / 3
 	if last, ok := h.Find(s.Last); ok {
-		out.LeaderBy = v.seat(h.At(last).Device).Member
+		out.LeaderBy = pr.seat(h.At(last).Device).Member
 	}
 	return out
 }
 
-func (v *View) auditBooks(out *Audited) {
-	all, _ := Whole(AccountQ{}, v.accounts) // these fail only for an unknown name, and none is given
-	lines, _ := Whole(BudgetsQ{}, v.budgets)
-	out.Accounts, out.Budgets, out.Payments = &all, lines.Budgets, v.allPayments()
+func (pr *Presenter) auditBooks(out *Audited) {
+	all, _ := Whole(AccountRequest{}, pr.accounts) // these fail only for an unknown name, and none is given
+	lines, _ := Whole(BudgetsRequest{}, pr.budgets)
+	out.Accounts, out.Budgets, out.Payments = &all, lines.Budgets, pr.allPayments()
 }
 
-func (v *View) audit(about string) (out Audited, err error) {
-	c, s := v.Coop, v.State
-	out = v.auditHead(c.History())
+func (pr *Presenter) audit(about string) (out Audited, err error) {
+	c, s := pr.Coop, pr.State
+	out = pr.auditHead(c.History())
 	if id, ok := strings.CutPrefix(about, aboutRecord); ok {
 		out.Record, err = auditedRecord(c, id)
 		return out, err
@@ -217,7 +217,7 @@ func (v *View) audit(about string) (out Audited, err error) {
 	id, decision := strings.CutPrefix(about, aboutDecision)
 	switch {
 	case about == aboutLedger:
-		v.auditBooks(&out)
+		pr.auditBooks(&out)
 		return out, nil
 	case !decision:
 		return Audited{}, reason.New("evidence/of-what", about)
@@ -226,8 +226,8 @@ func (v *View) audit(about string) (out Audited, err error) {
 	if err != nil {
 		return Audited{}, reason.New("evidence/no-decision")
 	}
-	shown := v.fullProposal(p)
-	out.Proposal, out.Entitled, out.Secret = &shown, v.whos(p.Voters), v.auditSecret(p.ID)
+	shown := pr.fullProposal(p)
+	out.Proposal, out.Entitled, out.Secret = &shown, pr.whos(p.Voters), pr.auditSecret(p.ID)
 	byName := words.Order()
 	slices.SortStableFunc(out.Entitled, func(a, b Who) int { return byName(a.Name, b.Name) })
 	return out, nil
@@ -235,31 +235,31 @@ func (v *View) audit(about string) (out Audited, err error) {
 
 // auditedRecord returns a record of an export, with its outcome according to all records in that export.
 func auditedRecord(c *coop.Coop, id string) (*Signed, error) {
-	v := ViewOf(&desk.Desk{Coop: c, State: c.State(), Load: c.Record}, defaultSpeaker)
-	found, err := v.FindRecord(id)
+	pr := NewPresenter(&desk.View{Coop: c, State: c.State(), Load: c.Record}, defaultSpeaker)
+	found, err := pr.FindRecord(id)
 	if err != nil {
 		return nil, err
 	}
-	shown := v.signedRecord(v.Signed([]record.ID{found})[0])
+	shown := pr.signedRecord(pr.Signed([]record.ID{found})[0])
 	return &shown, nil
 }
 
 // allPayments returns the committed payments in order.
-func (v *View) allPayments() []Payment {
+func (pr *Presenter) allPayments() []Payment {
 	out := []Payment{}
-	for _, id := range v.State.Ledger.Numbers.All() {
-		p, _ := v.State.Ledger.Payments.Get(id)
-		out = append(out, v.payment(p))
+	for _, id := range pr.State.Ledger.Numbers.All() {
+		p, _ := pr.State.Ledger.Payments.Get(id)
+		out = append(out, pr.payment(p))
 	}
 	return out
 }
 
 // forkedDevices returns the devices that signed two records with the same sequence number.
-func (v *View) forkedDevices(h *history.History) []Seat {
+func (pr *Presenter) forkedDevices(h *history.History) []Seat {
 	out := []Seat{}
-	for device := range v.State.People.Devices.All() {
+	for device := range pr.State.People.Devices.All() {
 		if _, _, forked := h.Fork(device); forked {
-			out = append(out, v.seat(device))
+			out = append(out, pr.seat(device))
 		}
 	}
 	return out
@@ -269,7 +269,7 @@ func (v *View) forkedDevices(h *history.History) []Seat {
 // The median limits the effect of one wrong clock.
 func medianTellerTime(s *coop.State, h *history.History) time.Time {
 	var last []int64
-	for _, key := range s.Minuted.People.Tellers {
+	for _, key := range s.Committed.People.Tellers {
 		tips := h.TipsOf(key)
 		if len(tips) == 0 {
 			continue // nothing of theirs is here

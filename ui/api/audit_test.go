@@ -16,9 +16,9 @@ import (
 func TestOneClockCannotDateEvidence(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")
-	do := func(h *nodetest.House, w wish.Wish) string {
+	do := func(h *nodetest.House, cmd wish.Command) string {
 		t.Helper()
-		ids, err := h.Do(t.Context(), w)
+		ids, err := h.Do(t.Context(), cmd)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -30,12 +30,12 @@ func TestOneClockCannotDateEvidence(t *testing.T) {
 	}
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("joined", func(d *desk.Desk) bool { return d.Joined && d.Me.ID != record.ID{} })
+	bo.Await("joined", func(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} })
 	latest := func() time.Time {
 		t.Helper()
 		nodetest.AwaitSame(ana, bo)
 		var file []byte
-		if err := ana.Read(t.Context(), func(d *desk.Desk) { file = d.Coop.Evidence(aboutLedger) }); err != nil {
+		if err := ana.Read(t.Context(), func(v *desk.View) { file = v.Coop.Evidence(aboutLedger) }); err != nil {
 			t.Fatal(err)
 		}
 		a, err := Audit(file)
@@ -64,7 +64,7 @@ func TestOneClockCannotDateEvidence(t *testing.T) {
 	if got := latest(); got.After(time.Now().Add(time.Hour)) {
 		t.Errorf("after the wrong clock of one of two tellers it says %s", got)
 	}
-	if tellers := ana.See().State.Minuted.People.Tellers; len(tellers) != 2 {
+	if tellers := ana.See().State.Committed.People.Tellers; len(tellers) != 2 {
 		t.Errorf("%d tellers", len(tellers))
 	}
 }

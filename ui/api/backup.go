@@ -9,12 +9,12 @@ import (
 )
 
 type (
-	// BackupQ writes a backup of the data directory.
-	BackupQ struct {
+	// BackupRequest writes a backup of the data directory.
+	BackupRequest struct {
 		File string `json:"file"` // the absolute path of a new file
 	}
-	// BackupA describes a backup.
-	BackupA struct {
+	// BackupResponse describes a backup.
+	BackupResponse struct {
 		ID       record.ID `json:"id"`     // the co-op's ID
 		Name     string    `json:"name"`   // the co-op's name
 		Person   string    `json:"person"` // the name of its owner
@@ -26,14 +26,14 @@ type (
 )
 
 // BackupOf converts the summary of a backup for a response.
-func BackupOf(h backup.Held) BackupA {
-	return BackupA{
+func BackupOf(h backup.Held) BackupResponse {
+	return BackupResponse{
 		ID: h.Coop, Name: h.CoopName, Person: h.Person, Computer: h.Computer, Time: time.UnixMilli(h.Time).UTC(),
 		Records: int(h.Records), Photos: h.Photos,
 	}
 }
 
-func (s *Server) backup(ctx context.Context, q BackupQ) (BackupA, error) {
+func (s *Server) backup(ctx context.Context, q BackupRequest) (BackupResponse, error) {
 	made, err := s.node.Backups.File(ctx, q.File)
 	return BackupOf(made), err
 }

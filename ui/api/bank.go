@@ -18,8 +18,8 @@ import (
 )
 
 type (
-	// BankA describes the co-op's real money.
-	BankA struct {
+	// BankResponse describes the co-op's real money.
+	BankResponse struct {
 		Accounts  []BankAccount         `json:"accounts"`
 		Proposed  []ProposedBankAccount `json:"proposed"`
 		Suspense  []Amount              `json:"suspense"`  // money in transit or not identified, including open payouts
@@ -84,14 +84,14 @@ type (
 		Unit   string `json:"unit"`
 	}
 
-	// BankEntriesQ requests an account's entries. The page applies to Waiting and Posted together, in that order.
-	BankEntriesQ struct {
+	// BankEntriesRequest requests an account's entries. The page applies to Waiting and Posted together, in that order.
+	BankEntriesRequest struct {
 		Account string `json:"account,omitempty"` // its name or ID; may be omitted if there is only one
 		Page
 	}
 
-	// BankEntriesA lists an account's entries.
-	BankEntriesA struct {
+	// BankEntriesResponse lists an account's entries.
+	BankEntriesResponse struct {
 		Account  BankAccount   `json:"account"`
 		Waiting  []BankEntry   `json:"waiting"`  // oldest first; a disputed entry appears once for each signer
 		Posted   []BankEntry   `json:"posted"`   // newest first
@@ -129,7 +129,7 @@ type (
 		// the person who has yet to answer for a payout; until then it is posted to suspense
 		Asking *Who `json:"asking,omitempty"`
 		// for a waiting entry, that the books may have its income or spending already
-		Warning *Said `json:"warning,omitempty"`
+		Warning *Localized `json:"warning,omitempty"`
 		EntryPurpose
 	}
 
@@ -151,50 +151,50 @@ type (
 	}
 )
 
-func getBank(v *View, _ Nothing) (BankA, error) {
-	signers := bank.SignersOf(v.State.People)
-	out := BankA{Accounts: []BankAccount{}, Proposed: proposedBankAccounts(v), Suspense: []Amount{},
-		Payouts: []Payout{}, Suppliers: []SupplierDebt{}, Wages: v.wageTransfers(),
-		MayEnter: signers.IsTreasurer(v.Me.ID), MaySign: signers.May(v.Me.ID)}
-	for _, a := range desk.BankAccounts(v.State) {
-		out.Accounts = append(out.Accounts, describeBankAccount(v, a))
+func getBank(pr *Presenter, _ Nothing) (BankResponse, error) {
+	signers := bank.SignersOf(pr.State.People)
+	out := BankResponse{Accounts: []BankAccount{}, Proposed: proposedBankAccounts(pr), Suspense: []Amount{},
+		Payouts: []Payout{}, Suppliers: []SupplierDebt{}, Wages: pr.wageTransfers(),
+		MayEnter: signers.IsTreasurer(pr.Me.ID), MaySign: signers.May(pr.Me.ID)}
+	for _, a := range desk.BankAccounts(pr.State) {
+		out.Accounts = append(out.Accounts, describeBankAccount(pr, a))
 	}
-	for _, unit := range desk.Units(v.State) {
-		suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(v.State.People.Coop)}
-		if n := v.State.Ledger.Account(suspense).Balance; n != 0 {
-			out.Suspense = append(out.Suspense, v.amountOf(n, unit))
+	for _, unit := range desk.Units(pr.State) {
+		suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(pr.State.People.Coop)}
+		if n := pr.State.Ledger.Account(suspense).Balance; n != 0 {
+			out.Suspense = append(out.Suspense, pr.amountOf(n, unit))
 		}
 	}
-	for id, p := range v.State.Bank.Payouts.All() {
+	for id, p := range pr.State.Bank.Payouts.All() {
 		out.Payouts = append(out.Payouts, Payout{
-			ID: id, Who: v.who(p.Member), Amount: v.amount(p.Amount, p.Unit), Unit: p.Unit,
-			Time: time.UnixMilli(v.sortableTime(p.Time)).UTC(), Reference: reconcile.Reference(p.Member),
-			MayDecline: signers.MayDecline(v.Me.ID, p),
+			ID: id, Who: pr.who(p.Member), Amount: pr.amount(p.Amount, p.Unit), Unit: p.Unit,
+			Time: time.UnixMilli(pr.sortableTime(p.Time)).UTC(), Reference: reconcile.Reference(p.Member),
+			MayDecline: signers.MayDecline(pr.Me.ID, p),
 		})
 	}
 	slices.SortStableFunc(out.Payouts, func(a, b Payout) int { return a.Time.Compare(b.Time) })
-	for _, debt := range v.SuppliersToPay() {
-		owed := v.amountOf(debt.Amount.N, debt.Amount.Unit)
-		out.Suppliers = append(out.Suppliers, SupplierDebt{v.who(debt.Supplier), owed.Amount, owed.Unit})
+	for _, debt := range pr.SuppliersToPay() {
+		owed := pr.amountOf(debt.Amount.N, debt.Amount.Unit)
+		out.Suppliers = append(out.Suppliers, SupplierDebt{pr.who(debt.Supplier), owed.Amount, owed.Unit})
 	}
-	for _, c := range v.Clients() {
-		if n := v.State.Ledger.Account(ledger.AccountKey{Unit: c.Unit, Owner: c.ID}).Balance; n > 0 && !c.Archived {
-			out.Credits = append(out.Credits, SupplierDebt{v.who(c.ID), v.amount(n, c.Unit), c.Unit})
+	for _, c := range pr.Clients() {
+		if n := pr.State.Ledger.Account(ledger.AccountKey{Unit: c.Unit, Owner: c.ID}).Balance; n > 0 && !c.Archived {
+			out.Credits = append(out.Credits, SupplierDebt{pr.who(c.ID), pr.amount(n, c.Unit), c.Unit})
 		}
 	}
-	out.Leavers = leaverCredits(v)
+	out.Leavers = leaverCredits(pr)
 	return out, nil
 }
 
-func leaverCredits(v *View) (all []LeaverCredit) {
-	for id, m := range v.State.People.Members.All() {
-		if !v.State.People.HasLeft(m) {
+func leaverCredits(pr *Presenter) (all []LeaverCredit) {
+	for id, m := range pr.State.People.Members.All() {
+		if !pr.State.People.HasLeft(m) {
 			continue
 		}
-		for _, unit := range desk.Units(v.State) {
-			if n := facts.PayableToLeaver(v.Desk, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 {
-				died := v.CauseOfStatus(m) == member.ChangeDied
-				all = append(all, LeaverCredit{v.who(id), v.amount(n, unit), unit, reconcile.Reference(id), died})
+		for _, unit := range desk.Units(pr.State) {
+			if n := facts.PayableToLeaver(pr.View, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 {
+				died := pr.CauseOfStatus(m) == member.ChangeDied
+				all = append(all, LeaverCredit{pr.who(id), pr.amount(n, unit), unit, reconcile.Reference(id), died})
 			}
 		}
 	}
@@ -202,13 +202,13 @@ func leaverCredits(v *View) (all []LeaverCredit) {
 	return all
 }
 
-func proposedBankAccounts(v *View) []ProposedBankAccount {
+func proposedBankAccounts(pr *Presenter) []ProposedBankAccount {
 	all := []ProposedBankAccount{}
-	for _, p := range v.Open() {
+	for _, p := range pr.Open() {
 		for _, e := range p.Effects {
 			if e.Kind == proposal.EffectOutside {
 				b := proposal.BodyOf[bank.AccountBody](e)
-				details := v.BankDetails(b.Details)
+				details := pr.BankDetails(b.Details)
 				all = append(all, ProposedBankAccount{p.ID, b.Name, details.Holder, details.IBAN})
 			}
 		}
@@ -216,21 +216,21 @@ func proposedBankAccounts(v *View) []ProposedBankAccount {
 	return all
 }
 
-func describeBankAccount(v *View, a desk.BankAccount) BankAccount {
+func describeBankAccount(pr *Presenter, a desk.BankAccount) BankAccount {
 	out := BankAccount{ID: a.ID, Name: a.Name, Kind: string(a.Kind), Unit: a.Unit, Currency: a.Currency,
-		Balance: v.amount(v.State.Bank.Held(v.State.Ledger, a.ID, bank.MaxDay), a.Unit),
-		IBAN:    v.BankDetails(a.Details).IBAN, Waiting: a.Waiting}
+		Balance: pr.amount(pr.State.Bank.Held(pr.State.Ledger, a.ID, bank.MaxDay), a.Unit),
+		IBAN:    pr.BankDetails(a.Details).IBAN, Waiting: a.Waiting}
 	if a.Reconciled != 0 {
 		out.Reconciled = a.Reconciled.String()
 	}
-	if last, ok := v.State.Bank.LastAgreed(a.ID); ok && last.Day > a.Reconciled {
+	if last, ok := pr.State.Bank.LastAgreed(a.ID); ok && last.Day > a.Reconciled {
 		out.WasReconciled = last.Day.String()
 	}
 	return out
 }
 
-func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
-	a, err := desk.FindBankAccount(v.State, q.Account)
+func (pr *Presenter) bankEntries(q BankEntriesRequest) (out BankEntriesResponse, err error) {
+	a, err := desk.FindBankAccount(pr.State, q.Account)
 	size, wrongLimit := q.rows()
 	if err = cmp.Or(err, wrongLimit); err != nil {
 		return out, err
@@ -239,10 +239,10 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 	if err != nil || skip < 0 {
 		return out, reason.New("request/number", "after", q.After)
 	}
-	out = BankEntriesA{Account: describeBankAccount(v, a), Waiting: []BankEntry{}, Posted: []BankEntry{},
+	out = BankEntriesResponse{Account: describeBankAccount(pr, a), Waiting: []BankEntry{}, Posted: []BankEntry{},
 		Balances: []BankBalance{}}
 	if skip == 0 {
-		out.Imports = v.latestImports(a)
+		out.Imports = pr.latestImports(a)
 	}
 	seen := 0
 	onPage := func() bool {
@@ -252,25 +252,25 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 		}
 		return seen > skip && out.Next == ""
 	}
-	for s := range v.BankSignatures(a.Account) {
+	for s := range pr.BankSignatures(a.Account) {
 		if s.Closing {
-			out.Balances = append(out.Balances, describeBankBalance(v, a, s))
+			out.Balances = append(out.Balances, describeBankBalance(pr, a, s))
 		} else if onPage() {
-			e := describeBankEntry(v, a, s.Key, v.SignedPurpose(s), s.Version)
+			e := describeBankEntry(pr, a, s.Key, pr.SignedPurpose(s), s.Version)
 			e.ID = s.ID
 			e.Confirmable = s.Confirmable
 			e.Disputed = s.Disputed
 			e.Reassigning = s.Reassign
-			e.Warning = v.localize(v.owed.CountsTwice(v.State, s.Key, s.Other, v.SignedPurpose(s)))
+			e.Warning = pr.localize(pr.owed.CountsTwice(pr.State, s.Key, s.Other, pr.SignedPurpose(s)))
 			out.Waiting = append(out.Waiting, e)
 		}
 	}
-	suspense := bank.SuspenseID(v.State.People.Coop)
-	for l := range v.State.Bank.PostedLines(a.ID) {
+	suspense := bank.SuspenseID(pr.State.People.Coop)
+	for l := range pr.State.Bank.PostedLines(a.ID) {
 		if onPage() {
-			e := describeBankEntry(v, a, l.Key, v.State.Bank.PurposeOf(l.Key), l.Versions...)
+			e := describeBankEntry(pr, a, l.Key, pr.State.Bank.PurposeOf(l.Key), l.Versions...)
 			if e.Unidentified = l.Unidentified(suspense); e.Unidentified {
-				e.Asking = askedForPayout(v, e.Payment)
+				e.Asking = askedForPayout(pr, e.Payment)
 			}
 			out.Posted = append(out.Posted, e)
 		} else if out.Next != "" {
@@ -280,82 +280,84 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 	return out, nil
 }
 
-func askedForPayout(v *View, payment record.ID) *Who {
-	for c := range v.State.Bank.CorrectionsOf(payment) {
+func askedForPayout(pr *Presenter, payment record.ID) *Who {
+	for c := range pr.State.Bank.CorrectionsOf(payment) {
 		if c.Status == bank.StatusAsking && c.IsPayout() {
-			return new(v.who(c.Debtor))
+			return new(pr.who(c.Debtor))
 		}
 	}
 	return nil
 }
 
-func getBankEntry(v *View, q IDQ) (BankEntry, error) { return v.AssignableEntry(q.ID) }
+func getBankEntry(pr *Presenter, q IDRequest) (BankEntry, error) { return pr.AssignableEntry(q.ID) }
 
 // AssignableEntry returns an entry that is waiting, or that is booked to suspense.
-func (v *View) AssignableEntry(id string) (BankEntry, error) {
-	s, err := v.FindAssignableLine(id)
+func (pr *Presenter) AssignableEntry(id string) (BankEntry, error) {
+	s, err := pr.FindAssignableLine(id)
 	if err != nil || s.Closing {
 		return BankEntry{}, cmp.Or(err, error(reason.New("bank/is-balance", s.ID)))
 	}
-	a, err := desk.FindBankAccount(v.State, s.Account.String())
-	e := describeBankEntry(v, a, s.Key, v.SignedPurpose(s), s.Version)
+	a, err := desk.FindBankAccount(pr.State, s.Account.String())
+	e := describeBankEntry(pr, a, s.Key, pr.SignedPurpose(s), s.Version)
 	e.Unidentified = s.ID == e.Payment
 	e.ID, e.Reassigning = s.ID, s.Reassign && !e.Unidentified
 	return e, err
 }
 
 // describeBankEntry describes a line by versions that agree.
-func describeBankEntry(v *View, a desk.BankAccount, k bank.Key, p bank.Purpose, versions ...bank.Version) BankEntry {
-	s, id := v.State, v.State.Bank.PaymentOf(k)
-	e := BankEntry{ID: id, Payment: id, Day: k.Day.String(), Amount: v.amount(k.Amount, a.Unit),
-		Other: v.who(versions[0].Other), PayoutTo: payoutRecipient(v, versions[0].Payout), Opening: k.N == 0,
-		EntryPurpose: v.entryPurpose(p, a.Unit)}
+func describeBankEntry(
+	pr *Presenter, a desk.BankAccount, k bank.Key, p bank.Purpose, versions ...bank.Version,
+) BankEntry {
+	s, id := pr.State, pr.State.Bank.PaymentOf(k)
+	e := BankEntry{ID: id, Payment: id, Day: k.Day.String(), Amount: pr.amount(k.Amount, a.Unit),
+		Other: pr.who(versions[0].Other), PayoutTo: payoutRecipient(pr, versions[0].Payout), Opening: k.N == 0,
+		EntryPurpose: pr.entryPurpose(p, a.Unit)}
 	if k.N != 0 {
 		bare := len(p.Split) == 0 && s.People.Has(member.Categories)
 		e.Uncategorized = bare && s.Ledger.IsFund(s.People, e.Other.ID)
-		e.Uninvoiced = bare && overpaysSupplier(v, k, ledger.AccountKey{Unit: a.Unit, Owner: e.Other.ID})
+		e.Uninvoiced = bare && overpaysSupplier(pr, k, ledger.AccountKey{Unit: a.Unit, Owner: e.Other.ID})
 	} else if old, ok := s.Bank.Opening(a.ID); ok && old != k && s.People.Has(member.EntryCorrections) {
-		e.Replaces = v.amount(old.Amount, a.Unit)
+		e.Replaces = pr.amount(old.Amount, a.Unit)
 	}
 	if whole, ok := s.Bank.WholeOf(k); ok {
-		e.Whole = &WholeEntry{whole.Payment(), v.amount(whole.Amount, a.Unit)}
+		e.Whole = &WholeEntry{whole.Payment(), pr.amount(whole.Amount, a.Unit)}
 	}
-	e.By = signedBy(v, convertAll(versions, func(signed bank.Version) record.ID { return signed.By })...)
+	e.By = signedBy(pr, convertAll(versions, func(signed bank.Version) record.ID { return signed.By })...)
 	return e
 }
 
 // overpaysSupplier reports whether the line k pays a supplier who, with it, has received more than they invoiced.
 // Reports show that excess as an asset.
-func overpaysSupplier(v *View, k bank.Key, other ledger.AccountKey) bool {
-	owed := v.State.Ledger.Account(other).Balance
-	if l, _ := v.State.Bank.Line(k); !l.Posted || l.Versions[0].Other != other.Owner {
+func overpaysSupplier(pr *Presenter, k bank.Key, other ledger.AccountKey) bool {
+	owed := pr.State.Ledger.Account(other).Balance
+	if l, _ := pr.State.Bank.Line(k); !l.Posted || l.Versions[0].Other != other.Owner {
 		owed += k.Amount
 	}
-	return k.Amount < 0 && owed < 0 && v.State.Ledger.KindOf(other.Owner) == ledger.OwnerSupplier
+	return k.Amount < 0 && owed < 0 && pr.State.Ledger.KindOf(other.Owner) == ledger.OwnerSupplier
 }
 
 // payoutRecipient returns the person who requested a payout, or nil if there is no such payout.
-func payoutRecipient(v *View, payout record.ID) *Who {
-	if p, ok := v.State.Ledger.Payments.Get(ledger.DerivedID(payout, bank.LabelPayout, record.ID{})); ok {
-		return new(v.who(p.From))
+func payoutRecipient(pr *Presenter, payout record.ID) *Who {
+	if p, ok := pr.State.Ledger.Payments.Get(ledger.DerivedID(payout, bank.LabelPayout, record.ID{})); ok {
+		return new(pr.who(p.From))
 	}
 	return nil
 }
 
-func describeBankBalance(v *View, a desk.BankAccount, s desk.BankSignature) BankBalance {
-	difference := s.Amount - v.State.Bank.Held(v.State.Ledger, a.ID, s.Day)
-	old, opened := v.State.Bank.Opening(a.ID)
-	for l := range v.State.Bank.WaitingLines(a.ID) {
+func describeBankBalance(pr *Presenter, a desk.BankAccount, s desk.BankSignature) BankBalance {
+	difference := s.Amount - pr.State.Bank.Held(pr.State.Ledger, a.ID, s.Day)
+	old, opened := pr.State.Bank.Opening(a.ID)
+	for l := range pr.State.Bank.WaitingLines(a.ID) {
 		if l.Day > s.Day {
 			break
 		}
-		if whole, _ := v.State.Bank.WholeOf(l.Key); !v.State.Bank.Posted.Has(whole) {
+		if whole, _ := pr.State.Bank.WholeOf(l.Key); !pr.State.Bank.Posted.Has(whole) {
 			difference -= l.Amount
 		}
-		if l.N == 0 && opened && old.Day <= s.Day && v.State.Bank.Admits(v.State.People, a.Account, l.Key) {
+		if l.N == 0 && opened && old.Day <= s.Day && pr.State.Bank.Admits(pr.State.People, a.Account, l.Key) {
 			difference, opened = difference+old.Amount, false // the line replaces it
 		}
 	}
-	return BankBalance{ID: s.ID, Day: s.Day.String(), Balance: v.amount(s.Amount, a.Unit),
-		Difference: v.amount(difference, a.Unit), By: v.who(s.By), Confirmable: s.Confirmable, Disputed: s.Disputed}
+	return BankBalance{ID: s.ID, Day: s.Day.String(), Balance: pr.amount(s.Amount, a.Unit),
+		Difference: pr.amount(difference, a.Unit), By: pr.who(s.By), Confirmable: s.Confirmable, Disputed: s.Disputed}
 }

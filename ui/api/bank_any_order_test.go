@@ -30,9 +30,9 @@ func newBookkeeping(t *testing.T) bookkeeping {
 }
 
 // do has Ana sign a command, and Bo all that then waits for him.
-func (k bookkeeping) do(w wish.Wish) string {
+func (k bookkeeping) do(cmd wish.Command) string {
 	k.ana.t.Helper()
-	id := k.ana.Does(w)
+	id := k.ana.Does(cmd)
 	k.countersign()
 	return id.String()
 }
@@ -41,14 +41,14 @@ func (k bookkeeping) countersign() {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	for _, account := range []string{"Current", "Till"} {
 		var confirm wish.ConfirmBankEntries
-		for _, e := range askBank(k.bo, api.BankEntriesR, api.BankEntriesQ{Account: account}).Waiting {
+		for _, e := range askBank(k.bo, api.BankEntriesRoute, api.BankEntriesRequest{Account: account}).Waiting {
 			confirm.Entries = append(confirm.Entries, e.ID.String())
 		}
 		if confirm.Entries != nil {
 			k.bo.Does(confirm)
 		}
 	}
-	for _, c := range askBank(k.bo, api.BookEntriesR, api.BookEntriesQ{}).Corrections {
+	for _, c := range askBank(k.bo, api.BookEntriesRoute, api.BookEntriesRequest{}).Corrections {
 		if c.Confirmable {
 			k.bo.Does(wish.ReviewBookEntry{ID: c.ID.String()})
 		}
@@ -83,7 +83,7 @@ func (k bookkeeping) debt(day, amount, category string, enter func() string) []f
 			if _, ok := offered(); ok {
 				choice = api.BankChoice{Line: 1, Other: id}
 			}
-			askBank(k.ana, api.BankImportR, api.BankImportQ{File: fmt.Appendf(nil, "Date,Amount\n%s,%s\n", day, amount),
+			askBank(k.ana, api.BankImportRoute, api.BankImportRequest{File: fmt.Appendf(nil, "Date,Amount\n%s,%s\n", day, amount),
 				Layout: statement.Layout{Signs: "keep"}, Account: "Current", Assign: []api.BankChoice{choice}})
 			k.countersign()
 		},
@@ -141,7 +141,7 @@ func hledger(t *testing.T, journal *bytes.Buffer, args ...string) string {
 // hledgerBalances returns the balances that hledger finds in the export of all years.
 func (k bookkeeping) hledgerBalances(t *testing.T) string {
 	var journal bytes.Buffer
-	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileR, api.AccountsFileQ{}, &journal); err != nil {
+	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileRoute, api.AccountsFileRequest{}, &journal); err != nil {
 		t.Fatal(err)
 	}
 	out := hledger(t, &journal, "balance", "-N", "--format", "%(account) %(total)")
@@ -150,7 +150,7 @@ func (k bookkeeping) hledgerBalances(t *testing.T) string {
 
 // figures returns the balance sheet, and the income and spending of this year and the last together.
 func (k bookkeeping) figures() (all []string) {
-	r := askBank(k.ana, api.YearReportR, api.YearReportQ{})
+	r := askBank(k.ana, api.YearReportRoute, api.YearReportRequest{})
 	for i, section := range []api.ReportSection{r.Assets, r.Liabilities, r.Spending, r.Income} {
 		for _, f := range section.Lines {
 			var now, before float64
@@ -208,16 +208,16 @@ func TestAccountsAreTheSameInAnyOrder(t *testing.T) {
 	}
 }
 
-func (k bookkeeping) importLines(by banker, q api.BankImportQ, rows string) api.BankImportA {
+func (k bookkeeping) importLines(by banker, q api.BankImportRequest, rows string) api.BankImportResponse {
 	k.ana.t.Helper()
 	q.File, q.Account = []byte("Date,Amount,Name,Text,Category\n"+rows), "Current"
-	out := askBank(by, api.BankImportR, q)
+	out := askBank(by, api.BankImportRoute, q)
 	k.countersign()
 	return out
 }
 
 func (k bookkeeping) posted() (all []string) {
-	for _, e := range askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"}).Posted {
+	for _, e := range askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"}).Posted {
 		line := e.Amount + " " + e.Other.Name
 		for _, part := range e.Categories {
 			line += " " + part.Category.Code
@@ -239,14 +239,14 @@ func TestSuccessorSeesPayeesAndGetsSuggestions(t *testing.T) {
 	tier.Race(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.importLines(k.ana, api.BankImportQ{Names: true, MatchCategories: true, Categories: map[string]string{"hall": "rent"},
+	k.importLines(k.ana, api.BankImportRequest{Names: true, MatchCategories: true, Categories: map[string]string{"hall": "rent"},
 		Assign: []api.BankChoice{{Line: 4, Other: "Bo"}, {Line: 5, Unnamed: true}}},
 		"2020-01-02,-40.00,Hall Trust,January,Hall\n2020-01-03,-41.00,Hall Trust,Extra,Hall\n2020-01-04,-900.00,Kim Lee,Pay,Wages\n"+
 			"2020-01-05,20.00,B Lindqvist,Top-up,\n2020-01-06,5.00,A Donor,Gift,Donations\n2020-01-07,6.00,BO,Gift,Donations\n")
 	wantStrings(t, k.posted(), "6.00 treasury donations, 5.00 treasury donations, 20.00 Bo, -900.00 treasury wages, "+
 		"-41.00 treasury rent Hall Trust, -40.00 treasury rent Hall Trust")
 
-	next := k.importLines(k.bo, api.BankImportQ{DryRun: true}, "2020-02-02,-40.00,HALL TRUST,February,\n2020-02-03,1.00,X,,\n").Lines[0]
+	next := k.importLines(k.bo, api.BankImportRequest{DryRun: true}, "2020-02-02,-40.00,HALL TRUST,February,\n2020-02-03,1.00,X,,\n").Lines[0]
 	if !next.Guess || next.Other.Name != "treasury" || len(next.Purpose.Categories) != 1 {
 		t.Errorf("another computer suggests %+v", next)
 	}
@@ -258,17 +258,17 @@ func TestDividedLineIsKnownAndItsImportCanBeUndone(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	const rows = "2020-01-02,100.00,B Lindqvist,Fee and top-up,\n2020-01-03,-4.00,Bank,Fee,\n"
-	k.importLines(k.ana, api.BankImportQ{}, rows)
-	entries := askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"})
+	k.importLines(k.ana, api.BankImportRequest{}, rows)
+	entries := askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"})
 	k.do(wish.AssignBankEntry{Entry: entries.Posted[1].ID.String(), Other: "Bo", Part: "70"})
 	wantStrings(t, k.posted(), "-4.00 suspense, 70.00 Bo, 30.00 suspense")
-	if again := k.importLines(k.bo, api.BankImportQ{}, rows); again.Counts["known"] != 2 || again.Balance.Amount != "96.00" {
+	if again := k.importLines(k.bo, api.BankImportRequest{}, rows); again.Counts["known"] != 2 || again.Balance.Amount != "96.00" {
 		t.Errorf("importing it again gives %v and %v", again.Counts, again.Balance)
 	}
 
 	k.do(wish.ReverseBookEntry{Entry: entries.Imports[0].ID.Short()})
 	wantStrings(t, k.posted(), "")
-	if again := k.importLines(k.ana, api.BankImportQ{}, rows); again.Counts["unmatched"] != 2 {
+	if again := k.importLines(k.ana, api.BankImportRequest{}, rows); again.Counts["unmatched"] != 2 {
 		t.Errorf("importing it after undoing gives %v", again.Counts)
 	}
 }
@@ -279,7 +279,7 @@ func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	statuses := func() (all []string) {
-		for _, v := range askBank(k.ana, api.InvoicesR, api.InvoicesQ{}).Invoices {
+		for _, v := range askBank(k.ana, api.InvoicesRoute, api.InvoicesRequest{}).Invoices {
 			all = append(all, v.Payment.Status+" "+v.Payment.Due)
 		}
 		return all
@@ -292,7 +292,7 @@ func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
 	wantStrings(t, statuses(), "unpaid 50.00, paid 0.00, partial 40.00")
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Out: true, Day: "2020-01-10",
 		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}}})
-	if found := askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Duplicates; len(found) != 1 {
+	if found := askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Duplicates; len(found) != 1 {
 		t.Errorf("the year's possible duplicates are %+v", found)
 	}
 
@@ -301,7 +301,7 @@ func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.bo.Does(wish.ApproveExpense{Expense: claim})
 	k.countersign()
-	transfer := func() string { return askBank(k.ana, api.ExpenseR, api.IDQ{ID: claim}).Transfer.Status }
+	transfer := func() string { return askBank(k.ana, api.ExpenseRoute, api.IDRequest{ID: claim}).Transfer.Status }
 	before := transfer()
 	k.do(wish.EnterBankLine{Account: "Till", Amount: "8", Out: true, Other: claim})
 	wantStrings(t, []string{before, transfer()}, "unpaid, paid")
@@ -317,7 +317,7 @@ func TestPartAndJointPaymentsBookedAsSpendingAreOffered(t *testing.T) {
 		k.do(wish.BookInvoice{Party: "Hall", New: i == 0, Unit: "euro", Total: total, Day: day, Category: &rent})
 	}
 	offered := func() (amounts []string) {
-		for _, p := range askBank(k.ana, api.UnpaidR, api.Nothing{}).Unpaid[0].MaybePaid {
+		for _, p := range askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Unpaid[0].MaybePaid {
 			amounts = append(amounts, p.Amount)
 		}
 		slices.Sort(amounts)
@@ -341,15 +341,15 @@ func TestReturnThatBecomesAPayoutShowsAllThatItTakes(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "1", Other: "Bo", Day: "2020-01-02"})
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "500", Out: true, Other: "Bo", Day: "2020-01-03",
 		EntryPurpose: wish.EntryPurpose{Returned: true}})
-	returned := askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"}).Posted[0]
+	returned := askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"}).Posted[0]
 	k.ana.Does(wish.CorrectBookEntry{Entry: returned.Payment.String(), Other: "Bo"})
-	if c := askBank(k.ana, api.BookEntriesR, api.BookEntriesQ{}).Corrections[0]; !c.Payout || c.Amount != "500.00" {
+	if c := askBank(k.ana, api.BookEntriesRoute, api.BookEntriesRequest{}).Corrections[0]; !c.Payout || c.Amount != "500.00" {
 		t.Errorf("the correction is %+v, want a payout of 500.00", c)
 	}
 }
 
 func (k bookkeeping) unpaid() []api.Unpaid {
-	all := askBank(k.ana, api.UnpaidR, api.Nothing{})
+	all := askBank(k.ana, api.UnpaidRoute, api.Nothing{})
 	return append(all.Unpaid, all.Dues...)
 }
 
@@ -361,7 +361,7 @@ func TestChequeIsRecognizedByItsNumber(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "75", Out: true, Other: "treasury", Day: "2020-01-18",
 		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}, Attached: wish.Attached{Description: new("Check 1042 hall")}}})
 	for _, row := range []string{"2020-01-20,-75.00,,CHECK 1043,Rent", "2020-03-06,-75.00,,CHECK #01042,Rent"} {
-		k.importLines(k.ana, api.BankImportQ{MatchCategories: true}, row+"\n")
+		k.importLines(k.ana, api.BankImportRequest{MatchCategories: true}, row+"\n")
 		wantStrings(t, k.posted(), "-75.00 treasury rent, -75.00 treasury rent Check 1042 hall")
 	}
 }
@@ -372,7 +372,7 @@ func TestDebitForAnotherCategoryIsNoTypedEntry(t *testing.T) {
 	k := newBookkeeping(t)
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "75", Out: true, Other: "treasury", Day: "2020-01-18",
 		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"repairs"}}})
-	out := k.importLines(k.ana, api.BankImportQ{MatchCategories: true}, "2020-01-20,-75.00,,CABLE,Utilities\n")
+	out := k.importLines(k.ana, api.BankImportRequest{MatchCategories: true}, "2020-01-20,-75.00,,CABLE,Utilities\n")
 	k.wantBilled("status", out.Lines[0].Status, "new")
 }
 
@@ -381,8 +381,8 @@ func TestBatchIsDividedAmongItsPayers(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Núria Puig"}, Helpers: []string{"Ana"}})
 	k.importLine("2020-01-02,100.00,Bank,Debits,", "suspense")
-	id := askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"}).Posted[0].ID.String()
-	among := func(rows string) wish.Wish {
+	id := askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"}).Posted[0].ID.String()
+	among := func(rows string) wish.Command {
 		return wish.AssignBankEntry{Entry: id, Among: &wish.BatchFile{Table: []byte(rows)}}
 	}
 	k.ana.Refuses(among("Bo,60\nNúria Puig,41"), "bank/parts-exceed")

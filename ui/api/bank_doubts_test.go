@@ -47,8 +47,8 @@ func TestDiscardingAVersionKeepsTheOther(t *testing.T) {
 	k.wantBilled("after discarding her own", waiting(), fmt.Sprint(both[1:2]))
 	k.ana.Does(wish.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
 	k.wantBilled("after discarding his", waiting(), "[]")
-	news := askBank(k.bo, api.NewsR, api.Nothing{}).News
-	told := slices.ContainsFunc(news, func(n api.News) bool { return n.What.Code == "news/entries-discarded" })
+	notifications := askBank(k.bo, api.NotificationsRoute, api.Nothing{}).Notifications
+	told := slices.ContainsFunc(notifications, func(n api.Notification) bool { return n.What.Code == "news/entries-discarded" })
 	k.wantBilled("he is told", told, "true")
 }
 
@@ -56,13 +56,13 @@ func TestTheMissingOneOfEqualPaymentsIsAGuess(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	day := nodetest.Ask(k.ana.House, (*desk.Desk).Today).String()
+	day := nodetest.Ask(k.ana.House, (*desk.View).Today).String()
 	k.importLine(day+",380,B JONES,,", "Bo")
 	for names, want := range map[[2]string]int{{"A SMITH", "B JONES"}: 0, {"X SMITH", "Y JONES"}: 1} {
 		file := fmt.Sprintf("Date,Amount,Name\n%s,380,%s\n%[1]s,380,%[3]s\n", day, names[0], names[1])
-		q := api.BankImportQ{Account: "Current", File: []byte(file), DryRun: true}
+		q := api.BankImportRequest{Account: "Current", File: []byte(file), DryRun: true}
 		q.Layout.Signs = "keep"
-		lines := askBank(k.bo, api.BankImportR, q).Lines
+		lines := askBank(k.bo, api.BankImportRoute, q).Lines
 		missing := lines[want]
 		k.wantBilled(names[0], []any{missing.Status, missing.Doubt != nil, lines[1-want].Resembles}, "[unmatched true Bo]")
 	}
@@ -73,17 +73,17 @@ func TestChequeStaysUnclearedBesideAnEqualPayment(t *testing.T) {
 	t.Parallel()
 	for _, other := range []string{"CHECK 1047", "DEBIT CARD STORE"} {
 		k := newBookkeeping(t)
-		statement := func(rows string) api.BankImportA {
-			q := api.BankImportQ{Account: "Current", File: []byte("Date,Description,Amount,Balance\n" + rows + "\n")}
+		statement := func(rows string) api.BankImportResponse {
+			q := api.BankImportRequest{Account: "Current", File: []byte("Date,Description,Amount,Balance\n" + rows + "\n")}
 			defer k.countersign()
-			return askBank(k.ana, api.BankImportR, q)
+			return askBank(k.ana, api.BankImportRoute, q)
 		}
 		statement("2020-04-30,INTEREST,1.00,1000.00")
 		k.do(wish.EnterBankLine{Account: "Current", Amount: "150", Out: true, Other: "treasury", Day: "2020-05-27",
 			EntryPurpose: wish.EntryPurpose{Attached: wish.Attached{Description: new("Check 1046 gutter")}}})
 		for _, rows := range []string{"2020-05-29," + other + ",-150.00,850.00", "2020-06-30,FEE,-10.00,840.00"} {
 			warnings := statement(rows).Warnings
-			deducted := slices.ContainsFunc(warnings, func(w *api.Said) bool { return w.Code == "bank/uncleared" })
+			deducted := slices.ContainsFunc(warnings, func(w *api.Localized) bool { return w.Code == "bank/uncleared" })
 			k.wantBilled(rows, deducted, "true")
 		}
 		cleared := statement("2020-07-09,Withdrawal 001046,-150.00,690.00")
@@ -102,16 +102,16 @@ func TestDepositOfTypedEntriesIsQuestioned(t *testing.T) {
 }
 
 func TestChequeIsNoOtherPaymentOfItsOwnDay(t *testing.T) {
-	const card, first, second = "2020-05-25,-60.00,,DEBIT CARD STORE,\n", "2020-05-25,-60.00,,CHECK 1050,\n",
+	const request, first, second = "2020-05-25,-60.00,,DEBIT CARD STORE,\n", "2020-05-25,-60.00,,CHECK 1050,\n",
 		"2020-06-15,-60.00,,CHECK 1051,\n"
-	for _, files := range [][]string{{first + card, second}, {card + first + second}} {
+	for _, files := range [][]string{{first + request, second}, {request + first + second}} {
 		k := newBookkeeping(t)
 		for day, text := range map[string]string{"2020-05-18": "Check 1050", "2020-05-25": "Check 1051"} {
 			k.do(wish.EnterBankLine{Account: "Current", Amount: "60", Out: true, Other: "treasury", Day: day,
 				EntryPurpose: wish.EntryPurpose{Attached: wish.Described(text)}})
 		}
 		for _, rows := range append(files, files...) {
-			k.importLines(k.ana, api.BankImportQ{}, rows)
+			k.importLines(k.ana, api.BankImportRequest{}, rows)
 			k.wantBilled("entries after "+rows, len(k.posted()), "3")
 		}
 	}
@@ -130,7 +130,7 @@ func TestSuccessorsCategoryGoesToTheNewOfTwoEqualLines(t *testing.T) {
 	const gift = "2024-10-09,300,Karin Berg,Gift,"
 	k.importLine(gift+"donations", "treasury")
 	nodetest.Decide([]string{"office:Bo,treasurer"}, k.ana.House, k.bo.House)
-	q := api.BankImportQ{Layout: statement.Layout{Signs: "keep"}, Assign: []api.BankChoice{{Line: 2, Other: "treasury"}}}
+	q := api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, Assign: []api.BankChoice{{Line: 2, Other: "treasury"}}}
 	q.DryRun = true
 	lines := k.importLines(k.bo, q, gift+"\n2024-10-09,300,Olof Ek,Vegetables,\n").Lines
 	k.wantBilled("the lines", []any{lines[0].Status, lines[1].Status}, "[known new]")
@@ -148,7 +148,7 @@ func TestBanksSpellingNamesAMember(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Özlem Yılmaz"}, Helpers: []string{"Bo"}})
 	k.importLine("2024-05-02,20,Tikkie,Ana,", "Ana")
-	q := api.BankImportQ{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
+	q := api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
 	l := k.importLines(k.ana, q, "2024-05-09,35,Tikkie,OEZLEM YILMAZ,\n").Lines[0]
 	k.wantBilled("the guess", l.Other.Name, "Özlem Yılmaz")
 }
@@ -163,7 +163,7 @@ func TestTypedChequeIsMatchedByItsText(t *testing.T) {
 		"2020-05-18,60,,LEFEVRE,\n2020-05-21,60,,CHEQUE 1050,\n": "[unmatched false]",
 		"2020-05-21,60,,REMISE CHEQUE 0000556,\n":                "[known true]",
 	} {
-		l := k.importLines(k.ana, api.BankImportQ{Layout: statement.Layout{Signs: "keep"}, DryRun: true}, rows).Lines[0]
+		l := k.importLines(k.ana, api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, DryRun: true}, rows).Lines[0]
 		k.wantBilled(rows, []any{l.Status, l.Resembles != ""}, want)
 	}
 }
@@ -173,7 +173,7 @@ func TestSuccessorTellsEqualLinesApartByTheirTexts(t *testing.T) {
 	const anas = "2024-10-09,125,,MobilePay Ana,"
 	k.importLine(anas, "Ana")
 	nodetest.Decide([]string{"office:Bo,treasurer"}, k.ana.House, k.bo.House)
-	q := api.BankImportQ{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
+	q := api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
 	lines := k.importLines(k.bo, q, "2024-10-09,125,,MobilePay Mette,\n"+anas+"\n").Lines
 	k.wantBilled("the lines", []any{lines[0].Status, lines[1].Status}, "[unmatched known]")
 }
@@ -182,7 +182,7 @@ func TestEqualPaymentOfANamesakeIsNotTakenSilently(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Lena Nowak", "Lena Becker"}, Helpers: []string{"Bo"}})
 	k.importLine("2024-10-01,50,Lena Nowak,Top-up,", "Lena Nowak")
-	q, row := api.BankImportQ{Layout: keepSigns, DryRun: true}, "2024-10-01,50,Lena Becker,Top-up,\n"
+	q, row := api.BankImportRequest{Layout: keepSigns, DryRun: true}, "2024-10-01,50,Lena Becker,Top-up,\n"
 	k.wantBilled("on the same computer", k.importLines(k.ana, q, row).Lines[0].Status, "unmatched")
 	k.wantBilled("on another", k.importLines(k.bo, q, row).Lines[0].Resembles, "Lena Nowak")
 }
@@ -191,7 +191,7 @@ func TestMembersNameSuggestsATopUp(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Jörg Müller"}, Helpers: []string{"Bo"}})
 	for guess, want := range map[bool]string{false: "[suspense false]", true: "[Jörg Müller true]"} {
-		q := api.BankImportQ{Layout: keepSigns, DryRun: true, GuessMembers: guess}
+		q := api.BankImportRequest{Layout: keepSigns, DryRun: true, GuessMembers: guess}
 		l := k.importLines(k.ana, q, "2024-05-09,35,MUELLER JOERG,Credit,\n").Lines[0]
 		k.wantBilled("the line", []any{l.Other.Name, l.Guess}, want)
 	}
@@ -201,7 +201,7 @@ func TestNameInTheBanksTextIdentifiesAMember(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Anna Esposito", "Paolo Esposito", "Anna-Lisa Esposito"}, Helpers: []string{"Bo"}})
 	const row = "2024-10-01,50,,BONIFICO A VOSTRO FAVORE DA ESPOSITO "
-	q := api.BankImportQ{Layout: keepSigns, DryRun: true, GuessMembers: true}
+	q := api.BankImportRequest{Layout: keepSigns, DryRun: true, GuessMembers: true}
 	k.wantBilled("the guess", k.importLines(k.ana, q, row+"PAOLO,\n").Lines[0].Other.Name, "Paolo Esposito")
 	k.wantBilled("a longer name", k.importLines(k.ana, q, row+"ANNA-LISA,\n").Lines[0].Other.Name, "Anna-Lisa Esposito")
 	k.importLine(row+"ANNA,", "Anna Esposito")
@@ -213,7 +213,7 @@ func TestTypedDepositIsNotAnotherMembersTransfer(t *testing.T) {
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Isla Kerr", "Isla Ross"}, Helpers: []string{"Bo"}})
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "25", Other: "Isla Kerr", Day: "2024-04-25"})
 	for row, want := range map[string]string{",ISLA ROSS TOPUP": "unmatched", "Isla Ross,": "unmatched", ",I KERR": "known"} {
-		q := api.BankImportQ{Layout: keepSigns, DryRun: true}
+		q := api.BankImportRequest{Layout: keepSigns, DryRun: true}
 		k.wantBilled(row, k.importLines(k.ana, q, "2024-04-28,25,"+row+",\n").Lines[0].Status, want)
 	}
 }
@@ -221,12 +221,12 @@ func TestTypedDepositIsNotAnotherMembersTransfer(t *testing.T) {
 func TestFeeOnAPaymentOutIsNotThePayees(t *testing.T) {
 	k := newBookkeeping(t)
 	k.do(wish.BookInvoice{Party: "Farm", New: true, Unit: "euro", Total: "15", Day: "2024-05-01"})
-	q := api.BankImportQ{Account: "Current", Layout: keepSigns, Assign: []api.BankChoice{{Line: 1, Other: "Farm"}},
+	q := api.BankImportRequest{Account: "Current", Layout: keepSigns, Assign: []api.BankChoice{{Line: 1, Other: "Farm"}},
 		File: []byte("Date,Name,Amount,Fee\n2024-05-14,Farm,-15.00,-2.00\n")}
-	askBank(k.ana, api.BankImportR, q)
+	askBank(k.ana, api.BankImportRoute, q)
 	k.countersign()
 	wantStrings(t, k.posted(), "-2.00 treasury bank-fees, -15.00 Farm")
-	k.wantBilled("again", askBank(k.ana, api.BankImportR, q).Lines[0].Status, "known")
+	k.wantBilled("again", askBank(k.ana, api.BankImportRoute, q).Lines[0].Status, "known")
 }
 
 func TestRememberedRentIsNoChequeForRepairs(t *testing.T) {
@@ -235,14 +235,14 @@ func TestRememberedRentIsNoChequeForRepairs(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "40", Out: true, Other: "treasury", Day: "2020-05-18",
 		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"repairs"}, Attached: wish.Described("Cheque 125")}})
 	for _, day := range []string{"2020-05-18", "2020-05-20"} {
-		k.wantBilled(day, k.importLines(k.ana, api.BankImportQ{DryRun: true}, day+",-40,Hall,,\n").Lines[0].Status, "new")
+		k.wantBilled(day, k.importLines(k.ana, api.BankImportRequest{DryRun: true}, day+",-40,Hall,,\n").Lines[0].Status, "new")
 	}
 }
 
 func TestNameOnEveryLineIsOnlyAGuess(t *testing.T) {
 	k := newBookkeeping(t)
 	k.importLine("2024-05-02,45,WS FOODS,Top-up,", "Bo")
-	q := api.BankImportQ{Layout: keepSigns, DryRun: true}
+	q := api.BankImportRequest{Layout: keepSigns, DryRun: true}
 	for second, want := range map[string]string{"WS FOODS": "true", "Council": "false"} {
 		lines := k.importLines(k.ana, q, "2024-06-02,30,WS FOODS,Top-up,\n2024-06-03,500,"+second+",Grant,\n").Lines
 		k.wantBilled("beside "+second, lines[0].Guess, want)
@@ -251,8 +251,8 @@ func TestNameOnEveryLineIsOnlyAGuess(t *testing.T) {
 
 func TestAnotherColumnOfNamesBooksNothingTwice(t *testing.T) {
 	k := newBookkeeping(t)
-	q := api.BankImportQ{Account: "Current", File: []byte("Date,Name,Amount,Who\n2024-05-14,WS FOODS,-15.00,Farm\n")}
-	askBank(k.ana, api.BankImportR, q)
+	q := api.BankImportRequest{Account: "Current", File: []byte("Date,Name,Amount,Who\n2024-05-14,WS FOODS,-15.00,Farm\n")}
+	askBank(k.ana, api.BankImportRoute, q)
 	q.Layout.Columns = map[string]string{"name": "Who"}
-	k.wantBilled("again", askBank(k.ana, api.BankImportR, q).Lines[0].Status, "known")
+	k.wantBilled("again", askBank(k.ana, api.BankImportRoute, q).Lines[0].Status, "known")
 }

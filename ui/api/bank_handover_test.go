@@ -18,7 +18,7 @@ func TestSuccessorTellsEqualPaymentsApartByName(t *testing.T) {
 	k := newBookkeeping(t)
 	const known, other = "2020-01-31,100.00,ANA LIMA,,\n", "2020-01-31,100.00,T WALKER,,\n"
 	k.importLine(known[:len(known)-1], "Ana")
-	preview := api.BankImportQ{DryRun: true, Layout: keepSigns}
+	preview := api.BankImportRequest{DryRun: true, Layout: keepSigns}
 	k.wantBilled("alone", k.importLines(k.bo, preview, other).Lines[0].Resembles, "Ana")
 	both := k.importLines(k.bo, preview, other+known).Lines
 	k.wantBilled("together", []any{both[0].Status, both[1].Status}, "[unmatched known]")
@@ -29,8 +29,8 @@ func TestCategoryIsRememberedBeforeItsConfirmation(t *testing.T) {
 	k := newBookkeeping(t)
 	read := func(day string, choices ...api.BankChoice) api.BankLine {
 		file := []byte("Date,Amount,Name\n" + day + ",-46.50,Hall Trust\n")
-		q := api.BankImportQ{Account: "Current", File: file, Layout: keepSigns, Assign: choices}
-		return askBank(k.ana, api.BankImportR, q).Lines[0]
+		q := api.BankImportRequest{Account: "Current", File: file, Layout: keepSigns, Assign: choices}
+		return askBank(k.ana, api.BankImportRoute, q).Lines[0]
 	}
 	read("2020-01-05", api.BankChoice{Line: 1, Category: "rent"})
 	if l := read("2020-02-05"); !l.Guess || len(l.Purpose.Categories) != 1 {
@@ -45,8 +45,8 @@ func TestYearEndNamesAPaymentWithoutAnInvoice(t *testing.T) {
 		return k.do(wish.BookInvoice{Party: "Hall", New: true, Unit: "euro", Number: &number, Total: total, Day: day,
 			Category: new("rent")})
 	}
-	supplier := askBank(k.ana, api.InvoiceR, api.IDQ{ID: receive("1", "40", "2020-01-02")}).Supplier.ID.String()
-	doubts := func() []api.YearGap { return askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Duplicates }
+	supplier := askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: receive("1", "40", "2020-01-02")}).Supplier.ID.String()
+	doubts := func() []api.YearGap { return askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Duplicates }
 	k.importLine("2020-02-01,-100.00,Hall,,", supplier)
 	k.wantBilled("without the invoice", doubts()[0].What.Code, "gap/overpaid")
 	receive("2", "60", "2020-01-20")
@@ -57,7 +57,7 @@ func TestMemberWithAnInitialIsNotNamed(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.do(wish.Rename{Name: "Siân O'Neill"})
-	k.importLines(k.ana, api.BankImportQ{Names: true, MatchCategories: true, Layout: keepSigns},
+	k.importLines(k.ana, api.BankImportRequest{Names: true, MatchCategories: true, Layout: keepSigns},
 		"2020-01-06,5.00,S O'NEILL,Gift,Donations\n")
 	wantStrings(t, k.posted(), "5.00 treasury donations")
 }
@@ -66,7 +66,7 @@ func TestShortPaymentWithAnInvoiceNumberIsGuessed(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.bill("2020-0043", "100", "2020-01-02")
-	l := k.importLines(k.ana, api.BankImportQ{DryRun: true, Layout: keepSigns}, "2020-01-09,82.50,WIRE,2020-0043,\n").Lines[0]
+	l := k.importLines(k.ana, api.BankImportRequest{DryRun: true, Layout: keepSigns}, "2020-01-09,82.50,WIRE,2020-0043,\n").Lines[0]
 	k.wantBilled("the guess", []any{l.Other.Name, l.Guess}, "[Elm true]")
 }
 
@@ -76,23 +76,23 @@ func TestPrepaymentIsNoTransferToMake(t *testing.T) {
 	k.importLine("2024-01-09,50.00,Elm,,", "Elm")
 	s := k.ana.See()
 	k.wantBilled("credit and transfers", []any{desk.OwedTo(s.State, "euro", s.Clients()[0].ID), desk.SupplierDebts(s.State)}, "[5000 []]")
-	k.wantBilled("the optional refund", askBank(k.ana, api.BankR, api.Nothing{}).Credits[0].Amount, "50.00")
+	k.wantBilled("the optional refund", askBank(k.ana, api.BankRoute, api.Nothing{}).Credits[0].Amount, "50.00")
 }
 
 func TestCustomerOwesDespiteABounceAndAWaitingCreditNote(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	w := wish.BookInvoice{Issued: true, Party: "School", New: true, Unit: "euro", Number: new("1"), Total: "3390",
+	cmd := wish.BookInvoice{Issued: true, Party: "School", New: true, Unit: "euro", Number: new("1"), Total: "3390",
 		Day: "2020-01-02", Category: new("sales")}
-	show := func(id string) api.InvoiceA { return askBank(k.ana, api.InvoiceR, api.IDQ{ID: id}) }
-	id := k.do(w)
+	show := func(id string) api.InvoiceResponse { return askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: id}) }
+	id := k.do(cmd)
 	paid := k.do(wish.EnterBankLine{Account: "Current", Amount: "3390", Other: "School", Day: "2020-02-01"})
-	k.wantBilled("the entry of a record", askBank(k.ana, api.BookEntryR, api.IDQ{ID: paid}).Day, "2020-02-01")
+	k.wantBilled("the entry of a record", askBank(k.ana, api.BookEntryRoute, api.IDRequest{ID: paid}).Day, "2020-02-01")
 	k.importLine("2020-02-03,-3390.00,School,,", show(id).Supplier.ID.String())
-	k.wantBilled("doubts", askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Duplicates, "[]")
-	w.Number, w.Credit = new("2"), true
-	note := k.ana.Does(w).String()
+	k.wantBilled("doubts", askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Duplicates, "[]")
+	cmd.Number, cmd.Credit = new("2"), true
+	note := k.ana.Does(cmd).String()
 	k.wantBilled("their statuses", []any{show(id).Payment.Status, show(note).Payment.Status}, "[unpaid unpaid]")
 }
 
@@ -106,7 +106,7 @@ func TestImportFindsOrQuestionsWhatWasTyped(t *testing.T) {
 	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "960", Out: true, Other: "treasury", Day: "2024-02-05",
 		EntryPurpose: wish.EntryPurpose{Attached: wish.Attached{Description: new("Cheque 500123")}}})
 	file := "Date,Name,Description,Amount\n2024-03-06,BO,Advance,-150.00\n2024-03-06,,500123,-960.00\n2024-03-07,Shop,,-70.00\n"
-	lines := askBank(k.ana, api.BankImportR, api.BankImportQ{DryRun: true, Account: "Current", Layout: keepSigns,
+	lines := askBank(k.ana, api.BankImportRoute, api.BankImportRequest{DryRun: true, Account: "Current", Layout: keepSigns,
 		File: []byte(file)}).Lines
 	k.wantBilled("recognized", []bool{lines[0].Resembles != "", lines[1].Resembles != ""}, "[true true]")
 	wantSaid(t, lines[2].Doubt, "doubt/typed-too")
@@ -123,7 +123,7 @@ func TestReturnWaitsForItsTopUp(t *testing.T) {
 	k.ana.Refuses(back, "bank/top-up-waits")
 	k.countersign()
 	k.do(back)
-	k.wantBilled("the balance", askBank(k.ana, api.StatementR, api.StatementQ{Unit: "euro"}).After, "180.00")
+	k.wantBilled("the balance", askBank(k.ana, api.StatementRoute, api.StatementRequest{Unit: "euro"}).After, "180.00")
 }
 
 func TestInvoiceAfterTheAuditIsNotJoinedToItsPayment(t *testing.T) {
@@ -135,7 +135,7 @@ func TestInvoiceAfterTheAuditIsNotJoinedToItsPayment(t *testing.T) {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.bill("late", "150", "2020-12-02")
 	joins := map[string]bool{}
-	for _, v := range askBank(k.ana, api.InvoicesR, api.InvoicesQ{}).Invoices {
+	for _, v := range askBank(k.ana, api.InvoicesRoute, api.InvoicesRequest{}).Invoices {
 		joins[v.Number] = v.Payment.MaybePaid[0].MayJoin
 	}
 	k.wantBilled("which may be joined", joins, "map[early:true late:false]")

@@ -16,8 +16,8 @@ import (
 )
 
 type (
-	// BankImportQ imports a bank statement.
-	BankImportQ struct {
+	// BankImportRequest imports a bank statement.
+	BankImportRequest struct {
 		File    []byte           `json:"file"`              // camt, MT940, OFX, QIF or a table
 		Account string           `json:"account,omitempty"` // the account in Coop; needed only if several fit
 		Number  string           `json:"number,omitempty"`  // the account number to read from a file that has several
@@ -61,8 +61,8 @@ type (
 		Remembered bool              `json:"remembered"`        // whether any choice comes from an earlier import
 	}
 
-	// BankImportA reports what an import did or would do.
-	BankImportA struct {
+	// BankImportResponse reports what an import did or would do.
+	BankImportResponse struct {
 		IDs     []record.ID    `json:"ids,omitempty"`     // the records that it created
 		Account *BankAccount   `json:"account,omitempty"` // absent if the co-op has none yet
 		Format  string         `json:"format"`            // camt, mt940, ofx, qif or csv
@@ -73,8 +73,8 @@ type (
 		Opening *DayAmount     `json:"opening,omitempty"` // the opening balance, if the import books it to the treasury
 		Closing *DayAmount     `json:"closing,omitempty"` // the closing balance of the file
 		// the closing balance less what the account holds once all entries are posted; absent if they are equal
-		Difference string `json:"difference,omitempty"`
-		ShutOut    *Said  `json:"shut_out,omitempty"`
+		Difference string     `json:"difference,omitempty"`
+		ShutOut    *Localized `json:"shut_out,omitempty"`
 
 		MoneyIn  string      `json:"money_in"`          // the sum of the lines above zero
 		MoneyOut string      `json:"money_out"`         // the sum of the lines below zero, without its sign
@@ -83,8 +83,8 @@ type (
 
 		Words []CategoryWord `json:"words,omitempty"` // those in a table's column of categories
 
-		Warnings   []*Said `json:"warnings,omitempty"`   // such as that the opening balance is replaced
-		Questioned bool    `json:"questioned,omitempty"` // whether the statement may be for another account
+		Warnings   []*Localized `json:"warnings,omitempty"`   // such as that the opening balance is replaced
+		Questioned bool         `json:"questioned,omitempty"` // whether the statement may be for another account
 	}
 
 	// CategoryWord is a category as a spreadsheet calls it.
@@ -93,8 +93,8 @@ type (
 		Match string `json:"match,omitempty"` // the code of the category that has this name
 	}
 
-	// BankNotesA holds what only this computer knows, from the statements imported on it.
-	BankNotesA struct {
+	// BankNotesResponse holds what only this computer knows, from the statements imported on it.
+	BankNotesResponse struct {
 		Notes map[string]string `json:"notes"` // the text of imported entries, by their payment's ID
 		IBANs map[string]string `json:"ibans"` // the IBAN from which each person last topped up, by their ID
 	}
@@ -128,39 +128,39 @@ type (
 		Purpose   *EntryPurpose `json:"purpose,omitempty"`
 		Reversed  bool          `json:"reversed,omitempty"` // whether it is known as an entry that was reversed
 
-		Doubt *Said `json:"doubt,omitempty"` // why it is a guess, or what else to check
+		Doubt *Localized `json:"doubt,omitempty"` // why it is a guess, or what else to check
 	}
 )
 
 // bankMemory returns what this computer remembers from earlier imports.
 func (s *Server) bankMemory(ctx context.Context) (m reconcile.Memory, err error) {
-	unread := s.node.Read(ctx, func(*desk.Desk) { m, err = s.node.BankMemory() })
+	unread := s.node.Read(ctx, func(*desk.View) { m, err = s.node.BankMemory() })
 	return m, cmp.Or(unread, err)
 }
 
-func (s *Server) bankNotes(ctx context.Context, _ Nothing) (out BankNotesA, err error) {
+func (s *Server) bankNotes(ctx context.Context, _ Nothing) (out BankNotesResponse, err error) {
 	m, err := s.bankMemory(ctx)
-	unread := s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).BankNotes(m) })
+	unread := s.node.Read(ctx, func(v *desk.View) { out = s.presenterOf(v).BankNotes(m) })
 	return out, cmp.Or(err, unread)
 }
 
 // BankNotes is like [BankNotesOf], but also has each text under the payment that a correction gave its entry.
-func (v *View) BankNotes(m reconcile.Memory) BankNotesA {
+func (pr *Presenter) BankNotes(m reconcile.Memory) BankNotesResponse {
 	out := BankNotesOf(m)
 	for _, n := range m.Notes {
-		if v.State != nil && v.State.Bank.Posted.Has(n.Key) {
-			out.Notes[v.State.Bank.PaymentOf(n.Key).String()] = n.Text
+		if pr.State != nil && pr.State.Bank.Posted.Has(n.Key) {
+			out.Notes[pr.State.Bank.PaymentOf(n.Key).String()] = n.Text
 		}
 	}
 	return out
 }
 
-// BankNotesFor is like [View.BankNotes], with only the texts of the entries that have the given payments.
-func (v *View) BankNotesFor(m reconcile.Memory, payments ...record.ID) BankNotesA {
+// BankNotesFor is like [Presenter.BankNotes], with only the texts of the entries that have the given payments.
+func (pr *Presenter) BankNotesFor(m reconcile.Memory, payments ...record.ID) BankNotesResponse {
 	wanted := map[record.ID]record.ID{} // by the first payment that the entry had
 	for _, id := range payments {
 		first := id
-		if booked, _ := v.State.Bank.Bookings.Get(id); booked.Line.Day != 0 {
+		if booked, _ := pr.State.Bank.Bookings.Get(id); booked.Line.Day != 0 {
 			first = booked.Line.Payment()
 		}
 		wanted[first] = id
@@ -176,8 +176,8 @@ func (v *View) BankNotesFor(m reconcile.Memory, payments ...record.ID) BankNotes
 }
 
 // BankNotesOf returns the parts of m that help a treasurer with open entries and payouts.
-func BankNotesOf(m reconcile.Memory) BankNotesA {
-	out := BankNotesA{Notes: map[string]string{}, IBANs: map[string]string{}}
+func BankNotesOf(m reconcile.Memory) BankNotesResponse {
+	out := BankNotesResponse{Notes: map[string]string{}, IBANs: map[string]string{}}
 	for _, n := range m.Notes {
 		out.Notes[n.Payment.String()] = n.Text
 	}
@@ -190,7 +190,7 @@ func BankNotesOf(m reconcile.Memory) BankNotesA {
 }
 
 // input returns the user's choices. Several for one line are combined.
-func (q BankImportQ) input() reconcile.Input {
+func (q BankImportRequest) input() reconcile.Input {
 	in := reconcile.Input{Account: q.Account, Number: q.Number, Choices: map[int]string{},
 		Details: map[int]reconcile.Details{}, Confirmed: q.Confirmed, Names: q.Names, Texts: q.Texts,
 		Categories: map[string]string{}, MatchCategories: q.MatchCategories, GuessMembers: q.GuessMembers}
@@ -208,7 +208,7 @@ func (q BankImportQ) input() reconcile.Input {
 }
 
 // readStatement sets in.File, with the choices that are remembered for the file's account.
-func (s *Server) readStatement(ctx context.Context, q BankImportQ, in *reconcile.Input) (BankReading, error) {
+func (s *Server) readStatement(ctx context.Context, q BankImportRequest, in *reconcile.Input) (BankReading, error) {
 	memory := in.Memory
 	if q.Forget {
 		memory.Layouts = nil
@@ -216,9 +216,9 @@ func (s *Server) readStatement(ctx context.Context, q BankImportQ, in *reconcile
 	var unread error
 	f, layout, err := readRemembered(memory, q.File, q.Layout, func(f statement.File) (account record.ID) {
 		in.File = f
-		unread = s.node.Read(ctx, func(d *desk.Desk) {
-			if d.State != nil {
-				account = in.AccountID(d)
+		unread = s.node.Read(ctx, func(v *desk.View) {
+			if v.State != nil {
+				account = in.AccountID(v)
 			}
 		})
 		return account
@@ -236,32 +236,34 @@ func (s *Server) readStatement(ctx context.Context, q BankImportQ, in *reconcile
 }
 
 // importStatement imports a bank statement or previews the import. The file is parsed outside the event loop.
-func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankImportA, err error) {
+func (s *Server) importStatement(ctx context.Context, q BankImportRequest) (out BankImportResponse, err error) {
 	q.LimitMemory(ctx)
-	w := &wish.ImportStatement{Input: q.input()}
-	if w.Memory, err = s.bankMemory(ctx); err != nil {
+	cmd := &wish.ImportStatement{Input: q.input()}
+	if cmd.Memory, err = s.bankMemory(ctx); err != nil {
 		return out, err
 	}
-	reading, err := s.readStatement(ctx, q, &w.Input)
+	reading, err := s.readStatement(ctx, q, &cmd.Input)
 	q.File = nil
 	if q.Inspect && (err == nil || len(reading.Header)+len(reading.Sheets) > 0) {
-		return BankImportA{Format: w.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Reading: reading}, nil
+		return BankImportResponse{
+			Format: cmd.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Reading: reading,
+		}, nil
 	}
 	if err != nil {
 		return out, err
 	}
 	if q.DryRun {
-		err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
-			w.Plan, err = reconcile.Make(d, w.Input)
-			out = describeBankImport(s.viewOf(d), w, reading)
+		err = s.readKnown(ctx, func(v *desk.View) (err error) {
+			cmd.Plan, err = reconcile.Make(v, cmd.Input)
+			out = describeBankImport(s.presenterOf(v), cmd, reading)
 			return err
 		})
 		return out, err
 	}
-	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
-		w.File.Statements = nil
+	_, err = s.node.Do(ctx, cmd, func(v *desk.View, ids []record.ID, refused error) {
+		cmd.File.Statements = nil
 		if refused == nil { // the plan has a copy of the lines
-			out = describeBankImport(s.viewOf(d), w, reading)
+			out = describeBankImport(s.presenterOf(v), cmd, reading)
 			out.IDs = ids
 		}
 	})
@@ -269,21 +271,22 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		return out, err
 	}
 	return out, s.node.UpdateBankMemory(ctx, func(m *reconcile.Memory) {
-		learnLayout(m, q, w, reading.Layout)
-		w.Plan = reconcile.Plan{} // makes room for saving m
+		learnLayout(m, q, cmd, reading.Layout)
+		cmd.Plan = reconcile.Plan{} // makes room for saving m
 	})
 }
 
-func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) BankImportA {
-	p := w.Plan
-	out := BankImportA{Format: w.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Pending: w.File.Pending,
-		Signs: p.Closes().Day != 0, ShutOut: v.localize(v.ShutOut), Reading: reading}
+func describeBankImport(pr *Presenter, cmd *wish.ImportStatement, reading BankReading) BankImportResponse {
+	p := cmd.Plan
+	out := BankImportResponse{Format: cmd.File.Format, Lines: []BankLine{}, Counts: map[string]int{},
+		Pending: cmd.File.Pending,
+		Signs:   p.Closes().Day != 0, ShutOut: pr.localize(pr.ShutOut), Reading: reading}
 	for range p.Signed {
 		out.Signs = true
 	}
-	out.Warnings, out.Questioned = appendEach(nil, p.Warnings, v.localize), p.Questioned
-	if a, err := desk.FindBankAccount(v.State, p.Account.ID.String()); err == nil {
-		out.Account = new(describeBankAccount(v, a))
+	out.Warnings, out.Questioned = appendEach(nil, p.Warnings, pr.localize), p.Questioned
+	if a, err := desk.FindBankAccount(pr.State, p.Account.ID.String()); err == nil {
+		out.Account = new(describeBankAccount(pr, a))
 	}
 	if p.Opening != nil {
 		out.Opening = &DayAmount{p.Opening.Day.Format(time.DateOnly), p.Opening.Amount.String()}
@@ -292,43 +295,43 @@ func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) B
 		out.Closing = &DayAmount{p.Closing.Day.Format(time.DateOnly), p.Closing.Amount.String()}
 	}
 	if p.Difference != 0 {
-		out.Difference = v.amount(p.Difference, p.Account.Unit)
+		out.Difference = pr.amount(p.Difference, p.Account.Unit)
 	}
 	if n := len(p.Lines); n > 0 && out.Account != nil {
-		out.Balance = &DayAmount{p.Lines[n-1].Key.Day.String(), v.amount(p.Balance, p.Account.Unit)}
+		out.Balance = &DayAmount{p.Lines[n-1].Key.Day.String(), pr.amount(p.Balance, p.Account.Unit)}
 	}
 	var received, paid statement.Amount
 	out.Lines = slices.Grow(out.Lines, len(p.Lines))
 	for i, l := range p.Lines {
-		out.Lines = append(out.Lines, describeStatementLine(v, i+1, l, p.Account.Unit))
+		out.Lines = append(out.Lines, describeStatementLine(pr, i+1, l, p.Account.Unit))
 		out.Counts[string(l.Status)]++
 		received, paid = received+max(l.Amount, 0), paid-min(l.Amount, 0)
 	}
-	out.Words = categoryWords(v, p.Lines)
+	out.Words = categoryWords(pr, p.Lines)
 	out.MoneyIn, out.MoneyOut = received.String(), paid.String()
 	return out
 }
 
 // categoryWords returns the first different words in a table's column of categories.
-func categoryWords(v *View, lines []reconcile.Line) (all []CategoryWord) {
+func categoryWords(pr *Presenter, lines []reconcile.Line) (all []CategoryWord) {
 	seen := map[string]bool{"": true}
 	for i := 0; i < len(lines) && len(all) < category.MaxCategories; i++ {
 		if word := lines[i].Category; !seen[word] {
-			c, _ := desk.FindCategory(v.State, v.EnglishCategory(word))
+			c, _ := desk.FindCategory(pr.State, pr.EnglishCategory(word))
 			seen[word], all = true, append(all, CategoryWord{word, string(c.Code)})
 		}
 	}
 	return all
 }
 
-func describeStatementLine(v *View, number int, l reconcile.Line, unit string) BankLine {
+func describeStatementLine(pr *Presenter, number int, l reconcile.Line, unit string) BankLine {
 	line := BankLine{Line: number, Day: l.Day.Format(time.DateOnly), Amount: l.Amount.String(), Name: l.Name,
-		IBAN: l.Account, Text: cmp.Or(l.Text, l.Reference), Status: string(l.Status), Other: v.optionalWho(l.Other),
-		Match: string(l.Evidence), Theirs: v.optionalWho(l.Theirs), Guess: l.Guess, Resembles: l.Resembles,
-		Purpose: new(v.entryPurpose(l.Purpose(), unit)), Reversed: l.Reversed, Doubt: v.localize(l.Doubt)}
+		IBAN: l.Account, Text: cmp.Or(l.Text, l.Reference), Status: string(l.Status), Other: pr.optionalWho(l.Other),
+		Match: string(l.Evidence), Theirs: pr.optionalWho(l.Theirs), Guess: l.Guess, Resembles: l.Resembles,
+		Purpose: new(pr.entryPurpose(l.Purpose(), unit)), Reversed: l.Reversed, Doubt: pr.localize(l.Doubt)}
 	line.Description = cmp.Or(l.Description, line.Purpose.Attached.Text())
 	if l.Payout != (record.ID{}) {
-		line.PayoutTo = payoutRecipient(v, l.Payout)
+		line.PayoutTo = payoutRecipient(pr, l.Payout)
 	}
 	return line
 }

@@ -46,8 +46,8 @@ func encodingOf(m reconcile.Memory, account record.ID) string {
 }
 
 // learnLayout is [reconcile.Memory.Learn], and also saves the account's encoding. A file in UTF-8 does not erase it.
-func learnLayout(m *reconcile.Memory, q BankImportQ, w *wish.ImportStatement, used statement.Layout) {
-	account := w.Plan.Account.ID
+func learnLayout(m *reconcile.Memory, q BankImportRequest, cmd *wish.ImportStatement, used statement.Layout) {
+	account := cmd.Plan.Account.ID
 	if q.Forget {
 		m.Layouts = slices.Clone(m.Layouts)
 		for i := range m.Layouts {
@@ -60,9 +60,9 @@ func learnLayout(m *reconcile.Memory, q BankImportQ, w *wish.ImportStatement, us
 		used.Encoding = ""
 	}
 	used.Encoding = cmp.Or(used.Encoding, encodingOf(*m, account))
-	header := w.File.Header
+	header := cmd.File.Header
 	if header == nil && used.Encoding != "" {
-		header = []string{w.File.Format} // camt and MT940 have no other choices
+		header = []string{cmd.File.Format} // camt and MT940 have no other choices
 	}
-	m.Learn(w.Plan, header, used)
+	m.Learn(cmd.Plan, header, used)
 }

@@ -41,7 +41,7 @@ func TestEachAccountRemembersItsEncoding(t *testing.T) {
 		{table, coopIBAN, "Piña", "", true, "Piña"},
 		{table, coopIBAN, "Pi\xf1a", "", false, charset.Question},
 	} {
-		out, err := api.Ask(t.Context(), ana.client, api.BankImportR, api.BankImportQ{
+		out, err := api.Call(t.Context(), ana.client, api.BankImportRoute, api.BankImportRequest{
 			File: fmt.Appendf(nil, step.format, step.iban, i+2, step.name), Forget: step.forget,
 			Layout: statement.Layout{Encoding: step.encoding, Signs: "keep"},
 		})

@@ -25,13 +25,13 @@ type StatementImport struct {
 }
 
 // latestImports returns those of an account's latest imports that still have entries, or were undone.
-func (v *View) latestImports(a desk.BankAccount) (all []StatementImport) {
-	if !v.State.People.Has(member.BooksInAnyOrder) {
+func (pr *Presenter) latestImports(a desk.BankAccount) (all []StatementImport) {
+	if !pr.State.People.Has(member.BooksInAnyOrder) {
 		return nil
 	}
 	seen := 0
-	for x := range v.State.Bank.ImportsOf(a.ID) {
-		if out := v.statementImport(x, a.Unit); out.Entries > 0 || out.Undone {
+	for x := range pr.State.Bank.ImportsOf(a.ID) {
+		if out := pr.statementImport(x, a.Unit); out.Entries > 0 || out.Undone {
 			all = append(all, out)
 		}
 		seen++
@@ -42,12 +42,12 @@ func (v *View) latestImports(a desk.BankAccount) (all []StatementImport) {
 	return all
 }
 
-func (v *View) statementImport(x bank.Import, unit string) StatementImport {
-	count, sum := v.State.Bank.ImportedSum(x.ID)
-	out := StatementImport{ID: x.ID, By: v.who(x.By), Time: time.UnixMilli(v.sortableTime(x.Time)).UTC(),
+func (pr *Presenter) statementImport(x bank.Import, unit string) StatementImport {
+	count, sum := pr.State.Bank.ImportedSum(x.ID)
+	out := StatementImport{ID: x.ID, By: pr.who(x.By), Time: time.UnixMilli(pr.sortableTime(x.Time)).UTC(),
 		Entries: count,
-		Amount:  v.amount(sum, unit), Undone: x.Undone}
-	for l := range v.State.Bank.ImportedLines(x.ID) {
+		Amount:  pr.amount(sum, unit), Undone: x.Undone}
+	for l := range pr.State.Bank.ImportedLines(x.ID) {
 		out.First = l.Day.String()
 		if out.Last == "" {
 			out.Last = out.First
@@ -57,12 +57,12 @@ func (v *View) statementImport(x bank.Import, unit string) StatementImport {
 }
 
 // importEntry describes an import as one entry of the books.
-func (v *View) importEntry(x bank.Import) BookEntry {
-	account, _ := v.State.Ledger.Owners.Get(x.Account)
-	imported := v.statementImport(x, account.Unit)
+func (pr *Presenter) importEntry(x bank.Import) BookEntry {
+	account, _ := pr.State.Ledger.Owners.Get(x.Account)
+	imported := pr.statementImport(x, account.Unit)
 	out := BookEntry{
 		ID: x.ID, Kind: "import", Status: string(bank.StatusBooked), Day: imported.Time.Format(time.DateOnly),
-		Amount: imported.Amount, Unit: account.Unit, Account: new(v.who(x.Account)), By: signedBy(v, x.By),
+		Amount: imported.Amount, Unit: account.Unit, Account: new(pr.who(x.Account)), By: signedBy(pr, x.By),
 		Import: &imported,
 	}
 	if x.Undone {

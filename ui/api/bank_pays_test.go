@@ -15,8 +15,8 @@ import (
 	"coop/ui/api"
 )
 
-func (k bookkeeping) pass(w wish.Wish) {
-	id := k.ana.Does(w)
+func (k bookkeeping) pass(cmd wish.Command) {
+	id := k.ana.Does(cmd)
 	for _, voter := range []banker{k.ana, k.bo} {
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
 		voter.Votes(id, "yes")
@@ -33,12 +33,12 @@ func (k bookkeeping) bill(number, total, day string) string {
 // importLine has Ana import one row, with the categories of the file, and returns its line.
 func (k bookkeeping) importLine(row, other string) api.BankLine {
 	k.ana.t.Helper()
-	return k.importLines(k.ana, api.BankImportQ{Layout: statement.Layout{Signs: "keep"}, MatchCategories: true,
+	return k.importLines(k.ana, api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, MatchCategories: true,
 		Assign: []api.BankChoice{{Line: 1, Other: other}}}, row+"\n").Lines[0]
 }
 
-func (k bookkeeping) current() api.BankEntriesA {
-	return askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"})
+func (k bookkeeping) current() api.BankEntriesResponse {
+	return askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"})
 }
 
 func (k bookkeeping) entryOn(day string) string {
@@ -52,7 +52,7 @@ func (k bookkeeping) undoImport() {
 
 // invoiceStatuses marks those that are assumed with a question mark.
 func (k bookkeeping) invoiceStatuses() (all []string) {
-	for _, v := range askBank(k.ana, api.InvoicesR, api.InvoicesQ{}).Invoices {
+	for _, v := range askBank(k.ana, api.InvoicesRoute, api.InvoicesRequest{}).Invoices {
 		if all = append(all, v.Number+" "+v.Payment.Status+" "+v.Payment.Due); v.Payment.Assumed {
 			all[len(all)-1] += "?"
 		}
@@ -131,7 +131,7 @@ func (k bookkeeping) repeatedImport(day string) func() {
 	}
 }
 
-func wantSaid(t *testing.T, got *api.Said, code string) {
+func wantSaid(t *testing.T, got *api.Localized, code string) {
 	t.Helper()
 	if got == nil || got.Code != code {
 		t.Errorf("got the message %v, want %s", got, code)
@@ -193,7 +193,7 @@ func TestPaymentStaysWithItsDues(t *testing.T) {
 	nodetest.Decide([]string{"levy:Hall,dues,15 euro"}, k.ana.House, k.bo.House)
 	k.chargeDues()
 	unpaid := func() (ids []record.ID) {
-		for _, u := range askBank(k.ana, api.UnpaidR, api.Nothing{}).Dues {
+		for _, u := range askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Dues {
 			if u.Who.Name == "Bo" {
 				ids = append(ids, u.ID)
 			}
@@ -206,12 +206,12 @@ func TestPaymentStaysWithItsDues(t *testing.T) {
 		t.Errorf("%v of %v are unpaid, want the first", left, both)
 	}
 	wantSaid(t, k.importLine(k.ana.See().Today().String()+",15.00,B Lind,,dues", "").Doubt, "doubt/dues")
-	if found := askBank(k.ana, api.UnpaidR, api.Nothing{}).Dues[0].MaybePaid; len(found) != 1 {
+	if found := askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Dues[0].MaybePaid; len(found) != 1 {
 		t.Errorf("the dues may be paid by %v, want that line", found)
 	}
 	today := k.ana.See().Today().String()
 	k.importLine(today+",45.00,A Berg,,dues", "") // three months at once
-	twice := askBank(k.ana, api.YearR, api.YearQ{Year: today[:4]}).Duplicates
+	twice := askBank(k.ana, api.YearRoute, api.YearRequest{Year: today[:4]}).Duplicates
 	if n := len(twice); n == 0 || twice[n-1].What.Code != "gap/dues-twice" ||
 		!strings.Contains(twice[n-1].What.Text, "45.00") {
 		t.Errorf("the year lists %+v, want the 45.00", twice)
@@ -229,7 +229,7 @@ func TestWageAfterAClaimIsNoPayout(t *testing.T) {
 	k.countersign()
 	k.do(wish.ApproveExpense{Expense: claim})
 	k.importLine("2020-01-04,-12.00,Bo,,", claim)
-	if s := askBank(k.ana, api.ExpenseR, api.IDQ{ID: claim}).Transfer; s.Status != "paid" || s.Assumed || len(s.Entries) != 1 {
+	if s := askBank(k.ana, api.ExpenseRoute, api.IDRequest{ID: claim}).Transfer; s.Status != "paid" || s.Assumed || len(s.Entries) != 1 {
 		t.Errorf("the claim's transfer is %+v", s)
 	}
 	wage := k.importLine("2020-02-02,-1450.00,Bo,,", "")
@@ -243,7 +243,7 @@ func TestWhatMayCountTwiceIsQuestioned(t *testing.T) {
 	k.do(wish.AddSupplier{Name: "Elm", Unit: "euro"})
 	k.pass(wish.ProposeOpening{Day: "2020-01-31", Lines: []wish.OpeningLine{{Name: "Elm", Balance: "-80"}}})
 	id := k.bill("R-1", "50", "2020-01-05")
-	wantSaid(t, askBank(k.ana, api.InvoiceR, api.IDQ{ID: id}).Payment.Warning, "doubt/in-opening")
+	wantSaid(t, askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: id}).Payment.Warning, "doubt/in-opening")
 	wantSaid(t, k.importLine("2020-02-05,50.00,Town,,services", "").Doubt, "doubt/unpaid")
 	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "80", Other: "treasury"})
 	wantSaid(t, k.current().Waiting[0].Warning, "doubt/unpaid")
@@ -261,8 +261,8 @@ func TestAccountsSayWhereTheBooksBegin(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeOpening{Day: "2020-12-31", Lines: []wish.OpeningLine{{Name: "Bo", Balance: "8"}}})
-	wantSaid(t, askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2021"}).Partial, "report/partial")
-	if note := askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2022"}).Partial; note != nil {
+	wantSaid(t, askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2021"}).Partial, "report/partial")
+	if note := askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2022"}).Partial; note != nil {
 		t.Errorf("two whole years have the note %q", note.Text)
 	}
 }
@@ -272,13 +272,13 @@ func TestOpeningSharesPayNoDues(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.startDues()
-	k.wantBilled("with these dues", askBank(k.ana, api.ReportR, api.ReportQ{Unit: "euro"}).AfterDues.Total, "30.00")
+	k.wantBilled("with these dues", askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro"}).AfterDues.Total, "30.00")
 	k.chargeDues()
 	nodetest.Decide([]string{"capital:basic,10 euro"}, k.ana.House, k.bo.House)
 	k.pass(wish.ProposeOpening{Day: "2023-12-31", Lines: []wish.OpeningLine{{Name: "Bo", Balance: "0", Shares: "5"}}})
-	k.wantBilled("unpaid dues", len(askBank(k.ana, api.UnpaidR, api.Nothing{}).Dues), "2")
-	k.wantBilled("with the next dues", askBank(k.ana, api.ReportR, api.ReportQ{Unit: "euro"}).AfterDues.Total, "")
-	k.wantBilled("paid by members", askBank(k.ana, api.ReportR, api.ReportQ{Unit: "euro"}).Circulation.Turnover, "30.00")
+	k.wantBilled("unpaid dues", len(askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Dues), "2")
+	k.wantBilled("with the next dues", askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro"}).AfterDues.Total, "")
+	k.wantBilled("paid by members", askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro"}).Circulation.Turnover, "30.00")
 }
 
 func TestSalePaysForNoPurchase(t *testing.T) {
@@ -311,14 +311,14 @@ func TestRecoveredDebtIsNotDueBack(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "40", Other: "School", Day: "2024-04-01"})
 	k.wantBilled("to transfer", desk.SupplierDebts(k.ana.See().State), "[]")
 	asks := func(l desk.TaskList) bool { return l.Tasks[0].What.Code == "task/recovered-debt" }
-	if tasks := nodetest.Ask(k.ana.House, (*desk.Desk).Tasks); !slices.ContainsFunc(tasks, asks) {
+	if tasks := nodetest.Ask(k.ana.House, (*desk.View).Tasks); !slices.ContainsFunc(tasks, asks) {
 		t.Errorf("the tasks are %v", tasks)
 	}
 }
 
 func TestReturnedPaymentBecomesNoFee(t *testing.T) {
 	k := newBookkeeping(t)
-	back := func(amount string) wish.Wish {
+	back := func(amount string) wish.Command {
 		return wish.EnterBankLine{Account: "Current", Amount: amount, Out: true, Other: "Bo", Day: "2024-04-09",
 			EntryPurpose: wish.EntryPurpose{Returned: true}}
 	}
@@ -344,7 +344,7 @@ func TestTransferredClaimLeavesDuesUnpaid(t *testing.T) {
 	k.countersign()
 	k.do(wish.ApproveExpense{Expense: claim})
 	k.importLine("2020-01-04,-40.00,Bo,,", claim)
-	k.wantBilled("unpaid dues", len(askBank(k.ana, api.UnpaidR, api.Nothing{}).Dues), "2")
+	k.wantBilled("unpaid dues", len(askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Dues), "2")
 }
 
 func TestLeaversClaimIsListedOnlyInTheirBalance(t *testing.T) {
@@ -354,9 +354,9 @@ func TestLeaversClaimIsListedOnlyInTheirBalance(t *testing.T) {
 	k.do(wish.ApproveExpense{Expense: claim})
 	me := k.bo.See().Me.ID
 	k.bo.Does(wish.Leave{Coop: k.bo.See().State.People.Name})
-	k.ana.Await("Bo has left", func(d *desk.Desk) bool {
-		m, _ := d.State.People.Members.Get(me)
+	k.ana.Await("Bo has left", func(v *desk.View) bool {
+		m, _ := v.State.People.Members.Get(me)
 		return m.Gone()
 	})
-	k.wantBilled("unpaid items", len(askBank(k.ana, api.UnpaidR, api.Nothing{}).Unpaid), "1")
+	k.wantBilled("unpaid items", len(askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Unpaid), "1")
 }

@@ -39,7 +39,7 @@ func TestOldInvoiceStaysUnpaid(t *testing.T) {
 	k := newBookkeeping(t)
 	k.bill("R-1001", "70", "2020-01-01")
 	later := k.bill("R-1002", fmt.Sprint(instalments), "2020-02-01")
-	q := api.BankImportQ{Layout: statement.Layout{Signs: "keep"}}
+	q := api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}}
 	for i := range instalments {
 		q.Assign = append(q.Assign, api.BankChoice{Line: i + 1, Other: later})
 	}

@@ -4,24 +4,25 @@ import "coop/node/wish"
 
 // The routes for bank and cash accounts.
 var (
-	BankR = query(getBank, Route[Nothing, BankA]{Path: "bank",
+	BankRoute = query(getBank, Route[Nothing, BankResponse]{Path: "bank",
 		Does: "the bank accounts and cash boxes, with open payouts and debts to suppliers"})
-	BankEntriesR = query((*View).bankEntries, Route[BankEntriesQ, BankEntriesA]{Path: "bank/entries",
-		Does: "the waiting and the posted entries of a bank account or cash box"})
-	BankEntryR = query(getBankEntry, Route[IDQ, BankEntry]{Path: "bank/entry",
+	BankEntriesRoute = query((*Presenter).bankEntries,
+		Route[BankEntriesRequest, BankEntriesResponse]{Path: "bank/entries",
+			Does: "the waiting and the posted entries of a bank account or cash box"})
+	BankEntryRoute = query(getBankEntry, Route[IDRequest, BankEntry]{Path: "bank/entry",
 		Does: "an entry that is waiting, or that is booked to suspense"})
-	UnpaidR = query(listUnpaid, Route[Nothing, UnpaidA]{Path: "bank/unpaid",
+	UnpaidRoute = query(listUnpaid, Route[Nothing, UnpaidResponse]{Path: "bank/unpaid",
 		Does: "everything that a bank or cash entry can pay, and the entries that may have paid it"})
-	TopUpR = query(getTopUp, Route[TopUpQ, TopUpA]{Path: "bank/top-up",
+	TopUpRoute = query(getTopUp, Route[TopUpRequest, TopUpResponse]{Path: "bank/top-up",
 		Does: "the bank details and the reference with which the user tops up their balance"})
-	BankNotesR = call((*Server).bankNotes, Route[Nothing, BankNotesA]{Path: "bank/notes",
+	BankNotesRoute = call((*Server).bankNotes, Route[Nothing, BankNotesResponse]{Path: "bank/notes",
 		Does: "the statement text and the IBANs that only this computer knows"})
-	BankImportR = call((*Server).importStatement, Route[BankImportQ, BankImportA]{Path: "bank/import",
+	BankImportRoute = call((*Server).importStatement, Route[BankImportRequest, BankImportResponse]{Path: "bank/import",
 		Acts: true, Does: "import a bank statement, or preview the import"})
 )
 
 // bankCommands lists the commands for bank and cash accounts.
-var bankCommands = []Wish{
+var bankCommands = []CommandSpec{
 	declareCommand[wish.ProposeBankAccount]("propose-bank-account",
 		"propose a bank account or cash box, or new bank details"),
 	declareCommand[wish.EnterBankLine]("enter-bank-line",

@@ -28,5 +28,5 @@ func TestEachPaymentForASaleCountsOnce(t *testing.T) {
 		ana.shows("paid", ana.sale(ref).Payment)
 	}
 	c.do(c.ana, typed)
-	wantSaid(t, askBank(ana, api.BankEntriesR, api.BankEntriesQ{}).Waiting[0].Warning, "doubt/sale-paid")
+	wantSaid(t, askBank(ana, api.BankEntriesRoute, api.BankEntriesRequest{}).Waiting[0].Warning, "doubt/sale-paid")
 }

@@ -34,10 +34,10 @@ type bankAccountRow struct {
 	BIC    string `json:"bic,omitempty"`
 }
 
-func bankAccountRows(v *View, p *rowPage) error {
-	for _, a := range desk.BankAccounts(v.State) {
-		details := v.BankDetails(a.Details)
-		p.add(bankAccountRow{describeBankAccount(v, a), details.Holder, details.BIC})
+func bankAccountRows(pr *Presenter, p *rowPage) error {
+	for _, a := range desk.BankAccounts(pr.State) {
+		details := pr.BankDetails(a.Details)
+		p.add(bankAccountRow{describeBankAccount(pr, a), details.Holder, details.BIC})
 	}
 	return nil
 }
@@ -57,14 +57,14 @@ type bankEntryRow struct {
 	BankEntry
 }
 
-func bankEntryRows(v *View, p *rowPage) error {
-	return eachInPage(p.limitSize(1), v.State.Bank.Accounts, nil, func(id record.ID, _ bank.Account) error {
-		all, err := Whole(BankEntriesQ{Account: id.String()}, v.bankEntries)
+func bankEntryRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p.limitSize(1), pr.State.Bank.Accounts, nil, func(id record.ID, _ bank.Account) error {
+		all, err := Whole(BankEntriesRequest{Account: id.String()}, pr.bankEntries)
 		for _, e := range all.Waiting {
-			p.add(bankEntryRow{v.who(id), all.Account.Unit, "waiting", e})
+			p.add(bankEntryRow{pr.who(id), all.Account.Unit, "waiting", e})
 		}
 		for _, e := range all.Posted {
-			p.add(bankEntryRow{v.who(id), all.Account.Unit, "posted", e})
+			p.add(bankEntryRow{pr.who(id), all.Account.Unit, "posted", e})
 		}
 		return err
 	})
@@ -79,8 +79,8 @@ func (e bankEntryRow) cells() []cell {
 	}
 }
 
-func payoutRows(v *View, p *rowPage) error {
-	out, err := getBank(v, Nothing{})
+func payoutRows(pr *Presenter, p *rowPage) error {
+	out, err := getBank(pr, Nothing{})
 	return addPage(p, out.Payouts, "", err)
 }
 

@@ -50,7 +50,7 @@ func newBankers(t testing.TB) (ana, bo banker) {
 
 func askBank[Q, A any](b banker, r api.Route[Q, A], q Q) A {
 	b.t.Helper()
-	out, err := api.Ask(context.Background(), b.client, r, q)
+	out, err := api.Call(context.Background(), b.client, r, q)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -58,10 +58,10 @@ func askBank[Q, A any](b banker, r api.Route[Q, A], q Q) A {
 }
 
 // importStatement imports a table, and checks each line's status and counter-account.
-func (b banker) importStatement(other banker, rows, want string, choices ...api.BankChoice) api.BankImportA {
+func (b banker) importStatement(other banker, rows, want string, choices ...api.BankChoice) api.BankImportResponse {
 	b.t.Helper()
-	out := askBank(b, api.BankImportR,
-		api.BankImportQ{File: []byte("Date,Amount,Balance,Name,IBAN,Text\n" + rows), Assign: choices})
+	out := askBank(b, api.BankImportRoute,
+		api.BankImportRequest{File: []byte("Date,Amount,Balance,Name,IBAN,Text\n" + rows), Assign: choices})
 	var got []string
 	for _, l := range out.Lines {
 		got = append(got, l.Status+" "+l.Other.Name)
@@ -74,31 +74,31 @@ func (b banker) importStatement(other banker, rows, want string, choices ...api.
 }
 
 func (b banker) confirmAll(other banker) {
-	var w wish.ConfirmBankEntries
-	entries := askBank(b, api.BankEntriesR, api.BankEntriesQ{})
+	var cmd wish.ConfirmBankEntries
+	entries := askBank(b, api.BankEntriesRoute, api.BankEntriesRequest{})
 	for _, e := range entries.Waiting {
-		w.Entries = append(w.Entries, e.ID.String())
+		cmd.Entries = append(cmd.Entries, e.ID.String())
 	}
 	for _, e := range entries.Balances {
 		if e.Confirmable {
-			w.Entries = append(w.Entries, e.ID.String())
+			cmd.Entries = append(cmd.Entries, e.ID.String())
 		}
 	}
-	b.Does(w)
+	b.Does(cmd)
 	nodetest.AwaitSame(b.House, other.House)
 }
 
 func (b banker) wantBalance(want string) {
 	b.t.Helper()
-	a := askBank(b, api.BankR, api.Nothing{}).Accounts[0]
+	a := askBank(b, api.BankRoute, api.Nothing{}).Accounts[0]
 	if got := fmt.Sprint(a.Balance, " ", a.Waiting, " ", a.Reconciled); got != want {
 		b.t.Fatalf("the account has %q, want %q", got, want)
 	}
 }
 
 func (b banker) hasTask(kind desk.TaskKind) bool {
-	return nodetest.Ask(b.House, func(d *desk.Desk) (found bool) {
-		for _, list := range d.Tasks() {
+	return nodetest.Ask(b.House, func(v *desk.View) (found bool) {
+		for _, list := range v.Tasks() {
 			found = found || list.Kind == kind
 		}
 		return found
@@ -108,7 +108,7 @@ func (b banker) hasTask(kind desk.TaskKind) bool {
 func TestOverlappingStatementsPostOnce(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
-	topUp := askBank(bo, api.TopUpR, api.TopUpQ{Amount: "50"})
+	topUp := askBank(bo, api.TopUpRoute, api.TopUpRequest{Amount: "50"})
 	if want := "BCD\n002\n1\nSCT\n\nWillow Street\n" + coopIBAN + "\nEUR50.00\n\n" + topUp.Reference; topUp.Code != want {
 		t.Errorf("the code is %q, want %q", topUp.Code, want)
 	}
@@ -149,10 +149,10 @@ func TestOverlappingStatementsPostOnce(t *testing.T) {
 		t.Errorf("the payout is still open: %+v", paid.Lines)
 	}
 
-	nodetest.Ask(bo.House, func(d *desk.Desk) bool {
-		for ref := range history.Ref(d.Coop.History().Len()) {
+	nodetest.Ask(bo.House, func(v *desk.View) bool {
+		for ref := range history.Ref(v.Coop.History().Len()) {
 			for _, secret := range []string{senderIBAN, "Lindqvist", "Stranger", "Quince"} {
-				if r := d.Load(ref); bytes.Contains(r.Body, []byte(secret)) {
+				if r := v.Load(ref); bytes.Contains(r.Body, []byte(secret)) {
 					t.Errorf("a %s record contains %q", r.Kind, secret)
 				}
 			}
@@ -165,7 +165,7 @@ func TestUnfittingStatementsAreRefused(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
 	const header = "Date,Amount,Currency,Account No\n"
-	for code, q := range map[string]api.BankImportQ{
+	for code, q := range map[string]api.BankImportRequest{
 		"bank/currency":        {File: []byte(header + "2020-01-02,5.00,CHF,\n")},
 		"bank/other-iban":      {File: []byte(header + "2020-01-02,5.00,EUR," + senderIBAN)},
 		"bank/which-number":    {File: []byte(header + "2020-01-02,5.00,EUR,1\n2020-01-02,6.00,EUR,2\n")},
@@ -173,26 +173,26 @@ func TestUnfittingStatementsAreRefused(t *testing.T) {
 		"bank/unknown-account": {File: []byte(header + "2020-01-02,5.00,EUR,\n"), Account: "Savings"},
 		"statement/columns":    {File: []byte("When,Sum\n2020-01-02,5.00\n")},
 	} {
-		if _, err := api.Ask(context.Background(), ana.client, api.BankImportR, q); err == nil || api.AsError(err).Code != code {
+		if _, err := api.Call(context.Background(), ana.client, api.BankImportRoute, q); err == nil || api.AsError(err).Code != code {
 			t.Errorf("got %v, want %s", err, code)
 		}
 	}
 	ana.wantBalance("0.00 0 ")
 
-	q := api.BankImportQ{File: []byte("When,Sum\n2020-01-02,5.00\n"),
+	q := api.BankImportRequest{File: []byte("When,Sum\n2020-01-02,5.00\n"),
 		Layout: statement.Layout{Columns: map[string]string{"day": "When", "amount": "Sum"}}}
-	if _, err := api.Ask(context.Background(), bo.client, api.BankImportR, q); err == nil {
+	if _, err := api.Call(context.Background(), bo.client, api.BankImportRoute, q); err == nil {
 		t.Error("Bo imported new lines, but is not a treasurer")
 	}
-	askBank(ana, api.BankImportR, q)
-	askBank(ana, api.BankImportR, api.BankImportQ{File: []byte("When,Sum\n2020-01-03,5.00\n")}) // the layout is remembered
+	askBank(ana, api.BankImportRoute, q)
+	askBank(ana, api.BankImportRoute, api.BankImportRequest{File: []byte("When,Sum\n2020-01-03,5.00\n")}) // the layout is remembered
 	ana.wantBalance("0.00 2 ")
 }
 
 type newSupplier order.SupplierBody
 
-func (w newSupplier) Statements(*wish.Author) ([]wish.Statement, error) {
-	return []wish.Statement{{Kind: order.KindSupplier, Body: record.MarshalFields(w)}}, nil
+func (cmd newSupplier) Records(*wish.Author) ([]wish.Unsigned, error) {
+	return []wish.Unsigned{{Kind: order.KindSupplier, Body: record.MarshalFields(cmd)}}, nil
 }
 
 func TestStatementPaysSupplier(t *testing.T) {
@@ -219,7 +219,7 @@ func BenchmarkTargetStatement(b *testing.B) {
 	for range b.N {
 		b.StopTimer()
 		ana, bo := newBankers(b)
-		reference := askBank(bo, api.TopUpR, api.TopUpQ{}).Reference
+		reference := askBank(bo, api.TopUpRoute, api.TopUpRequest{}).Reference
 		bo.Close()
 		var file bytes.Buffer
 		file.WriteString("<Document><BkToCstmrStmt><Stmt>")
@@ -232,7 +232,7 @@ func BenchmarkTargetStatement(b *testing.B) {
 		}
 		file.WriteString("</Stmt></BkToCstmrStmt></Document>")
 		b.StartTimer()
-		if out := askBank(ana, api.BankImportR, api.BankImportQ{File: file.Bytes()}); out.Account.Waiting != 10_000 {
+		if out := askBank(ana, api.BankImportRoute, api.BankImportRequest{File: file.Bytes()}); out.Account.Waiting != 10_000 {
 			b.Fatalf("%d entries are waiting: %v", out.Account.Waiting, out.Counts)
 		}
 	}
@@ -244,7 +244,7 @@ func TestEntriesLeaveSuspense(t *testing.T) {
 	ana.importStatement(bo, "2020-01-02,60.00,160.00,B,,no reference\n2020-01-03,-4.90,155.10,Bank,,Fee\n",
 		"unmatched suspense, unmatched suspense")
 	bo.confirmAll(ana)
-	posted := askBank(ana, api.BankEntriesR, api.BankEntriesQ{}).Posted
+	posted := askBank(ana, api.BankEntriesRoute, api.BankEntriesRequest{}).Posted
 	if !ana.hasTask(desk.TaskAssignBank) || bo.hasTask(desk.TaskAssignBank) || !posted[0].Unidentified {
 		t.Fatalf("the treasurer alone should be asked to assign %+v", posted)
 	}
@@ -257,10 +257,10 @@ func TestEntriesLeaveSuspense(t *testing.T) {
 	}
 	bo.confirmAll(ana)
 	ana.wantBalance("155.10 0 2020-01-03")
-	if left := askBank(ana, api.BankR, api.Nothing{}).Suspense; len(left) != 0 {
+	if left := askBank(ana, api.BankRoute, api.Nothing{}).Suspense; len(left) != 0 {
 		t.Errorf("suspense holds %v", left)
 	}
-	moved := askBank(ana, api.StatementR, api.StatementQ{Unit: "euro"}).Movements
+	moved := askBank(ana, api.StatementRoute, api.StatementRequest{Unit: "euro"}).Movements
 	if len(moved) != 1 || moved[0].Change != "60.00" || moved[0].Cause.What.Code != "bank/for-top-up" {
 		t.Errorf("Ana's statement has %+v", moved)
 	}
@@ -271,7 +271,7 @@ func TestAnyMembersPreviewCountsTheOpeningBalance(t *testing.T) {
 	t.Parallel()
 	_, bo := newBankers(t)
 	file := []byte("Date,Amount,Balance\n2020-01-02,60.00,160.00\n")
-	out := askBank(bo, api.BankImportR, api.BankImportQ{File: file, DryRun: true})
+	out := askBank(bo, api.BankImportRoute, api.BankImportRequest{File: file, DryRun: true})
 	if out.Difference != "" || out.Signs {
 		t.Errorf("got %+v", out)
 	}
@@ -282,8 +282,8 @@ func TestTopUpIsNotRefundable(t *testing.T) {
 	ana, bo := newBankers(t)
 	ana.importStatement(bo, "2020-01-02,60.00,60.00,B,,\n", "new Bo", api.BankChoice{Line: 1, Other: "Bo"})
 	bo.confirmAll(ana)
-	id := askBank(bo, api.BankEntriesR, api.BankEntriesQ{}).Posted[0].Payment.String()
-	if p := askBank(bo, api.PaymentR, api.IDQ{ID: id}); p.Left != "" {
+	id := askBank(bo, api.BankEntriesRoute, api.BankEntriesRequest{}).Posted[0].Payment.String()
+	if p := askBank(bo, api.PaymentRoute, api.IDRequest{ID: id}); p.Left != "" {
 		t.Errorf("%s can be refunded", p.Left)
 	}
 	bo.Refuses(wish.Reverse{Payment: id}, "bank/no-refund")

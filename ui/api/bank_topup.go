@@ -17,14 +17,14 @@ import (
 )
 
 type (
-	// TopUpQ requests the details for a top-up by bank transfer.
-	TopUpQ struct {
+	// TopUpRequest requests the details for a top-up by bank transfer.
+	TopUpRequest struct {
 		Account string `json:"account,omitempty"` // its name or ID; defaults to the first that has bank details
 		Amount  string `json:"amount,omitempty"`  // the amount to put into the QR code
 	}
 
-	// TopUpA says how the user tops up their balance.
-	TopUpA struct {
+	// TopUpResponse says how the user tops up their balance.
+	TopUpResponse struct {
 		Account      BankAccount `json:"account"`
 		Holder       string      `json:"holder,omitempty"`
 		IBAN         string      `json:"iban,omitempty"` // absent if the co-op has not published it
@@ -53,17 +53,17 @@ var eeaCountries = strings.Fields(
 // HasIBAN reports whether the account is given by an IBAN, and not by a national number.
 func (b BankDetails) HasIBAN() bool { return statement.ValidIBAN(b.IBAN) }
 
-func getTopUp(v *View, q TopUpQ) (out TopUpA, err error) {
-	a, err := topUpAccount(v, q.Account)
+func getTopUp(pr *Presenter, q TopUpRequest) (out TopUpResponse, err error) {
+	a, err := topUpAccount(pr, q.Account)
 	if err != nil {
 		return out, err
 	}
-	free := bank.Withdrawable(v.State.Ledger, ledger.AccountKey{Unit: a.Unit, Owner: v.Me.ID})
-	out = TopUpA{Account: describeBankAccount(v, a), Reference: reconcile.Reference(v.Me.ID),
-		Withdrawable: v.amount(free, a.Unit)}
+	free := bank.Withdrawable(pr.State.Ledger, ledger.AccountKey{Unit: a.Unit, Owner: pr.Me.ID})
+	out = TopUpResponse{Account: describeBankAccount(pr, a), Reference: reconcile.Reference(pr.Me.ID),
+		Withdrawable: pr.amount(free, a.Unit)}
 	sum := ""
 	if strings.TrimSpace(q.Amount) != "" {
-		u, n, err := wish.ReadAmount(v.State, q.Amount, a.Unit)
+		u, n, err := wish.ReadAmount(pr.State, q.Amount, a.Unit)
 		if err != nil {
 			return out, err
 		}
@@ -71,9 +71,9 @@ func getTopUp(v *View, q TopUpQ) (out TopUpA, err error) {
 		if sum, ok = epcAmount(n, u); !ok {
 			return out, reason.New("bank/top-up-amount", q.Amount)
 		}
-		out.Amount = v.amount(n, a.Unit)
+		out.Amount = pr.amount(n, a.Unit)
 	}
-	details := v.BankDetails(a.Details)
+	details := pr.BankDetails(a.Details)
 	// Another program may have written the details, and a line break in them would shift the fields of the code.
 	out.Holder, out.BIC = text.Line(details.Holder), statement.NormalizeAccount(details.BIC)
 	if !statement.ValidIBAN(details.IBAN) {
@@ -109,13 +109,13 @@ func epcCode(to BankDetails, sum string, remittance ...string) string {
 }
 
 // topUpAccount returns the named account, or else the first with bank details, or else the first.
-func topUpAccount(v *View, typed string) (desk.BankAccount, error) {
-	all := desk.BankAccounts(v.State)
+func topUpAccount(pr *Presenter, typed string) (desk.BankAccount, error) {
+	all := desk.BankAccounts(pr.State)
 	if typed != "" || len(all) == 0 {
-		return desk.FindBankAccount(v.State, typed)
+		return desk.FindBankAccount(pr.State, typed)
 	}
 	for _, a := range all {
-		if v.BankDetails(a.Details).IBAN != "" {
+		if pr.BankDetails(a.Details).IBAN != "" {
 			return a, nil
 		}
 	}

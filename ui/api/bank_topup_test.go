@@ -12,13 +12,13 @@ import (
 func TestTopUpDetailsSuitAccountNumber(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
-	topUp := func(w wish.ProposeBankAccount) api.TopUpA {
-		w.Name = "Current"
-		id := ana.Does(w)
+	topUp := func(cmd wish.ProposeBankAccount) api.TopUpResponse {
+		cmd.Name = "Current"
+		id := ana.Does(cmd)
 		ana.Votes(id, "yes")
 		bo.Votes(id, "yes")
 		nodetest.AwaitSame(ana.House, bo.House)
-		return askBank(bo, api.TopUpR, api.TopUpQ{})
+		return askBank(bo, api.TopUpRoute, api.TopUpRequest{})
 	}
 	const swiss, british = "CH9300762011623852957", "20-00-00 55779911"
 	if out := topUp(wish.ProposeBankAccount{IBAN: swiss}); out.Code != "" || !out.NeedsBIC {

@@ -12,8 +12,8 @@ import (
 )
 
 type (
-	// UnpaidA lists what is waiting for a bank or cash entry, oldest first.
-	UnpaidA struct {
+	// UnpaidResponse lists what is waiting for a bank or cash entry, oldest first.
+	UnpaidResponse struct {
 		Unpaid []Unpaid `json:"unpaid"`
 		Dues   []Unpaid `json:"dues,omitempty"`  // members' dues, which are not in Unpaid
 		Wages  []Unpaid `json:"wages,omitempty"` // pay and deductions, which are not in Unpaid either
@@ -21,13 +21,13 @@ type (
 
 	// Unpaid is something that a bank or cash entry can pay.
 	Unpaid struct {
-		ID   record.ID `json:"id"`   // give it as the entry's counter-account
-		Kind string    `json:"kind"` // invoice, order, claim, dues, wage, sale, payout, transfer or balance
-		What *Said     `json:"what"`
-		Who  Who       `json:"who"`           // the counter-account
-		Day  string    `json:"day,omitempty"` // YYYY-MM-DD
-		Due  string    `json:"due"`           // what is left, with the sign of the entry: negative if the co-op pays
-		Unit string    `json:"unit"`
+		ID   record.ID  `json:"id"`   // give it as the entry's counter-account
+		Kind string     `json:"kind"` // invoice, order, claim, dues, wage, sale, payout, transfer or balance
+		What *Localized `json:"what"`
+		Who  Who        `json:"who"`           // the counter-account
+		Day  string     `json:"day,omitempty"` // YYYY-MM-DD
+		Due  string     `json:"due"`           // what is left, with the sign of the entry: negative if the co-op pays
+		Unit string     `json:"unit"`
 
 		MaybePaid []PossiblePayment `json:"maybe_paid,omitempty"`
 	}
@@ -51,22 +51,22 @@ type (
 
 		Entries []BookEntry `json:"entries,omitempty"` // those that name it
 		Assumed bool        `json:"assumed,omitempty"` // whether the status depends on entries that do not name it
-		Warning *Said       `json:"warning,omitempty"` // set if it may also be part of an opening balance
+		Warning *Localized  `json:"warning,omitempty"` // set if it may also be part of an opening balance
 	}
 
 	// PaidDebt is an invoice, an order, a claim, dues or an opening balance that an entry pays.
 	PaidDebt struct {
-		ID     record.ID `json:"id"`
-		What   *Said     `json:"what"`
-		Amount string    `json:"amount"` // its share of the entry, with the entry's sign
+		ID     record.ID  `json:"id"`
+		What   *Localized `json:"what"`
+		Amount string     `json:"amount"` // its share of the entry, with the entry's sign
 	}
 )
 
-func listUnpaid(v *View, _ Nothing) (UnpaidA, error) {
-	out := UnpaidA{Unpaid: []Unpaid{}}
-	for _, u := range desk.AllUnpaid(v.State) {
-		row, list := v.unpaid(u), &out.Unpaid
-		row.MaybePaid = v.possiblePayments(u)
+func listUnpaid(pr *Presenter, _ Nothing) (UnpaidResponse, error) {
+	out := UnpaidResponse{Unpaid: []Unpaid{}}
+	for _, u := range desk.AllUnpaid(pr.State) {
+		row, list := pr.unpaid(u), &out.Unpaid
+		row.MaybePaid = pr.possiblePayments(u)
 		if u.Kind == "dues" {
 			list = &out.Dues
 		} else if u.Kind == "wage" {
@@ -77,15 +77,16 @@ func listUnpaid(v *View, _ Nothing) (UnpaidA, error) {
 	return out, nil
 }
 
-// UnpaidChoices is like [UnpaidR], without the possible payments.
-func (v *View) UnpaidChoices() []Unpaid {
-	return keep(convertAll(desk.AllUnpaid(v.State), v.unpaid), v.seesUnpaid)
+// UnpaidChoices is like [UnpaidRoute], without the possible payments.
+func (pr *Presenter) UnpaidChoices() []Unpaid {
+	return keep(convertAll(desk.AllUnpaid(pr.State), pr.unpaid), pr.seesUnpaid)
 }
 
-func (v *View) unpaid(u desk.Unpaid) Unpaid {
-	out := Unpaid{ID: u.ID, Kind: u.Kind, What: v.localize(u.What), Who: v.who(u.Party), Due: v.amount(u.Left, u.Unit),
+func (pr *Presenter) unpaid(u desk.Unpaid) Unpaid {
+	out := Unpaid{ID: u.ID, Kind: u.Kind, What: pr.localize(u.What), Who: pr.who(u.Party),
+		Due:  pr.amount(u.Left, u.Unit),
 		Unit: u.Unit}
-	if in, ok := v.State.Invoices.Invoices.Get(u.ID); ok && v.State.Invoices.Bills.Has(u.ID) {
+	if in, ok := pr.State.Invoices.Invoices.Get(u.ID); ok && pr.State.Invoices.Bills.Has(u.ID) {
 		u.Day = in.Day // the books have it in its period of service
 	}
 	if u.Day != 0 {
@@ -94,34 +95,34 @@ func (v *View) unpaid(u desk.Unpaid) Unpaid {
 	return out
 }
 
-func (v *View) possiblePayments(u desk.Unpaid) (all []PossiblePayment) {
-	if !v.Sees(v.State.People.Coop) {
+func (pr *Presenter) possiblePayments(u desk.Unpaid) (all []PossiblePayment) {
+	if !pr.Sees(pr.State.People.Coop) {
 		return nil
 	}
-	for _, k := range desk.MaybePaid(v.State, &v.owed, u) {
-		closed := facts.CountedInClosedYear(v.Desk, u, k)
-		mayJoin := !closed && bank.SignersOf(v.State.People).IsTreasurer(v.Me.ID)
-		all = append(all, PossiblePayment{bookEntry(v, v.State.Bank.PaymentOf(k)), u.ID, mayJoin, closed})
+	for _, k := range desk.MaybePaid(pr.State, &pr.owed, u) {
+		closed := facts.CountedInClosedYear(pr.View, u, k)
+		mayJoin := !closed && bank.SignersOf(pr.State.People).IsTreasurer(pr.Me.ID)
+		all = append(all, PossiblePayment{bookEntry(pr, pr.State.Bank.PaymentOf(k)), u.ID, mayJoin, closed})
 	}
 	return all
 }
 
 // settlement describes a debt u of which all but Left is filled in. It consists of the causes in its party's account.
 // It returns nil in a currency without a bank account or cash box.
-func (v *View) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
-	if !v.State.Bank.Holds(v.State.Ledger, u.Unit) {
+func (pr *Presenter) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
+	if !pr.State.Bank.Holds(pr.State.Ledger, u.Unit) {
 		return nil
 	}
-	x := v.owed.Settlement(v.State, u, causes...)
+	x := pr.owed.Settlement(pr.State, u, causes...)
 	u.Left = x.Left
-	out := &Settlement{Status: "paid", Due: v.amount(max(u.Left, -u.Left), u.Unit), Assumed: x.Assumed}
-	for i := 0; i < len(x.Lines) && v.Sees(v.State.People.Coop); i++ {
-		out.Entries = append(out.Entries, bookEntry(v, v.State.Bank.PaymentOf(x.Lines[i])))
+	out := &Settlement{Status: "paid", Due: pr.amount(max(u.Left, -u.Left), u.Unit), Assumed: x.Assumed}
+	for i := 0; i < len(x.Lines) && pr.Sees(pr.State.People.Coop); i++ {
+		out.Entries = append(out.Entries, bookEntry(pr, pr.State.Bank.PaymentOf(x.Lines[i])))
 	}
 	if u.Left == 0 {
 		return out
 	}
-	out.Status, out.MaybePaid = "partial", v.possiblePayments(u)
+	out.Status, out.MaybePaid = "partial", pr.possiblePayments(u)
 	if u.Left == u.Total {
 		out.Status = "unpaid"
 	}
@@ -129,45 +130,45 @@ func (v *View) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
 }
 
 // invoiceSettlement returns nil for an invoice that is withdrawn, replaced or only a preview.
-func (v *View) invoiceSettlement(in invoice.Invoice) *Settlement {
-	if current, _ := v.State.Invoices.Invoices.Get(in.ID); in.Withdrawn || current.Record != in.Record {
+func (pr *Presenter) invoiceSettlement(in invoice.Invoice) *Settlement {
+	if current, _ := pr.State.Invoices.Invoices.Get(in.ID); in.Withdrawn || current.Record != in.Record {
 		return nil
 	}
-	if held := v.State.Allowances.Held(in.ID, in.Supplier); held > 0 && held == in.Owed() {
-		debts := v.owed.In(v.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
+	if held := pr.State.Allowances.Held(in.ID, in.Supplier); held > 0 && held == in.Owed() {
+		debts := pr.owed.In(pr.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
 		if !slices.ContainsFunc(debts, func(o desk.Owed) bool { return o.Cause == in.ID }) &&
-			v.State.Bank.Holds(v.State.Ledger, in.Unit) { // it is not in the books, so nothing has paid it
-			return &Settlement{Status: "unpaid", Due: v.amount(held, in.Unit)}
+			pr.State.Bank.Holds(pr.State.Ledger, in.Unit) { // it is not in the books, so nothing has paid it
+			return &Settlement{Status: "unpaid", Due: pr.amount(held, in.Unit)}
 		}
 	}
 	causes := []record.ID{in.ID}
 	for _, p := range in.Parts {
 		causes = append(causes, p.Order)
 	}
-	total := -desk.OwedAfterCredits(v.State, in)
+	total := -desk.OwedAfterCredits(pr.State, in)
 	u := desk.Unpaid{Kind: "invoice", ID: in.ID, Party: in.Supplier, Day: in.Day, Unit: in.Unit, Total: total}
-	out := v.settlement(u, causes...)
+	out := pr.settlement(u, causes...)
 	if out != nil {
-		out.Warning = v.localize(desk.InOpeningBalance(v.State, in))
+		out.Warning = pr.localize(desk.InOpeningBalance(pr.State, in))
 	}
 	return out
 }
 
 // paidDebts leaves out the IDs that are no debts, which the rules do not check.
-func (v *View) paidDebts(pays []bank.Paid, unit string) (all []PaidDebt) {
+func (pr *Presenter) paidDebts(pays []bank.Paid, unit string) (all []PaidDebt) {
 	for _, paid := range pays {
-		if u, ok := desk.Debt(v.State, paid.Debt); ok {
-			all = append(all, PaidDebt{paid.Debt, v.localize(u.What), v.amount(paid.Amount, unit)})
+		if u, ok := desk.Debt(pr.State, paid.Debt); ok {
+			all = append(all, PaidDebt{paid.Debt, pr.localize(u.What), pr.amount(paid.Amount, unit)})
 		}
 	}
 	return all
 }
 
 // DebtChoices returns the latest debts of a party that an entry can name, paid or not. Each has its total as its due.
-func (v *View) DebtChoices(party record.ID, unit string) []Unpaid {
-	debts := desk.LatestDebts(v.State, ledger.AccountKey{Unit: unit, Owner: party})
+func (pr *Presenter) DebtChoices(party record.ID, unit string) []Unpaid {
+	debts := desk.LatestDebts(pr.State, ledger.AccountKey{Unit: unit, Owner: party})
 	return convertAll(debts, func(u desk.Unpaid) Unpaid {
 		u.Left = u.Total
-		return v.unpaid(u)
+		return pr.unpaid(u)
 	})
 }

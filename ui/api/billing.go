@@ -100,8 +100,8 @@ type (
 		Code string `json:"code,omitempty"` // the text of an EPC069-12 QR code; only for euro accounts
 	}
 
-	// OverdueA lists the overdue invoices, the earliest due first.
-	OverdueA struct {
+	// OverdueResponse lists the overdue invoices, the earliest due first.
+	OverdueResponse struct {
 		Invoices []OverdueInvoice `json:"invoices"`
 	}
 
@@ -131,39 +131,39 @@ type (
 	}
 )
 
-func getClientInvoice(v *View, q IDQ) (ClientInvoice, error) {
-	in, err := desk.FindInvoice(v.State, q.ID)
-	if err == nil && !v.State.Invoices.Bills.Has(in.ID) {
+func getClientInvoice(pr *Presenter, q IDRequest) (ClientInvoice, error) {
+	in, err := desk.FindInvoice(pr.State, q.ID)
+	if err == nil && !pr.State.Invoices.Bills.Has(in.ID) {
 		err = reason.New("billing/written-elsewhere")
 	}
 	if err != nil {
 		return ClientInvoice{}, err
 	}
-	return clientInvoice(v, in), nil
+	return clientInvoice(pr, in), nil
 }
 
-func clientInvoice(v *View, in invoice.Invoice) ClientInvoice {
-	b, _ := v.State.Invoices.Bills.Get(in.ID)
-	out := describeBill(v, in, b, v.InvoiceDetails(b), v.State.Invoices.HoursOf(in.ID))
-	for c := range v.State.Invoices.CreditsOf(in.ID) {
-		out.Credits = append(out.Credits, invoiceLink(v, c))
+func clientInvoice(pr *Presenter, in invoice.Invoice) ClientInvoice {
+	b, _ := pr.State.Invoices.Bills.Get(in.ID)
+	out := describeBill(pr, in, b, pr.InvoiceDetails(b), pr.State.Invoices.HoursOf(in.ID))
+	for c := range pr.State.Invoices.CreditsOf(in.ID) {
+		out.Credits = append(out.Credits, invoiceLink(pr, c))
 	}
 	if !b.Creditable() {
 		return out
 	}
-	debt, _ := desk.Debt(v.State, in.ID)
-	if x := v.owed.Settlement(v.State, debt, in.ID); x.Left != b.Total() {
-		out.Settled, out.Left = v.amount(b.Total()-x.Left, in.Unit), v.amount(x.Left, in.Unit)
+	debt, _ := desk.Debt(pr.State, in.ID)
+	if x := pr.owed.Settlement(pr.State, debt, in.ID); x.Left != b.Total() {
+		out.Settled, out.Left = pr.amount(b.Total()-x.Left, in.Unit), pr.amount(x.Left, in.Unit)
 		out.Assumed, out.PayTo = x.Assumed, nil
 		if x.Left > 0 {
-			out.PayTo = payTo(v, b.Bank, in.Unit, x.Left, out.Number)
+			out.PayTo = payTo(pr, b.Bank, in.Unit, x.Left, out.Number)
 		}
 	}
 	return out
 }
 
-func invoiceLink(v *View, in invoice.Invoice) InvoiceLink {
-	return InvoiceLink{in.ID, desk.InvoiceNumber(v.State, in), in.Day.String(), v.amount(in.Direct.Total, in.Unit)}
+func invoiceLink(pr *Presenter, in invoice.Invoice) InvoiceLink {
+	return InvoiceLink{in.ID, desk.InvoiceNumber(pr.State, in), in.Day.String(), pr.amount(in.Direct.Total, in.Unit)}
 }
 
 // billKind returns [ClientInvoice.Kind].
@@ -179,17 +179,19 @@ func billKind(b invoice.Bill) string {
 	return "waiver"
 }
 
-func describeBill(v *View, in invoice.Invoice, b invoice.Bill, d invoice.Details, items []hours.Item) ClientInvoice {
+func describeBill(
+	pr *Presenter, in invoice.Invoice, b invoice.Bill, d invoice.Details, items []hours.Item,
+) ClientInvoice {
 	out := ClientInvoice{
-		ID: in.ID, Client: v.who(in.Supplier), Kind: billKind(b), Number: desk.InvoiceNumber(v.State, in),
+		ID: in.ID, Client: pr.who(in.Supplier), Kind: billKind(b), Number: desk.InvoiceNumber(pr.State, in),
 		Day: in.Day.String(), Due: b.Due.String(), From: b.First.String(), Until: b.Last.String(),
 		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Reference: d.Reference, Note: d.Note,
-		Footer: d.Footer, Language: d.Language, Unit: in.Unit, Lines: invoiceLines(v, b.Lines, in.Unit),
+		Footer: d.Footer, Language: d.Language, Unit: in.Unit, Lines: invoiceLines(pr, b.Lines, in.Unit),
 		Inclusive: b.Inclusive, TaxName: d.TaxName, Taxes: []TaxedAmount{}, Time: billedDays(b, items),
 	}
 	for i, l := range b.Lines {
 		if b.Inclusive && l.Rate > 0 {
-			out.Lines[i].NetPrice = unitPrice(v, invoice.Including(l.Price, l.Rate).Net, l.Fine, in.Unit)
+			out.Lines[i].NetPrice = unitPrice(pr, invoice.Including(l.Price, l.Rate).Net, l.Fine, in.Unit)
 		}
 	}
 	var net, tax int64
@@ -199,32 +201,32 @@ func describeBill(v *View, in invoice.Invoice, b invoice.Bill, d invoice.Details
 		if t.Rate == 0 {
 			out.Exemption = d.Exemption
 		} else {
-			out.Taxes = taxedAmounts(v, taxes, in.Unit)
+			out.Taxes = taxedAmounts(pr, taxes, in.Unit)
 		}
 	}
-	out.Net, out.Tax, out.Total = v.amount(net, in.Unit), v.amount(tax, in.Unit), v.amount(net+tax, in.Unit)
-	if of, ok := v.State.Invoices.Invoices.Get(b.Corrects); ok {
-		out.Corrects, out.Cancels = new(invoiceLink(v, of)), b.Frees
+	out.Net, out.Tax, out.Total = pr.amount(net, in.Unit), pr.amount(tax, in.Unit), pr.amount(net+tax, in.Unit)
+	if of, ok := pr.State.Invoices.Invoices.Get(b.Corrects); ok {
+		out.Corrects, out.Cancels = new(invoiceLink(pr, of)), b.Frees
 	}
 	for _, id := range b.Replaces {
-		if of, ok := v.State.Invoices.Invoices.Get(id); ok {
-			out.Replaces = append(out.Replaces, invoiceLink(v, of))
+		if of, ok := pr.State.Invoices.Invoices.Get(id); ok {
+			out.Replaces = append(out.Replaces, invoiceLink(pr, of))
 		}
 	}
 	if net+tax > 0 {
-		out.PayTo = payTo(v, b.Bank, in.Unit, net+tax, out.Number)
+		out.PayTo = payTo(pr, b.Bank, in.Unit, net+tax, out.Number)
 	}
 	return out
 }
 
-func invoiceLines(v *View, lines []invoice.Line, unit string) []InvoiceLine {
+func invoiceLines(pr *Presenter, lines []invoice.Line, unit string) []InvoiceLine {
 	all := make([]InvoiceLine, len(lines))
 	for i, l := range lines {
 		quantity := ledger.FormatAmount(l.Quantity, member.Unit{Scale: 3})
 		all[i] = InvoiceLine{
 			Text: l.Text, Quantity: strings.TrimSuffix(strings.TrimRight(quantity, "0"), "."), IsTime: l.Time,
-			Price: unitPrice(v, l.Price, l.Fine, unit), Tax: category.Percent(l.Rate),
-			Amount: v.amount(l.Amount(), unit),
+			Price: unitPrice(pr, l.Price, l.Fine, unit), Tax: category.Percent(l.Rate),
+			Amount: pr.amount(l.Amount(), unit),
 		}
 		if l.Time {
 			all[i].Quantity = formatBilledTime(l.Quantity)
@@ -237,11 +239,11 @@ func invoiceLines(v *View, lines []invoice.Line, unit string) []InvoiceLine {
 }
 
 // unitPrice formats a price. A fine one such as 1.1250 keeps its last zero, without which it would look like thousands.
-func unitPrice(v *View, n int64, fine bool, unit string) string {
+func unitPrice(pr *Presenter, n int64, fine bool, unit string) string {
 	if !fine {
-		return v.amount(n, unit)
+		return pr.amount(n, unit)
 	}
-	u, _ := v.State.People.Unit(unit)
+	u, _ := pr.State.People.Unit(unit)
 	u.Scale += 2
 	price := ledger.FormatAmount(n, u)
 	if strings.HasPrefix(price, "0.") {
@@ -285,56 +287,56 @@ func billedDays(b invoice.Bill, items []hours.Item) (all []BilledDay) {
 }
 
 // payTo describes the bank details in a document or, if it has none, today's. Without a reference there is no code.
-func payTo(v *View, doc record.ID, unit string, amount int64, reference string) *PayTo {
-	account := v.InvoiceAccount(unit)
-	details := cmp.Or(v.BankDetails(doc), v.BankDetails(account.Details))
+func payTo(pr *Presenter, doc record.ID, unit string, amount int64, reference string) *PayTo {
+	account := pr.InvoiceAccount(unit)
+	details := cmp.Or(pr.BankDetails(doc), pr.BankDetails(account.Details))
 	if details.IBAN == "" {
 		return nil
 	}
 	out := &PayTo{BankDetails: BankDetails{
 		Holder: text.Line(details.Holder), IBAN: text.Line(details.IBAN), BIC: statement.NormalizeAccount(details.BIC),
 	}}
-	u, _ := v.State.People.Unit(unit)
+	u, _ := pr.State.People.Unit(unit)
 	if sum, ok := epcAmount(amount, u); ok && reference != "" && account.Currency == "EUR" && out.HasIBAN() {
 		out.Code = epcCode(out.BankDetails, sum, "", text.Begin(reference, maxEPCText-1))
 	}
 	return out
 }
 
-func listOverdue(v *View, _ Nothing) (OverdueA, error) {
-	out := OverdueA{Invoices: []OverdueInvoice{}}
-	for _, o := range v.OverdueInvoices() {
-		out.Invoices = append(out.Invoices, overdueInvoice(v, o))
+func listOverdue(pr *Presenter, _ Nothing) (OverdueResponse, error) {
+	out := OverdueResponse{Invoices: []OverdueInvoice{}}
+	for _, o := range pr.OverdueInvoices() {
+		out.Invoices = append(out.Invoices, overdueInvoice(pr, o))
 	}
 	return out, nil
 }
 
-func overdueInvoice(v *View, o desk.OverdueInvoice) OverdueInvoice {
+func overdueInvoice(pr *Presenter, o desk.OverdueInvoice) OverdueInvoice {
 	out := OverdueInvoice{
-		InvoiceLink: invoiceLink(v, o.Invoice), Client: v.who(o.Supplier), Due: o.Due.String(),
-		Days: int(v.Today() - o.Due), Left: v.amount(o.Left, o.Unit), Unit: o.Unit, Assumed: o.Assumed,
+		InvoiceLink: invoiceLink(pr, o.Invoice), Client: pr.who(o.Supplier), Due: o.Due.String(),
+		Days: int(pr.Today() - o.Due), Left: pr.amount(o.Left, o.Unit), Unit: o.Unit, Assumed: o.Assumed,
 	}
-	if c, held := desk.ChangeAwaiting(v.State, o.Invoice); held {
+	if c, held := desk.ChangeAwaiting(pr.State, o.Invoice); held {
 		out.Status, out.Approval = invoiceStatus(o.Invoice), string(c.Status)
 	}
 	return out
 }
 
 // PaymentReminder returns a reminder of all that is overdue from the client of an invoice. It has today's addresses.
-func (v *View) PaymentReminder(typed string) (out PaymentReminder, err error) {
-	in, err := desk.FindInvoice(v.State, typed)
+func (pr *Presenter) PaymentReminder(typed string) (out PaymentReminder, err error) {
+	in, err := desk.FindInvoice(pr.State, typed)
 	if err != nil {
 		return out, err
 	}
-	c, _ := v.State.Clients.Clients.Get(in.Supplier)
-	c.Name = desk.NameOf(v.State, in.Supplier)
-	d := v.InvoiceParties(c)
+	c, _ := pr.State.Clients.Clients.Get(in.Supplier)
+	c.Name = desk.NameOf(pr.State, in.Supplier)
+	d := pr.InvoiceParties(c)
 	out = PaymentReminder{
 		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Footer: d.Footer, Language: d.Language,
 	}
 	var sum int64
-	for _, o := range v.OverdueInvoices() {
-		if row := overdueInvoice(v, o); o.Supplier == in.Supplier && row.Number != "" {
+	for _, o := range pr.OverdueInvoices() {
+		if row := overdueInvoice(pr, o); o.Supplier == in.Supplier && row.Number != "" {
 			out.Invoices, sum = append(out.Invoices, row), sum+o.Left
 			out.Reference = strings.TrimSpace(out.Reference + " " + row.Number)
 		}
@@ -342,15 +344,16 @@ func (v *View) PaymentReminder(typed string) (out PaymentReminder, err error) {
 	if sum == 0 {
 		return out, reason.New("billing/not-overdue", in.Supplier)
 	}
-	out.Total, out.Unit, out.PayTo = v.amount(sum, in.Unit), in.Unit, payTo(v, record.ID{}, in.Unit, sum, out.Reference)
+	out.Total, out.Unit, out.PayTo = pr.amount(sum, in.Unit), in.Unit,
+		payTo(pr, record.ID{}, in.Unit, sum, out.Reference)
 	return out, nil
 }
 
 // IsPaid reports whether payments or a deposit have settled an invoice that no credit note or write-off reduces.
-func (v *View) IsPaid(in ClientInvoice) bool {
-	if b, _ := v.State.Invoices.Bills.Get(in.ID); b.CancelsOut() {
+func (pr *Presenter) IsPaid(in ClientInvoice) bool {
+	if b, _ := pr.State.Invoices.Bills.Get(in.ID); b.CancelsOut() {
 		return b.Creditable() && len(in.Credits) == 0
 	}
-	debt, _ := desk.Debt(v.State, in.ID)
-	return debt.Total > 0 && len(in.Credits) == 0 && v.owed.Settlement(v.State, debt, in.ID).Left == 0
+	debt, _ := desk.Debt(pr.State, in.ID)
+	return debt.Total > 0 && len(in.Credits) == 0 && pr.owed.Settlement(pr.State, debt, in.ID).Left == 0
 }

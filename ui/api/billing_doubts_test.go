@@ -28,19 +28,19 @@ func TestDraftQuestionsWhatItCannotKnow(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	w := wish.IssueInvoice{Client: "Elm"}
-	warnsAfter := func(change wish.Wish, code string) {
+	cmd := wish.IssueInvoice{Client: "Elm"}
+	warnsAfter := func(change wish.Command, code string) {
 		t.Helper()
-		before := k.draftWarns(w, code)
+		before := k.draftWarns(cmd, code)
 		k.do(change)
-		k.wantBilled(code, []bool{before, k.draftWarns(w, code)}, "[false true]")
+		k.wantBilled(code, []bool{before, k.draftWarns(cmd, code)}, "[false true]")
 	}
 	work := k.workForElm("2", "2024-02-05")
 	k.do(wish.SetBillingTerms{Client: "Elm", Tax: new("7")})
 	k.ana.Refuses(wish.SetTax{Rates: []string{"19", "9"}, From: "2025-01-01"}, "tax/later-start")
 	warnsAfter(wish.SetTax{Rates: []string{"19", "9"}}, "billing/former-rate")
 
-	id := k.do(w)
+	id := k.do(cmd)
 	k.do(wish.CorrectHours{Entry: work, Hours: "1"})
 	warnsAfter(wish.CreditInvoice{Invoice: id, Amount: "10"}, "billing/reduced-before")
 
@@ -50,7 +50,7 @@ func TestDraftQuestionsWhatItCannotKnow(t *testing.T) {
 
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Training", Amount: "400"})
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "0.30"})
-	w.Lines = []wish.InvoiceLine{{Text: "Miles", Quantity: "50"}}
+	cmd.Lines = []wish.InvoiceLine{{Text: "Miles", Quantity: "50"}}
 	warnsAfter(wish.CorrectHours{Entry: later, BilledAs: new("Training")}, "billing/no-line")
 
 	k.do(wish.CorrectHours{Entry: work, BilledAs: new("Training")})
@@ -88,17 +88,17 @@ func TestRetainerIsNotChargedBesideItsHours(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	w := wish.IssueInvoice{Client: "Elm", Through: "2024-02"}
+	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-02"}
 	k.workForElm("2", "2024-02-05")
-	hourly := k.do(w)
+	hourly := k.do(cmd)
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", Per: "retainer", Amount: "500", From: "2024-02"})
-	k.wantBilled("an added fee", k.draftWarns(w, "billing/fee-and-hours"), "true")
+	k.wantBilled("an added fee", k.draftWarns(cmd, "billing/fee-and-hours"), "true")
 	k.do(wish.CreditInvoice{Invoice: hourly, Rebill: true})
-	k.wantBilled("after cancelling", k.draftWarns(w, "billing/fee-and-hours"), "false")
-	k.do(w)
+	k.wantBilled("after cancelling", k.draftWarns(cmd, "billing/fee-and-hours"), "false")
+	k.do(cmd)
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", Remove: true})
 	k.workForElm("1", "2024-02-06")
-	k.wantBilled("a removed fee", k.draftWarns(w, "billing/fee-and-hours"), "true")
+	k.wantBilled("a removed fee", k.draftWarns(cmd, "billing/fee-and-hours"), "true")
 }
 
 func TestEarlierEditOfAJobKeepsItsHandover(t *testing.T) {
@@ -108,11 +108,11 @@ func TestEarlierEditOfAJobKeepsItsHandover(t *testing.T) {
 	k.do(wish.PlanJob{Client: "Elm", From: "2090-01-02 09:00", Until: "11:00", Every: new(1), Workers: &[]string{"Ana"}})
 	k.do(wish.PlanJob{Job: "Elm", Workers: &[]string{"Bo"}, Since: "2090-03-01"})
 	k.do(wish.PlanJob{Job: "Elm", From: "10:00", Since: "2090-02-01"})
-	d := k.ana.See()
-	j, _ := d.FindJob("Elm")
+	v := k.ana.See()
+	j, _ := v.FindJob("Elm")
 	var got []any
 	for _, p := range j.Plans {
-		got = append(got, p.Start/60, p.Workers[0] == d.Me.ID)
+		got = append(got, p.Start/60, p.Workers[0] == v.Me.ID)
 	}
 	k.wantBilled("the hours, and whether Ana works", got, "[9 true 10 true 10 false]")
 }

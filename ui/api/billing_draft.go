@@ -13,21 +13,21 @@ import (
 )
 
 type (
-	// InvoiceDraftsQ selects the work to bill.
-	InvoiceDraftsQ struct {
+	// InvoiceDraftsRequest selects the work to bill.
+	InvoiceDraftsRequest struct {
 		// the last day or month of the work; defaults to last month, and from the 25th on to this one
 		Through string `json:"through,omitempty"`
 		Day     string `json:"day,omitempty"` // the invoice date; defaults to today
 	}
 
-	// InvoiceDraftsA has the drafts of all clients who have anything to be billed for, by name.
-	InvoiceDraftsA struct {
+	// InvoiceDraftsResponse has the drafts of all clients who have anything to be billed for, by name.
+	InvoiceDraftsResponse struct {
 		Through string         `json:"through"`
 		Drafts  []InvoiceDraft `json:"drafts"`
 		Ready   int            `json:"ready"`             // how many have no problem
 		Digest  record.ID      `json:"digest"`            // for issue-invoices
-		Problem *Said          `json:"problem,omitempty"` // what keeps all of them from being issued
-		Notes   []*Said        `json:"notes,omitempty"`   // about work that the drafts leave out
+		Problem *Localized     `json:"problem,omitempty"` // what keeps all of them from being issued
+		Notes   []*Localized   `json:"notes,omitempty"`   // about work that the drafts leave out
 	}
 
 	// InvoiceDraft is an invoice or a credit note before it is issued.
@@ -37,8 +37,8 @@ type (
 		Digest   record.ID     `json:"digest"`            // for issue-invoice
 		Counted  []InvoiceLine `json:"counted,omitempty"` // the client's prices by quantity
 		Hours    []DraftHours  `json:"hours,omitempty"`   // all that it settles; absent from the list of drafts
-		Problem  *Said         `json:"problem,omitempty"` // why it cannot be issued as it is
-		Warnings []*Said       `json:"warnings,omitempty"`
+		Problem  *Localized    `json:"problem,omitempty"` // why it cannot be issued as it is
+		Warnings []*Localized  `json:"warnings,omitempty"`
 	}
 
 	// DraftHours is an entry of hours that a draft settles, or the correction of one.
@@ -51,47 +51,47 @@ type (
 	}
 )
 
-func listInvoiceDrafts(v *View, q InvoiceDraftsQ) (out InvoiceDraftsA, err error) {
-	drafts, err := wish.IssueInvoices{Through: q.Through, Day: q.Day}.Prepare(v.Desk)
+func listInvoiceDrafts(pr *Presenter, q InvoiceDraftsRequest) (out InvoiceDraftsResponse, err error) {
+	drafts, err := wish.IssueInvoices{Through: q.Through, Day: q.Day}.Prepare(pr.View)
 	if err != nil {
 		return out, err
 	}
-	out = InvoiceDraftsA{
+	out = InvoiceDraftsResponse{
 		Through: drafts.Through.String(), Drafts: []InvoiceDraft{}, Digest: drafts.Digest,
-		Problem: v.localize(drafts.Problem),
+		Problem: pr.localize(drafts.Problem),
 	}
-	waiting := unconfirmedWork(v, drafts.Through)
+	waiting := unconfirmedWork(pr, drafts.Through)
 	for _, p := range drafts.All {
-		out.Drafts = append(out.Drafts, invoiceDraft(v, p, waiting))
+		out.Drafts = append(out.Drafts, invoiceDraft(pr, p, waiting))
 		if p.Problem == nil {
 			out.Ready++
 		}
 		delete(waiting, p.Body.Client)
 	}
 	var later int64
-	for _, c := range v.Clients() {
+	for _, c := range pr.Clients() {
 		if n := waiting[c.ID]; n > 0 {
-			out.Notes = append(out.Notes, v.localize(reason.New("billing/unconfirmed", formatBilledTime(n), c.ID)))
+			out.Notes = append(out.Notes, pr.localize(reason.New("billing/unconfirmed", formatBilledTime(n), c.ID)))
 		}
-		for item := range v.State.Hours.Unbilled.Between(c.ID, drafts.Through+1, bank.MaxDay) {
+		for item := range pr.State.Hours.Unbilled.Between(c.ID, drafts.Through+1, bank.MaxDay) {
 			later += item.Minutes
 		}
 	}
 	if later > 0 {
-		out.Notes = append(out.Notes, v.localize(reason.New("billing/later", formatBilledTime(later), out.Through)))
+		out.Notes = append(out.Notes, pr.localize(reason.New("billing/later", formatBilledTime(later), out.Through)))
 	}
-	month, err := sumMonth(v, HoursMonthQ{Month: drafts.Through.Time().Format("2006-01")})
+	month, err := sumMonth(pr, HoursMonthRequest{Month: drafts.Through.Time().Format("2006-01")})
 	if len(month.Missing) > 0 && month.Missing[0].Day <= out.Through {
-		out.Notes = append(out.Notes, v.localize(reason.New("billing/missing", month.Missing[0].Day)))
+		out.Notes = append(out.Notes, pr.localize(reason.New("billing/missing", month.Missing[0].Day)))
 	}
 	return out, err
 }
 
 // unconfirmedWork sums by client the minutes up to a day that wait for confirmation.
-func unconfirmedWork(v *View, through bank.Day) map[record.ID]int64 {
+func unconfirmedWork(pr *Presenter, through bank.Day) map[record.ID]int64 {
 	sums := map[record.ID]int64{}
-	for e := range v.State.Hours.Unconfirmed() {
-		if p := v.State.Hours.PurposeOf(e); e.Day <= through && p.Kind == hours.Work {
+	for e := range pr.State.Hours.Unconfirmed() {
+		if p := pr.State.Hours.PurposeOf(e); e.Day <= through && p.Kind == hours.Work {
 			sums[p.Client] += e.Minutes
 		}
 	}
@@ -101,55 +101,56 @@ func unconfirmedWork(v *View, through bank.Day) map[record.ID]int64 {
 // depositDays is how long before the end of a year an invoice without hours may well be a deposit for the next.
 const depositDays = 92
 
-func getInvoiceDraft(v *View, w wish.IssueInvoice) (InvoiceDraft, error) {
-	p, err := w.Prepare(v.Desk)
+func getInvoiceDraft(pr *Presenter, cmd wish.IssueInvoice) (InvoiceDraft, error) {
+	p, err := cmd.Prepare(pr.View)
 	if err != nil {
 		return InvoiceDraft{}, err
 	}
-	out := invoiceDraft(v, p, unconfirmedWork(v, p.Draft.Through))
-	b, end := p.Body.Bill, v.State.YearEnv().Of(p.Body.Day).LastDay()
-	if w.Extra && w.From == "" && b.Total() > 0 && b.First == p.Body.Day && end-b.First < depositDays {
-		out.Warnings = append(out.Warnings, v.localize(reason.New("billing/deposit-year", end.String())))
+	out := invoiceDraft(pr, p, unconfirmedWork(pr, p.Draft.Through))
+	b, end := p.Body.Bill, pr.State.YearEnv().Of(p.Body.Day).LastDay()
+	if cmd.Extra && cmd.From == "" && b.Total() > 0 && b.First == p.Body.Day && end-b.First < depositDays {
+		out.Warnings = append(out.Warnings, pr.localize(reason.New("billing/deposit-year", end.String())))
 	}
 	for _, item := range p.Draft.Hours {
-		e, _ := v.State.Hours.Entries.Get(item.Entry)
+		e, _ := pr.State.Hours.Entries.Get(item.Entry)
 		day := BilledDay{item.Day.String(), formatBilledTime(item.Minutes)}
-		out.Hours = append(out.Hours, DraftHours{day, e.ID, v.who(e.Worker), e.Note, v.State.Hours.PurposeOf(e).Price})
+		out.Hours = append(out.Hours,
+			DraftHours{day, e.ID, pr.who(e.Worker), e.Note, pr.State.Hours.PurposeOf(e).Price})
 	}
 	return out, nil
 }
 
-func getCreditDraft(v *View, w wish.CreditInvoice) (InvoiceDraft, error) {
-	p, err := w.Prepare(v.Desk)
+func getCreditDraft(pr *Presenter, cmd wish.CreditInvoice) (InvoiceDraft, error) {
+	p, err := cmd.Prepare(pr.View)
 	if err != nil {
 		return InvoiceDraft{}, err
 	}
-	out := invoiceDraft(v, p, nil)
+	out := invoiceDraft(pr, p, nil)
 	out.Through = ""
 	return out, nil
 }
 
-func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int64) InvoiceDraft {
+func invoiceDraft(pr *Presenter, p wish.PreparedInvoice, unconfirmed map[record.ID]int64) InvoiceDraft {
 	c, b := p.Draft.Client, p.Body.Bill
 	in := invoice.Invoice{Supplier: c.ID, Unit: c.Unit, Day: p.Body.Day}
 	out := InvoiceDraft{
-		ClientInvoice: describeBill(v, in, b, p.Details, p.Draft.Hours), Through: p.Draft.Through.String(),
-		Digest: p.Draft.Digest(), Counted: invoiceLines(v, p.Draft.Counted, c.Unit), Problem: v.localize(p.Problem),
+		ClientInvoice: describeBill(pr, in, b, p.Details, p.Draft.Hours), Through: p.Draft.Through.String(),
+		Digest: p.Draft.Digest(), Counted: invoiceLines(pr, p.Draft.Counted, c.Unit), Problem: pr.localize(p.Problem),
 	}
 	warn := func(applies bool, why *reason.Reason) {
 		if applies && why != nil {
-			out.Warnings = append(out.Warnings, v.localize(why))
+			out.Warnings = append(out.Warnings, pr.localize(why))
 		}
 	}
 	for _, doubt := range p.Draft.Doubts {
 		warn(p.Problem != doubt, doubt)
 	}
-	warn(b.Total() < 0, v.AllowanceWarning(c.Unit, -b.Total()))
-	latest, _ := v.State.Invoices.Bills.Get(p.Body.After)
+	warn(b.Total() < 0, pr.AllowanceWarning(c.Unit, -b.Total()))
+	latest, _ := pr.State.Invoices.Bills.Get(p.Body.After)
 	warn(len(p.Draft.Hours) > 0 && latest.Creditable() && latest.Last >= b.First && latest.First <= b.Last &&
 		p.Draft.Counts(latest),
 		reason.New("billing/counted-before", c.ID, latest.Last.String()))
-	warn(true, dateOrderWarning(v, b.Series, p.Body.Day))
+	warn(true, dateOrderWarning(pr, b.Series, p.Body.Day))
 	if !b.Creditable() {
 		return out
 	}
@@ -160,17 +161,17 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 	for _, l := range b.Lines {
 		isLater := func(o invoice.Price) bool { return o.Text == l.Text && o.Amount == l.Price && o.From > b.Last }
 		warn(slices.ContainsFunc(p.Draft.Terms.Prices, isLater) &&
-			v.UsualLine(p.Draft, l.Text, b.Last).Price != l.Price, reason.New("billing/later-price", l.Text))
+			pr.UsualLine(p.Draft, l.Text, b.Last).Price != l.Price, reason.New("billing/later-price", l.Text))
 	}
 	untaxed := slices.ContainsFunc(b.Lines, func(l invoice.Line) bool { return l.Rate == 0 })
 	warn(unconfirmed[c.ID] > 0, reason.New("billing/unconfirmed", formatBilledTime(unconfirmed[c.ID]), c.ID))
 	warn(p.Details.Buyer.Address == "", reason.New("billing/no-client-address", c.ID))
-	accounts := desk.BankAccounts(v.State)
+	accounts := desk.BankAccounts(pr.State)
 	warn(len(accounts) > 0 && !slices.ContainsFunc(accounts, func(a desk.BankAccount) bool { return a.Unit == c.Unit }),
 		reason.New("billing/other-currency", c.Unit))
 	warn(b.Total() > 0 && out.PayTo == nil, reason.New("billing/no-account"))
-	warn(untaxed && out.Exemption == "" && v.TaxRateOn(b.First, "") > 0, reason.New("billing/no-exemption"))
-	warn(p.Problem == nil || p.Problem.Code != "billing/two-years", v.YearProblem(b))
+	warn(untaxed && out.Exemption == "" && pr.TaxRateOn(b.First, "") > 0, reason.New("billing/no-exemption"))
+	warn(p.Problem == nil || p.Problem.Code != "billing/two-years", pr.YearProblem(b))
 	warn(p.Problem == nil, p.Draft.Uncharged(b))
 	warn(p.Problem == nil && len(p.Draft.Cancelled) > 0 && p.Draft.CancelledTotal() != b.Total(),
 		reason.New("billing/again", reason.Amount{N: p.Draft.CancelledTotal(), Unit: c.Unit}))
@@ -180,13 +181,13 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 }
 
 // dateOrderWarning returns a warning if the next number of a series would be dated before the last, and otherwise nil.
-func dateOrderWarning(v *View, first string, day bank.Day) *reason.Reason {
-	_, next, err := v.State.Invoices.NextNumber(first)
+func dateOrderWarning(pr *Presenter, first string, day bank.Day) *reason.Reason {
+	_, next, err := pr.State.Invoices.NextNumber(first)
 	if err != nil { // a write-off has no series
 		return nil
 	}
 	series, _ := invoice.ParseSeries(first)
-	if last, ok := v.State.Invoices.WithNumber(series.Number(next - 1)); ok && last.Day > day {
+	if last, ok := pr.State.Invoices.WithNumber(series.Number(next - 1)); ok && last.Day > day {
 		return reason.New("billing/date-order", last.Number, last.Day.String())
 	}
 	return nil

@@ -25,10 +25,10 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 			entries, worked := []string{k.workForElm("3", days[0]), k.workForElm("3", days[1])}, []int{3, 3}
 			var invoices []string
 			issue := func() {
-				w := wish.IssueInvoice{Client: "Elm"}
-				if p := k.prepare(w.Prepare); p.Problem == nil {
+				cmd := wish.IssueInvoice{Client: "Elm"}
+				if p := k.prepare(cmd.Prepare); p.Problem == nil {
 					t.Log("issue", p.Body.Bill.Total(), p.Draft.Doubts)
-					if id := k.do(w); p.Body.Bill.Total() > 0 {
+					if id := k.do(cmd); p.Body.Bill.Total() > 0 {
 						invoices = append(invoices, id)
 					}
 				}
@@ -37,20 +37,20 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 				switch i, step := r.IntN(2), r.IntN(5); {
 				case step < 2:
 					worked[i] = (worked[i]+r.IntN(5))%6 + 1
-					w := wish.CorrectHours{Entry: entries[i], Hours: fmt.Sprint(worked[i])}
+					cmd := wish.CorrectHours{Entry: entries[i], Hours: fmt.Sprint(worked[i])}
 					if r.IntN(4) == 0 {
-						w.Day = days[r.IntN(3)]
+						cmd.Day = days[r.IntN(3)]
 					}
-					t.Log("correct", i, w.Hours, w.Day)
-					k.do(w)
+					t.Log("correct", i, cmd.Hours, cmd.Day)
+					k.do(cmd)
 				case step < 4 || len(invoices) == 0:
 					issue()
 				default:
 					i = r.IntN(len(invoices))
-					w := wish.CreditInvoice{Invoice: invoices[i], Rebill: true}
-					if p := k.prepare(w.Prepare); p.Problem == nil {
+					cmd := wish.CreditInvoice{Invoice: invoices[i], Rebill: true}
+					if p := k.prepare(cmd.Prepare); p.Problem == nil {
 						t.Log("cancel", i, p.Body.Bill.Total())
-						k.do(w)
+						k.do(cmd)
 					}
 				}
 			}
@@ -81,18 +81,18 @@ func TestNewQuantityBesideACancelledOneHasTheNewPrice(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "1"})
-	w := wish.IssueInvoice{Client: "Elm", Through: "2024-01", Lines: []wish.InvoiceLine{{Text: "Miles", Quantity: "30"}}}
-	k.do(wish.CreditInvoice{Invoice: k.do(w), Rebill: true})
+	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-01", Lines: []wish.InvoiceLine{{Text: "Miles", Quantity: "30"}}}
+	k.do(wish.CreditInvoice{Invoice: k.do(cmd), Rebill: true})
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "2", From: "2024-02"})
-	w.Through, w.Lines = "2024-02", []wish.InvoiceLine{{Text: "Miles", Quantity: "35"}, w.Lines[0]}
-	p := k.prepare(w.Prepare)
+	cmd.Through, cmd.Lines = "2024-02", []wish.InvoiceLine{{Text: "Miles", Quantity: "35"}, cmd.Lines[0]}
+	p := k.prepare(cmd.Prepare)
 	k.wantBilled("cents", p.Body.Bill.Total(), "11900")
 }
 
 // prepare returns a draft, with any error as its problem.
-func (k bookkeeping) prepare(f func(*desk.Desk) (wish.PreparedInvoice, error)) wish.PreparedInvoice {
-	return nodetest.Ask(k.ana.House, func(d *desk.Desk) wish.PreparedInvoice {
-		p, err := f(d)
+func (k bookkeeping) prepare(f func(*desk.View) (wish.PreparedInvoice, error)) wish.PreparedInvoice {
+	return nodetest.Ask(k.ana.House, func(v *desk.View) wish.PreparedInvoice {
+		p, err := f(v)
 		errors.As(err, &p.Problem)
 		return p
 	})

@@ -23,11 +23,11 @@ func TestUnansweredCorrectionTakesNothingBack(t *testing.T) {
 	k.do(wish.ReviewHours{Entries: []string{entry}, Decline: true})
 	k.wantBilled("after it was declined", k.draftTotal(""), "35.70")
 	k.do(wish.ReviewHours{Entries: []string{entry}, Decline: true})
-	k.wantBilled("after the hours were declined", askBank(k.ana, api.InvoiceDraftR, wish.IssueInvoice{Client: "Elm"}).Net, "-30.00")
+	k.wantBilled("after the hours were declined", askBank(k.ana, api.InvoiceDraftRoute, wish.IssueInvoice{Client: "Elm"}).Net, "-30.00")
 }
 
 func (k bookkeeping) draftLines() (all []string) {
-	for _, l := range askBank(k.ana, api.InvoiceDraftR, wish.IssueInvoice{Client: "Elm"}).Lines {
+	for _, l := range askBank(k.ana, api.InvoiceDraftRoute, wish.IssueInvoice{Client: "Elm"}).Lines {
 		all = append(all, l.Text+" "+l.Quantity+"×"+l.Price+"="+l.Amount)
 	}
 	return all
@@ -115,7 +115,7 @@ func TestQuantitiesFollowThePriceOfTheirWork(t *testing.T) {
 	k.wantBilled("the extra invoice and the draft", k.printed("R-10").Total+" "+k.draftTotal(""), "7.14 52.95")
 
 	retyped := wish.IssueInvoice{Client: "Elm", Until: "2024-02-29", Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "100"}}}
-	k.wantBilled("with another quantity", askBank(k.ana, api.InvoiceDraftR, retyped).Total, "11.90")
+	k.wantBilled("with another quantity", askBank(k.ana, api.InvoiceDraftRoute, retyped).Total, "11.90")
 
 	price("0.15", "2024-01")
 	k.do(wish.SetBillingTerms{Client: "Elm", Tax: new("0"), Exemption: new("Reverse charge")})
@@ -173,8 +173,8 @@ func TestLateHourLeavesNewWordsTheirPrice(t *testing.T) {
 	}
 	work := wish.AddHours{Hours: "7", Day: "2024-02-05", Who: "Bo", Client: "Oak"}
 	bill := func(through string) string {
-		w := wish.IssueInvoice{Client: "Oak", Through: through, Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "1000"}}}
-		return k.printed(k.do(w)).Total
+		cmd := wish.IssueInvoice{Client: "Oak", Through: through, Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "1000"}}}
+		return k.printed(k.do(cmd)).Total
 	}
 	k.do(work)
 	k.wantBilled("February", bill("2024-02"), "238.00")
@@ -192,8 +192,8 @@ func TestQuantitiesFollowRemovedAndNewEntries(t *testing.T) {
 		return k.do(wish.AddHours{Hours: "10", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Night"})
 	}
 	entry := night("2024-02-05")
-	w := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{{Text: "Night", Quantity: "1"}}}
-	k.do(wish.CreditInvoice{Invoice: k.do(w), Rebill: true})
+	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{{Text: "Night", Quantity: "1"}}}
+	k.do(wish.CreditInvoice{Invoice: k.do(cmd), Rebill: true})
 	night("2024-03-04")
 	again := wish.IssueInvoice{Client: "Elm", Through: "2024-03"}
 	k.wantBilled("the new night is missed", k.draftWarns(again, "billing/no-quantity"), "true")
@@ -202,7 +202,7 @@ func TestQuantitiesFollowRemovedAndNewEntries(t *testing.T) {
 	k.do(again)
 
 	k.do(wish.CorrectHours{Entry: entry, Client: new(""), BilledAs: new("")})
-	drafts := nodetest.Ask(k.ana.House, func(d *desk.Desk) []desk.InvoiceDraft { return d.InvoiceDrafts(d.Today()) })
+	drafts := nodetest.Ask(k.ana.House, func(v *desk.View) []desk.InvoiceDraft { return v.InvoiceDrafts(v.Today()) })
 	k.wantBilled("the removed night", drafts[0].Doubts[0].Code, "billing/removed-count")
 }
 
@@ -222,13 +222,13 @@ func TestSecondJobOfAMonthKeepsItsPrice(t *testing.T) {
 	k := newBilling(t)
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Words", Amount: "1", From: "2024-01"})
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Words", Amount: "2", From: "2024-03"})
-	w := wish.IssueInvoice{Client: "Elm", Through: "2024-03", Lines: []wish.InvoiceLine{{Text: "Words"}}}
+	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-03", Lines: []wish.InvoiceLine{{Text: "Words"}}}
 	for _, day := range []string{"2024-02-05", "2024-02-20"} {
 		k.do(wish.AddHours{Hours: "1", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Words"})
-		w.Lines[0].Price = "2"
-		k.wantBilled("warned of March's price", k.draftWarns(w, "billing/later-price"), "true")
-		w.Lines[0].Price = ""
-		k.wantBilled(day, k.printed(k.do(w)).Lines[0].Price, "1.00")
+		cmd.Lines[0].Price = "2"
+		k.wantBilled("warned of March's price", k.draftWarns(cmd, "billing/later-price"), "true")
+		cmd.Lines[0].Price = ""
+		k.wantBilled(day, k.printed(k.do(cmd)).Lines[0].Price, "1.00")
 	}
 }
 

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // billingCommands lists the commands for billing clients, and for tax.
-var billingCommands = []Wish{
+var billingCommands = []CommandSpec{
 	declareCommand[wish.IssueInvoice]("issue-invoice", "bill a client, as a treasurer"),
 	declareCommand[wish.IssueInvoices]("issue-invoices", "issue all drafts that are ready, as a treasurer"),
 	declareCommand[wish.CreditInvoice]("credit-invoice", "issue a credit note or write off a debt, as a treasurer"),
@@ -18,22 +18,23 @@ var billingCommands = []Wish{
 
 // The endpoints for billing clients, and for tax.
 var (
-	InvoiceDraftsR = query(listInvoiceDrafts, Route[InvoiceDraftsQ, InvoiceDraftsA]{Path: "billing/drafts",
-		Does: "draft the invoices of all clients"})
-	InvoiceDraftR = query(getInvoiceDraft, Route[wish.IssueInvoice, InvoiceDraft]{Path: "billing/draft", Acts: true,
+	InvoiceDraftsRoute = query(listInvoiceDrafts,
+		Route[InvoiceDraftsRequest, InvoiceDraftsResponse]{Path: "billing/drafts",
+			Does: "draft the invoices of all clients"})
+	InvoiceDraftRoute = query(getInvoiceDraft, Route[wish.IssueInvoice, InvoiceDraft]{Path: "billing/draft", Acts: true,
 		Does: "show the invoice that issue-invoice would issue"})
-	CreditDraftR = query(getCreditDraft, Route[wish.CreditInvoice, InvoiceDraft]{Path: "billing/credit-draft",
+	CreditDraftRoute = query(getCreditDraft, Route[wish.CreditInvoice, InvoiceDraft]{Path: "billing/credit-draft",
 		Acts: true, Does: "show the credit note that credit-invoice would issue"})
-	ClientInvoiceR = query(getClientInvoice, Route[IDQ, ClientInvoice]{Path: "billing/invoice",
+	ClientInvoiceRoute = query(getClientInvoice, Route[IDRequest, ClientInvoice]{Path: "billing/invoice",
 		Does: "get all that is printed on an invoice that Coop wrote, by its number or ID"})
-	OverdueR = query(listOverdue, Route[Nothing, OverdueA]{Path: "billing/overdue",
+	OverdueRoute = query(listOverdue, Route[Nothing, OverdueResponse]{Path: "billing/overdue",
 		Does: "list the issued invoices that are overdue"})
-	BillingSetupR = query(getBillingSetup, Route[Nothing, BillingSetup]{Path: "billing/setup",
+	BillingSetupRoute = query(getBillingSetup, Route[Nothing, BillingSetup]{Path: "billing/setup",
 		Does: "get the co-op's details for invoices, and its tax"})
-	BillingTermsR = query(getBillingTerms, Route[IDQ, BillingTerms]{Path: "billing/terms",
+	BillingTermsRoute = query(getBillingTerms, Route[IDRequest, BillingTerms]{Path: "billing/terms",
 		Does: "get a client's fees, prices and tax rate, by their name or ID"})
-	TaxReportR = query(getTaxReport, Route[TaxReportQ, TaxReportA]{Path: "tax/report",
+	TaxReportRoute = query(getTaxReport, Route[TaxReportRequest, TaxReportResponse]{Path: "tax/report",
 		Does: "get the tax on sales and purchases by rate, for a range of days"})
-	TaxFileR = call((*Server).getTaxFile, Route[TaxReportQ, ReportFileA]{Path: "tax/file",
+	TaxFileRoute = call((*Server).getTaxFile, Route[TaxReportRequest, ReportFileResponse]{Path: "tax/file",
 		Does: "export the tax report as xlsx, with the registers of invoices issued and received"})
 )

@@ -42,13 +42,13 @@ type (
 	}
 )
 
-func getBillingSetup(v *View, _ Nothing) (BillingSetup, error) {
-	s, tax := v.State.Invoices.Setup(), v.State.Invoices.Tax()
+func getBillingSetup(pr *Presenter, _ Nothing) (BillingSetup, error) {
+	s, tax := pr.State.Invoices.Setup(), pr.State.Invoices.Tax()
 	out := BillingSetup{
-		InvoiceParty: InvoiceParty{cmp.Or(s.Name, v.State.People.Name), s.Address, s.TaxNumber}, Footer: s.Footer,
+		InvoiceParty: InvoiceParty{cmp.Or(s.Name, pr.State.People.Name), s.Address, s.TaxNumber}, Footer: s.Footer,
 		Exemption: s.Exemption, Paper: "a4", TaxName: tax.Name, TaxRates: convertAll(tax.Rates, category.Percent),
 	}
-	out.Next, _, _ = v.State.Invoices.NextNumber(v.InvoiceSeries(v.Today())) // issuing says why there is none
+	out.Next, _, _ = pr.State.Invoices.NextNumber(pr.InvoiceSeries(pr.Today())) // issuing says why there is none
 	if s.Letter {
 		out.Paper = "letter"
 	}
@@ -58,34 +58,34 @@ func getBillingSetup(v *View, _ Nothing) (BillingSetup, error) {
 	return out, nil
 }
 
-func getBillingTerms(v *View, q IDQ) (BillingTerms, error) {
-	c, err := v.FindClient(q.ID)
-	t, _ := v.State.Invoices.Terms.Get(c.ID)
+func getBillingTerms(pr *Presenter, q IDRequest) (BillingTerms, error) {
+	c, err := pr.FindClient(q.ID)
+	t, _ := pr.State.Invoices.Terms.Get(c.ID)
 	t.Client = c.ID
-	return billingTerms(v, t), err
+	return billingTerms(pr, t), err
 }
 
-func billingTerms(v *View, t invoice.Terms) BillingTerms {
+func billingTerms(pr *Presenter, t invoice.Terms) BillingTerms {
 	percent := func(choice category.Code) string {
 		if rate, ok := choice.TaxRate(); ok {
 			return category.Percent(rate)
 		}
 		return ""
 	}
-	account, _ := v.State.Ledger.Owners.Get(t.Client)
+	account, _ := pr.State.Ledger.Owners.Get(t.Client)
 	out := BillingTerms{
-		v.who(t.Client), account.Unit, t.Service, percent(t.Tax), t.Inclusive, t.Exemption, []ClientPrice{},
+		pr.who(t.Client), account.Unit, t.Service, percent(t.Tax), t.Inclusive, t.Exemption, []ClientPrice{},
 	}
 	for _, p := range t.Prices {
 		row := ClientPrice{
-			Text: p.Text, Amount: unitPrice(v, p.Amount, p.Fine, account.Unit), Per: "each", Tax: percent(p.Tax),
+			Text: p.Text, Amount: unitPrice(pr, p.Amount, p.Fine, account.Unit), Per: "each", Tax: percent(p.Tax),
 		}
 		if p.Covers {
 			row.Per = "retainer"
 		} else if p.Monthly {
 			row.Per = "month"
 		} else if p.Hourly {
-			row.Per, row.Who = "hour", v.whos(p.Workers)
+			row.Per, row.Who = "hour", pr.whos(p.Workers)
 		}
 		if p.From > 1 {
 			row.From = p.From.String()

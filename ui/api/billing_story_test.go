@@ -131,7 +131,7 @@ func (c *cleaners) work(month time.Time) {
 
 // statement imports rows as the bank writes them. Ana agrees to each guess, and no line may stay unexplained.
 func (c *cleaners) statement(rows string, categories ...string) {
-	q := api.BankImportQ{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
+	q := api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
 	for i, l := range c.importLines(c.ana, q, rows).Lines {
 		if i < len(categories) {
 			q.Assign = append(q.Assign, api.BankChoice{Line: l.Line, Category: categories[i]})
@@ -195,11 +195,11 @@ func (c *cleaners) billMonth(month time.Time) {
 
 // payMonth books the pay that comes back from the payroll office, and its transfers.
 func (c *cleaners) payMonth(month time.Time) {
-	w, day, rows, deductions := wish.EnterWages{Month: month.Format("2006-01")}, month.AddDate(0, 1, 14), "", 0
+	cmd, day, rows, deductions := wish.EnterWages{Month: month.Format("2006-01")}, month.AddDate(0, 1, 14), "", 0
 	for _, name := range slices.Sorted(maps.Keys(c.worked)) {
 		gross := halfUp(1550*c.worked[name], 60) // Coop is not told this, and the spending shows whether it agrees
 		net, employer := gross*3/4, gross/5
-		w.Slips = append(w.Slips, wish.WageFigures{Who: name, Net: inEuros(net), Employer: inEuros(employer)})
+		cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: name, Net: inEuros(net), Employer: inEuros(employer)})
 		c.wages, deductions = c.wages+gross+employer, deductions+gross+employer-net
 		c.spending[month.Year()] += gross + employer
 		rows += c.row(day, -net, name, "Wage")
@@ -211,9 +211,9 @@ func (c *cleaners) payMonth(month time.Time) {
 		}
 	}
 	clear(c.worked)
-	c.do(w)
+	c.do(cmd)
 	nodetest.AwaitSame(c.houses()...)
-	second.Does(wish.ReviewWages{Month: w.Month})
+	second.Does(wish.ReviewWages{Month: cmd.Month})
 	nodetest.AwaitSame(c.houses()...)
 	c.statement(rows + c.row(day, -deductions, "Social insurance", "Payroll"))
 }
@@ -246,7 +246,7 @@ func TestBillingFromNovemberToFebruary(t *testing.T) {
 		case time.January:
 			c.workers["Gus Berg"].Does(wish.Leave{Coop: "Bright"})
 			gus := c.workers["Gus Berg"].See().Me.ID
-			c.ana.Await("Gus has left", func(d *desk.Desk) bool { return !slices.Contains(d.State.People.Voters(), gus) })
+			c.ana.Await("Gus has left", func(v *desk.View) bool { return !slices.Contains(v.State.People.Voters(), gus) })
 			c.names = slices.DeleteFunc(c.names, func(name string) bool { return name == "Gus Berg" })
 			c.taxes = c.taxDue["2024-11"] + c.taxDue["2024-12"]
 			c.statement(c.row(month.AddDate(0, 0, 24), -c.taxes, "Tax office", "Fourth quarter"), "VAT")
@@ -267,13 +267,13 @@ func (c *cleaners) checkBooks(first time.Time) {
 	for i := range 5 {
 		month := first.AddDate(0, i, 0)
 		for basis, want := range map[string]map[string]int{"invoice": c.taxDue, "payment": c.taxByPay} {
-			q := api.TaxReportQ{From: isoDay(month), Until: isoDay(month.AddDate(0, 1, -1)), Basis: basis}
-			c.wantBilled(fmt.Sprint("the tax ", q), askBank(c.ana, api.TaxReportR, q).Due, inEuros(want[q.From[:7]]))
+			q := api.TaxReportRequest{From: isoDay(month), Until: isoDay(month.AddDate(0, 1, -1)), Basis: basis}
+			c.wantBilled(fmt.Sprint("the tax ", q), askBank(c.ana, api.TaxReportRoute, q).Due, inEuros(want[q.From[:7]]))
 		}
 		owed += c.taxDue[month.Format("2006-01")]
 	}
 	for year, income := range c.income {
-		r := askBank(c.ana, api.YearReportR, api.YearReportQ{Year: fmt.Sprint(year)})
+		r := askBank(c.ana, api.YearReportRoute, api.YearReportRequest{Year: fmt.Sprint(year)})
 		c.wantBilled("income and surplus", r.Income.Amount+" "+r.Surplus.Amount,
 			inEuros(income)+" "+inEuros(income-c.spending[year]))
 	}

@@ -27,23 +27,23 @@ func billingSubject() subject {
 }
 
 // writeInvoiceEvents writes the due dates of unpaid invoices for a treasurer.
-func writeInvoiceEvents(w *ical.Writer, v *View) {
-	if !v.Me.Holds(member.Treasurer) {
+func writeInvoiceEvents(w *ical.Writer, pr *Presenter) {
+	if !pr.Me.Holds(member.Treasurer) {
 		return
 	}
-	for _, o := range v.InvoicesDueBefore(bank.MaxDay) {
-		if number := desk.InvoiceNumber(v.State, o.Invoice); number != "" && v.State.Invoices.Bills.Has(o.ID) {
-			summary := v.label(reason.New("billing/event-due", number, o.Supplier))
+	for _, o := range pr.InvoicesDueBefore(bank.MaxDay) {
+		if number := desk.InvoiceNumber(pr.State, o.Invoice); number != "" && pr.State.Invoices.Bills.Has(o.ID) {
+			summary := pr.label(reason.New("billing/event-due", number, o.Supplier))
 			w.Event("invoice", o.ID, "DTSTART;VALUE=DATE:"+o.Due.Time().Format("20060102"), summary)
 		}
 	}
 }
 
-func clientInvoiceRows(v *View, p *rowPage) error {
+func clientInvoiceRows(pr *Presenter, p *rowPage) error {
 	rank := func(in invoice.Invoice) int64 { return in.Rank }
-	return eachInPage(p, v.State.Invoices.Invoices, rank, func(id record.ID, in invoice.Invoice) error {
-		if v.State.Invoices.Bills.Has(id) && !in.Withdrawn {
-			p.add(clientInvoice(v, in))
+	return eachInPage(p, pr.State.Invoices.Invoices, rank, func(id record.ID, in invoice.Invoice) error {
+		if pr.State.Invoices.Bills.Has(id) && !in.Withdrawn {
+			p.add(clientInvoice(pr, in))
 		}
 		return nil
 	})
@@ -67,9 +67,9 @@ func (in ClientInvoice) cells() []cell {
 	}
 }
 
-func billingTermsRows(v *View, p *rowPage) error {
-	show := func(t invoice.Terms) BillingTerms { return billingTerms(v, t) }
-	return addRows(p, v.State.Invoices.Terms, func(invoice.Terms) int64 { return 0 }, show)
+func billingTermsRows(pr *Presenter, p *rowPage) error {
+	show := func(t invoice.Terms) BillingTerms { return billingTerms(pr, t) }
+	return addRows(p, pr.State.Invoices.Terms, func(invoice.Terms) int64 { return 0 }, show)
 }
 
 func (t BillingTerms) cells() []cell {

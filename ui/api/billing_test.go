@@ -40,7 +40,7 @@ func (k bookkeeping) workForElm(hours, day string) string {
 
 func (k bookkeeping) printed(invoice string) api.ClientInvoice {
 	k.ana.t.Helper()
-	return askBank(k.ana, api.ClientInvoiceR, api.IDQ{ID: invoice})
+	return askBank(k.ana, api.ClientInvoiceRoute, api.IDRequest{ID: invoice})
 }
 
 func (k bookkeeping) wantBilled(what string, got any, want string) {
@@ -50,13 +50,13 @@ func (k bookkeeping) wantBilled(what string, got any, want string) {
 }
 
 func (k bookkeeping) draftTotal(through string) string {
-	return askBank(k.ana, api.InvoiceDraftR, wish.IssueInvoice{Client: "Elm", Through: through}).Total
+	return askBank(k.ana, api.InvoiceDraftRoute, wish.IssueInvoice{Client: "Elm", Through: through}).Total
 }
 
 func (k bookkeeping) taxOf(month, basis string) string {
 	first, _ := time.Parse("2006-01", month)
 	last := first.AddDate(0, 1, -1).Format(time.DateOnly)
-	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: month + "-01", Until: last, Basis: basis})
+	r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: month + "-01", Until: last, Basis: basis})
 	return fmt.Sprint(r.Sales, r.Purchases)
 }
 
@@ -68,7 +68,7 @@ func (k bookkeeping) approveCosts() {
 }
 
 func (k bookkeeping) overdue() (all []string) {
-	for _, o := range askBank(k.ana, api.OverdueR, api.Nothing{}).Invoices {
+	for _, o := range askBank(k.ana, api.OverdueRoute, api.Nothing{}).Invoices {
 		if all = append(all, o.Number+" "+o.Left); o.Assumed {
 			all = append(all, "assumed")
 		}
@@ -85,13 +85,13 @@ func TestBillingRoundsEachLineOnceAndTaxByRate(t *testing.T) {
 		k.workForElm("0:10", day)
 	}
 	cent := wish.InvoiceLine{Text: "Bag", Quantity: "0.5", Price: "0.13", Tax: "7"}
-	w := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{cent, cent}}
-	draft := askBank(k.ana, api.InvoiceDraftR, w)
+	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{cent, cent}}
+	draft := askBank(k.ana, api.InvoiceDraftRoute, cmd)
 	k.wantBilled("the warning", draft.Warnings[0].Code, "billing/two-years")
 	k.wantBilled("the taxes", draft.Taxes, "[{0 5.00 0.00 5.00} {7 0.14 0.01 0.15} {19 14.52 2.76 17.28}]")
 	k.do(wish.SetBillingTerms{Client: "Elm", Inclusive: new(true)})
 	k.ana.Refuses(wish.IssueInvoice{Client: "Elm", Through: "2024-02", Seen: draft.Digest.String()}, "billing/draft-changed")
-	in := k.printed(k.do(w))
+	in := k.printed(k.do(cmd))
 	k.wantBilled("the included taxes", in.Taxes, "[{0 5.00 0.00 5.00} {7 0.13 0.01 0.14} {19 12.20 2.32 14.52}]")
 	k.wantBilled("the end of the code", strings.Split(in.PayTo.Code, "\n")[7:], "[EUR19.66   R-8]")
 }
@@ -126,7 +126,7 @@ func TestBillingApartLeavesNoGapAndBillsNothingTwice(t *testing.T) {
 	k.bill("r 9", "5", "2024-01-01")
 	k.ana.street.Part(k.bo.House)
 	twice, other := k.bo.Does(extraInvoice("10")), k.bo.Does(wish.IssueInvoice{Client: "Oak"})
-	k.wantBilled("an unconfirmed number", askBank(k.bo, api.ClientInvoiceR, api.IDQ{ID: other.String()}).Number, "")
+	k.wantBilled("an unconfirmed number", askBank(k.bo, api.ClientInvoiceRoute, api.IDRequest{ID: other.String()}).Number, "")
 	first := k.ana.Does(extraInvoice("10"))
 	k.ana.Does(wish.AddHours{Hours: "2", Day: "2024-02-05", Who: "Bo", Client: "Oak"})
 	k.ana.street.Meet(k.ana.House, k.bo.House)
@@ -174,16 +174,16 @@ func TestBillingCreditReducesItsOwnInvoice(t *testing.T) {
 
 func TestTaxOfInstalmentsAndBadDebts(t *testing.T) {
 	k := newBilling(t)
-	w := extraInvoice("100")
-	w.Lines = append(w.Lines, wish.InvoiceLine{Text: "Flowers", Price: "100", Tax: "7"})
-	id := k.do(w)
+	cmd := extraInvoice("100")
+	cmd.Lines = append(cmd.Lines, wish.InvoiceLine{Text: "Flowers", Price: "100", Tax: "7"})
+	id := k.do(cmd)
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "169.50", Other: id, Day: "2024-04-02"})
 	lost := k.do(wish.CreditInvoice{Invoice: id, WriteOff: true, Day: "2024-05-02"})
 	k.wantBilled("March", k.taxOf("2024-03", "invoice"), "[{7 100.00 7.00 107.00} {19 100.00 19.00 119.00}] []")
 	k.wantBilled("May", k.taxOf("2024-05", "invoice"), "[{7 -25.00 -1.75 -26.75} {19 -25.00 -4.75 -29.75}] []")
 	k.wantBilled("April by payment", k.taxOf("2024-04", "payment"), "[{7 75.00 5.25 80.25} {19 75.00 14.25 89.25}] []")
 	k.wantBilled("other months by payment", k.taxOf("2024-03", "payment")+k.taxOf("2024-05", "payment"), "[] [][] []")
-	k.wantBilled("the surplus", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Surplus.Amount, "150.00")
+	k.wantBilled("the surplus", askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2024"}).Surplus.Amount, "150.00")
 	k.do(wish.WithdrawInvoice{Invoice: lost})
 	k.wantBilled("after undoing it", k.overdue(), "[R-8 56.50]")
 }
@@ -201,7 +201,7 @@ func TestTaxOfPurchasesCountsOnce(t *testing.T) {
 	k.approveCosts()
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "238", Out: true, Other: id, Day: "2024-04-02"})
 	k.do(spend("39.50", "office", "19%=3.80", "7%=0.70"))
-	k.importLines(k.ana, api.BankImportQ{Assign: []api.BankChoice{{Line: 1, Category: "rent+19%"}}},
+	k.importLines(k.ana, api.BankImportRequest{Assign: []api.BankChoice{{Line: 1, Category: "rent+19%"}}},
 		"2024-03-06,-119.00,Hall,Rent,\n")
 	k.do(spend("10", "VAT"))
 	for code, categories := range map[string][]string{
@@ -213,27 +213,27 @@ func TestTaxOfPurchasesCountsOnce(t *testing.T) {
 	k.wantBilled("February", k.taxOf("2024-02", "invoice"), "[] [{19 200.00 38.00 238.00}]")
 	k.wantBilled("April by payment", k.taxOf("2024-04", "payment"), "[] [{19 200.00 38.00 238.00}]")
 	k.wantBilled("March", k.taxOf("2024-03", "invoice"), "[] [{0 5.00 0.00 5.00} {7 10.00 0.70 10.70} {19 120.00 22.80 142.80}]")
-	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-01-01"})
+	r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-01-01"})
 	k.wantBilled("due, paid and owed", []string{r.Due, r.Paid, r.Owed}, "[-61.50 10.00 -71.50]")
-	k.wantBilled("spending", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Spending.Amount, "335.00")
+	k.wantBilled("spending", askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2024"}).Spending.Amount, "335.00")
 }
 
 func TestBillingAgainKeepsTypedLines(t *testing.T) {
 	k := newBilling(t)
 	k.do(wish.SaveClient{Client: "Elm", Rate: "42"})
 	k.workForElm("16", "2023-11-05")
-	w := wish.IssueInvoice{Client: "Elm", Through: "2023-11"}
-	w.Lines = []wish.InvoiceLine{{Text: "Less deposit", Price: "-300"}}
-	id := k.do(w)
+	cmd := wish.IssueInvoice{Client: "Elm", Through: "2023-11"}
+	cmd.Lines = []wish.InvoiceLine{{Text: "Less deposit", Price: "-300"}}
+	id := k.do(cmd)
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "372", Other: id})
 	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
 	k.approveCosts()
 	k.wantBilled("the draft", k.draftTotal("2023-11"), "372.00")
-	k.wantBilled("with the line typed again", askBank(k.ana, api.InvoiceDraftR, w).Total, "372.00")
+	k.wantBilled("with the line typed again", askBank(k.ana, api.InvoiceDraftRoute, cmd).Total, "372.00")
 	k.do(wish.IssueInvoices{Through: "2023-11"})
 	k.wantBilled("the new invoice and the next draft", k.printed("R-10").Total+" "+k.draftTotal(""), "372.00 0.00")
 	k.do(extraInvoice("10"))
-	calendar := askBank(k.ana, api.ICalR, api.Nothing{}).Calendar
+	calendar := askBank(k.ana, api.ICalRoute, api.Nothing{}).Calendar
 	k.wantBilled("due dates in the calendar", strings.Count(calendar, "to Elm is due"), "1")
 }
 
@@ -265,12 +265,12 @@ func TestBillingNumbersAnInvoiceThatADepositCovers(t *testing.T) {
 		k.wantBilled("what is overdue", k.overdue(), "[]")
 		k.wantBilled("the tax by date", k.taxOf("2024-03", "invoice"), c.taxes)
 		k.wantBilled("the tax by payment", k.taxOf("2024-03", "payment"), c.taxes)
-		k.wantBilled("the tax in the books", askBank(k.ana, api.TaxReportR, api.TaxReportQ{}).Owed, c.owed)
+		k.wantBilled("the tax in the books", askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{}).Owed, c.owed)
 
 		k.ana.Refuses(wish.CreditInvoice{Invoice: "R-8", Amount: "1"}, "billing/zero-whole")
 		note := k.printed(k.do(wish.CreditInvoice{Invoice: "R-8", Rebill: true, Day: "2024-03-02"}))
 		k.wantBilled("the credit note", []string{note.Kind, note.Number, note.Total}, "[credit-note R-9 0.00]")
-		k.wantBilled("the tax after it", askBank(k.ana, api.TaxReportR, api.TaxReportQ{}).Owed, "0.00")
+		k.wantBilled("the tax after it", askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{}).Owed, "0.00")
 		k.ana.Refuses(wish.CreditInvoice{Invoice: "R-8"}, "billing/nothing-left")
 		k.ana.Refuses(wish.CreditInvoice{Invoice: "R-9"}, "billing/not-creditable")
 		again := k.printed(k.do(wish.IssueInvoice{Client: "Elm"}))
@@ -283,7 +283,7 @@ func TestBillingADepositLeavesDayRatesToBill(t *testing.T) {
 	k.do(wish.SaveClient{Client: "Elm", Rate: "0"})
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Day", Amount: "450"})
 	periods := func(through string) (all []string) {
-		for _, d := range askBank(k.ana, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: through}).Drafts {
+		for _, d := range askBank(k.ana, api.InvoiceDraftsRoute, api.InvoiceDraftsRequest{Through: through}).Drafts {
 			all = append(all, d.From, d.Until)
 		}
 		return all
@@ -341,14 +341,14 @@ func TestBillingAgainWarnsOfALostDiscount(t *testing.T) {
 	k.do(wish.CreditInvoice{Invoice: id, Amount: "11.90"})
 	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
 	k.ana.Refuses(wish.IssueInvoices{}, "billing/none-ready")
-	w := wish.IssueInvoice{Client: "Elm"}
-	k.wantBilled("a warning without the discount", k.draftWarns(w, "billing/again"), "true")
-	w.Lines = []wish.InvoiceLine{{Text: "Goodwill", Price: "-10"}}
-	k.wantBilled("a warning with it", k.draftWarns(w, "billing/again"), "false")
+	cmd := wish.IssueInvoice{Client: "Elm"}
+	k.wantBilled("a warning without the discount", k.draftWarns(cmd, "billing/again"), "true")
+	cmd.Lines = []wish.InvoiceLine{{Text: "Goodwill", Price: "-10"}}
+	k.wantBilled("a warning with it", k.draftWarns(cmd, "billing/again"), "false")
 }
 
-func (k bookkeeping) draftWarns(w wish.IssueInvoice, code string) bool {
-	for _, warning := range askBank(k.ana, api.InvoiceDraftR, w).Warnings {
+func (k bookkeeping) draftWarns(cmd wish.IssueInvoice, code string) bool {
+	for _, warning := range askBank(k.ana, api.InvoiceDraftRoute, cmd).Warnings {
 		if warning.Code == code {
 			return true
 		}
@@ -358,34 +358,34 @@ func (k bookkeeping) draftWarns(w wish.IssueInvoice, code string) bool {
 
 func TestBillingCreditsNoHoursThatAreWrittenOff(t *testing.T) {
 	k := newBilling(t)
-	entry, w := k.workForElm("1", "2024-02-05"), wish.IssueInvoice{Client: "Elm"}
-	lost := k.do(wish.CreditInvoice{Invoice: k.do(w), WriteOff: true})
+	entry, cmd := k.workForElm("1", "2024-02-05"), wish.IssueInvoice{Client: "Elm"}
+	lost := k.do(wish.CreditInvoice{Invoice: k.do(cmd), WriteOff: true})
 	k.do(wish.CorrectHours{Entry: entry, Hours: "0:30"})
-	k.ana.Refuses(w, "billing/written-off")
+	k.ana.Refuses(cmd, "billing/written-off")
 	k.do(wish.WithdrawInvoice{Invoice: lost})
-	credit := k.printed(k.do(w))
+	credit := k.printed(k.do(cmd))
 	k.wantBilled("the credit", credit.Total+" "+credit.Corrects.Number, "-17.85 R-8")
 }
 
 func TestBillingCountsADepositInTheYearOfItsWork(t *testing.T) {
-	k, w := newBilling(t), extraInvoice("1000")
-	w.Day = "2024-12-03"
-	k.wantBilled("a warning without a day of service", k.draftWarns(w, "billing/deposit-year"), "true")
-	w.From = "2025-01-05"
-	k.wantBilled("a warning with one", k.draftWarns(w, "billing/deposit-year"), "false")
-	k.do(w)
-	next := askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2025"})
+	k, cmd := newBilling(t), extraInvoice("1000")
+	cmd.Day = "2024-12-03"
+	k.wantBilled("a warning without a day of service", k.draftWarns(cmd, "billing/deposit-year"), "true")
+	cmd.From = "2025-01-05"
+	k.wantBilled("a warning with one", k.draftWarns(cmd, "billing/deposit-year"), "false")
+	k.do(cmd)
+	next := askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2025"})
 	k.wantBilled("next year's surplus", next.Surplus.Amount, "1000.00")
 }
 
 func TestInvoiceAcrossTwoYearsCountsOnceWhenBilledAgain(t *testing.T) {
 	k := newBilling(t)
-	w := extraInvoice("50")
-	w.Day, w.From, w.Until = "2024-12-02", "2024-12-01", "2025-11-30"
-	k.do(wish.CreditInvoice{Invoice: k.do(w), Rebill: true, Day: "2025-01-05"})
+	cmd := extraInvoice("50")
+	cmd.Day, cmd.From, cmd.Until = "2024-12-02", "2024-12-01", "2025-11-30"
+	k.do(wish.CreditInvoice{Invoice: k.do(cmd), Rebill: true, Day: "2025-01-05"})
 	k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-05"})
 	for year, want := range map[string]string{"2024": "0.00", "2025": "50.00"} {
-		k.wantBilled(year, askBank(k.ana, api.YearReportR, api.YearReportQ{Year: year}).Surplus.Amount, want)
+		k.wantBilled(year, askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: year}).Surplus.Amount, want)
 	}
 }
 
@@ -399,7 +399,7 @@ func TestCorrectionOfARetypedLineIsQuestioned(t *testing.T) {
 	for _, corrected := range []string{"0:45", "0:10"} {
 		k.do(wish.CorrectHours{Entry: entry, Hours: corrected})
 		k.ana.Refuses(wish.IssueInvoices{}, "billing/none-ready")
-		draft := askBank(k.ana, api.InvoiceDraftR, wish.IssueInvoice{Client: "Elm"})
+		draft := askBank(k.ana, api.InvoiceDraftRoute, wish.IssueInvoice{Client: "Elm"})
 		k.wantBilled(corrected, draft.Warnings[0].Code, "billing/retyped")
 	}
 }
@@ -448,9 +448,9 @@ func TestAddedTimeHasThePriceThatWasCharged(t *testing.T) {
 	k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: []wish.InvoiceLine{{Quantity: "8:00", Price: "45"}}})
 	k.do(wish.CorrectHours{Entry: entry, Hours: "9"})
 	k.do(wish.SetUpBilling{Next: new("RE-26-118")})
-	d := k.ana.See()
+	v := k.ana.See()
 	k.wantBilled("the price, and the series of 2030",
-		[]any{d.InvoiceDrafts(d.Today())[0].Lines[0].Price, d.InvoiceSeries(22_000)}, "[4500 RE-30-001]")
+		[]any{v.InvoiceDrafts(v.Today())[0].Lines[0].Price, v.InvoiceSeries(22_000)}, "[4500 RE-30-001]")
 }
 
 func TestBillingRemembersTheRestOfADeposit(t *testing.T) {
@@ -461,12 +461,12 @@ func TestBillingRemembersTheRestOfADeposit(t *testing.T) {
 	k.do(deposit)
 	bill := func(day, deduction string) (remembered bool) {
 		k.workForElm("20", day)
-		w := wish.IssueInvoice{Client: "Elm", Through: day[:7], Day: day[:8] + "28"}
-		remembered = k.draftWarns(w, "billing/deposit") || k.draftWarns(w, "billing/deposit-left")
+		cmd := wish.IssueInvoice{Client: "Elm", Through: day[:7], Day: day[:8] + "28"}
+		remembered = k.draftWarns(cmd, "billing/deposit") || k.draftWarns(cmd, "billing/deposit-left")
 		if deduction != "" {
-			w.Lines = []wish.InvoiceLine{{Text: "Less deposit", Price: deduction}}
+			cmd.Lines = []wish.InvoiceLine{{Text: "Less deposit", Price: deduction}}
 		}
-		k.do(w)
+		k.do(cmd)
 		return remembered
 	}
 	got := []bool{bill("2024-03-21", ""), bill("2024-04-04", "-120"), bill("2024-07-04", "-480"), bill("2024-08-05", "")}

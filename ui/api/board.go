@@ -14,15 +14,16 @@ import (
 
 // The endpoints for boards and committees.
 var (
-	BoardsR = query(listBoards, Route[Nothing, BoardsA]{Path: "boards",
+	BoardsRoute = query(listBoards, Route[Nothing, BoardsResponse]{Path: "boards",
 		Does: "list the boards and committees with their members, powers and totals"})
-	BoardDecisionsR = query(listBoardDecisions, Route[BoardDecisionsQ, ProposalsA]{Path: "board-decisions",
-		Does: "list the proposals that a board has decided or has to decide, newest first"})
+	BoardDecisionsRoute = query(listBoardDecisions,
+		Route[BoardDecisionsRequest, ProposalsResponse]{Path: "board-decisions",
+			Does: "list the proposals that a board has decided or has to decide, newest first"})
 )
 
 type (
-	// BoardsA lists the boards and committees by name.
-	BoardsA struct {
+	// BoardsResponse lists the boards and committees by name.
+	BoardsResponse struct {
 		Boards []Board `json:"boards"`
 	}
 
@@ -43,7 +44,8 @@ type (
 		Decision  *Decision    `json:"decision"` // the decision that last set its powers
 		Renewed   *Decision    `json:"renewed"`  // the decision since which its grants count
 
-		Warning *Said `json:"warning,omitempty"` // what it cannot decide because too few of its members have a device
+		// what it cannot decide because too few of its members have a device
+		Warning *Localized `json:"warning,omitempty"`
 	}
 
 	// BoardSeats are the seats that one election fills.
@@ -59,12 +61,12 @@ type (
 
 	// BoardPower is a kind of effect that a board may decide.
 	BoardPower struct {
-		Kind string `json:"kind"`
-		Name *Said  `json:"name"`
+		Kind string     `json:"kind"`
+		Name *Localized `json:"name"`
 	}
 
-	// BoardDecisionsQ requests a page of a board's proposals.
-	BoardDecisionsQ struct {
+	// BoardDecisionsRequest requests a page of a board's proposals.
+	BoardDecisionsRequest struct {
 		Board string `json:"board"` // its name
 		Page
 	}
@@ -95,31 +97,31 @@ func (b Board) PowerKinds() (kinds []string) {
 	return kinds
 }
 
-func listBoards(v *View, _ Nothing) (BoardsA, error) {
-	out := BoardsA{Boards: convertAll(v.Boards(), v.Board)}
+func listBoards(pr *Presenter, _ Nothing) (BoardsResponse, error) {
+	out := BoardsResponse{Boards: convertAll(pr.Boards(), pr.Board)}
 	return out, nil
 }
 
 // Board converts a board for a response.
-func (v *View) Board(b member.Board) Board {
+func (pr *Presenter) Board(b member.Board) Board {
 	out := Board{
 		ID:   member.NameID(b.Name),
-		Name: b.Name, Seats: b.Size(), Needed: b.Majority(), CanDecide: v.CanDecide(b), Months: int(b.Months),
-		Powers: []BoardPower{}, Unit: b.Unit, Ceiling: v.amount(b.Ceiling, b.Unit), Total: v.amount(b.Total, b.Unit),
-		Left: v.amount(b.Left(), b.Unit), Decision: v.decision(b.Decision), Renewed: v.decision(b.Renewed),
-		Warning: v.localize(missingDevices(v.State.People, b)),
+		Name: b.Name, Seats: b.Size(), Needed: b.Majority(), CanDecide: pr.CanDecide(b), Months: int(b.Months),
+		Powers: []BoardPower{}, Unit: b.Unit, Ceiling: pr.amount(b.Ceiling, b.Unit), Total: pr.amount(b.Total, b.Unit),
+		Left: pr.amount(b.Left(), b.Unit), Decision: pr.decision(b.Decision), Renewed: pr.decision(b.Renewed),
+		Warning: pr.localize(missingDevices(pr.State.People, b)),
 	}
 	for _, g := range b.Seats {
-		holders := v.State.People.Appointed(g.Role)
-		seats := BoardSeats{Role: g.Role, Class: g.Class, Seats: int(g.Count), Holders: v.whosByName(holders)}
-		term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(g.Role))
+		holders := pr.State.People.Appointed(g.Role)
+		seats := BoardSeats{Role: g.Role, Class: g.Class, Seats: int(g.Count), Holders: pr.whosByName(holders)}
+		term, _ := pr.State.Proposals.Terms.Get(proposal.RoleName(g.Role))
 		if len(holders) > 0 {
-			seats.Until, seats.Terms = timeOf(term.Until), v.differingTerms(g.Role, holders)
+			seats.Until, seats.Terms = timeOf(term.Until), pr.differingTerms(g.Role, holders)
 		}
 		out.Groups = append(out.Groups, seats)
 	}
 	for _, kind := range b.Powers {
-		out.Powers = append(out.Powers, BoardPower{kind, v.localize(proposal.PowerName(kind))})
+		out.Powers = append(out.Powers, BoardPower{kind, pr.localize(proposal.PowerName(kind))})
 	}
 	return out
 }
@@ -149,39 +151,39 @@ func missingDevices(people *member.State, b member.Board) *reason.Reason {
 }
 
 // listBoardDecisions also answers for a board that was dissolved, if it had any proposals.
-func listBoardDecisions(v *View, q BoardDecisionsQ) (out ProposalsA, err error) {
+func listBoardDecisions(pr *Presenter, q BoardDecisionsRequest) (out ProposalsResponse, err error) {
 	newest := func(a, b *proposal.Proposal) int { return cmp.Compare(b.Since, a.Since) }
 	page, err := newPager(q.Page, newest, func(typed string) (*proposal.Proposal, error) {
-		p, err := desk.FindProposal(v.State, typed)
+		p, err := desk.FindProposal(pr.State, typed)
 		return &p, err
 	})
 	if err != nil {
 		return out, err
 	}
-	_, unknown := v.State.People.Board(q.Board)
-	for _, p := range v.State.Proposals.Proposals.All() {
+	_, unknown := pr.State.People.Board(q.Board)
+	for _, p := range pr.State.Proposals.Proposals.All() {
 		if d, ok := proposal.DelegationOf(p.Effects); ok && text.Same(d.Board, q.Board) {
 			page.offer(new(p))
 			unknown = nil
 		}
 	}
-	show := func(p *proposal.Proposal) Proposal { return v.proposal(*p) }
+	show := func(p *proposal.Proposal) Proposal { return pr.proposal(*p) }
 	out.Proposals, out.Next = convertPage(page, show, func(row Proposal) record.ID { return row.ID })
 	return out, unknown
 }
 
 // describeDecider returns nil in a co-op where the members decide everything.
-func describeDecider(v *View, p proposal.Proposal) *Decider {
-	people := v.State.People
+func describeDecider(pr *Presenter, p proposal.Proposal) *Decider {
+	people := pr.State.People
 	d, delegated := proposal.DelegationOf(p.Effects)
 	if !delegated && people.Boards.Len()+people.Classes.Len() == 0 {
 		return nil
 	}
 	class, _ := proposal.ElectingClass(people, p.Effects)
-	out := &Decider{Board: d.Board, Class: class.Name, Concerns: v.whos(d.Concerns)}
+	out := &Decider{Board: d.Board, Class: class.Name, Concerns: pr.whos(d.Concerns)}
 	if granted, _ := people.Granted.Get(p.ID); granted > 0 {
-		out.Unit = v.State.GrantUnit(p)
-		out.Granted = v.amount(int64(granted), out.Unit)
+		out.Unit = pr.State.GrantUnit(p)
+		out.Granted = pr.amount(int64(granted), out.Unit)
 	}
 	return out
 }

@@ -13,8 +13,8 @@ func boardSubject() subject {
 	}
 }
 
-func boardRows(v *View, p *rowPage) error {
-	return addPage(p, convertAll(v.Boards(), v.Board), "", nil)
+func boardRows(pr *Presenter, p *rowPage) error {
+	return addPage(p, convertAll(pr.Boards(), pr.Board), "", nil)
 }
 
 func (b Board) cells() []cell {

@@ -47,25 +47,25 @@ type (
 		Shares int64   `json:"shares"`           // how many shares the rest buys
 	}
 
-	// DividendsA lists the proposed dividends, and then the paid ones, latest first.
-	DividendsA struct {
+	// DividendsResponse lists the proposed dividends, and then the paid ones, latest first.
+	DividendsResponse struct {
 		Dividends []Dividend `json:"dividends"`
 	}
 
-	// DividendQ requests one dividend.
-	DividendQ struct {
+	// DividendRequest requests one dividend.
+	DividendRequest struct {
 		ID  string `json:"id"`            // an ID prefix of the dividend or of its proposal
 		Who string `json:"who,omitempty"` // whose part to explain; empty for the user
 	}
 
-	// DividendA is a dividend with its computation.
-	DividendA struct {
+	// DividendResponse is a dividend with its computation.
+	DividendResponse struct {
 		Dividend
 		Who       Who               `json:"who"`
 		Purchases []PeriodPurchases `json:"purchases"` // that person's, by period
 		Portions  []Portion         `json:"portions"`  // everyone's, by name
 
-		LeftOut *Said `json:"left_out,omitempty"` // in a proposal, the leavers who worked and get nothing
+		LeftOut *Localized `json:"left_out,omitempty"` // in a proposal, the leavers who worked and get nothing
 	}
 
 	// PeriodPurchases is one period's contribution to a member's weight.
@@ -82,9 +82,9 @@ type distribution struct {
 	planned []period.Portion // nil if it was paid
 }
 
-func allDistributions(v *View) (all []distribution) {
-	for _, p := range v.Open() {
-		env := v.State.BooksEnv()
+func allDistributions(pr *Presenter) (all []distribution) {
+	for _, p := range pr.Open() {
+		env := pr.State.BooksEnv()
 		env.Act, env.Opened = p.ID, p.Since
 		for i, e := range p.Effects {
 			if e.Kind != proposal.EffectDividend {
@@ -98,70 +98,70 @@ func allDistributions(v *View) (all []distribution) {
 			}
 		}
 	}
-	for _, d := range v.State.Books.Dividends.Down(math.MaxUint64) {
+	for _, d := range pr.State.Books.Dividends.Down(math.MaxUint64) {
 		all = append(all, distribution{Dividend: d})
 	}
 	return all
 }
 
-func portionsOf(v *View, d distribution) []period.Portion {
+func portionsOf(pr *Presenter, d distribution) []period.Portion {
 	if d.planned != nil {
 		return d.planned
 	}
-	return slices.Collect(v.State.Books.PortionsOf(d.ID))
+	return slices.Collect(pr.State.Books.PortionsOf(d.ID))
 }
 
-func listDividends(v *View, _ Nothing) (DividendsA, error) {
-	out := DividendsA{Dividends: []Dividend{}}
-	who, err := personOrUser(v, "")
-	for _, d := range allDistributions(v) {
-		out.Dividends = append(out.Dividends, describeDividend(v, d, who))
+func listDividends(pr *Presenter, _ Nothing) (DividendsResponse, error) {
+	out := DividendsResponse{Dividends: []Dividend{}}
+	who, err := personOrUser(pr, "")
+	for _, d := range allDistributions(pr) {
+		out.Dividends = append(out.Dividends, describeDividend(pr, d, who))
 	}
 	return out, err
 }
 
-func describeDividend(v *View, d distribution, who record.ID) Dividend {
+func describeDividend(pr *Presenter, d distribution, who record.ID) Dividend {
 	t := d.Terms
 	out := Dividend{
-		ID: d.ID, Status: "paid", Decision: v.decision(d.Decision), Amount: v.amount(t.Amount, t.Unit), Unit: t.Unit,
+		ID: d.ID, Status: "paid", Decision: pr.decision(d.Decision), Amount: pr.amount(t.Amount, t.Unit), Unit: t.Unit,
 		From: int(t.From), To: int(t.To), Deals: t.Deals, Cash: t.Cash, Class: string(t.Shares),
 		Time: timeOf(d.Time),
 	}
-	out.Weight, out.Worked = describeWeight(v, t, d.Weight)
+	out.Weight, out.Worked = describeWeight(pr, t, d.Weight)
 	if d.planned != nil {
 		out.Status, out.Decision.Waits = "proposed", nil
 	}
 	if d.Price > 0 {
-		out.Price = v.amount(d.Price, t.Unit)
+		out.Price = pr.amount(d.Price, t.Unit)
 	}
-	for _, p := range portionsOf(v, d) {
+	for _, p := range portionsOf(pr, d) {
 		if p.Member == who {
-			out.Portion = new(describePortion(v, d.Dividend, p))
+			out.Portion = new(describePortion(pr, d.Dividend, p))
 		}
 	}
 	return out
 }
 
-func describeWeight(v *View, terms period.DividendBody, weight int64) (string, *Worked) {
+func describeWeight(pr *Presenter, terms period.DividendBody, weight int64) (string, *Worked) {
 	if !terms.Hours {
-		return v.amount(weight, terms.Unit), nil
+		return pr.amount(weight, terms.Unit), nil
 	}
 	return strconv.FormatFloat(float64(weight)/60, 'f', 2, 64), new(worked(weight))
 }
 
-func describePortion(v *View, d period.Dividend, p period.Portion) Portion {
-	amount := func(n int64) string { return v.amount(n, d.Terms.Unit) }
+func describePortion(pr *Presenter, d period.Dividend, p period.Portion) Portion {
+	amount := func(n int64) string { return pr.amount(n, d.Terms.Unit) }
 	rounded, _ := arith.MulDiv(d.Terms.Amount, p.Weight, d.Weight, arith.Down)
-	weight, exact := describeWeight(v, d.Terms, p.Weight)
+	weight, exact := describeWeight(pr, d.Terms, p.Weight)
 	return Portion{
-		Who: v.who(p.Member), Weight: weight, Worked: exact, Amount: amount(p.Amount), Odd: amount(p.Amount - rounded),
+		Who: pr.who(p.Member), Weight: weight, Worked: exact, Amount: amount(p.Amount), Odd: amount(p.Amount - rounded),
 		Credit: amount(p.Amount - p.Shares*d.Price), Shares: p.Shares,
 	}
 }
 
-func findDistribution(v *View, typed string) (distribution, error) {
+func findDistribution(pr *Presenter, typed string) (distribution, error) {
 	typed = parse.Prefix(typed)
-	for _, d := range allDistributions(v) {
+	for _, d := range allDistributions(pr) {
 		if parse.MatchesID(d.ID, typed) || parse.MatchesID(d.Decision, typed) {
 			return d, nil
 		}
@@ -169,43 +169,43 @@ func findDistribution(v *View, typed string) (distribution, error) {
 	return distribution{}, reason.New("dividend/none", typed)
 }
 
-func getDividend(v *View, q DividendQ) (out DividendA, err error) {
-	d, err := findDistribution(v, q.ID)
+func getDividend(pr *Presenter, q DividendRequest) (out DividendResponse, err error) {
+	d, err := findDistribution(pr, q.ID)
 	if err != nil {
 		return out, err
 	}
-	who, err := personOrUser(v, q.Who)
+	who, err := personOrUser(pr, q.Who)
 	if err != nil {
 		return out, err
 	}
-	out = DividendA{Dividend: describeDividend(v, d, who), Who: v.who(who)}
-	decision, _ := v.State.Proposals.Proposals.Get(d.Decision)
-	env := v.State.BooksEnv()
+	out = DividendResponse{Dividend: describeDividend(pr, d, who), Who: pr.who(who)}
+	decision, _ := pr.State.Proposals.Proposals.Get(d.Decision)
+	env := pr.State.BooksEnv()
 	env.Opened = decision.Since
 	if d.planned != nil {
-		out.LeftOut = v.leftOutOf(d.Terms, decision.Since)
+		out.LeftOut = pr.leftOutOf(d.Terms, decision.Since)
 	}
 	for n := d.Terms.From; n <= d.Terms.To; n++ {
-		p, _ := v.State.Books.Periods.Get(n)
-		weight, exact := describeWeight(v, d.Terms, env.WeightIn(d.Terms, n, who))
-		out.Purchases = append(out.Purchases, PeriodPurchases{describePeriod(v, p), weight, exact})
+		p, _ := pr.State.Books.Periods.Get(n)
+		weight, exact := describeWeight(pr, d.Terms, env.WeightIn(d.Terms, n, who))
+		out.Purchases = append(out.Purchases, PeriodPurchases{describePeriod(pr, p), weight, exact})
 	}
-	for _, p := range portionsOf(v, d) {
-		out.Portions = append(out.Portions, describePortion(v, d.Dividend, p))
+	for _, p := range portionsOf(pr, d) {
+		out.Portions = append(out.Portions, describePortion(pr, d.Dividend, p))
 	}
 	slices.SortStableFunc(out.Portions, func(a, b Portion) int { return compareNames(a.Who, b.Who) })
 	return out, nil
 }
 
 // describeExcess returns a warning if p is open and has a dividend that exceeds the surplus, and otherwise nil.
-func describeExcess(v *View, p proposal.Proposal) *Said {
+func describeExcess(pr *Presenter, p proposal.Proposal) *Localized {
 	for _, e := range p.Effects {
 		if e.Kind != proposal.EffectDividend || p.Status != proposal.StatusOpen {
 			continue
 		}
 		b := proposal.BodyOf[period.DividendBody](e)
-		if err := desk.CheckDividend(v.State, b.Unit, b.Amount, b.From, b.To); err != nil {
-			said := v.localize(reason.Of(err))
+		if err := desk.CheckDividend(pr.State, b.Unit, b.Amount, b.From, b.To); err != nil {
+			said := pr.localize(reason.Of(err))
 			said.Hint = "" // it is for an author who was refused
 			return said
 		}

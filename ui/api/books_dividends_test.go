@@ -27,10 +27,10 @@ func TestDividendCountsAnOrderInThePeriodOfItsDelivery(t *testing.T) {
 		return id
 	}
 	terms := period.DividendBody{Unit: "euro", From: 1, To: 1}
-	weights := func(d *desk.Desk) []int64 {
-		env := d.State.BooksEnv()
-		running := env.Running(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Purchases
-		return []int64{env.WeightIn(terms, 1, d.Me.ID), env.WeightIn(terms, 2, d.Me.ID) + running}
+	weights := func(v *desk.View) []int64 {
+		env := v.State.BooksEnv()
+		running := env.Running(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Purchases
+		return []int64{env.WeightIn(terms, 1, v.Me.ID), env.WeightIn(terms, 2, v.Me.ID) + running}
 	}
 	before, after := deliver("Before", "2"), deliver("After", "4")
 	k.do(wish.ClosePeriod{Period: "1", Early: true})
@@ -92,7 +92,7 @@ func TestDividendCoversTheYearOfItsFirstPeriod(t *testing.T) {
 	k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2024-11-05"})
 	k.pass(wish.ProposePeriods{Title: "Periods", First: "2024-07", Months: 3})
 	nodetest.Decide([]string{"office:Bo,auditor"}, k.ana.House, k.bo.House)
-	k.bo.Await("four periods have closed", func(d *desk.Desk) bool { return d.State.Minuted.Books.Closed() >= 4 })
+	k.bo.Await("four periods have closed", func(v *desk.View) bool { return v.State.Committed.Books.Closed() >= 4 })
 	k.bo.Does(wish.SignPeriod{Period: "4"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	fields, _ := wish.EffectForm(k.ana.See(), proposal.EffectDividend, nil)

@@ -23,7 +23,7 @@ import (
 
 func (k bookkeeping) cautions(effects ...string) (codes []string) {
 	id := k.ana.Does(wish.OpenProposal{Title: "Dues", Effects: effects})
-	for _, c := range askBank(k.ana, api.ProposalR, api.IDQ{ID: id.String()}).Cautions {
+	for _, c := range askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions {
 		if c.Code != "caution/no-periods" { // see TestDuesNeedPeriods
 			codes = append(codes, c.Code)
 		}
@@ -57,11 +57,11 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 		nodetest.Decide([]string{"levy:Dues,dues,19 euro,from=" + open.Until.Start().Format("2006-01")}, k.ana.House, k.bo.House)
 		k.bo.Sleep(open.Until.Start().Sub(k.bo.Now()) + late)
 		k.boLeaves()
-		k.wantBilled("before the closing", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).MissedDues) > 0, fmt.Sprint(late < 0))
+		k.wantBilled("before the closing", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).MissedDues) > 0, fmt.Sprint(late < 0))
 		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 15*time.Hour)
-		k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
+		k.ana.Await("the period is closed", func(v *desk.View) bool { return v.State.Books.Closed() == 1 })
 		missed := func() (all []string) {
-			for _, u := range askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers {
+			for _, u := range askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers {
 				for _, a := range u.MissedDues {
 					all = append(all, a.Amount)
 					k.wantBilled("their day", u.MissedDay, open.Until.Start().AddDate(0, 0, -1).Format(time.DateOnly))
@@ -69,7 +69,7 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 			}
 			return all
 		}
-		gaps := askBank(k.ana, api.YearR, api.YearQ{Year: open.First.Start().Format("2006")}).Missing
+		gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: open.First.Start().Format("2006")}).Missing
 		if slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == desk.GapDues }) != (want != "[]") {
 			t.Errorf("with missed dues of %s, the year lacks %v", want, gaps)
 		}
@@ -100,7 +100,7 @@ func TestRentRisesFromItsMonth(t *testing.T) {
 		nodetest.Decide([]string{effect}, k.ana.House, k.bo.House)
 	}
 	dues := func() []any {
-		l := askBank(k.ana, api.LeviesR, api.WhoQ{})
+		l := askBank(k.ana, api.LeviesRoute, api.WhoRequest{})
 		return []any{l.Levies[0].Due, len(l.Levies), len(l.Scheduled)}
 	}
 	k.wantBilled("this period", dues(), "[20.00 1 1]")
@@ -109,9 +109,9 @@ func TestRentRisesFromItsMonth(t *testing.T) {
 	wantStrings(t, k.cautions("class-move:Small,Bo"), "caution/class-move")
 	k.ana.Does(wish.ClosePeriod{Period: "1", Early: true})
 	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
-	k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
-	d := k.ana.See()
-	k.wantBilled("the next", append(dues(), d.State.BooksEnv().Levied(open, ledger.AccountKey{Unit: "euro", Owner: d.Me.ID})),
+	k.ana.Await("the period is closed", func(v *desk.View) bool { return v.State.Books.Closed() == 1 })
+	v := k.ana.See()
+	k.wantBilled("the next", append(dues(), v.State.BooksEnv().Levied(open, ledger.AccountKey{Unit: "euro", Owner: v.Me.ID})),
 		"[25.00 1 0 2000]")
 }
 
@@ -160,7 +160,7 @@ func TestLevyWithTheNameOfAClassLeavesItsDues(t *testing.T) {
 	for _, effect := range []string{"class:Large,voting,20 euro", "levy:Large,dues,25 euro"} {
 		nodetest.Decide([]string{effect}, k.ana.House, k.bo.House)
 	}
-	own := askBank(k.ana, api.LeviesR, api.WhoQ{}).Levies[0]
+	own := askBank(k.ana, api.LeviesRoute, api.WhoRequest{}).Levies[0]
 	k.wantBilled("dues", []any{own.Amount, own.Class, k.ana.See().State.Ledger.Levies.Len()}, "[20.00 true 1]")
 }
 
@@ -172,7 +172,7 @@ func TestDuesWithoutAReferenceAreGuessedByName(t *testing.T) {
 	day := k.ana.See().Today().String()
 	rows := day + ",15.00,BO,Rent,\n" + day + ",22.00,Ana,Cake,\n"
 	for guess, want := range map[bool]string{true: "[new Bo true new]", false: "[unmatched suspense false unmatched]"} {
-		l := k.importLines(k.ana, api.BankImportQ{DryRun: true, GuessMembers: guess, Layout: keepSigns}, rows).Lines
+		l := k.importLines(k.ana, api.BankImportRequest{DryRun: true, GuessMembers: guess, Layout: keepSigns}, rows).Lines
 		k.wantBilled("the lines", []any{l[0].Status, l[0].Other.Name, l[0].Guess, l[1].Status}, want)
 		k.wantBilled("the cake passes for dues", l[1].Doubt != nil && l[1].Doubt.Code != "doubt/only-name", "false")
 		k.wantBilled("a doubt", l[0].Doubt != nil, "true")
@@ -184,7 +184,7 @@ func TestProposalWarnsOfASecondAccount(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	id := k.ana.Does(wish.ProposeWithoutDevice{Names: []string{"B’o", "Cy"}, Helpers: []string{"Ana"}})
-	cautions := askBank(k.ana, api.ProposalR, api.IDQ{ID: id.String()}).Cautions
+	cautions := askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions
 	k.wantBilled("cautions", []any{len(cautions), cautions[0].Code}, "[1 caution/namesake]")
 }
 
@@ -196,7 +196,7 @@ func TestDecisionRepaysSharesOnTheirDay(t *testing.T) {
 	k.do(wish.BuyShares{Count: "5"})
 	k.do(wish.ReturnShares{Count: "4"})
 	nodetest.Decide([]string{"adjust:basic,Ana,6 euro,Withdrawal,day=2024-05-14"}, k.ana.House, k.bo.House)
-	c := askBank(k.ana, api.SharesR, api.WhoQ{}).Classes[0]
+	c := askBank(k.ana, api.SharesRoute, api.WhoRequest{}).Classes[0]
 	k.wantBilled("shares", []any{c.Value, c.Holding.Returning, c.Movements[0].Day}, "[4.00 1 2024-05-14]")
 	k.ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"adjust:basic,Ana,6 euro,Too much"}}, "adjust/share-capital")
 	k.do(wish.ReturnShares{Count: "1", Gift: true})
@@ -210,13 +210,13 @@ func TestWrittenOffDebtIsRecalledWhenItIsPaid(t *testing.T) {
 	nodetest.Decide([]string{"adjust:Bo,treasury,9 euro,Rent"}, k.ana.House, k.bo.House)
 	k.boLeaves()
 	nodetest.Decide([]string{"estate:Bo,euro,write-off"}, k.ana.House)
-	q := api.BankImportQ{DryRun: true, Account: "Current", Layout: keepSigns, Assign: []api.BankChoice{{Line: 1, Other: "Bo"}},
+	q := api.BankImportRequest{DryRun: true, Account: "Current", Layout: keepSigns, Assign: []api.BankChoice{{Line: 1, Other: "Bo"}},
 		File: []byte("Date,Amount\n2020-01-20,4.00\n")}
-	wantSaid(t, askBank(k.ana, api.BankImportR, q).Lines[0].Doubt, "caution/written-off")
+	wantSaid(t, askBank(k.ana, api.BankImportRoute, q).Lines[0].Doubt, "caution/written-off")
 	nodetest.Decide([]string{"adjust:treasury,Bo,4 euro,Arrears"}, k.ana.House)
 	wantStrings(t, k.cautions("estate:Bo,euro,Ana"), "caution/written-off")
 	nodetest.Decide([]string{"estate:Bo,euro,treasury", "adjust:treasury,Bo,8 euro,Arrears"}, k.ana.House)
-	k.wantBilled("left to recover", askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers[0].Recovered[0].Amount, "5.00")
+	k.wantBilled("left to recover", askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers[0].Recovered[0].Amount, "5.00")
 }
 
 func TestNewDuesWarnOfAPeriodThatIsOver(t *testing.T) {
@@ -226,13 +226,13 @@ func TestNewDuesWarnOfAPeriodThatIsOver(t *testing.T) {
 	k.startDues()
 	levy := period.LevyBody{Name: "Roof", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}
 	dues := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{proposal.NewEffect(proposal.EffectLevy, levy)}}
-	warns := func(d *desk.Desk) bool {
-		return slices.ContainsFunc(facts.Cautions(d, dues), func(r *reason.Reason) bool { return r.Code == "caution/past-dues" })
+	warns := func(v *desk.View) bool {
+		return slices.ContainsFunc(facts.Cautions(v, dues), func(r *reason.Reason) bool { return r.Code == "caution/past-dues" })
 	}
-	d := k.ana.See()
-	k.wantBilled("during the period", warns(d), "false")
-	d.Now = d.Now.AddDate(0, 0, 35)
-	k.wantBilled("after it", warns(d), "true")
+	v := k.ana.See()
+	k.wantBilled("during the period", warns(v), "false")
+	v.Now = v.Now.AddDate(0, 0, 35)
+	k.wantBilled("after it", warns(v), "true")
 }
 
 func TestArrearsAndBillsAreNotForgotten(t *testing.T) {
@@ -247,14 +247,14 @@ func TestArrearsAndBillsAreNotForgotten(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Other: "Ana", EntryPurpose: wish.EntryPurpose{Shares: "basic"}})
 	k.wantBilled("unpaid dues", len(desk.AllUnpaid(k.ana.See().State)), "2")
 
-	gaps := askBank(k.ana, api.YearR, api.YearQ{Year: k.ana.Now().Format("2006")}).Missing
+	gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: k.ana.Now().Format("2006")}).Missing
 	k.wantBilled("the bill", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.What.Code == "gap/bill" }), "true")
-	waits := func(d *desk.Desk) bool { return d.HasWaitingEntries(d.State.YearEnv().Of(d.Today())) }
+	waits := func(v *desk.View) bool { return v.HasWaitingEntries(v.State.YearEnv().Of(v.Today())) }
 	before := waits(k.ana.See())
 	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "5", Other: "treasury"})
 	k.wantBilled("entries wait", []bool{before, waits(k.ana.See())}, "[false true]")
 	k.boLeaves()
-	k.wantBilled("the leaver's", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).Slips), "1")
+	k.wantBilled("the leaver's", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).Slips), "1")
 }
 
 func TestDuesNeedPeriods(t *testing.T) {
@@ -262,9 +262,9 @@ func TestDuesNeedPeriods(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	id := k.do(wish.OpenProposal{Title: "Roof", Effects: []string{"levy:Roof,dues,5 euro"}})
-	wantSaid(t, askBank(k.ana, api.ProposalR, api.IDQ{ID: id}).Cautions[0], "caution/no-periods")
+	wantSaid(t, askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id}).Cautions[0], "caution/no-periods")
 	k.startDues()
-	k.wantBilled("with periods", askBank(k.ana, api.ProposalR, api.IDQ{ID: id}).Cautions, "[]")
+	k.wantBilled("with periods", askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id}).Cautions, "[]")
 }
 
 func TestRebateLowersDuesAndStatementGoesByDay(t *testing.T) {
@@ -275,16 +275,16 @@ func TestRebateLowersDuesAndStatementGoesByDay(t *testing.T) {
 	k.do(wish.ClosePeriod{Period: "1", Early: true})
 	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "40", Other: "Ana", Day: "2024-01-02"})
-	q := api.StatementQ{Unit: "euro", ByDay: true, Limit: 1}
-	first := askBank(k.ana, api.StatementR, q)
+	q := api.StatementRequest{Unit: "euro", ByDay: true, Limit: 1}
+	first := askBank(k.ana, api.StatementRoute, q)
 	q.After = first.Next
-	dues := askBank(k.ana, api.StatementR, q).Movements[0]
+	dues := askBank(k.ana, api.StatementRoute, q).Movements[0]
 	k.wantBilled("balances", []string{first.Movements[0].Balance, dues.Balance}, "[40.00 25.00]")
 
 	nodetest.Decide([]string{"adjust:treasury,Ana,4 euro,No heating," + dues.ID.String(),
 		"adjust:treasury,Bo,1 euro,Away,category=dues,day=" + k.ana.See().Today().String()}, k.ana.House, k.bo.House)
-	d := k.ana.See()
-	r := report.BooksOf(&d.State.Acts, "euro").Annual(d.State.YearEnv().Of(d.Today()))
+	v := k.ana.See()
+	r := report.BooksOf(&v.State.Acts, "euro").Annual(v.State.YearEnv().Of(v.Today()))
 	k.wantBilled("income and spending", []int64{r.Income.Amount, r.Spending.Amount}, "[2500 0]")
 }
 
@@ -301,7 +301,7 @@ func TestClassPausesItsDues(t *testing.T) {
 		k.ana.Refuses(wish.OpenProposal{Title: "End", Effects: []string{"levy:Fours,end" + from}}, "levy/none")
 		k.do(wish.ClosePeriod{Period: "1", Early: true})
 		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
-		k.wantBilled(pause, askBank(k.bo, api.LeviesR, api.WhoQ{}).Levies, "[]")
+		k.wantBilled(pause, askBank(k.bo, api.LeviesRoute, api.WhoRequest{}).Levies, "[]")
 	}
 }
 
@@ -324,6 +324,6 @@ func TestOrderCountsOnItsLocalDayAndDividendNamesALateOne(t *testing.T) {
 		p := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{dividend}}
 		k.wantBilled("the caution", facts.Cautions(k.ana.See(), p)[0].Code, "caution/settled-later")
 		k.do(wish.SettleOrder{Order: id})
-		k.wantBilled(zone, askBank(k.ana, api.StatementR, api.StatementQ{Unit: "euro"}).Movements[0].Day, today)
+		k.wantBilled(zone, askBank(k.ana, api.StatementRoute, api.StatementRequest{Unit: "euro"}).Movements[0].Day, today)
 	}
 }

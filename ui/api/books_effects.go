@@ -29,24 +29,24 @@ type (
 func (b BankDetails) GroupedIBAN() string { return statement.Grouped(b.IBAN) }
 
 // proposedBankDetails returns the details that an effect gives a bank account, or nil.
-func proposedBankDetails(v *View, e proposal.Effect) *BankDetails {
+func proposedBankDetails(pr *Presenter, e proposal.Effect) *BankDetails {
 	if e.Kind != proposal.EffectOutside {
 		return nil
 	}
-	if details := v.BankDetails(proposal.BodyOf[bank.AccountBody](e).Details); details != (desk.BankDetails{}) {
+	if details := pr.BankDetails(proposal.BodyOf[bank.AccountBody](e).Details); details != (desk.BankDetails{}) {
 		return new(BankDetails(details))
 	}
 	return nil
 }
 
-func proposedBalances(v *View, e proposal.Effect) (all []CarriedBalance) {
+func proposedBalances(pr *Presenter, e proposal.Effect) (all []CarriedBalance) {
 	if e.Kind != proposal.EffectBalances {
 		return nil
 	}
-	b, sees := proposal.BodyOf[period.BalancesBody](e), v.seesBalancesIn(e)
+	b, sees := proposal.BodyOf[period.BalancesBody](e), pr.seesBalancesIn(e)
 	for _, o := range b.Balances {
 		if sees(o.Account) {
-			all = append(all, CarriedBalance{v.who(o.Account), o.Key, v.amount(o.Amount, b.Unit), b.Unit})
+			all = append(all, CarriedBalance{pr.who(o.Account), o.Key, pr.amount(o.Amount, b.Unit), b.Unit})
 		}
 	}
 	return all

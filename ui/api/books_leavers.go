@@ -42,11 +42,11 @@ type (
 		// when their shares under notice can be repaid
 		Notices []ShareNotice `json:"notices,omitempty"`
 		// set if their leaving could make private notes unreadable
-		Warning *Said `json:"warning,omitempty"`
+		Warning *Localized `json:"warning,omitempty"`
 	}
 
-	// LeaversA lists the former members with whom anything is unsettled, by name.
-	LeaversA struct {
+	// LeaversResponse lists the former members with whom anything is unsettled, by name.
+	LeaversResponse struct {
 		Leavers []Unsettled `json:"leavers"`
 	}
 )
@@ -60,14 +60,14 @@ func (u Unsettled) IsSettled() bool {
 // maxSlipAge is how long an unpaid slip alone keeps a former member listed. They may have been right to decline it.
 const maxSlipAge = 180 * 24 * time.Hour
 
-func listLeavers(v *View, _ Nothing) (LeaversA, error) {
-	isRecent := func(p Payment) bool { return v.Now.Sub(p.Time) < maxSlipAge }
-	out := LeaversA{Leavers: []Unsettled{}}
-	for id, m := range v.State.People.Members.All() {
-		if !v.State.People.HasLeft(m) {
+func listLeavers(pr *Presenter, _ Nothing) (LeaversResponse, error) {
+	isRecent := func(p Payment) bool { return pr.Now.Sub(p.Time) < maxSlipAge }
+	out := LeaversResponse{Leavers: []Unsettled{}}
+	for id, m := range pr.State.People.Members.All() {
+		if !pr.State.People.HasLeft(m) {
 			continue
 		}
-		if u := describeUnsettled(v, id); !u.IsSettled() || slices.ContainsFunc(u.Slips, isRecent) {
+		if u := describeUnsettled(pr, id); !u.IsSettled() || slices.ContainsFunc(u.Slips, isRecent) {
 			out.Leavers = append(out.Leavers, u)
 		}
 	}
@@ -75,75 +75,75 @@ func listLeavers(v *View, _ Nothing) (LeaversA, error) {
 	return out, nil
 }
 
-func getUnsettled(v *View, q WhoQ) (Unsettled, error) {
-	who, err := personOrUser(v, q.Who)
+func getUnsettled(pr *Presenter, q WhoRequest) (Unsettled, error) {
+	who, err := personOrUser(pr, q.Who)
 	if err != nil {
 		return Unsettled{}, err
 	}
-	out := describeUnsettled(v, who)
-	out.Warning = v.localize(facts.SoleHelper(v.Desk, who))
+	out := describeUnsettled(pr, who)
+	out.Warning = pr.localize(facts.SoleHelper(pr.View, who))
 	return out, nil
 }
 
-func describeUnsettled(v *View, who record.ID) Unsettled {
+func describeUnsettled(pr *Presenter, who record.ID) Unsettled {
 	out := Unsettled{
-		Who: v.who(who), Balances: []Balance{}, Payments: []Payment{}, Committed: []Amount{}, Shares: []Holding{},
+		Who: pr.who(who), Balances: []Balance{}, Payments: []Payment{}, Committed: []Amount{}, Shares: []Holding{},
 	}
-	out.Slips = appendEach(nil, facts.UnpaidSlips(v.Desk, who), v.payment)
+	out.Slips = appendEach(nil, facts.UnpaidSlips(pr.View, who), pr.payment)
 	pending := map[string]int64{}
-	for _, p := range v.State.Ledger.Pending(who) {
-		out.Payments = append(out.Payments, v.payment(p))
+	for _, p := range pr.State.Ledger.Pending(who) {
+		out.Payments = append(out.Payments, pr.payment(p))
 		if !p.Asked && p.From == who {
-			pending[p.Unit] += p.Amount + v.State.Ledger.ChargesOn(p.ID).Total()
+			pending[p.Unit] += p.Amount + pr.State.Ledger.ChargesOn(p.ID).Total()
 		}
 	}
-	for k, n := range v.State.Bank.Reservations() {
+	for k, n := range pr.State.Bank.Reservations() {
 		if k.Owner == who {
-			out.PaidOut, pending[k.Unit] = append(out.PaidOut, v.amountOf(n, k.Unit)), pending[k.Unit]+n
+			out.PaidOut, pending[k.Unit] = append(out.PaidOut, pr.amountOf(n, k.Unit)), pending[k.Unit]+n
 		}
 	}
-	corrected := desk.BeingCorrected(v.State)
-	recovers := v.State.People.Has(member.SettledBooks)
-	for _, u := range v.State.People.Units {
+	corrected := desk.BeingCorrected(pr.State)
+	recovers := pr.State.People.Has(member.SettledBooks)
+	for _, u := range pr.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: who}
-		a := v.State.Ledger.Account(k)
+		a := pr.State.Ledger.Account(k)
 		if a.Balance != 0 || a.Reserved != 0 {
-			out.Balances = append(out.Balances, v.balance(k, u))
+			out.Balances = append(out.Balances, pr.balance(k, u))
 		}
-		if n, _ := v.State.Books.WrittenOff.Get(k); min(n, a.Balance) > 0 && recovers {
-			out.Recovered = append(out.Recovered, v.amountOf(min(n, a.Balance), u.Code))
+		if n, _ := pr.State.Books.WrittenOff.Get(k); min(n, a.Balance) > 0 && recovers {
+			out.Recovered = append(out.Recovered, pr.amountOf(min(n, a.Balance), u.Code))
 		}
 		if n := corrected[k]; n > 0 {
-			out.Corrections = append(out.Corrections, v.amountOf(n, u.Code))
+			out.Corrections = append(out.Corrections, pr.amountOf(n, u.Code))
 		}
-		pay, advance := desk.OpenPayOf(v.State, who, u.Code)
+		pay, advance := desk.OpenPayOf(pr.State, who, u.Code)
 		if pay > 0 {
-			out.Pay = append(out.Pay, v.amountOf(pay, u.Code))
+			out.Pay = append(out.Pay, pr.amountOf(pay, u.Code))
 		}
 		if advance > 0 {
-			out.Advances = append(out.Advances, v.amountOf(advance, u.Code))
+			out.Advances = append(out.Advances, pr.amountOf(advance, u.Code))
 		}
-		if n := desk.UnlistedPayOf(v.Desk, who, u.Code); n > 0 {
-			out.UnlistedPay = append(out.UnlistedPay, v.amountOf(n, u.Code))
+		if n := desk.UnlistedPayOf(pr.View, who, u.Code); n > 0 {
+			out.UnlistedPay = append(out.UnlistedPay, pr.amountOf(n, u.Code))
 		}
-		if n, last := desk.MissedDues(v.Desk, k); n > 0 {
-			out.MissedDay = min(last, v.Today()).String()
-			out.MissedDues = append(out.MissedDues, v.amountOf(n, u.Code))
+		if n, last := desk.MissedDues(pr.View, k); n > 0 {
+			out.MissedDay = min(last, pr.Today()).String()
+			out.MissedDues = append(out.MissedDues, pr.amountOf(n, u.Code))
 		}
-		if n := facts.OwedForOrders(v.Desk, k); n > 0 {
-			out.Owed = append(out.Owed, v.amountOf(n, u.Code))
+		if n := facts.OwedForOrders(pr.View, k); n > 0 {
+			out.Owed = append(out.Owed, pr.amountOf(n, u.Code))
 		}
 		if other := a.Reserved - pending[u.Code]; other > 0 {
-			out.Committed = append(out.Committed, v.amountOf(other, u.Code))
+			out.Committed = append(out.Committed, pr.amountOf(other, u.Code))
 		}
-		if n := facts.PayableToLeaver(v.Desk, k); n > 0 {
-			out.Payable = append(out.Payable, v.amountOf(n, u.Code))
+		if n := facts.PayableToLeaver(pr.View, k); n > 0 {
+			out.Payable = append(out.Payable, pr.amountOf(n, u.Code))
 		}
 	}
-	for _, c := range v.State.Books.Classes.All() {
-		if h := describeHolding(v, c, who); h.Count > 0 {
+	for _, c := range pr.State.Books.Classes.All() {
+		if h := describeHolding(pr, c, who); h.Count > 0 {
 			out.Shares = append(out.Shares, h)
-			out.Notices = append(out.Notices, shareNotices(v, c, who)...)
+			out.Notices = append(out.Notices, shareNotices(pr, c, who)...)
 		}
 	}
 	return out

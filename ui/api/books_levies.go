@@ -11,30 +11,30 @@ import (
 type (
 	// Levy is a charge that the members have decided.
 	Levy struct {
-		Name     string    `json:"name"`
-		Kind     string    `json:"kind"` // dues, trade, turnover, demurrage or debit
-		Unit     string    `json:"unit"`
-		Terms    *Said     `json:"terms"`             // who pays how much
-		Percent  string    `json:"percent,omitempty"` // the rate; absent for dues
-		Amount   string    `json:"amount,omitempty"`  // the dues per period
-		Floor    string    `json:"floor,omitempty"`   // the balance that is free of demurrage
-		To       Who       `json:"to"`
-		Decision *Decision `json:"decision,omitempty"`
-		Class    bool      `json:"class,omitempty"` // whether these are the own dues of the class with this name
+		Name     string     `json:"name"`
+		Kind     string     `json:"kind"` // dues, trade, turnover, demurrage or debit
+		Unit     string     `json:"unit"`
+		Terms    *Localized `json:"terms"`             // who pays how much
+		Percent  string     `json:"percent,omitempty"` // the rate; absent for dues
+		Amount   string     `json:"amount,omitempty"`  // the dues per period
+		Floor    string     `json:"floor,omitempty"`   // the balance that is free of demurrage
+		To       Who        `json:"to"`
+		Decision *Decision  `json:"decision,omitempty"`
+		Class    bool       `json:"class,omitempty"` // whether these are the own dues of the class with this name
 
 		// what the person would pay if the period closed now; absent if closing does not charge them this levy
 		Due  string `json:"due,omitempty"`
 		Base string `json:"base,omitempty"` // the amount to which the rate applies for that
 	}
 
-	// LeviesA lists the levies by name.
-	LeviesA struct {
+	// LeviesResponse lists the levies by name.
+	LeviesResponse struct {
 		Who    Who     `json:"who"`
 		Levies []Levy  `json:"levies"`
 		Period *Period `json:"period,omitempty"` // the open period; without one, only trade levies are charged
 
-		Classes   []Levy  `json:"classes,omitempty"`   // the own dues of the classes that the person is not in
-		Scheduled []*Said `json:"scheduled,omitempty"` // the changes that wait for a later period
+		Classes   []Levy       `json:"classes,omitempty"`   // the own dues of the classes that the person is not in
+		Scheduled []*Localized `json:"scheduled,omitempty"` // the changes that wait for a later period
 	}
 
 	// LevyCharge is a trade levy on one payment, which the payer pays on top.
@@ -46,93 +46,94 @@ type (
 
 	// LimitWarning is an account that is near a limit or beyond it.
 	LimitWarning struct {
-		Who     Who    `json:"who"`
-		Unit    string `json:"unit"`
-		Balance string `json:"balance"`
-		Warning *Said  `json:"warning"`
+		Who     Who        `json:"who"`
+		Unit    string     `json:"unit"`
+		Balance string     `json:"balance"`
+		Warning *Localized `json:"warning"`
 	}
 
-	// LimitsA lists the warnings by name.
-	LimitsA struct {
+	// LimitsResponse lists the warnings by name.
+	LimitsResponse struct {
 		Warnings []LimitWarning `json:"warnings"`
 	}
 )
 
-func listLevies(v *View, q WhoQ) (out LeviesA, err error) {
-	who, err := personOrUser(v, q.Who)
+func listLevies(pr *Presenter, q WhoRequest) (out LeviesResponse, err error) {
+	who, err := personOrUser(pr, q.Who)
 	if err != nil {
 		return out, err
 	}
-	out = LeviesA{Who: v.who(who), Levies: []Levy{}}
-	for _, l := range v.State.BooksEnv().LeviesOf(who) {
-		out.Levies = append(out.Levies, describeLevy(v, l))
+	out = LeviesResponse{Who: pr.who(who), Levies: []Levy{}}
+	for _, l := range pr.State.BooksEnv().LeviesOf(who) {
+		out.Levies = append(out.Levies, describeLevy(pr, l))
 	}
-	for _, c := range v.State.People.Classes.All() {
-		if c.Dues > 0 && c.Name != v.State.People.ClassOf(who).Name {
-			out.Classes = append(out.Classes, describeLevy(v, period.DuesOf(v.State.People, c)))
+	for _, c := range pr.State.People.Classes.All() {
+		if c.Dues > 0 && c.Name != pr.State.People.ClassOf(who).Name {
+			out.Classes = append(out.Classes, describeLevy(pr, period.DuesOf(pr.State.People, c)))
 		}
 	}
-	for b := range v.State.BooksEnv().ScheduledLevies() {
-		out.Scheduled = append(out.Scheduled, v.effect(proposal.NewEffect(proposal.EffectLevy, b)).Does)
+	for b := range pr.State.BooksEnv().ScheduledLevies() {
+		out.Scheduled = append(out.Scheduled, pr.effect(proposal.NewEffect(proposal.EffectLevy, b)).Does)
 	}
-	open, ok := v.State.Books.Open(v.State.People)
+	open, ok := pr.State.Books.Open(pr.State.People)
 	if !ok {
 		return out, nil
 	}
-	out.Period = new(describePeriod(v, open))
-	env := v.State.BooksEnv()
-	for _, u := range v.State.People.Units {
+	out.Period = new(describePeriod(pr, open))
+	env := pr.State.BooksEnv()
+	for _, u := range pr.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: who}
 		for _, a := range env.Assess(k, env.Running(k)) {
 			same := func(l Levy) bool { return l.Name == string(a.Levy.Name) && l.Kind == a.Levy.Kind }
 			l := &out.Levies[slices.IndexFunc(out.Levies, same)]
-			l.Due = v.amount(a.Amount, u.Code)
+			l.Due = pr.amount(a.Amount, u.Code)
 			if l.Kind != ledger.LevyDues {
-				l.Base = v.amount(a.Base, u.Code)
+				l.Base = pr.amount(a.Base, u.Code)
 			}
 		}
 	}
 	return out, nil
 }
 
-func describeLevy(v *View, l ledger.Levy) Levy {
+func describeLevy(pr *Presenter, l ledger.Levy) Levy {
 	out := Levy{
-		Name: string(l.Name), Kind: l.Kind, Unit: l.Unit, Terms: v.localize(l.Terms()), To: v.who(l.To),
-		Decision: v.decision(l.Decision),
+		Name: string(l.Name), Kind: l.Kind, Unit: l.Unit, Terms: pr.localize(l.Terms()), To: pr.who(l.To),
+		Decision: pr.decision(l.Decision),
 	}
 	if l.Kind == ledger.LevyDues {
-		c, _ := v.State.People.Class(out.Name)
-		out.Amount, out.Class = v.amount(l.Amount, l.Unit), l == period.DuesOf(v.State.People, c)
+		c, _ := pr.State.People.Class(out.Name)
+		out.Amount, out.Class = pr.amount(l.Amount, l.Unit), l == period.DuesOf(pr.State.People, c)
 	} else {
 		out.Percent = l.Percent()
 	}
 	if l.Kind == ledger.LevyDemurrage {
-		out.Floor = v.amount(l.Floor, l.Unit)
+		out.Floor = pr.amount(l.Floor, l.Unit)
 	}
 	return out
 }
 
-func levyCharges(v *View, charges ledger.Charges, unit string) (all []LevyCharge) {
+func levyCharges(pr *Presenter, charges ledger.Charges, unit string) (all []LevyCharge) {
 	for _, c := range charges {
-		all = append(all, LevyCharge{Name: string(c.Levy), Amount: v.amount(c.Amount, unit), To: v.who(c.To)})
+		all = append(all, LevyCharge{Name: string(c.Levy), Amount: pr.amount(c.Amount, unit), To: pr.who(c.To)})
 	}
 	return all
 }
 
 // paymentLevies returns the trade levies on a payment, or those that paying an open request would cost.
-func paymentLevies(v *View, p ledger.Payment) []LevyCharge {
+func paymentLevies(pr *Presenter, p ledger.Payment) []LevyCharge {
 	if p.Asked && p.Status == ledger.StatusPending {
-		return levyCharges(v, v.State.Ledger.TradeCharges(v.State.People, p), p.Unit)
+		return levyCharges(pr, pr.State.Ledger.TradeCharges(pr.State.People, p), p.Unit)
 	}
-	return levyCharges(v, v.State.Ledger.ChargesOn(p.ID), p.Unit)
+	return levyCharges(pr, pr.State.Ledger.ChargesOn(p.ID), p.Unit)
 }
 
-func listLimitWarnings(v *View, _ Nothing) (LimitsA, error) {
-	out := LimitsA{Warnings: []LimitWarning{}}
-	for k, a := range v.State.Ledger.Accounts.All() {
-		if warning := v.LimitWarning(k, 0); warning != nil {
+func listLimitWarnings(pr *Presenter, _ Nothing) (LimitsResponse, error) {
+	out := LimitsResponse{Warnings: []LimitWarning{}}
+	for k, a := range pr.State.Ledger.Accounts.All() {
+		if warning := pr.LimitWarning(k, 0); warning != nil {
 			out.Warnings = append(out.Warnings, LimitWarning{
-				Who: v.who(k.Owner), Unit: k.Unit, Balance: v.amount(a.Balance, k.Unit), Warning: v.localize(warning),
+				Who: pr.who(k.Owner), Unit: k.Unit, Balance: pr.amount(a.Balance, k.Unit),
+				Warning: pr.localize(warning),
 			})
 		}
 	}

@@ -18,24 +18,24 @@ import (
 type (
 	// Period is an accounting period. An entry belongs to the period that was open when it was confirmed.
 	Period struct {
-		ID      record.ID  `json:"id"`
-		Number  int        `json:"number"`
-		From    string     `json:"from"`             // its first day, such as 2027-01-01
-		To      string     `json:"to"`               // its last day
-		Status  string     `json:"status"`           // open, closed or audited
-		Closed  *time.Time `json:"closed,omitempty"` // when it was closed, by a teller's clock
-		Digest  *record.ID `json:"digest,omitempty"` // the hash of the closing balances, which auditors sign
-		Minuted bool       `json:"minuted"`          // whether its closing is committed
+		ID        record.ID  `json:"id"`
+		Number    int        `json:"number"`
+		From      string     `json:"from"`             // its first day, such as 2027-01-01
+		To        string     `json:"to"`               // its last day
+		Status    string     `json:"status"`           // open, closed or audited
+		Closed    *time.Time `json:"closed,omitempty"` // when it was closed, by a teller's clock
+		Digest    *record.ID `json:"digest,omitempty"` // the hash of the closing balances, which auditors sign
+		Committed bool       `json:"minuted"`          // whether its closing is committed
 	}
 
-	// PeriodsA lists the periods, latest first.
-	PeriodsA struct {
+	// PeriodsResponse lists the periods, latest first.
+	PeriodsResponse struct {
 		Periods  []Period `json:"periods"`
 		Auditors []Who    `json:"auditors"` // those who can sign, which excludes treasurers
 	}
 
-	// PeriodA is a period in detail. The figures of the open period are those so far.
-	PeriodA struct {
+	// PeriodResponse is a period in detail. The figures of the open period are those so far.
+	PeriodResponse struct {
 		Period
 		Accounts   []PeriodAccount   `json:"accounts"` // by unit and name
 		Signatures []PeriodSignature `json:"signatures"`
@@ -50,7 +50,7 @@ type (
 		Year string `json:"year"` // the financial year of its last day
 		// Warning is set if these figures differ from those by accounting day, because of entries that were
 		// confirmed in one period and are dated in another.
-		Warning *Said `json:"warning,omitempty"`
+		Warning *Localized `json:"warning,omitempty"`
 	}
 
 	// PeriodAccount sums up one account in one period.
@@ -96,31 +96,31 @@ func (a PeriodAccount) ForPeople() PeriodAccount {
 	return a
 }
 
-func listPeriods(v *View, _ Nothing) (PeriodsA, error) {
-	out, b := PeriodsA{Periods: []Period{}, Auditors: []Who{}}, &v.State.Books
-	if open, ok := b.Open(v.State.People); ok {
-		out.Periods = append(out.Periods, describePeriod(v, open))
+func listPeriods(pr *Presenter, _ Nothing) (PeriodsResponse, error) {
+	out, b := PeriodsResponse{Periods: []Period{}, Auditors: []Who{}}, &pr.State.Books
+	if open, ok := b.Open(pr.State.People); ok {
+		out.Periods = append(out.Periods, describePeriod(pr, open))
 	}
 	for _, p := range b.Periods.Down(b.Closed()) {
-		out.Periods = append(out.Periods, describePeriod(v, p))
+		out.Periods = append(out.Periods, describePeriod(pr, p))
 	}
-	for id, m := range v.State.People.Members.All() {
+	for id, m := range pr.State.People.Members.All() {
 		if m.Holds(member.Auditor) && !m.Holds(member.Treasurer) {
-			out.Auditors = append(out.Auditors, v.who(id))
+			out.Auditors = append(out.Auditors, pr.who(id))
 		}
 	}
 	return out, nil
 }
 
-func describePeriod(v *View, p period.Period) Period {
+func describePeriod(pr *Presenter, p period.Period) Period {
 	out := Period{
 		ID: p.ID, Number: int(p.Number), From: p.First.Start().Format(time.DateOnly),
 		To: lastDayBefore(p.Until), Status: "open", Closed: timeOf(p.Time),
-		Digest: idOf(p.Digest), Minuted: v.State.Minuted.Books.Periods.Has(p.Number),
+		Digest: idOf(p.Digest), Committed: pr.State.Committed.Books.Periods.Has(p.Number),
 	}
-	if p.Number <= v.State.BooksEnv().LastAudited() {
+	if p.Number <= pr.State.BooksEnv().LastAudited() {
 		out.Status = "audited"
-	} else if p.Number <= v.State.Books.Closed() {
+	} else if p.Number <= pr.State.Books.Closed() {
 		out.Status = "closed"
 	}
 	return out
@@ -128,32 +128,32 @@ func describePeriod(v *View, p period.Period) Period {
 
 func lastDayBefore(m period.Month) string { return m.Start().AddDate(0, 0, -1).Format(time.DateOnly) }
 
-func getPeriod(v *View, q IDQ) (out PeriodA, err error) {
-	p, err := desk.FindPeriod(v.State, q.ID)
+func getPeriod(pr *Presenter, q IDRequest) (out PeriodResponse, err error) {
+	p, err := desk.FindPeriod(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
-	b, people := &v.State.Books, v.State.People
-	out = PeriodA{
-		Period: describePeriod(v, p), Accounts: []PeriodAccount{}, Signatures: []PeriodSignature{},
-		Needs: people.Bylaws.Number(member.Auditors), MaySign: b.MaySign(v.Me, p.Number) == nil,
+	b, people := &pr.State.Books, pr.State.People
+	out = PeriodResponse{
+		Period: describePeriod(pr, p), Accounts: []PeriodAccount{}, Signatures: []PeriodSignature{},
+		Needs: people.Bylaws.Number(member.Auditors), MaySign: b.MaySign(pr.Me, p.Number) == nil,
 	}
-	out.Year = v.State.YearEnv().Of(bank.DayOf(p.Until.Start()) - 1).Name()
-	if included, missing := v.State.Years.Strays(p); included+missing > 0 {
-		out.Warning = v.localize(reason.New("year/other-period", included, missing, out.Year))
+	out.Year = pr.State.YearEnv().Of(bank.DayOf(p.Until.Start()) - 1).Name()
+	if included, missing := pr.State.Years.Strays(p); included+missing > 0 {
+		out.Warning = pr.localize(reason.New("year/other-period", included, missing, out.Year))
 	}
 	for k, f := range b.FiguresOf(p.Number) {
-		out.Accounts = append(out.Accounts, describePeriodAccount(v, p, k, f))
+		out.Accounts = append(out.Accounts, describePeriodAccount(pr, p, k, f))
 	}
 	if out.Status == "open" {
-		out.MayClose, out.NeedsWitness = v.MayClosePeriod(p), v.State.BooksEnv().NeedsWitness(p)
+		out.MayClose, out.NeedsWitness = pr.MayClosePeriod(p), pr.State.BooksEnv().NeedsWitness(p)
 		for _, device := range b.Closers(p) {
 			if slices.Contains(people.Tellers, device) {
 				out.Closers++
 			}
 		}
-		for k := range v.State.Ledger.Accounts.All() {
-			out.Accounts = append(out.Accounts, describePeriodAccount(v, p, k, v.State.BooksEnv().Running(k)))
+		for k := range pr.State.Ledger.Accounts.All() {
+			out.Accounts = append(out.Accounts, describePeriodAccount(pr, p, k, pr.State.BooksEnv().Running(k)))
 		}
 	}
 	slices.SortStableFunc(out.Accounts, func(a, b PeriodAccount) int {
@@ -161,32 +161,32 @@ func getPeriod(v *View, q IDQ) (out PeriodA, err error) {
 	})
 	for auditor, s := range b.SignaturesOf(p.Number) {
 		out.Signatures = append(out.Signatures, PeriodSignature{
-			Auditor: v.who(auditor), Record: s.Record, Time: time.UnixMilli(s.Time).UTC(), Note: s.Note,
+			Auditor: pr.who(auditor), Record: s.Record, Time: time.UnixMilli(s.Time).UTC(), Note: s.Note,
 		})
 	}
 	return out, nil
 }
 
-func describePeriodAccount(v *View, p period.Period, k ledger.AccountKey, f period.Figures) PeriodAccount {
-	amount := func(n int64) string { return v.amount(n, k.Unit) }
+func describePeriodAccount(pr *Presenter, p period.Period, k ledger.AccountKey, f period.Figures) PeriodAccount {
+	amount := func(n int64) string { return pr.amount(n, k.Unit) }
 	levies := int64(0)
-	if v.State.People.Members.Has(k.Owner) {
-		levies = v.State.BooksEnv().Levied(p, k)
+	if pr.State.People.Members.Has(k.Owner) {
+		levies = pr.State.BooksEnv().Levied(p, k)
 	}
 	return PeriodAccount{
-		Who: v.who(k.Owner), Unit: k.Unit, Opening: amount(f.Opening), In: amount(f.In), Out: amount(f.Out),
+		Who: pr.who(k.Owner), Unit: k.Unit, Opening: amount(f.Opening), In: amount(f.In), Out: amount(f.Out),
 		Closing: amount(f.Closing), Lowest: amount(f.Lowest), Highest: amount(f.Highest), Received: amount(f.Received),
 		Purchases: amount(f.Purchases), Deals: amount(f.Deals), Levies: amount(levies),
-		Kind: string(v.State.Ledger.KindOf(k.Owner)),
+		Kind: string(pr.State.Ledger.KindOf(k.Owner)),
 	}
 }
 
 // personOrUser resolves a name or an ID prefix. Empty text means the user, even after they have left.
-func personOrUser(v *View, typed string) (record.ID, error) {
+func personOrUser(pr *Presenter, typed string) (record.ID, error) {
 	if typed == "" {
-		device, _ := v.State.People.Devices.Get(v.Device)
+		device, _ := pr.State.People.Devices.Get(pr.Device)
 		return device.Member, nil
 	}
-	m, err := desk.FindMember(v.State, typed)
+	m, err := desk.FindMember(pr.State, typed)
 	return m.ID, err
 }

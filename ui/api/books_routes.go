@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // booksCommands lists the commands for levies, periods and shares.
-var booksCommands = []Wish{
+var booksCommands = []CommandSpec{
 	declareCommand[wish.ProposePeriods]("propose-periods", "propose the start and length of the accounting periods"),
 	declareCommand[wish.ClosePeriod]("close-period", "state that the open period is over, as a teller"),
 	declareCommand[wish.SignPeriod]("sign-period", "approve a closed period, as an auditor"),
@@ -14,22 +14,22 @@ var booksCommands = []Wish{
 
 // The endpoints for levies, periods and shares.
 var (
-	PeriodsR = query(listPeriods, Route[Nothing, PeriodsA]{Path: "periods",
+	PeriodsRoute = query(listPeriods, Route[Nothing, PeriodsResponse]{Path: "periods",
 		Does: "list the accounting periods"})
-	PeriodR = query(getPeriod, Route[IDQ, PeriodA]{Path: "period",
+	PeriodRoute = query(getPeriod, Route[IDRequest, PeriodResponse]{Path: "period",
 		Does: "get a period by number or ID, with every account's figures"})
-	LeviesR = query(listLevies, Route[WhoQ, LeviesA]{Path: "levies",
+	LeviesRoute = query(listLevies, Route[WhoRequest, LeviesResponse]{Path: "levies",
 		Does: "list the levies, and what they would cost one person now"})
-	LimitsR = query(listLimitWarnings, Route[Nothing, LimitsA]{Path: "limits",
+	LimitsRoute = query(listLimitWarnings, Route[Nothing, LimitsResponse]{Path: "limits",
 		Does: "list the accounts that are near a limit or beyond it"})
-	SharesR = query(getShares, Route[WhoQ, SharesA]{Path: "shares",
+	SharesRoute = query(getShares, Route[WhoRequest, SharesResponse]{Path: "shares",
 		Does: "get the share register, and one person's shares in detail"})
-	DividendsR = query(listDividends, Route[Nothing, DividendsA]{Path: "dividends",
+	DividendsRoute = query(listDividends, Route[Nothing, DividendsResponse]{Path: "dividends",
 		Does: "list the paid and proposed dividends"})
-	DividendR = query(getDividend, Route[DividendQ, DividendA]{Path: "dividend",
+	DividendRoute = query(getDividend, Route[DividendRequest, DividendResponse]{Path: "dividend",
 		Does: "get a dividend and how each part is computed"})
-	LeaversR = query(listLeavers, Route[Nothing, LeaversA]{Path: "leavers",
+	LeaversRoute = query(listLeavers, Route[Nothing, LeaversResponse]{Path: "leavers",
 		Does: "list what is unsettled with former members"})
-	UnsettledR = query(getUnsettled, Route[WhoQ, Unsettled]{Path: "unsettled",
+	UnsettledRoute = query(getUnsettled, Route[WhoRequest, Unsettled]{Path: "unsettled",
 		Does: "list what would be unsettled if a person left"})
 )

@@ -12,8 +12,8 @@ import (
 )
 
 type (
-	// SharesA has the classes of shares, each with its register and with one person's shares in detail.
-	SharesA struct {
+	// SharesResponse has the classes of shares, each with its register and with one person's shares in detail.
+	SharesResponse struct {
 		Who     Who          `json:"who"`
 		Classes []ShareClass `json:"classes"`
 		// the first period whose closing can redeem shares that are returned now
@@ -27,14 +27,14 @@ type (
 
 	// ShareInstruction is a transfer or notice that an officer has recorded for a holder. A second one must repeat it.
 	ShareInstruction struct {
-		What       *Said  `json:"what"`
-		Holder     Who    `json:"holder"`
-		To         *Who   `json:"to,omitempty"` // absent for a notice
-		Class      string `json:"class"`
-		Count      int64  `json:"count"`
-		Gift       bool   `json:"gift,omitempty"`
-		By         Who    `json:"by"`
-		MayConfirm bool   `json:"may_confirm"`
+		What       *Localized `json:"what"`
+		Holder     Who        `json:"holder"`
+		To         *Who       `json:"to,omitempty"` // absent for a notice
+		Class      string     `json:"class"`
+		Count      int64      `json:"count"`
+		Gift       bool       `json:"gift,omitempty"`
+		By         Who        `json:"by"`
+		MayConfirm bool       `json:"may_confirm"`
 	}
 
 	// ShareClass is a kind of member share.
@@ -85,38 +85,40 @@ type (
 
 const maxShareMovements = 1000
 
-func getShares(v *View, q WhoQ) (out SharesA, err error) {
-	who, err := personOrUser(v, q.Who)
+func getShares(pr *Presenter, q WhoRequest) (out SharesResponse, err error) {
+	who, err := personOrUser(pr, q.Who)
 	if err != nil {
 		return out, err
 	}
-	bylaws := v.State.People.Bylaws
-	out = SharesA{
-		Who: v.who(who), Classes: []ShareClass{}, NoticeDue: int(v.State.BooksEnv().NoticeDue()),
-		Notice: v.State.People.NoticePeriods(), Out: bylaws.Number(member.ShareOut),
+	bylaws := pr.State.People.Bylaws
+	out = SharesResponse{
+		Who: pr.who(who), Classes: []ShareClass{}, NoticeDue: int(pr.State.BooksEnv().NoticeDue()),
+		Notice: pr.State.People.NoticePeriods(), Out: bylaws.Number(member.ShareOut),
 	}
-	out.NoticeDay = redemptionDay(v, v.State.BooksEnv().NoticeDue())
-	for _, c := range v.State.Books.Classes.All() {
+	out.NoticeDay = redemptionDay(pr, pr.State.BooksEnv().NoticeDue())
+	for _, c := range pr.State.Books.Classes.All() {
 		out.Classes = append(out.Classes, ShareClass{
-			Code: string(c.Code), Unit: c.Unit, Price: v.amount(c.Price, c.Unit), Issued: c.Issued,
-			Value: v.amount(c.Issued*c.Price, c.Unit), Decision: v.decision(c.Decision), Register: shareRegister(v, c),
-			Holding: describeHolding(v, c, who), Notices: shareNotices(v, c, who), Movements: shareMovements(v, c, who),
+			Code: string(c.Code), Unit: c.Unit, Price: pr.amount(c.Price, c.Unit), Issued: c.Issued,
+			Value: pr.amount(c.Issued*c.Price, c.Unit), Decision: pr.decision(c.Decision),
+			Register: shareRegister(pr, c),
+			Holding:  describeHolding(pr, c, who), Notices: shareNotices(pr, c, who),
+			Movements: shareMovements(pr, c, who),
 		})
 	}
-	if v.State.People.IsOfficer(v.Me) {
-		out.Waiting = shareInstructions(v)
+	if pr.State.People.IsOfficer(pr.Me) {
+		out.Waiting = shareInstructions(pr)
 	}
 	return out, nil
 }
 
-func shareInstructions(v *View) (all []ShareInstruction) {
-	for _, i := range v.State.Books.Instructions.All() {
+func shareInstructions(pr *Presenter) (all []ShareInstruction) {
+	for _, i := range pr.State.Books.Instructions.All() {
 		out := ShareInstruction{
-			What: v.localize(desk.DescribeInstruction(i)), Holder: v.who(i.Holder), Class: string(i.Code),
-			Count: i.Count, Gift: i.Gift, By: v.who(i.By), MayConfirm: v.State.BooksEnv().MayConfirm(v.Me, i),
+			What: pr.localize(desk.DescribeInstruction(i)), Holder: pr.who(i.Holder), Class: string(i.Code),
+			Count: i.Count, Gift: i.Gift, By: pr.who(i.By), MayConfirm: pr.State.BooksEnv().MayConfirm(pr.Me, i),
 		}
 		if i.To != (record.ID{}) {
-			out.To = new(v.who(i.To))
+			out.To = new(pr.who(i.To))
 		}
 		all = append(all, out)
 	}
@@ -125,8 +127,8 @@ func shareInstructions(v *View) (all []ShareInstruction) {
 
 // redemptionDay returns the last day of the period due, or of the open period if that is later. It returns "" if the
 // co-op has no periods.
-func redemptionDay(v *View, due period.PeriodNumber) string {
-	open, ok := v.State.Books.Open(v.State.People)
+func redemptionDay(pr *Presenter, due period.PeriodNumber) string {
+	open, ok := pr.State.Books.Open(pr.State.People)
 	if !ok {
 		return ""
 	}
@@ -134,52 +136,52 @@ func redemptionDay(v *View, due period.PeriodNumber) string {
 	return lastDayBefore(open.Until + further*(open.Until-open.First))
 }
 
-func describeHolding(v *View, c period.ShareClass, who record.ID) Holding {
-	h := v.State.Books.Holding(c.Code, who)
+func describeHolding(pr *Presenter, c period.ShareClass, who record.ID) Holding {
+	h := pr.State.Books.Holding(c.Code, who)
 	var donated int64
-	for _, n := range v.State.Books.Notices.All() {
+	for _, n := range pr.State.Books.Notices.All() {
 		if n.Gift && n.Code == c.Code && n.Holder == who {
 			donated += n.Count
 		}
 	}
 	return Holding{
-		Who: v.who(who), Class: string(c.Code), Count: h.Count, Returning: h.Returning,
-		Value: v.amount(h.Count*c.Price, c.Unit), Unit: c.Unit, Donated: donated,
+		Who: pr.who(who), Class: string(c.Code), Count: h.Count, Returning: h.Returning,
+		Value: pr.amount(h.Count*c.Price, c.Unit), Unit: c.Unit, Donated: donated,
 	}
 }
 
-func shareRegister(v *View, c period.ShareClass) []Holding {
+func shareRegister(pr *Presenter, c period.ShareClass) []Holding {
 	all := []Holding{}
-	for k, h := range v.State.Books.Holdings.From(period.HoldingKey{Code: c.Code}) {
+	for k, h := range pr.State.Books.Holdings.From(period.HoldingKey{Code: c.Code}) {
 		if k.Code != c.Code {
 			break
 		}
 		if h.Count > 0 {
-			all = append(all, describeHolding(v, c, k.Holder))
+			all = append(all, describeHolding(pr, c, k.Holder))
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Holding) int { return compareNames(a.Who, b.Who) })
 	return all
 }
 
-func shareNotices(v *View, c period.ShareClass, who record.ID) []ShareNotice {
+func shareNotices(pr *Presenter, c period.ShareClass, who record.ID) []ShareNotice {
 	all := []ShareNotice{}
-	for _, n := range v.State.Books.Notices.All() {
+	for _, n := range pr.State.Books.Notices.All() {
 		if n.Code == c.Code && n.Holder == who {
-			all = append(all, ShareNotice{Count: n.Count, Gift: n.Gift, Due: int(n.Due), Day: redemptionDay(v, n.Due)})
+			all = append(all, ShareNotice{Count: n.Count, Gift: n.Gift, Due: int(n.Due), Day: redemptionDay(pr, n.Due)})
 		}
 	}
 	return all
 }
 
-func shareMovements(v *View, c period.ShareClass, who record.ID) []ShareMovement {
+func shareMovements(pr *Presenter, c period.ShareClass, who record.ID) []ShareMovement {
 	all := []ShareMovement{}
-	payments := slices.Collect(v.State.Ledger.CapitalPayments(c.Capital, who))
-	for m := range v.State.Books.MovementsOf(period.HoldingKey{Code: c.Code, Holder: who}) {
-		row := shareMovement(v, m)
+	payments := slices.Collect(pr.State.Ledger.CapitalPayments(c.Capital, who))
+	for m := range pr.State.Books.MovementsOf(period.HoldingKey{Code: c.Code, Holder: who}) {
+		row := shareMovement(pr, m)
 		pays := func(p ledger.Payment) bool { return p.Time == m.Time && p.Amount == max(m.Change, -m.Change)*c.Price }
 		if i := slices.IndexFunc(payments, pays); i >= 0 {
-			row.Day, payments = v.State.YearEnv().DateOf(payments[i]).Day.String(), payments[i+1:]
+			row.Day, payments = pr.State.YearEnv().DateOf(payments[i]).Day.String(), payments[i+1:]
 		}
 		if all = append(all, row); len(all) == maxShareMovements {
 			break
@@ -191,10 +193,10 @@ func shareMovements(v *View, c period.ShareClass, who record.ID) []ShareMovement
 // Date returns the day of a movement's payment, or else its time.
 func (m ShareMovement) Date() time.Time { return Payment{Day: m.Day, Time: m.Time}.Date() }
 
-func shareMovement(v *View, m period.Movement) ShareMovement {
+func shareMovement(pr *Presenter, m period.Movement) ShareMovement {
 	out := ShareMovement{Kind: m.Kind, Change: m.Change, Count: m.Count, Act: m.Act, Time: time.UnixMilli(m.Time).UTC()}
 	if m.Kind == period.MovementTransfer {
-		out.Other = new(v.who(m.Other))
+		out.Other = new(pr.who(m.Other))
 	}
 	return out
 }

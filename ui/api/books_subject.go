@@ -12,7 +12,7 @@ func booksSubject() subject {
 		tables: []subjectTable{
 			{name: "books/levies", title: "Dues and levies", like: Levy{}, read: levyRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Ledger.Levies.Len()) }},
-			{name: "books/periods", title: "Accounting periods", like: PeriodA{}, read: periodRows,
+			{name: "books/periods", title: "Accounting periods", like: PeriodResponse{}, read: periodRows,
 				successor: func(p Predecessor) leftItems {
 					l := leftItems{count: p.Books.Periods.Len()}
 					if _, open := p.Books.Open(p.People); open {
@@ -41,9 +41,9 @@ func booksSubject() subject {
 
 var shareClassColumn = column{name: "class", title: "Class of shares"}
 
-func levyRows(v *View, p *rowPage) error {
-	for _, l := range v.State.Ledger.Levies.All() {
-		p.add(describeLevy(v, l))
+func levyRows(pr *Presenter, p *rowPage) error {
+	for _, l := range pr.State.Ledger.Levies.All() {
+		p.add(describeLevy(pr, l))
 	}
 	return nil
 }
@@ -56,17 +56,17 @@ func (l Levy) cells() []cell {
 	}
 }
 
-func periodRows(v *View, p *rowPage) error {
-	all, err := listPeriods(v, Nothing{})
+func periodRows(pr *Presenter, p *rowPage) error {
+	all, err := listPeriods(pr, Nothing{})
 	for i := 0; i < len(all.Periods) && err == nil; i++ {
-		var period PeriodA
-		period, err = getPeriod(v, IDQ{ID: all.Periods[i].ID.String()})
+		var period PeriodResponse
+		period, err = getPeriod(pr, IDRequest{ID: all.Periods[i].ID.String()})
 		p.add(period)
 	}
 	return err
 }
 
-func (p PeriodA) cells() []cell {
+func (p PeriodResponse) cells() []cell {
 	var auditors []Who
 	for _, s := range p.Signatures {
 		auditors = append(auditors, s.Auditor)
@@ -78,8 +78,8 @@ func (p PeriodA) cells() []cell {
 	}
 }
 
-func shareClassRows(v *View, p *rowPage) error {
-	out, err := getShares(v, WhoQ{})
+func shareClassRows(pr *Presenter, p *rowPage) error {
+	out, err := getShares(pr, WhoRequest{})
 	return addPage(p, out.Classes, "", err)
 }
 
@@ -95,10 +95,10 @@ type holdingRow struct {
 	Notices []ShareNotice `json:"notices"`
 }
 
-func holdingRows(v *View, p *rowPage) error {
-	for _, c := range v.State.Books.Classes.All() {
-		for _, h := range shareRegister(v, c) {
-			p.add(holdingRow{h, shareNotices(v, c, h.Who.ID)})
+func holdingRows(pr *Presenter, p *rowPage) error {
+	for _, c := range pr.State.Books.Classes.All() {
+		for _, h := range shareRegister(pr, c) {
+			p.add(holdingRow{h, shareNotices(pr, c, h.Who.ID)})
 		}
 	}
 	return nil
@@ -118,9 +118,9 @@ type shareMovementRow struct {
 	ShareMovement
 }
 
-func shareMovementRows(v *View, p *rowPage) error {
-	for key, m := range v.State.Books.Movements.All() {
-		p.add(shareMovementRow{v.who(key.Holding.Holder), string(key.Holding.Code), shareMovement(v, m)})
+func shareMovementRows(pr *Presenter, p *rowPage) error {
+	for key, m := range pr.State.Books.Movements.All() {
+		p.add(shareMovementRow{pr.who(key.Holding.Holder), string(key.Holding.Code), shareMovement(pr, m)})
 	}
 	return nil
 }
@@ -139,11 +139,11 @@ type dividendRow struct {
 	Portions []Portion `json:"portions"`
 }
 
-func dividendRows(v *View, p *rowPage) error {
-	for _, d := range v.State.Books.Dividends.All() {
-		r := dividendRow{describeDividend(v, distribution{Dividend: d}, v.Me.ID), []Portion{}}
-		for portion := range v.State.Books.PortionsOf(d.ID) {
-			r.Portions = append(r.Portions, describePortion(v, d, portion))
+func dividendRows(pr *Presenter, p *rowPage) error {
+	for _, d := range pr.State.Books.Dividends.All() {
+		r := dividendRow{describeDividend(pr, distribution{Dividend: d}, pr.Me.ID), []Portion{}}
+		for portion := range pr.State.Books.PortionsOf(d.ID) {
+			r.Portions = append(r.Portions, describePortion(pr, d, portion))
 		}
 		p.add(r)
 	}

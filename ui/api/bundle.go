@@ -18,8 +18,8 @@ import (
 	"coop/sync/replica"
 )
 
-// BundleQ selects the contents and the recipients of a sync file.
-type BundleQ struct {
+// BundleRequest selects the contents and the recipients of a sync file.
+type BundleRequest struct {
 	For        string   `json:"for"`        // a member's name or ID prefix; empty for everyone in the co-op
 	Have       []string `json:"have"`       // the recipients' sync notes; an empty one stands for no records
 	Since      string   `json:"since"`      // a day before which the recipients have all records
@@ -30,23 +30,23 @@ type BundleQ struct {
 	AskForPhotos bool `json:"ask_for_photos,omitempty"`
 }
 
-// ReadBundleQ holds the options for reading a sync file.
-type ReadBundleQ struct {
+// ReadBundleRequest holds the options for reading a sync file.
+type ReadBundleRequest struct {
 	Passphrase string `json:"passphrase"` // needed if the file was written with one
 	Look       bool   `json:"look"`       // only report its contents
 	// whether a sole teller goes on waiting for the voters whom it has not heard
 	KeepWaiting bool `json:"keep_waiting,omitempty"`
 }
 
-// ReadBundleA reports what was read from a sync file.
-type ReadBundleA struct {
+// ReadBundleResponse reports what was read from a sync file.
+type ReadBundleResponse struct {
 	Records int            `json:"records"`          // number of records that were new to this node
 	Known   int            `json:"known"`            // number of records that it already had
 	Kinds   map[string]int `json:"kinds"`            // number of new records by kind
 	Photos  int            `json:"photos"`           // number of photos stored
 	Latest  *time.Time     `json:"latest,omitempty"` // the timestamp of the file's latest record
 	Holds   string         `json:"holds"`            // the sync note of the file's writer, if it has one
-	Broken  *Said          `json:"broken,omitempty"` // why reading stopped early; the records before that are kept
+	Broken  *Localized     `json:"broken,omitempty"` // why reading stopped early; the records before that are kept
 
 	// Premature is set if the file depends on records that this node lacks. Read it again after other files.
 	Premature bool `json:"premature,omitempty"`
@@ -54,14 +54,14 @@ type ReadBundleA struct {
 	Attachments int `json:"attachments,omitempty"` // number of attached files stored
 
 	// JoinRequest is set if the file has a join or recovery request that needs approval.
-	JoinRequest *Said `json:"join_request,omitempty"`
+	JoinRequest *Localized `json:"join_request,omitempty"`
 
 	// DeviceRequest is set if the file is from a member's new device that has not been added yet.
-	DeviceRequest *Said `json:"device_request,omitempty"`
+	DeviceRequest *Localized `json:"device_request,omitempty"`
 }
 
-// HaveA tells those who write sync files for this computer which records it has.
-type HaveA struct {
+// HaveResponse tells those who write sync files for this computer which records it has.
+type HaveResponse struct {
 	Note    string     `json:"note"` // the sync note, to pass as have when writing a file
 	Records int        `json:"records"`
 	Coop    record.ID  `json:"coop"`
@@ -88,9 +88,9 @@ func BundleName(coop record.ID, device record.Key) string {
 	return "coop-" + coop.Short() + "-" + device.Short() + ".bundle"
 }
 
-func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin func(records int)) error {
+func (s *Server) writeBundle(ctx context.Context, q BundleRequest, to io.Writer, begin func(records int)) error {
 	o := filesync.Order{Photos: q.Photos, AskForPhotos: q.AskForPhotos, Passphrase: q.Passphrase}
-	carrier := s.node.Courier()
+	carrier := s.node.FileSyncer()
 	for _, note := range q.Have {
 		held, err := carrier.ReadNote(note)
 		if err != nil {
@@ -107,12 +107,12 @@ func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin
 	}
 	if q.For != "" {
 		var err error
-		asked := s.node.Read(ctx, func(d *desk.Desk) {
-			if d.State == nil {
-				err = d.NotIn
+		asked := s.node.Read(ctx, func(v *desk.View) {
+			if v.State == nil {
+				err = v.NotIn
 				return
 			}
-			m, unknown := desk.FindMember(d.State, q.For)
+			m, unknown := desk.FindMember(v.State, q.For)
 			o.For, err = m.ID, unknown
 		})
 		if asked != nil || err != nil {
@@ -122,14 +122,16 @@ func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin
 	return carrier.Write(ctx, to, o, begin)
 }
 
-func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) (out ReadBundleA, err error) {
-	carrier := s.node.Courier()
+func (s *Server) readBundle(
+	ctx context.Context, q ReadBundleRequest, from io.Reader,
+) (out ReadBundleResponse, err error) {
+	carrier := s.node.FileSyncer()
 	carrier.KeepWaiting = q.KeepWaiting
 	came, err := carrier.Read(ctx, from, q.Passphrase, q.Look)
 	if err != nil {
 		return out, err
 	}
-	out = ReadBundleA{Records: came.Records, Known: came.Known, Kinds: came.Kinds, Photos: came.Photos,
+	out = ReadBundleResponse{Records: came.Records, Known: came.Known, Kinds: came.Kinds, Photos: came.Photos,
 		Attachments: came.Attachments, Broken: localizeReason(s.speaker(), came.Why)}
 	out.Premature = came.Why != nil && (came.Why.Code == replica.BundleGap || lacksInvitation(*came.Why))
 	if came.Why != nil && lacksInvitation(*came.Why) { // unlike a peer, a file can be ahead of this node
@@ -140,13 +142,14 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 		out.Latest = &came.Latest
 	}
 	if came.Said {
-		out.Holds = s.node.Courier().Note(slices.Concat(came.Holds, came.Wants))
+		out.Holds = s.node.FileSyncer().Note(slices.Concat(came.Holds, came.Wants))
 	}
-	if came.Card != nil {
-		err = s.node.Read(ctx, func(d *desk.Desk) {
-			if d.State != nil && d.Joined && came.Why == nil {
-				v := s.viewOf(d)
-				out.JoinRequest, out.DeviceRequest = v.describePending(came.Card), v.describeNewDevice(came.Card)
+	if came.JoinRequest != nil {
+		err = s.node.Read(ctx, func(v *desk.View) {
+			if v.State != nil && v.Joined && came.Why == nil {
+				pr := s.presenterOf(v)
+				out.JoinRequest, out.DeviceRequest = pr.describePending(came.JoinRequest),
+					pr.describeNewDevice(came.JoinRequest)
 			}
 		})
 	}
@@ -154,73 +157,74 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 }
 
 // describePending describes an encoded join request if it is waiting for approval, and otherwise returns nil.
-func (v *View) describePending(card []byte) *Said {
-	for _, c := range v.AtDoor() {
-		forwarded := v.State.People.Carried.Has(c.Card.Member()) && !v.Me.Holds(member.Sponsor)
-		if forwarded || !bytes.Equal(c.Bytes, card) {
+func (pr *Presenter) describePending(request []byte) *Localized {
+	for _, c := range pr.PendingJoins() {
+		forwarded := pr.State.People.Carried.Has(c.Request.Member()) && !pr.Me.Holds(member.Sponsor)
+		if forwarded || !bytes.Equal(c.Bytes, request) {
 			continue
 		}
-		if i, _ := v.State.People.Invites.Get(c.Card.Invite); v.inviteState(i) == "ended" {
-			return v.localize(reason.New("bundle/invitation-expired", c.Card.Name))
+		if i, _ := pr.State.People.Invites.Get(c.Request.Invite); pr.inviteState(i) == "ended" {
+			return pr.localize(reason.New("bundle/invitation-expired", c.Request.Name))
 		}
-		return v.localize(v.Wants(c))
+		return pr.localize(pr.Wants(c))
 	}
 	return nil
 }
 
 // describeNewDevice says what the encoded request of a member's new device waits for, or returns nil.
-func (v *View) describeNewDevice(card []byte) *Said {
-	people := v.State.People
-	if c, err := member.ParseDeviceCard(card); err == nil {
+func (pr *Presenter) describeNewDevice(request []byte) *Localized {
+	people := pr.State.People
+	if c, err := member.ParseDeviceGrant(request); err == nil {
 		if owner, err := people.CheckDevice(c.Root, c.Device); err == nil {
-			return v.localize(reason.New("bundle/device-recovers", owner.ID, c.Name))
+			return pr.localize(reason.New("bundle/device-recovers", owner.ID, c.Name))
 		}
 	}
-	request, err := member.ParseDeviceRequest(card)
-	if err != nil || v.Coop.Introduced(request.Device) {
+	deviceRequest, err := member.ParseDeviceRequest(request)
+	if err != nil || pr.Coop.Introduced(deviceRequest.Device) {
 		return nil
 	}
-	owner, err := people.CheckDevice(request.Root, request.Device)
+	owner, err := people.CheckDevice(deviceRequest.Root, deviceRequest.Device)
 	switch {
 	case err != nil:
-		return v.localize(reason.New("device/not-added", err))
-	case owner.ID == v.Me.ID:
-		return v.localize(reason.New("bundle/device-not-added", request.Name))
+		return pr.localize(reason.New("device/not-added", err))
+	case owner.ID == pr.Me.ID:
+		return pr.localize(reason.New("bundle/device-not-added", deviceRequest.Name))
 	}
-	return v.localize(reason.New("bundle/device-of-another", owner.ID, request.Name))
+	return pr.localize(reason.New("bundle/device-of-another", owner.ID, deviceRequest.Name))
 }
 
 // lacksInvitation reports whether a join request was refused because its invitation is unknown here.
 func lacksInvitation(why reason.Reason) bool {
-	return why.Code == replica.DoorInvite && len(why.Args) > 0 && why.Args[0].Reason().Code == "invite/unknown"
+	return why.Code == replica.HandshakeInvite && len(why.Args) > 0 && why.Args[0].Reason().Code == "invite/unknown"
 }
 
 // syncState also works before the node is admitted, because joining can happen through sync files.
-func (s *Server) syncState(ctx context.Context, _ Nothing) (out HaveA, err error) {
+func (s *Server) syncState(ctx context.Context, _ Nothing) (out HaveResponse, err error) {
 	out.Others = []Seat{}
-	asked := s.node.Read(ctx, func(d *desk.Desk) {
-		out.Device, out.Records, out.Joined = d.Device, d.Coop.History().Len(), d.Joined
-		if d.State == nil {
+	asked := s.node.Read(ctx, func(v *desk.View) {
+		out.Device, out.Records, out.Joined = v.Device, v.Coop.History().Len(), v.Joined
+		if v.State == nil {
 			return
 		}
-		out.Recovering = slices.SortedFunc(maps.Keys(s.node.Courier().Recovering()), record.Key.Compare)
-		for _, far := range d.DistantDevices(func(record.Key) bool { return false }) {
-			out.Distant = append(out.Distant, DistantDevice{far.Device, s.node.Courier().Note([]record.ID{far.Holds})})
+		out.Recovering = slices.SortedFunc(maps.Keys(s.node.FileSyncer().Recovering()), record.Key.Compare)
+		for _, far := range v.DistantDevices(func(record.Key) bool { return false }) {
+			out.Distant = append(out.Distant,
+				DistantDevice{far.Device, s.node.FileSyncer().Note([]record.ID{far.Holds})})
 		}
-		v := s.viewOf(d)
-		for key := range d.State.People.Devices.All() {
-			if key != d.Device && d.State.People.Stands(key) {
-				out.Others = append(out.Others, v.seat(key))
+		pr := s.presenterOf(v)
+		for key := range v.State.People.Devices.All() {
+			if key != v.Device && v.State.People.Stands(key) {
+				out.Others = append(out.Others, pr.seat(key))
 			}
 		}
 	})
 	if asked != nil {
 		return out, asked
 	}
-	if out.Coop, out.Note, err = s.node.Courier().Have(ctx); err != nil {
+	if out.Coop, out.Note, err = s.node.FileSyncer().Have(ctx); err != nil {
 		return out, err
 	}
-	if out.PhotoNote, err = s.node.Courier().AskingForPhotos(ctx, out.Note); out.PhotoNote == out.Note {
+	if out.PhotoNote, err = s.node.FileSyncer().AskingForPhotos(ctx, out.Note); out.PhotoNote == out.Note {
 		out.PhotoNote = ""
 	}
 	return out, err

@@ -16,8 +16,8 @@ import (
 )
 
 type (
-	// BylawsA holds the bylaws, which proposals can change, and the co-op's units.
-	BylawsA struct {
+	// BylawsResponse holds the bylaws, which proposals can change, and the co-op's units.
+	BylawsResponse struct {
 		Clauses []Clause `json:"clauses"`
 		Units   []Unit   `json:"units"`
 	}
@@ -39,46 +39,46 @@ type (
 
 	// ClauseText describes a clause in words.
 	ClauseText struct {
-		Group   *Said          `json:"group"`             // its section of the bylaws
-		Label   *Said          `json:"label"`             // its name; the hint explains it
+		Group   *Localized     `json:"group"`             // its section of the bylaws
+		Label   *Localized     `json:"label"`             // its name; the hint explains it
 		Choices []ClauseChoice `json:"choices,omitempty"` // its possible values, if they are fixed
 	}
 
 	// ClauseChoice is a value that a clause can have.
 	ClauseChoice struct {
-		Value string `json:"value"`
-		Label *Said  `json:"label"`
+		Value string     `json:"value"`
+		Label *Localized `json:"label"`
 	}
 
 	// Unit is a currency or other unit of account.
 	Unit struct {
-		Code     string `json:"code"`
-		Decimals int    `json:"decimals"`
-		Currency string `json:"currency,omitempty"` // its ISO 4217 code, if it is named after one
-		Warning  *Said  `json:"warning,omitempty"`  // set if it has fewer decimals than that currency
+		Code     string     `json:"code"`
+		Decimals int        `json:"decimals"`
+		Currency string     `json:"currency,omitempty"` // its ISO 4217 code, if it is named after one
+		Warning  *Localized `json:"warning,omitempty"`  // set if it has fewer decimals than that currency
 	}
 
 	// Decision refers to the proposal that made a change.
 	Decision struct {
-		ID    record.ID `json:"id"`
-		Title string    `json:"title"`
-		Waits *Said     `json:"waits,omitempty"` // what its confirmation is waiting for
+		ID    record.ID  `json:"id"`
+		Title string     `json:"title"`
+		Waits *Localized `json:"waits,omitempty"` // what its confirmation is waiting for
 	}
 )
 
-func getBylaws(v *View, _ Nothing) (BylawsA, error) {
-	out := BylawsA{[]Clause{}, []Unit{}}
-	for _, u := range v.State.People.Units {
-		unit := Unit{Code: u.Code, Decimals: int(u.Scale), Currency: desk.CurrencyOf(v.State, u.Code)}
-		if why := desk.LacksDecimals(v.State, u.Code); why != nil {
-			unit.Warning = v.localize(why)
+func getBylaws(pr *Presenter, _ Nothing) (BylawsResponse, error) {
+	out := BylawsResponse{[]Clause{}, []Unit{}}
+	for _, u := range pr.State.People.Units {
+		unit := Unit{Code: u.Code, Decimals: int(u.Scale), Currency: desk.CurrencyOf(pr.State, u.Code)}
+		if why := desk.LacksDecimals(pr.State, u.Code); why != nil {
+			unit.Warning = pr.localize(why)
 		}
 		out.Units = append(out.Units, unit)
 	}
 	counts := map[member.ClauseKind]string{member.ClausePercent: "percent", member.ClauseDays: "days"}
-	for _, c := range member.ClausesIn(v.State.People.Rules) {
+	for _, c := range member.ClausesIn(pr.State.People.Rules) {
 		if !c.PerUnit() {
-			out.Clauses = append(out.Clauses, v.clause(c, c.Name, counts[c.Kind]))
+			out.Clauses = append(out.Clauses, pr.clause(c, c.Name, counts[c.Kind]))
 			continue
 		}
 		for _, u := range out.Units {
@@ -86,20 +86,20 @@ func getBylaws(v *View, _ Nothing) (BylawsA, error) {
 			if c.IsText() {
 				in = ""
 			}
-			out.Clauses = append(out.Clauses, v.clause(c, c.Name+"/"+u.Code, in))
+			out.Clauses = append(out.Clauses, pr.clause(c, c.Name+"/"+u.Code, in))
 		}
 	}
 	return out, nil
 }
 
-func (v *View) clause(c member.Clause, name, in string) Clause {
-	laws := v.State.People.Bylaws
-	by, _ := v.State.People.Amended.Get(member.ClauseName(name))
-	out := Clause{Name: name, Value: laws.Text(name), In: in, Decision: v.decision(by)}
+func (pr *Presenter) clause(c member.Clause, name, in string) Clause {
+	laws := pr.State.People.Bylaws
+	by, _ := pr.State.People.Amended.Get(member.ClauseName(name))
+	out := Clause{Name: name, Value: laws.Text(name), In: in, Decision: pr.decision(by)}
 	if c.Added != nil {
-		out.Described = &ClauseText{Group: v.localize(c.Added.Group), Label: v.localize(c.Added.Label)}
+		out.Described = &ClauseText{Group: pr.localize(c.Added.Group), Label: pr.localize(c.Added.Label)}
 		for _, choice := range c.Added.Choices {
-			out.Described.Choices = append(out.Described.Choices, ClauseChoice{choice.Value, v.localize(choice.Label)})
+			out.Described.Choices = append(out.Described.Choices, ClauseChoice{choice.Value, pr.localize(choice.Label)})
 			out.Default = c.Added.Choices[0].Value
 		}
 	}
@@ -110,18 +110,18 @@ func (v *View) clause(c member.Clause, name, in string) Clause {
 		out.Value, out.Default = strconv.FormatInt(laws.Number(name), 10), strconv.FormatInt(c.Default, 10)
 	}
 	if name == member.ShareNotice {
-		out.Value = strconv.FormatInt(v.State.People.NoticePeriods(), 10)
+		out.Value = strconv.FormatInt(pr.State.People.NoticePeriods(), 10)
 	}
 	return out
 }
 
 // decision returns a reference to the proposal id, or nil if there is none.
-func (v *View) decision(id record.ID) *Decision {
-	p, ok := v.State.Proposals.Proposals.Get(id)
+func (pr *Presenter) decision(id record.ID) *Decision {
+	p, ok := pr.State.Proposals.Proposals.Get(id)
 	if !ok {
 		return nil
 	}
-	return &Decision{ID: id, Title: v.itemTitle(p), Waits: v.pendingReason(p.Decided)}
+	return &Decision{ID: id, Title: pr.itemTitle(p), Waits: pr.pendingReason(p.Decided)}
 }
 
 // CheckUnitNouns returns an error if clause names one of the co-op's units with
@@ -150,12 +150,12 @@ func CheckUnitNouns(clause, nouns string, units []string) error {
 }
 
 // checkEffectNouns applies [CheckUnitNouns] to the effects of a proposal.
-func checkEffectNouns(d *desk.Desk, effects []proposal.Effect) error {
+func checkEffectNouns(v *desk.View, effects []proposal.Effect) error {
 	for _, e := range effects {
 		if e.Kind != proposal.EffectBylaw {
 			continue
 		}
-		if err := CheckUnitNouns(e.Name, e.Text, desk.Units(d.State)); err != nil {
+		if err := CheckUnitNouns(e.Name, e.Text, desk.Units(v.State)); err != nil {
 			return err
 		}
 	}
@@ -164,27 +164,27 @@ func checkEffectNouns(d *desk.Desk, effects []proposal.Effect) error {
 
 // WithLanguageChecks adds to a command the checks that need the translations,
 // which package wish cannot import. See [CheckUnitNouns].
-func WithLanguageChecks(w wish.Wish) wish.Wish {
-	if open, ok := w.(wish.OpenProposal); ok {
+func WithLanguageChecks(cmd wish.Command) wish.Command {
+	if open, ok := cmd.(wish.OpenProposal); ok {
 		return checkedProposal{open}
 	}
-	if amendment, ok := w.(wish.AmendItem); ok {
+	if amendment, ok := cmd.(wish.AmendItem); ok {
 		return retitledAmendment{amendment}
 	}
-	return w
+	return cmd
 }
 
 // checkedProposal opens a proposal unless its unit nouns clash with a translation.
 type checkedProposal struct{ wish.OpenProposal }
 
-func (w checkedProposal) Statements(a *wish.Author) ([]wish.Statement, error) {
-	statements, err := w.OpenProposal.Statements(a)
+func (cmd checkedProposal) Records(a *wish.Author) ([]wish.Unsigned, error) {
+	statements, err := cmd.OpenProposal.Records(a)
 	if err != nil {
 		return nil, err
 	}
-	terms, err := w.PollTerms(a.Desk)
+	terms, err := cmd.PollTerms(a.View)
 	if err != nil {
 		return nil, err
 	}
-	return statements, checkEffectNouns(a.Desk, proposal.AllEffects(terms.Effects, terms.Choices))
+	return statements, checkEffectNouns(a.View, proposal.AllEffects(terms.Effects, terms.Choices))
 }

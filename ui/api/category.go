@@ -11,12 +11,12 @@ import (
 type (
 	// Category says what money was for.
 	Category struct {
-		Code   string `json:"code"`             // it never changes
-		Kind   string `json:"kind"`             // income, spending, asset, liability or equity
-		Name   string `json:"name"`             // the text of its title
-		Title  Said   `json:"title"`            // its name for people
-		Number string `json:"number,omitempty"` // the number that the co-op's accountant uses
-		Hidden bool   `json:"hidden,omitempty"` // whether forms do not offer it
+		Code   string    `json:"code"`             // it never changes
+		Kind   string    `json:"kind"`             // income, spending, asset, liability or equity
+		Name   string    `json:"name"`             // the text of its title
+		Title  Localized `json:"title"`            // its name for people
+		Number string    `json:"number,omitempty"` // the number that the co-op's accountant uses
+		Hidden bool      `json:"hidden,omitempty"` // whether forms do not offer it
 	}
 
 	// CategoryPart is the share of an amount that belongs to one category.
@@ -25,8 +25,8 @@ type (
 		Amount   string   `json:"amount"`
 	}
 
-	// CategoriesA lists the categories of the books.
-	CategoriesA struct {
+	// CategoriesResponse lists the categories of the books.
+	CategoriesResponse struct {
 		Categories []Category `json:"categories"` // by kind
 		MayEdit    bool       `json:"may_edit"`   // whether the user may add and change them
 	}
@@ -37,7 +37,7 @@ type (
 		Attached   *Attached      `json:"attached,omitempty"`
 		Shares     string         `json:"shares,omitempty"` // the class of shares that it bought
 		Returns    record.ID      `json:"returns,omitzero"` // the top-up that the bank took back with it
-		Sale       *Thing         `json:"sale,omitempty"`   // the sale that it pays or refunds
+		Sale       *Item          `json:"sale,omitempty"`   // the sale that it pays or refunds
 		Pays       []PaidDebt     `json:"pays,omitempty"`
 	}
 )
@@ -50,37 +50,37 @@ func (p EntryPurpose) IsStated() bool {
 	return len(p.Categories) > 0 || p.Shares != "" || p.IsReturn() || p.Sale != nil || len(p.Pays) > 0
 }
 
-func listCategories(v *View, _ Nothing) (CategoriesA, error) {
-	return CategoriesA{v.Categories(), v.Me.Holds(member.Treasurer)}, nil
+func listCategories(pr *Presenter, _ Nothing) (CategoriesResponse, error) {
+	return CategoriesResponse{pr.Categories(), pr.Me.Holds(member.Treasurer)}, nil
 }
 
 // Categories returns the categories by kind, including hidden ones.
-func (v *View) Categories() (all []Category) {
-	for _, c := range v.State.Categories.All() {
-		all = append(all, v.category(c.Code))
+func (pr *Presenter) Categories() (all []Category) {
+	for _, c := range pr.State.Categories.All() {
+		all = append(all, pr.category(c.Code))
 	}
 	return all
 }
 
-func (v *View) category(code category.Code) Category {
-	c, _ := v.State.Categories.Get(code)
-	title := v.localize(c.Title())
+func (pr *Presenter) category(code category.Code) Category {
+	c, _ := pr.State.Categories.Get(code)
+	title := pr.localize(c.Title())
 	return Category{
 		Code: string(code), Kind: string(c.Kind), Name: title.Text, Title: *title, Number: c.Number,
-		Hidden: !desk.OffersCategory(v.State, code),
+		Hidden: !desk.OffersCategory(pr.State, code),
 	}
 }
 
-func (v *View) categoryParts(split category.Split, unit string) (all []CategoryPart) {
+func (pr *Presenter) categoryParts(split category.Split, unit string) (all []CategoryPart) {
 	for _, p := range split {
-		all = append(all, CategoryPart{v.category(p.Category), v.amount(p.Amount, unit)})
+		all = append(all, CategoryPart{pr.category(p.Category), pr.amount(p.Amount, unit)})
 	}
 	return all
 }
 
-func (v *View) entryPurpose(p bank.Purpose, unit string) EntryPurpose {
+func (pr *Presenter) entryPurpose(p bank.Purpose, unit string) EntryPurpose {
 	return EntryPurpose{
-		v.categoryParts(p.Split, unit), v.Attached(p.Document), p.Shares, p.Returns, v.thing(p.Sale),
-		v.paidDebts(p.Pays, unit),
+		pr.categoryParts(p.Split, unit), pr.Attached(p.Document), p.Shares, p.Returns, pr.item(p.Sale),
+		pr.paidDebts(p.Pays, unit),
 	}
 }

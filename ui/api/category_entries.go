@@ -73,8 +73,8 @@ type (
 		EntryPurpose
 	}
 
-	// BookEntryA is an entry with its history.
-	BookEntryA struct {
+	// BookEntryResponse is an entry with its history.
+	BookEntryResponse struct {
 		BookEntry
 		Corrections []EntryCorrection `json:"corrections"` // newest first
 		MayCorrect  bool              `json:"may_correct"` // whether the user may start a correction
@@ -82,14 +82,14 @@ type (
 		MayReverse  bool              `json:"may_reverse"` // whether that correction can be a reversal
 	}
 
-	// BookEntriesQ requests the entries between categories, or searches all entries.
-	BookEntriesQ struct {
+	// BookEntriesRequest requests the entries between categories, or searches all entries.
+	BookEntriesRequest struct {
 		Search string `json:"search,omitempty"` // words in a description, a category or a receipt's name
 		Page
 	}
 
-	// BookEntriesA lists entries.
-	BookEntriesA struct {
+	// BookEntriesResponse lists entries.
+	BookEntriesResponse struct {
 		Entries     []BookEntry       `json:"entries"`     // newest first
 		Corrections []EntryCorrection `json:"corrections"` // the open and the last 100 booked ones; only on page one
 		MayEnter    bool              `json:"may_enter"`   // whether the user may give a first signature
@@ -97,23 +97,23 @@ type (
 	}
 )
 
-func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
-	id, err := v.FindEntry(q.ID)
+func getBookEntry(pr *Presenter, q IDRequest) (out BookEntryResponse, err error) {
+	id, err := pr.FindEntry(q.ID)
 	if err != nil {
 		return out, err
 	}
-	s := v.State
+	s := pr.State
 	p, isPayment := s.Ledger.Payments.Get(id)
 	if isPayment && (p.Asked || p.Status != ledger.StatusAccepted) {
 		return out, reason.New("entry/none", q.ID)
 	}
-	out = BookEntryA{BookEntry: bookEntry(v, id), Corrections: []EntryCorrection{}}
+	out = BookEntryResponse{BookEntry: bookEntry(pr, id), Corrections: []EntryCorrection{}}
 	for c := range s.Bank.CorrectionsOf(id) {
-		if out.Corrections = append(out.Corrections, v.entryCorrection(c)); len(out.Corrections) == defaultPageSize {
+		if out.Corrections = append(out.Corrections, pr.entryCorrection(c)); len(out.Corrections) == defaultPageSize {
 			break
 		}
 	}
-	if v.Me.Holds(member.Treasurer) {
+	if pr.Me.Holds(member.Treasurer) {
 		out.MayDiscard = out.Status == string(bank.StatusWaiting)
 		out.MayCorrect = out.Status == string(bank.StatusBooked) && !out.Final &&
 			(out.Kind != "payment" || bank.Categorizable(s.People, s.Ledger, p))
@@ -123,21 +123,21 @@ func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
 }
 
 // bookEntry describes an entry between categories, or a payment.
-func bookEntry(v *View, id record.ID) BookEntry {
-	s := v.State
+func bookEntry(pr *Presenter, id record.ID) BookEntry {
+	s := pr.State
 	if e, ok := s.Bank.Entries.Get(id); ok {
-		return v.entryBetweenCategories(e)
+		return pr.entryBetweenCategories(e)
 	}
 	if x, ok := s.Bank.TargetImport(s.Ledger, id); ok {
-		return v.importEntry(x)
+		return pr.importEntry(x)
 	}
 	p, _ := s.Ledger.Payments.Get(id)
 	booked, _ := s.Bank.Bookings.Get(id)
 	out := BookEntry{
 		ID: id, Kind: "payment", Status: string(bank.StatusBooked), Day: s.YearEnv().DateOf(p).Day.String(),
-		Unit: p.Unit, By: signedBy(v, p.By), Final: s.YearEnv().IsFinal(id),
+		Unit: p.Unit, By: signedBy(pr, p.By), Final: s.YearEnv().IsFinal(id),
 	}
-	account, other, amount := sidesOf(v, p)
+	account, other, amount := sidesOf(pr, p)
 	purpose := bank.Purpose{Split: booked.Split, Document: booked.Document}
 	if k := booked.Line; k.Day != 0 {
 		out.Kind, amount = "line", k.Amount
@@ -147,19 +147,20 @@ func bookEntry(v *View, id record.ID) BookEntry {
 	}
 	if l, ok := s.Bank.LineOf(id); ok {
 		other, purpose = l.Versions[0].Other, s.Bank.PurposeOf(l.Key)
-		out.PayoutTo, out.By = payoutRecipient(v, l.Versions[0].Payout), signedBy(v, l.Versions[0].By, l.Versions[1].By)
+		out.PayoutTo, out.By = payoutRecipient(pr, l.Versions[0].Payout),
+			signedBy(pr, l.Versions[0].By, l.Versions[1].By)
 	} else if booked.Cancelled() {
 		out.Status = string(bank.StatusReversed)
 	}
-	out.Account, out.Other, out.Amount = new(v.who(account)), new(v.who(other)), v.amount(amount, p.Unit)
-	out.EntryPurpose = v.entryPurpose(purpose, p.Unit)
+	out.Account, out.Other, out.Amount = new(pr.who(account)), new(pr.who(other)), pr.amount(amount, p.Unit)
+	out.EntryPurpose = pr.entryPurpose(purpose, p.Unit)
 	return out
 }
 
 // sidesOf returns the co-op's account in a payment, the other one, and what the first received. The ledger has a
 // bank account with the opposite sign.
-func sidesOf(v *View, p ledger.Payment) (account, other record.ID, received int64) {
-	switch s := v.State; {
+func sidesOf(pr *Presenter, p ledger.Payment) (account, other record.ID, received int64) {
+	switch s := pr.State; {
 	case s.Bank.Accounts.Has(p.From):
 		return p.From, p.To, p.Amount
 	case s.Bank.Accounts.Has(p.To):
@@ -170,75 +171,77 @@ func sidesOf(v *View, p ledger.Payment) (account, other record.ID, received int6
 	return p.To, p.From, p.Amount
 }
 
-func (v *View) entryBetweenCategories(e bank.Entry) BookEntry {
+func (pr *Presenter) entryBetweenCategories(e bank.Entry) BookEntry {
 	var fund *Who
-	if id := v.State.Bank.FundOf(e.ID); id != (record.ID{}) {
-		fund = new(v.who(id))
+	if id := pr.State.Bank.FundOf(e.ID); id != (record.ID{}) {
+		fund = new(pr.who(id))
 	}
 	return BookEntry{
-		ID: e.ID, Kind: "journal", Status: string(e.Status), Day: e.Day.String(), Amount: v.amount(e.Amount, e.Unit),
-		Unit: e.Unit, From: new(v.category(e.Credit)), To: new(v.category(e.Debit)), Account: fund,
-		EntryPurpose: EntryPurpose{Attached: v.Attached(e.Document)}, By: signedBy(v, e.By, e.Second),
-		Final: e.Counts != 0 && e.Counts <= v.State.Years.FinalThrough(), Confirmable: v.MayConfirmEntry(e),
+		ID: e.ID, Kind: "journal", Status: string(e.Status), Day: e.Day.String(), Amount: pr.amount(e.Amount, e.Unit),
+		Unit: e.Unit, From: new(pr.category(e.Credit)), To: new(pr.category(e.Debit)), Account: fund,
+		EntryPurpose: EntryPurpose{Attached: pr.Attached(e.Document)}, By: signedBy(pr, e.By, e.Second),
+		Final: e.Counts != 0 && e.Counts <= pr.State.Years.FinalThrough(), Confirmable: pr.MayConfirmEntry(e),
 	}
 }
 
 // signedBy names the signers that are not zero.
-func signedBy(v *View, ids ...record.ID) []Who {
+func signedBy(pr *Presenter, ids ...record.ID) []Who {
 	all := []Who{}
 	for _, id := range ids {
 		if id != (record.ID{}) {
-			all = append(all, v.who(id))
+			all = append(all, pr.who(id))
 		}
 	}
 	return all
 }
 
-func (v *View) entryCorrection(c bank.Correction) EntryCorrection {
-	sum, to := desk.CorrectedAmount(v.State, c), c.Change
+func (pr *Presenter) entryCorrection(c bank.Correction) EntryCorrection {
+	sum, to := desk.CorrectedAmount(pr.State, c), c.Change
 	out := EntryCorrection{
-		ID: c.ID, Entry: to.Target, Status: string(c.Status), Amount: v.amount(sum.N, sum.Unit), Unit: sum.Unit,
-		Reverse: to.Reverse, By: signedBy(v, c.By, c.Second), Time: time.UnixMilli(v.sortableTime(c.Time)).UTC(),
-		Before: EntrySide{v.optionalWho(c.WasOther), nil, v.entryPurpose(c.Was, sum.Unit)},
-		After:  EntrySide{v.optionalWho(to.Other), payoutRecipient(v, to.Payout), v.entryPurpose(to.Purpose, sum.Unit)},
-		Debtor: v.optionalWho(c.Debtor), Confirmable: v.MayConfirmCorrection(c),
-		MayDiscard: c.Open() && v.Me.Holds(member.Treasurer),
-		MayAccept:  c.Open() && c.Status != bank.StatusWaiting && c.MayAnswer(v.State.People, v.Me.ID),
-		Payout:     c.IsPayout(), NeedsThird: c.Open() && c.NeedsThird(v.State.People),
+		ID: c.ID, Entry: to.Target, Status: string(c.Status), Amount: pr.amount(sum.N, sum.Unit), Unit: sum.Unit,
+		Reverse: to.Reverse, By: signedBy(pr, c.By, c.Second), Time: time.UnixMilli(pr.sortableTime(c.Time)).UTC(),
+		Before: EntrySide{pr.optionalWho(c.WasOther), nil, pr.entryPurpose(c.Was, sum.Unit)},
+		After: EntrySide{
+			pr.optionalWho(to.Other), payoutRecipient(pr, to.Payout), pr.entryPurpose(to.Purpose, sum.Unit),
+		},
+		Debtor: pr.optionalWho(c.Debtor), Confirmable: pr.MayConfirmCorrection(c),
+		MayDiscard: c.Open() && pr.Me.Holds(member.Treasurer),
+		MayAccept:  c.Open() && c.Status != bank.StatusWaiting && c.MayAnswer(pr.State.People, pr.Me.ID),
+		Payout:     c.IsPayout(), NeedsThird: c.Open() && c.NeedsThird(pr.State.People),
 	}
 	if c.Status == bank.StatusAsking && !out.NeedsThird {
-		out.Until = time.UnixMilli(v.sortableTime(c.AskedAt)).UTC().AddDate(0, 0, bank.ObjectionDays)
+		out.Until = time.UnixMilli(pr.sortableTime(c.AskedAt)).UTC().AddDate(0, 0, bank.ObjectionDays)
 	}
 	return out
 }
 
-func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
+func listBookEntries(pr *Presenter, q BookEntriesRequest) (out BookEntriesResponse, err error) {
 	page, err := newPager(q.Page, rankedID.compare, parseRankedID)
 	if err != nil {
 		return out, err
 	}
-	out = BookEntriesA{Corrections: []EntryCorrection{}, MayEnter: v.Me.Holds(member.Treasurer)}
-	s, words := &v.State.Bank, strings.Fields(text.Fold(q.Search))
-	matches := entryMatcher(v, words)
+	out = BookEntriesResponse{Corrections: []EntryCorrection{}, MayEnter: pr.Me.Holds(member.Treasurer)}
+	s, words := &pr.State.Bank, strings.Fields(text.Fold(q.Search))
+	matches := entryMatcher(pr, words)
 	offer := func(id record.ID, day bank.Day) { page.offer(rankedID{int64(day), id}) }
-	offerRanked(page, entriesByDay(v), func(id record.ID) bool {
+	offerRanked(page, entriesByDay(pr), func(id record.ID) bool {
 		e, _ := s.Entries.Get(id)
 		return len(words) == 0 || matches(e.Document, category.Split{{Category: e.Debit}, {Category: e.Credit}})
 	})
 	if len(words) > 0 {
-		searchBookings(v, matches, offer)
+		searchBookings(pr, matches, offer)
 	} else if q.After == "" {
-		out.Corrections = recentCorrections(v)
+		out.Corrections = recentCorrections(pr)
 	}
-	out.Entries, out.Next = convertRanked(page, func(id record.ID) BookEntry { return bookEntry(v, id) })
+	out.Entries, out.Next = convertRanked(page, func(id record.ID) BookEntry { return bookEntry(pr, id) })
 	return out, nil
 }
 
 // recentCorrections returns the open corrections and the latest booked ones, through which reversed entries can
 // still be found.
-func recentCorrections(v *View) []EntryCorrection {
-	all := v.State.Bank.Corrections
-	latest := desk.Derive(v.Desk, "latest corrections", all.Identity(), func() (booked []bank.Correction) {
+func recentCorrections(pr *Presenter) []EntryCorrection {
+	all := pr.State.Bank.Corrections
+	latest := desk.Derive(pr.View, "latest corrections", all.Identity(), func() (booked []bank.Correction) {
 		for _, c := range all.All() {
 			if c.Status == bank.StatusBooked {
 				booked = append(booked, c)
@@ -247,13 +250,13 @@ func recentCorrections(v *View) []EntryCorrection {
 		slices.SortStableFunc(booked, func(a, b bank.Correction) int { return cmp.Compare(b.Time, a.Time) })
 		return slices.Clone(booked[:min(len(booked), defaultPageSize)])
 	})
-	return convertAll(append(slices.Collect(v.State.Bank.OpenCorrections()), latest...), v.entryCorrection)
+	return convertAll(append(slices.Collect(pr.State.Bank.OpenCorrections()), latest...), pr.entryCorrection)
 }
 
 // entriesByDay returns the entries between categories that were not discarded, newest first.
-func entriesByDay(v *View) []rankedID {
-	all := v.State.Bank.Entries
-	return desk.Derive(v.Desk, "entries by day", all.Identity(), func() (rows []rankedID) {
+func entriesByDay(pr *Presenter) []rankedID {
+	all := pr.State.Bank.Entries
+	return desk.Derive(pr.View, "entries by day", all.Identity(), func() (rows []rankedID) {
 		for id, e := range all.All() {
 			if e.Status != bank.StatusDiscarded {
 				rows = append(rows, rankedID{int64(e.Day), id})
@@ -265,14 +268,14 @@ func entriesByDay(v *View) []rankedID {
 }
 
 // searchBookings offers each payment that matches, and each such line once.
-func searchBookings(v *View, matches func(record.ID, category.Split) bool, offer func(record.ID, bank.Day)) {
+func searchBookings(pr *Presenter, matches func(record.ID, category.Split) bool, offer func(record.ID, bank.Day)) {
 	offered := map[record.ID]bool{}
-	for id, b := range v.State.Bank.Bookings.All() {
+	for id, b := range pr.State.Bank.Bookings.All() {
 		if b.Cancelled() || !matches(b.Document, b.Split) {
 			continue
 		}
 		if b.Line.Day != 0 {
-			id = v.State.Bank.PaymentOf(b.Line)
+			id = pr.State.Bank.PaymentOf(b.Line)
 		}
 		if !offered[id] {
 			offered[id] = true
@@ -282,13 +285,13 @@ func searchBookings(v *View, matches func(record.ID, category.Split) bool, offer
 }
 
 // entryMatcher returns a test for whether a description, its receipts' names and categories have all folded words.
-func entryMatcher(v *View, words []string) func(doc record.ID, split category.Split) bool {
+func entryMatcher(pr *Presenter, words []string) func(doc record.ID, split category.Split) bool {
 	titles := map[category.Code]string{}
-	for _, c := range v.Categories() {
+	for _, c := range pr.Categories() {
 		titles[category.Code(c.Code)] = text.Fold(c.Title.Text + " " + c.Number)
 	}
 	return func(doc record.ID, split category.Split) bool {
-		set, _ := v.State.Attached.Get(doc)
+		set, _ := pr.State.Attached.Get(doc)
 		all := text.Fold(set.Description)
 		for _, f := range set.Files {
 			all += " " + text.Fold(f.Name)

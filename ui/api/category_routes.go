@@ -4,16 +4,16 @@ import "coop/node/wish"
 
 // The routes for categories, entries and corrections.
 var (
-	CategoriesR = query(listCategories, Route[Nothing, CategoriesA]{Path: "categories",
+	CategoriesRoute = query(listCategories, Route[Nothing, CategoriesResponse]{Path: "categories",
 		Does: "list the categories of the books"})
-	BookEntriesR = query(listBookEntries, Route[BookEntriesQ, BookEntriesA]{Path: "entries",
+	BookEntriesRoute = query(listBookEntries, Route[BookEntriesRequest, BookEntriesResponse]{Path: "entries",
 		Does: "list the entries between categories and recent corrections, or search all entries"})
-	BookEntryR = query(getBookEntry, Route[IDQ, BookEntryA]{Path: "entry",
+	BookEntryRoute = query(getBookEntry, Route[IDRequest, BookEntryResponse]{Path: "entry",
 		Does: "get an entry of the books with its categories, receipts and corrections"})
 )
 
 // categoryCommands lists the commands for categories, entries and corrections.
-var categoryCommands = []Wish{
+var categoryCommands = []CommandSpec{
 	declareCommand[wish.AddCategory]("add-category", "add a category to the books, as a treasurer"),
 	declareCommand[wish.EditCategory]("edit-category", "rename, number or hide a category, as a treasurer"),
 	declareCommand[wish.AddBookEntry]("add-book-entry", "sign an entry between two categories, as a treasurer"),

@@ -39,11 +39,11 @@ func categoriesLeft(p Predecessor) leftItems {
 	return leftItems{len(p.Categories.All()), p.Categories.Changed()}
 }
 
-func categoryRows(v *View, p *rowPage) error {
-	if !usesCategories(v.State) {
+func categoryRows(pr *Presenter, p *rowPage) error {
+	if !usesCategories(pr.State) {
 		return nil
 	}
-	return addPage(p, v.Categories(), "", nil)
+	return addPage(p, pr.Categories(), "", nil)
 }
 
 func (c Category) cells() []cell {
@@ -54,9 +54,9 @@ func (c Category) cells() []cell {
 	}
 }
 
-func categoryEntryRows(v *View, p *rowPage) error {
+func categoryEntryRows(pr *Presenter, p *rowPage) error {
 	rank := func(e bank.Entry) int64 { return int64(e.Day) }
-	return addRows(p, v.State.Bank.Entries, rank, v.entryBetweenCategories)
+	return addRows(p, pr.State.Bank.Entries, rank, pr.entryBetweenCategories)
 }
 
 func (e BookEntry) cells() []cell {
@@ -72,9 +72,9 @@ func (e BookEntry) cells() []cell {
 	}
 }
 
-func entryCorrectionRows(v *View, p *rowPage) error {
-	rank := func(c bank.Correction) int64 { return v.sortableTime(c.Time) }
-	return addRows(p, v.State.Bank.Corrections, rank, v.entryCorrection)
+func entryCorrectionRows(pr *Presenter, p *rowPage) error {
+	rank := func(c bank.Correction) int64 { return pr.sortableTime(c.Time) }
+	return addRows(p, pr.State.Bank.Corrections, rank, pr.entryCorrection)
 }
 
 func (c EntryCorrection) cells() []cell {

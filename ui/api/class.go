@@ -10,8 +10,8 @@ import (
 )
 
 type (
-	// ClassesA lists the classes of member by name.
-	ClassesA struct {
+	// ClassesResponse lists the classes of member by name.
+	ClassesResponse struct {
 		Classes []MemberClass `json:"classes"`
 	}
 
@@ -44,12 +44,12 @@ type (
 	}
 )
 
-func listClasses(v *View, _ Nothing) (ClassesA, error) {
-	return ClassesA{describeClasses(v)}, nil
+func listClasses(pr *Presenter, _ Nothing) (ClassesResponse, error) {
+	return ClassesResponse{describeClasses(pr)}, nil
 }
 
-func describeClasses(v *View) []MemberClass {
-	people, all := v.State.People, []MemberClass{}
+func describeClasses(pr *Presenter) []MemberClass {
+	people, all := pr.State.People, []MemberClass{}
 	members := map[string][]record.ID{}
 	guests := map[string][]record.ID{}
 	consenting := map[record.ID][]record.ID{}
@@ -64,20 +64,20 @@ func describeClasses(v *View) []MemberClass {
 	for id, class := range people.ClassConsents.All() {
 		consenting[class] = append(consenting[class], id)
 	}
-	for _, c := range v.Classes() {
+	for _, c := range pr.Classes() {
 		agreed := consenting[member.NameID(c.Name)]
 		out := MemberClass{
-			Name: c.Name, Votes: !c.NoVote, Default: c.Default, Unit: c.Unit, Decision: v.decision(c.Decision),
-			Members: v.whosByName(members[c.Name]), Guests: v.whosByName(guests[c.Name]),
-			ID: member.NameID(c.Name), Consenting: v.whosByName(agreed),
-			Mine: slices.Contains(members[c.Name], v.Me.ID), Consented: slices.Contains(agreed, v.Me.ID),
+			Name: c.Name, Votes: !c.NoVote, Default: c.Default, Unit: c.Unit, Decision: pr.decision(c.Decision),
+			Members: pr.whosByName(members[c.Name]), Guests: pr.whosByName(guests[c.Name]),
+			ID: member.NameID(c.Name), Consenting: pr.whosByName(agreed),
+			Mine: slices.Contains(members[c.Name], pr.Me.ID), Consented: slices.Contains(agreed, pr.Me.ID),
 		}
-		out.MayConsent = people.LosesVote(v.Me, c) && !out.Consented
+		out.MayConsent = people.LosesVote(pr.Me, c) && !out.Consented
 		if c.OwnDues {
-			out.Dues = v.amount(c.Dues, c.Unit)
+			out.Dues = pr.amount(c.Dues, c.Unit)
 		}
 		if c.OwnLimit {
-			out.Limit = v.amount(c.Limit, c.Unit)
+			out.Limit = pr.amount(c.Limit, c.Unit)
 		}
 		all = append(all, out)
 	}
@@ -85,8 +85,8 @@ func describeClasses(v *View) []MemberClass {
 }
 
 // resultsByClass splits the result of p by class. It returns nil unless signed ballots decide it among several classes.
-func resultsByClass(v *View, p proposal.Proposal, result Result) (all []ClassResult) {
-	people, poll := v.State.People, v.State.Proposals.PollOf(p.ID)
+func resultsByClass(pr *Presenter, p proposal.Proposal, result Result) (all []ClassResult) {
+	people, poll := pr.State.People, pr.State.Proposals.PollOf(p.ID)
 	if _, delegated := proposal.DelegationOf(p.Effects); people.Classes.Len() < 2 || delegated {
 		return nil
 	}
@@ -94,7 +94,7 @@ func resultsByClass(v *View, p proposal.Proposal, result Result) (all []ClassRes
 	for _, id := range p.Voters {
 		voters[people.ClassOf(id).Name]++
 	}
-	whole := v.State.Proposals.Recount(people, p).First
+	whole := pr.State.Proposals.Recount(people, p).First
 	for _, vote := range whole.Votes {
 		if !people.Members.Has(vote.Voter) { // a paper or a raised hand
 			return nil
@@ -105,7 +105,7 @@ func resultsByClass(v *View, p proposal.Proposal, result Result) (all []ClassRes
 	if len(voters) < 2 || len(votes) == 0 {
 		return nil
 	}
-	for _, c := range v.Classes() {
+	for _, c := range pr.Classes() {
 		if voters[c.Name] > 0 {
 			count := whole.Contest.Count(votes[c.Name])
 			all = append(all, ClassResult{c.Name, voters[c.Name], count.Cast, classTotals(poll, result, count.Totals)})

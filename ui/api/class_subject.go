@@ -9,7 +9,7 @@ func classSubject() subject {
 			proposal.EffectClass, proposal.EffectClassEnd, proposal.EffectClassMove, proposal.EffectClassDemote,
 		},
 		tables: []subjectTable{{name: "classes", title: "Classes of member", like: MemberClass{},
-			read:      func(v *View, p *rowPage) error { return addPage(p, describeClasses(v), "", nil) },
+			read:      func(pr *Presenter, p *rowPage) error { return addPage(p, describeClasses(pr), "", nil) },
 			successor: func(p Predecessor) leftItems { return allInForce(p.People.Classes.Len()) }}},
 	}
 }

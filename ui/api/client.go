@@ -86,7 +86,7 @@ func (c *Client) watchProcess(ctx context.Context) (context.Context, func()) {
 func (c *Client) alive(ctx context.Context) bool {
 	asked, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(asked, http.MethodGet, "http://node"+Base+AliveR.Path, nil)
+	req, err := http.NewRequestWithContext(asked, http.MethodGet, "http://node"+Base+AliveRoute.Path, nil)
 	if err != nil {
 		return false
 	}
@@ -157,13 +157,13 @@ func (w *pipeResponse) Write(b []byte) (int, error) {
 	return w.body.Write(b)
 }
 
-// Ask calls a route and returns its response.
-func Ask[Q, A any](ctx context.Context, c *Client, r Route[Q, A], q Q) (out A, err error) {
+// Call calls a route and returns its response.
+func Call[Q, A any](ctx context.Context, c *Client, r Route[Q, A], q Q) (out A, err error) {
 	err = c.callRoute(ctx, r.method(), r.Path, q, &out)
 	return out, err
 }
 
-// callRoute is the part of [Ask] that is the same for every route.
+// callRoute is the part of [Call] that is the same for every route.
 func (c *Client) callRoute(ctx context.Context, method, path string, q, out any) error {
 	if method == http.MethodGet {
 		return c.call(ctx, method, Base+path+"?"+encodeQuery(q), nil, out)
@@ -177,7 +177,7 @@ func (c *Client) callRoute(ctx context.Context, method, path string, q, out any)
 
 // Fetch downloads a file into to, and returns the number of records in it. After
 // an error the file may be incomplete.
-func Fetch[Q any](ctx context.Context, c *Client, r Given[Q], q Q, to io.Writer) (records int, err error) {
+func Fetch[Q any](ctx context.Context, c *Client, r Download[Q], q Q, to io.Writer) (records int, err error) {
 	ctx, end := c.watchProcess(ctx)
 	defer end()
 	resp, err := c.open(ctx, http.MethodGet, Base+r.Path+"?"+encodeQuery(q), nil)
@@ -197,37 +197,37 @@ func Fetch[Q any](ctx context.Context, c *Client, r Given[Q], q Q, to io.Writer)
 // explainAbort returns the error for a download that the node broke off. The
 // response cannot carry the cause, but the status names the usual ones.
 func (c *Client) explainAbort(ctx context.Context) error {
-	status, err := Ask(ctx, c, StatusR, StatusQ{})
+	status, err := Call(ctx, c, StatusRoute, StatusRequest{})
 	if why := cmp.Or(status.Damage, status.Broken); why != nil {
-		return &Error{Status: words.Failed, Said: *why}
+		return &Error{Status: words.Failed, Localized: *why}
 	}
 	return cmp.Or(err, error(AsError(reason.New("answer/unreadable", io.ErrUnexpectedEOF))))
 }
 
 // Send uploads a file and returns the response. Uploads are idempotent, so they
 // carry no idempotency key.
-func Send[Q, A any](ctx context.Context, c *Client, r Taken[Q, A], q Q, file io.Reader) (out A, err error) {
+func Send[Q, A any](ctx context.Context, c *Client, r Upload[Q, A], q Q, file io.Reader) (out A, err error) {
 	err = c.call(WithOnce(ctx, ""), http.MethodPost, Base+r.Path+"?"+encodeQuery(q), file, &out)
 	return out, err
 }
 
 // Do executes a command and returns its result.
-func (c *Client) Do(ctx context.Context, w wish.Wish) (out Made, err error) {
-	err = c.postCommand(ctx, w, "", &out)
+func (c *Client) Do(ctx context.Context, cmd wish.Command) (out CommandResult, err error) {
+	err = c.postCommand(ctx, cmd, "", &out)
 	return out, err
 }
 
 // Try returns the error that a command would fail with, or nil. It signs nothing.
-func (c *Client) Try(ctx context.Context, w wish.Wish) error {
-	return c.postCommand(ctx, w, "?try=1", new(Made))
+func (c *Client) Try(ctx context.Context, cmd wish.Command) error {
+	return c.postCommand(ctx, cmd, "?try=1", new(CommandResult))
 }
 
-func (c *Client) postCommand(ctx context.Context, w wish.Wish, query string, out *Made) error {
-	b, err := json.Marshal(w)
+func (c *Client) postCommand(ctx context.Context, cmd wish.Command, query string, out *CommandResult) error {
+	b, err := json.Marshal(cmd)
 	if err != nil {
 		return err
 	}
-	return c.call(ctx, http.MethodPost, pathOf(w)+query, bytes.NewReader(b), out)
+	return c.call(ctx, http.MethodPost, pathOf(cmd)+query, bytes.NewReader(b), out)
 }
 
 // call sends a request and decodes the JSON response into out.
@@ -323,7 +323,7 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 
 // Stop asks the node to stop, and returns without waiting for it.
 func (c *Client) Stop(ctx context.Context) error {
-	_, err := Ask(ctx, c, DownR, Nothing{})
+	_, err := Call(ctx, c, DownRoute, Nothing{})
 	return err
 }
 

@@ -32,25 +32,25 @@ type (
 		Amount string `json:"amount"`
 	}
 
-	// ClientsQ selects clients.
-	ClientsQ struct {
+	// ClientsRequest selects clients.
+	ClientsRequest struct {
 		All bool `json:"all,omitempty"` // include archived ones
 	}
 
-	// ClientsA lists clients by name.
-	ClientsA struct {
+	// ClientsResponse lists clients by name.
+	ClientsResponse struct {
 		Clients []ClientAccount `json:"clients"`
 		MayPlan bool            `json:"may_plan"` // whether the user may add clients and plan jobs
 	}
 
-	// ClientA is a client in full.
-	ClientA struct {
+	// ClientResponse is a client in full.
+	ClientResponse struct {
 		ClientAccount
-		Notes       string `json:"notes,omitempty"`        // sealed to the planners and whoever is assigned
-		NotesClosed *Said  `json:"notes_closed,omitempty"` // why the user cannot read them
-		Jobs        []Job  `json:"jobs"`                   // those that have not ended
-		MayPlan     bool   `json:"may_plan"`
-		MayEdit     bool   `json:"may_edit"` // whether the user may change its terms and billing details
+		Notes       string     `json:"notes,omitempty"`        // sealed to the planners and whoever is assigned
+		NotesClosed *Localized `json:"notes_closed,omitempty"` // why the user cannot read them
+		Jobs        []Job      `json:"jobs"`                   // those that have not ended
+		MayPlan     bool       `json:"may_plan"`
+		MayEdit     bool       `json:"may_edit"` // whether the user may change its terms and billing details
 	}
 )
 
@@ -62,53 +62,53 @@ func dayUnlessOpen(day bank.Day) string {
 	return day.String()
 }
 
-// clientThing returns a reference to a client, or nil for any other ID.
-func (v *View) clientThing(id record.ID) *Thing {
-	if c, ok := v.State.Clients.Clients.Get(id); ok {
-		return &Thing{Kind: "client", ID: id, Title: c.Name}
+// clientItem returns a reference to a client, or nil for any other ID.
+func (pr *Presenter) clientItem(id record.ID) *Item {
+	if c, ok := pr.State.Clients.Clients.Get(id); ok {
+		return &Item{Kind: "client", ID: id, Title: c.Name}
 	}
 	return nil
 }
 
-func (v *View) clientAccount(c client.Client) ClientAccount {
-	d := v.ClientDetails(c)
+func (pr *Presenter) clientAccount(c client.Client) ClientAccount {
+	d := pr.ClientDetails(c)
 	out := ClientAccount{
 		ID: c.ID, Name: c.Name, Unit: c.Unit, Days: c.Days, Language: c.Language, Archived: c.Archived,
 		BillingName: d.Name, Address: d.Address, TaxNumber: d.TaxNumber, Email: d.Email, Reference: d.Reference,
 		Rates: convertAll(c.Rates, func(r client.Rate) ClientRate {
-			return ClientRate{dayUnlessOpen(r.From), v.amount(r.Amount, c.Unit)}
+			return ClientRate{dayUnlessOpen(r.From), pr.amount(r.Amount, c.Unit)}
 		}),
 	}
-	if rate := c.RateOn(v.Today()); rate != 0 {
-		out.Rate = v.amount(rate, c.Unit)
+	if rate := c.RateOn(pr.Today()); rate != 0 {
+		out.Rate = pr.amount(rate, c.Unit)
 	}
 	return out
 }
 
-func listClients(v *View, q ClientsQ) (ClientsA, error) {
-	out := ClientsA{Clients: []ClientAccount{}, MayPlan: client.MayPlan(v.State.People, v.Me)}
-	for _, c := range v.Clients() {
+func listClients(pr *Presenter, q ClientsRequest) (ClientsResponse, error) {
+	out := ClientsResponse{Clients: []ClientAccount{}, MayPlan: client.MayPlan(pr.State.People, pr.Me)}
+	for _, c := range pr.Clients() {
 		if q.All || !c.Archived {
-			out.Clients = append(out.Clients, v.clientAccount(c))
+			out.Clients = append(out.Clients, pr.clientAccount(c))
 		}
 	}
 	return out, nil
 }
 
-func getClient(v *View, q IDQ) (out ClientA, err error) {
-	c, err := v.FindClient(q.ID)
+func getClient(pr *Presenter, q IDRequest) (out ClientResponse, err error) {
+	c, err := pr.FindClient(q.ID)
 	if err != nil {
 		return out, err
 	}
-	jobs, err := listJobs(v, JobsQ{Client: c.ID.String()})
-	out = ClientA{
-		ClientAccount: v.clientAccount(c), Jobs: jobs.Jobs, MayPlan: client.MayPlan(v.State.People, v.Me),
-		MayEdit: client.MayEdit(v.State.People, v.Me),
+	jobs, err := listJobs(pr, JobsRequest{Client: c.ID.String()})
+	out = ClientResponse{
+		ClientAccount: pr.clientAccount(c), Jobs: jobs.Jobs, MayPlan: client.MayPlan(pr.State.People, pr.Me),
+		MayEdit: client.MayEdit(pr.State.People, pr.Me),
 	}
 	if c.Notes != (record.ID{}) {
 		var closed error
-		if out.Notes, closed = v.Unseal(c.Notes); closed != nil {
-			out.NotesClosed = v.localize(reason.Of(closed))
+		if out.Notes, closed = pr.Unseal(c.Notes); closed != nil {
+			out.NotesClosed = pr.localize(reason.Of(closed))
 		}
 	}
 	return out, err

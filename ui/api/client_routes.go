@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // clientCommands lists the commands for clients and their jobs.
-var clientCommands = []Wish{
+var clientCommands = []CommandSpec{
 	declareCommand[wish.SaveClient]("save-client", "add a client, or change its terms and billing details"),
 	declareCommand[wish.SetClientNotes]("set-client-notes", "replace the private notes about a client"),
 	declareCommand[wish.OfferService]("offer-service", "make a listing the co-op's own offer"),
@@ -16,10 +16,12 @@ var clientCommands = []Wish{
 
 // The endpoints for clients and their jobs.
 var (
-	ClientsR = query(listClients, Route[ClientsQ, ClientsA]{Path: "clients", Does: "list the clients"})
-	ClientR  = query(getClient, Route[IDQ, ClientA]{Path: "client", Does: "get a client by its name or ID"})
-	JobsR    = query(listJobs, Route[JobsQ, JobsA]{Path: "jobs", Does: "list the jobs for clients"})
-	JobR     = query(getJob, Route[IDQ, JobA]{Path: "job", Does: "get a job with its next visits"})
-	VisitR   = query(getVisit, Route[VisitQ, VisitA]{Path: "visit", Does: "get one visit of a job with its hours"})
-	WeekR    = query(getWeek, Route[WeekQ, WeekA]{Path: "week", Does: "list a week's visits to clients"})
+	ClientsRoute = query(listClients, Route[ClientsRequest, ClientsResponse]{Path: "clients", Does: "list the clients"})
+	ClientRoute  = query(getClient,
+		Route[IDRequest, ClientResponse]{Path: "client", Does: "get a client by its name or ID"})
+	JobsRoute  = query(listJobs, Route[JobsRequest, JobsResponse]{Path: "jobs", Does: "list the jobs for clients"})
+	JobRoute   = query(getJob, Route[IDRequest, JobResponse]{Path: "job", Does: "get a job with its next visits"})
+	VisitRoute = query(getVisit,
+		Route[VisitRequest, VisitResponse]{Path: "visit", Does: "get one visit of a job with its hours"})
+	WeekRoute = query(getWeek, Route[WeekRequest, WeekResponse]{Path: "week", Does: "list a week's visits to clients"})
 )

@@ -25,12 +25,12 @@ func clientSubject() subject {
 	}
 }
 
-func clientRows(v *View, p *rowPage) error {
-	return addRows(p, v.State.Clients.Clients, func(client.Client) int64 { return 0 }, v.clientAccount)
+func clientRows(pr *Presenter, p *rowPage) error {
+	return addRows(p, pr.State.Clients.Clients, func(client.Client) int64 { return 0 }, pr.clientAccount)
 }
 
-func jobRows(v *View, p *rowPage) error {
-	return addRows(p, v.State.Clients.Jobs, func(j client.Job) int64 { return int64(j.Plans[0].First) }, v.job)
+func jobRows(pr *Presenter, p *rowPage) error {
+	return addRows(p, pr.State.Clients.Jobs, func(j client.Job) int64 { return int64(j.Plans[0].First) }, pr.job)
 }
 
 func (c ClientAccount) cells() []cell {
@@ -54,19 +54,19 @@ func (j Job) cells() []cell {
 }
 
 // writeVisitEvents writes the user's visits. A job has no end, so it stops after a quarter of a year.
-func writeVisitEvents(w *ical.Writer, v *View) {
+func writeVisitEvents(w *ical.Writer, pr *Presenter) {
 	const daysAhead = 92
-	if !v.Me.Full() {
+	if !pr.Me.Full() {
 		return
 	}
-	for _, x := range v.Visits(v.Me.ID, bank.DayOf(w.Oldest()), v.Today()+daysAhead) {
+	for _, x := range pr.Visits(pr.Me.ID, bank.DayOf(w.Oldest()), pr.Today()+daysAhead) {
 		status := "CONFIRMED"
 		if x.Cancelled {
 			status = "CANCELLED"
 		}
 		from, until := desk.VisitTimes(x)
 		w.Event("visit-"+x.Date.String(), x.Job.ID, ical.Moment("DTSTART", from.UnixMilli()),
-			desk.JobTitle(v.State, x.Job), ical.Moment("DTEND", until.UnixMilli()), "STATUS:"+status,
+			desk.JobTitle(pr.State, x.Job), ical.Moment("DTEND", until.UnixMilli()), "STATUS:"+status,
 			"SEQUENCE:"+strconv.Itoa(int(x.Job.Edits)))
 	}
 }

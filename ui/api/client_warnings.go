@@ -19,50 +19,51 @@ import (
 const longVisit = 14 * 60
 
 // workWarnings says what is doubtful about acts that record hours, change a rate, plan work or propose a dividend.
-func (v *View) workWarnings(acts []record.ID) []*Said {
+func (pr *Presenter) workWarnings(acts []record.ID) []*Localized {
 	var all []*reason.Reason
 	for _, act := range acts {
-		ref, held := v.Coop.History().Find(act)
+		ref, held := pr.Coop.History().Find(act)
 		if !held {
 			continue
 		}
-		switch v.Coop.History().At(ref).Kind {
+		switch pr.Coop.History().At(ref).Kind {
 		case hours.KindCorrect:
-			b := proposal.SignedBody[hours.CorrectBody](v.Load(ref).Body)
-			all = append(append(all, v.HoursTwins(v.Load(ref))...), v.RepricingWarning(b.Seen.Entry))
+			b := proposal.SignedBody[hours.CorrectBody](pr.Load(ref).Body)
+			all = append(append(all, pr.HoursTwins(pr.Load(ref))...), pr.RepricingWarning(b.Seen.Entry))
 		case hours.KindAdd, hours.KindReview:
-			all = append(all, v.HoursTwins(v.Load(ref))...)
+			all = append(all, pr.HoursTwins(pr.Load(ref))...)
 		case client.KindJob:
-			j, known := v.State.Clients.Jobs.Get(cmp.Or(proposal.SignedBody[client.JobBody](v.Load(ref).Body).Job, act))
+			j, known := pr.State.Clients.Jobs.Get(cmp.Or(proposal.SignedBody[client.JobBody](pr.Load(ref).Body).Job,
+				act))
 			if known {
-				first, last := v.daysShown(j)
-				all = append(all, v.visitWarnings(j.ID, max(first, v.Today()), last)...)
+				first, last := pr.daysShown(j)
+				all = append(all, pr.visitWarnings(j.ID, max(first, pr.Today()), last)...)
 			}
 		case client.KindVisit:
-			b := proposal.SignedBody[client.VisitBody](v.Load(ref).Body)
-			j, _ := v.State.Clients.Jobs.Get(b.Job)
-			if x, err := v.Visit(j, b.Date); err == nil {
-				all = append(all, v.visitWarnings(j.ID, x.Day, x.Day)...)
+			b := proposal.SignedBody[client.VisitBody](pr.Load(ref).Body)
+			j, _ := pr.State.Clients.Jobs.Get(b.Job)
+			if x, err := pr.Visit(j, b.Date); err == nil {
+				all = append(all, pr.visitWarnings(j.ID, x.Day, x.Day)...)
 			}
 		case client.KindEdit:
-			b := proposal.SignedBody[client.EditBody](v.Load(ref).Body)
-			all = append(all, facts.RateWarnings(v.Desk, b)...)
+			b := proposal.SignedBody[client.EditBody](pr.Load(ref).Body)
+			all = append(all, facts.RateWarnings(pr.View, b)...)
 			if b.SetArchived {
-				all = append(all, v.FeeWarning(b.Client))
+				all = append(all, pr.FeeWarning(b.Client))
 			}
 		}
 	}
 	all = slices.DeleteFunc(all, func(why *reason.Reason) bool { return why == nil })
-	return append(appendEach(nil, all, v.localize), v.dividendWarnings(acts[len(acts)-1])...)
+	return append(appendEach(nil, all, pr.localize), pr.dividendWarnings(acts[len(acts)-1])...)
 }
 
-func (v *View) dividendWarnings(id record.ID) (all []*Said) {
-	p, _ := v.State.Proposals.Proposals.Get(id)
+func (pr *Presenter) dividendWarnings(id record.ID) (all []*Localized) {
+	p, _ := pr.State.Proposals.Proposals.Get(id)
 	for _, e := range p.Effects {
 		if e.Kind != proposal.EffectDividend {
 			continue
 		}
-		if said := v.leftOutOf(proposal.BodyOf[period.DividendBody](e), p.Since); said != nil {
+		if said := pr.leftOutOf(proposal.BodyOf[period.DividendBody](e), p.Since); said != nil {
 			all = append(all, said)
 		}
 	}
@@ -70,9 +71,9 @@ func (v *View) dividendWarnings(id record.ID) (all []*Said) {
 }
 
 // visitWarnings describes the first of a job's visits between two days that clashes or is very long.
-func (v *View) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reason {
-	all := v.Visits(record.ID{}, first-1, last+1)
-	for i, clashes := range v.Clashes(all) {
+func (pr *Presenter) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reason {
+	all := pr.Visits(record.ID{}, first-1, last+1)
+	for i, clashes := range pr.Clashes(all) {
 		switch from, _ := desk.VisitTimes(all[i]); {
 		case all[i].Job.ID != job || all[i].Day < first || all[i].Day > last || all[i].Cancelled:
 		case all[i].Minutes > longVisit:
@@ -85,12 +86,12 @@ func (v *View) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reas
 }
 
 // leftOutOf names the people who have left, and get no part of a dividend although they worked in its periods.
-func (v *View) leftOutOf(b period.DividendBody, asOf uint64) *Said {
-	env := v.State.BooksEnv()
+func (pr *Presenter) leftOutOf(b period.DividendBody, asOf uint64) *Localized {
+	env := pr.State.BooksEnv()
 	env.Opened = asOf
 	var leavers []record.ID
-	for id, m := range v.State.People.Members.All() {
-		for n := b.From; b.Hours && !b.Leavers && m.Gone() && n <= min(b.To, v.State.Books.Closed()); n++ {
+	for id, m := range pr.State.People.Members.All() {
+		for n := b.From; b.Hours && !b.Leavers && m.Gone() && n <= min(b.To, pr.State.Books.Closed()); n++ {
 			if env.WeightIn(b, n, id) > 0 {
 				leavers = append(leavers, id)
 				break
@@ -100,5 +101,5 @@ func (v *View) leftOutOf(b period.DividendBody, asOf uint64) *Said {
 	if leavers == nil {
 		return nil
 	}
-	return v.localize(reason.New("dividend/left-out", leavers))
+	return pr.localize(reason.New("dividend/left-out", leavers))
 }

@@ -8,8 +8,8 @@ import (
 	"coop/node/wish"
 )
 
-// Wanted lists the commands, each with its name in the path and its summary in the API reference.
-var Wanted = slices.Concat(
+// Commands lists the commands, each with its name in the path and its summary in the API reference.
+var Commands = slices.Concat(
 	coreCommands, sealedCommands,
 	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
@@ -19,7 +19,7 @@ var Wanted = slices.Concat(
 	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands, slipCommands,
 )
 
-var coreCommands = []Wish{
+var coreCommands = []CommandSpec{
 	declareCommand[wish.Pay]("pay", "pay a person or the treasury"),
 	declareCommand[wish.Request]("request", "request a payment"),
 	declareCommand[wish.Accept]("accept", "accept a payment, or pay a request"),
@@ -59,27 +59,28 @@ var coreCommands = []Wish{
 	declareCommand[wish.PassSeat]("pass-seat", "move the user's teller seat to another of their computers"),
 }
 
-// Wish describes the endpoint of one command. See [Wanted].
-type Wish struct {
+// CommandSpec describes the endpoint of one command. See [Commands].
+type CommandSpec struct {
 	Name, Does string
 	Type       reflect.Type
-	read       func([]byte) (wish.Wish, error)
+	read       func([]byte) (wish.Command, error)
 }
 
 type (
-	// Made is the response to every command.
-	Made struct {
-		ID      record.ID   `json:"id"`                // the record that carries out the command
-		IDs     []record.ID `json:"ids,omitempty"`     // all records that the command created
-		Minuted bool        `json:"minuted"`           // whether it is already committed
-		Waits   *Said       `json:"waits,omitempty"`   // what it waits for, if it is not committed
-		Payment *Payment    `json:"payment,omitempty"` // the payment that it made or answered
+	// CommandResult is the response to every command.
+	CommandResult struct {
+		ID        record.ID   `json:"id"`                // the record that carries out the command
+		IDs       []record.ID `json:"ids,omitempty"`     // all records that the command created
+		Committed bool        `json:"minuted"`           // whether it is already committed
+		Waits     *Localized  `json:"waits,omitempty"`   // what it waits for, if it is not committed
+		Payment   *Payment    `json:"payment,omitempty"` // the payment that it made or answered
 		// the person admitted; a returning member keeps their earlier identity
-		Admitted *Who  `json:"admitted,omitempty"`
-		ShutOut  *Said `json:"shut_out,omitempty"` // set if a peer rejected this node, so the record may reach nobody
+		Admitted *Who `json:"admitted,omitempty"`
+		// set if a peer rejected this node, so the record may reach nobody
+		ShutOut *Localized `json:"shut_out,omitempty"`
 
 		// what is doubtful or unfinished although the command succeeded, such as a dividend above the surplus
-		Warnings []*Said `json:"warnings,omitempty"`
+		Warnings []*Localized `json:"warnings,omitempty"`
 		// whether the period that it ended stays open until a second member ends it too
 		NeedsWitness bool `json:"needs_witness,omitempty"`
 		// how many of the records are private notes that go with the others
@@ -87,23 +88,23 @@ type (
 	}
 )
 
-func declareCommand[W wish.Wish](name, does string) Wish {
-	return Wish{Name: name, Does: does, Type: reflect.TypeFor[W](), read: func(b []byte) (wish.Wish, error) {
-		var w W
-		err := decodeStrict(b, &w)
-		return WithLanguageChecks(w), err
+func declareCommand[W wish.Command](name, does string) CommandSpec {
+	return CommandSpec{Name: name, Does: does, Type: reflect.TypeFor[W](), read: func(b []byte) (wish.Command, error) {
+		var cmd W
+		err := decodeStrict(b, &cmd)
+		return WithLanguageChecks(cmd), err
 	}}
 }
 
-// pathOf returns the path to which a command is posted. It panics if the command is not in [Wanted].
-func pathOf(w wish.Wish) string {
-	if vote, ok := w.(wish.Vote); ok {
-		w = vote.Ballot()
+// pathOf returns the path to which a command is posted. It panics if the command is not in [Commands].
+func pathOf(cmd wish.Command) string {
+	if vote, ok := cmd.(wish.Vote); ok {
+		cmd = vote.Ballot()
 	}
-	for _, row := range Wanted {
-		if row.Type == reflect.TypeOf(w) {
+	for _, row := range Commands {
+		if row.Type == reflect.TypeOf(cmd) {
 			return Base + "do/" + row.Name
 		}
 	}
-	panic("api: a wish is not in the table: " + reflect.TypeOf(w).String())
+	panic("api: a wish is not in the table: " + reflect.TypeOf(cmd).String())
 }

@@ -31,14 +31,14 @@ type (
 		Delivery Delivery `json:"delivery,omitzero"`
 	}
 
-	// CommentsQ requests the comments on one subject, earliest first.
-	CommentsQ struct {
+	// CommentsRequest requests the comments on one subject, earliest first.
+	CommentsRequest struct {
 		ID string `json:"id"`
 		Page
 	}
 
-	// CommentsA is a page of comments.
-	CommentsA struct {
+	// CommentsResponse is a page of comments.
+	CommentsResponse struct {
 		Comments []Comment `json:"comments"`
 		Next     string    `json:"next,omitempty"`
 	}
@@ -49,88 +49,88 @@ type (
 const maxCommentsPerAuthor = 100
 
 // comments returns the comments on some subjects in causal order, and how many are left out.
-func (v *View) comments(subjects ...record.ID) (out []Comment, more int) {
+func (pr *Presenter) comments(subjects ...record.ID) (out []Comment, more int) {
 	out = []Comment{}
 	var refs []history.Ref
 	for _, about := range subjects {
-		refs = slices.AppendSeq(refs, facts.RefsOfComments(v.Desk, about))
+		refs = slices.AppendSeq(refs, facts.RefsOfComments(pr.View, about))
 	}
-	slices.SortFunc(refs, v.causalOrder)
+	slices.SortFunc(refs, pr.causalOrder)
 	refs = slices.Compact(refs)
 	of := map[record.ID]int{}
 	for _, ref := range slices.Backward(refs) {
-		c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
+		c, _ := pr.State.Comments.Get(pr.Coop.History().ID(ref))
 		of[c.Owner]++
 		if of[c.Owner] > maxCommentsPerAuthor {
 			more++
 			continue
 		}
-		out = append(out, v.commentInThread(ref))
+		out = append(out, pr.commentInThread(ref))
 	}
 	slices.Reverse(out)
 	return out, more
 }
 
 // causalOrder orders records so that a reply follows the comment that its author had seen.
-func (v *View) causalOrder(a, b history.Ref) int {
-	h := v.Coop.History()
+func (pr *Presenter) causalOrder(a, b history.Ref) int {
+	h := pr.Coop.History()
 	return cmp.Or(cmp.Compare(h.At(a).Depth, h.At(b).Depth), h.ID(a).Compare(h.ID(b)))
 }
 
 // commentInThread converts a comment for a list, without its text if it is hidden.
-func (v *View) commentInThread(ref history.Ref) Comment {
-	c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
-	shown := v.comment(c)
-	if v.isHidden(c.ID, c.Owner) {
+func (pr *Presenter) commentInThread(ref history.Ref) Comment {
+	c, _ := pr.State.Comments.Get(pr.Coop.History().ID(ref))
+	shown := pr.comment(c)
+	if pr.isHidden(c.ID, c.Owner) {
 		shown.Text = ""
 	}
 	return shown
 }
 
 // listComments returns a page of comments, without the limit per author.
-func listComments(v *View, q CommentsQ) (out CommentsA, err error) {
-	about, err := desk.FindSubject(v.State, q.ID)
+func listComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err error) {
+	about, err := desk.FindSubject(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
-	page, err := newPager(q.Page, v.causalOrder, func(typed string) (history.Ref, error) {
-		c, err := desk.FindComment(v.State, typed)
-		ref, _ := v.Coop.History().Find(c.ID)
+	page, err := newPager(q.Page, pr.causalOrder, func(typed string) (history.Ref, error) {
+		c, err := desk.FindComment(pr.State, typed)
+		ref, _ := pr.Coop.History().Find(c.ID)
 		return ref, err
 	})
 	if err != nil {
 		return out, err
 	}
-	for ref := range facts.RefsOfComments(v.Desk, about) {
+	for ref := range facts.RefsOfComments(pr.View, about) {
 		page.offer(ref)
 	}
-	out.Comments, out.Next = convertPage(page, v.commentInThread, func(row Comment) record.ID { return row.ID })
+	out.Comments, out.Next = convertPage(page, pr.commentInThread, func(row Comment) record.ID { return row.ID })
 	return out, nil
 }
 
-func getComment(v *View, q IDQ) (Comment, error) {
-	c, err := desk.FindComment(v.State, q.ID)
+func getComment(pr *Presenter, q IDRequest) (Comment, error) {
+	c, err := desk.FindComment(pr.State, q.ID)
 	if err != nil {
 		return Comment{}, err
 	}
-	return v.comment(c), nil
+	return pr.comment(c), nil
 }
 
-func (v *View) comment(c listing.Comment) Comment {
+func (pr *Presenter) comment(c listing.Comment) Comment {
 	out := Comment{
-		ID: c.ID, Author: v.who(c.Owner), Mine: v.isMine(c.Owner), Time: timeOf(v.recordTime(c.ID)),
-		Withdrawn: c.Withdrawn, Hidden: v.hidden(c.ID), Text: c.Text, Erasing: v.State.Erasures.Has(c.ID),
+		ID: c.ID, Author: pr.who(c.Owner), Mine: pr.isMine(c.Owner), Time: timeOf(pr.recordTime(c.ID)),
+		Withdrawn: c.Withdrawn, Hidden: pr.hidden(c.ID), Text: c.Text, Erasing: pr.State.Erasures.Has(c.ID),
 	}
 	if out.Mine {
-		out.Delivery = v.documentDelivery(c.ID)
+		out.Delivery = pr.documentDelivery(c.ID)
 	}
-	if last, edited := v.Coop.Library().Edited(c.ID); edited {
-		edit := v.Coop.History().At(last)
+	if last, edited := pr.Coop.Library().Edited(c.ID); edited {
+		edit := pr.Coop.History().At(last)
 		out.Edited, out.EditedBy = timeOf(edit.Time), &edit.ID
 		if !c.Withdrawn {
-			out.Text, _ = v.readText(c.ID)
+			out.Text, _ = pr.readText(c.ID)
 		}
 	}
-	out.Text, out.Links = desk.ShowMentions(v.State, out.Text, v.labels.Name), commentLinks(v, c)
+	out.Text, out.Links = desk.ShowMentions(pr.State, out.Text, pr.labels.Name), commentLinks(pr, c)
 	return out
 }

@@ -12,7 +12,7 @@ import (
 // checkNoLostCharacters refuses a command with U+FFFD in its text. The character stands for one that a wrong encoding
 // has destroyed, and a signed record could never be corrected. Listings from a previous co-op are copied as they are.
 func checkNoLostCharacters(request any) error {
-	_, isCommand := request.(wish.Wish)
+	_, isCommand := request.(wish.Command)
 	if _, isCopy := request.(*wish.BringListings); !isCommand || isCopy {
 		return nil
 	}

@@ -25,12 +25,12 @@ type (
 		Time      time.Time `json:"time"`           // when it was requested, by the requester's clock
 
 		// requested, accepted, delivered, received, returned, declined, cancelled, disputed or settled
-		Status  string `json:"status"`
-		Open    bool   `json:"open"`            // whether it is unfinished
-		Queue   int    `json:"queue,omitempty"` // its place in the listing's queue, from 1
-		Overdue bool   `json:"overdue,omitempty"`
-		Minuted bool   `json:"minuted"`         // whether its latest step is committed
-		Waits   *Said  `json:"waits,omitempty"` // what it waits for, if it is not committed
+		Status    string     `json:"status"`
+		Open      bool       `json:"open"`            // whether it is unfinished
+		Queue     int        `json:"queue,omitempty"` // its place in the listing's queue, from 1
+		Overdue   bool       `json:"overdue,omitempty"`
+		Committed bool       `json:"minuted"`         // whether its latest step is committed
+		Waits     *Localized `json:"waits,omitempty"` // what it waits for, if it is not committed
 
 		Unit     string     `json:"unit,omitempty"` // empty for a gift or a swap
 		Amount   string     `json:"amount"`         // what is due or was paid
@@ -47,34 +47,34 @@ type (
 		Can []string `json:"can"`
 
 		// The remaining fields are left out of lists.
-		Steps    []DealStep `json:"steps,omitempty"`    // oldest first
-		Warnings []*Said    `json:"warnings,omitempty"` // such as terms that differ from the listing
-		Reviews  []Review   `json:"reviews,omitempty"`
+		Steps    []DealStep   `json:"steps,omitempty"`    // oldest first
+		Warnings []*Localized `json:"warnings,omitempty"` // such as terms that differ from the listing
+		Reviews  []Review     `json:"reviews,omitempty"`
 
 		Mediators []Who `json:"mediators,omitempty"` // who is asked to help settle it, while it is disputed
 	}
 
 	// DealStep is one event in the history of a deal.
 	DealStep struct {
-		Event  string    `json:"event"` // a status, or queued, cancel-asked or offered
-		What   *Said     `json:"what"`
-		By     *Who      `json:"by,omitempty"` // absent if neither party signed it
-		Amount string    `json:"amount"`       // what was requested, delivered, offered or paid
-		Note   string    `json:"note,omitempty"`
-		Time   time.Time `json:"time"`
-		Record record.ID `json:"record"`
+		Event  string     `json:"event"` // a status, or queued, cancel-asked or offered
+		What   *Localized `json:"what"`
+		By     *Who       `json:"by,omitempty"` // absent if neither party signed it
+		Amount string     `json:"amount"`       // what was requested, delivered, offered or paid
+		Note   string     `json:"note,omitempty"`
+		Time   time.Time  `json:"time"`
+		Record record.ID  `json:"record"`
 	}
 
-	// DealsQ requests deals. Without Who and Listing, they are the user's.
-	DealsQ struct {
+	// DealsRequest requests deals. Without Who and Listing, they are the user's.
+	DealsRequest struct {
 		Who     string `json:"who,omitempty"`     // only those with this party
 		Listing string `json:"listing,omitempty"` // only those on this listing
 		Open    bool   `json:"open,omitempty"`    // only unfinished deals
 		Page
 	}
 
-	// DealsA is a page of deals.
-	DealsA struct {
+	// DealsResponse is a page of deals.
+	DealsResponse struct {
 		Deals []Deal `json:"deals"`
 		Next  string `json:"next,omitempty"`
 	}
@@ -83,17 +83,17 @@ type (
 // Allows reports whether the user can take an action. See [Deal.Can].
 func (d Deal) Allows(action string) bool { return slices.Contains(d.Can, action) }
 
-func listDeals(v *View, q DealsQ) (out DealsA, err error) {
+func listDeals(pr *Presenter, q DealsRequest) (out DealsResponse, err error) {
 	page, err := newPager(q.Page, func(a, b deal.Deal) int { return int(b.Number - a.Number) },
-		findIn(v, desk.FindDeal))
+		findIn(pr, desk.FindDeal))
 	if err != nil {
 		return out, err
 	}
-	who, on, err := dealFilter(v, q)
+	who, on, err := dealFilter(pr, q)
 	if err != nil {
 		return out, err
 	}
-	deals, before := &v.State.Deals, v.State.Deals.Next()
+	deals, before := &pr.State.Deals, pr.State.Deals.Next()
 	if page.after != nil {
 		before = page.after.Number
 	}
@@ -105,94 +105,94 @@ func listDeals(v *View, q DealsQ) (out DealsA, err error) {
 	}
 	fits := func(d deal.Deal) bool { return (q.Listing == "" || d.Listing == on) && (!q.Open || d.Open()) }
 	page.offerSorted(filter(all, fits))
-	out.Deals, out.Next = convertPage(page, v.deal, func(row Deal) record.ID { return row.ID })
+	out.Deals, out.Next = convertPage(page, pr.deal, func(row Deal) record.ID { return row.ID })
 	return out, nil
 }
 
 // dealFilter returns the party and the listing that q selects. Either may be zero.
-func dealFilter(v *View, q DealsQ) (who, on record.ID, err error) {
+func dealFilter(pr *Presenter, q DealsRequest) (who, on record.ID, err error) {
 	if q.Listing != "" {
-		l, err := desk.FindListing(v.State, q.Listing)
+		l, err := desk.FindListing(pr.State, q.Listing)
 		on = l.ID
 		if err != nil || q.Who == "" {
 			return who, on, err
 		}
 	}
-	who, err = personOrMe(v, q.Who)
+	who, err = personOrMe(pr, q.Who)
 	return who, on, err
 }
 
 // personOrMe returns the person whom typed names, or the user if it is empty.
-func personOrMe(v *View, typed string) (record.ID, error) {
+func personOrMe(pr *Presenter, typed string) (record.ID, error) {
 	if typed == "" {
-		return v.Me.ID, nil
+		return pr.Me.ID, nil
 	}
-	m, err := desk.FindMember(v.State, typed)
+	m, err := desk.FindMember(pr.State, typed)
 	return m.ID, err
 }
 
-func getDeal(v *View, q IDQ) (Deal, error) {
-	d, err := desk.FindDeal(v.State, q.ID)
+func getDeal(pr *Presenter, q IDRequest) (Deal, error) {
+	d, err := desk.FindDeal(pr.State, q.ID)
 	if err != nil {
 		return Deal{}, err
 	}
-	out := v.deal(d)
-	out.Mediators = v.whos(v.Mediators(d))
+	out := pr.deal(d)
+	out.Mediators = pr.whos(pr.Mediators(d))
 	for _, s := range d.Steps {
 		step := DealStep{
-			Event: string(s.Event), What: v.localize(desk.DescribeStep(d, s)), Amount: v.amount(s.Amount, d.Unit),
+			Event: string(s.Event), What: pr.localize(desk.DescribeStep(d, s)), Amount: pr.amount(s.Amount, d.Unit),
 			Note: s.Note, Time: time.UnixMilli(s.Time).UTC(), Record: s.Act,
 		}
 		if s.Cause == "" {
-			step.What = v.localize(v.WithHelper(desk.DescribeStep(d, s), s.Act))
-			step.By = new(v.who(s.By))
+			step.What = pr.localize(pr.WithHelper(desk.DescribeStep(d, s), s.Act))
+			step.By = new(pr.who(s.By))
 		}
 		out.Steps = append(out.Steps, step)
 	}
-	out.Warnings = appendEach(out.Warnings, v.DealWarnings(d), v.localize)
+	out.Warnings = appendEach(out.Warnings, pr.DealWarnings(d), pr.localize)
 	for _, c := range d.Reviews {
-		out.Reviews = append(out.Reviews, describeReview(v, v.ReviewOf(d, c)))
+		out.Reviews = append(out.Reviews, describeReview(pr, pr.ReviewOf(d, c)))
 	}
 	return out, nil
 }
 
 // dealTitle returns the title of a deal's listing as the requester saw it, or says that it was erased.
-func (v *View) dealTitle(d deal.Deal) string {
-	if d.Title == "" && v.State.Erased.Has(d.Listing) {
-		return v.label(reason.New("deal/erased-listing"))
+func (pr *Presenter) dealTitle(d deal.Deal) string {
+	if d.Title == "" && pr.State.Erased.Has(d.Listing) {
+		return pr.label(reason.New("deal/erased-listing"))
 	}
-	return v.RequestedTitle(d)
+	return pr.RequestedTitle(d)
 }
 
-func (v *View) deal(d deal.Deal) Deal {
+func (pr *Presenter) deal(d deal.Deal) Deal {
 	out := Deal{
-		ID: d.ID, Listing: d.Listing, Title: v.dealTitle(d), Requester: v.who(d.Requester),
-		Provider: v.who(d.Provider()), Recipient: v.who(d.Recipient()), Count: d.Count, Loan: d.Loan,
+		ID: d.ID, Listing: d.Listing, Title: pr.dealTitle(d), Requester: pr.who(d.Requester),
+		Provider: pr.who(d.Provider()), Recipient: pr.who(d.Recipient()), Count: d.Count, Loan: d.Loan,
 		Time:   time.UnixMilli(d.Steps[0].Time).UTC(),
-		Status: string(d.Status), Open: d.Open(), Overdue: v.Overdue(d),
-		Unit: d.Unit, Amount: v.amount(d.Amount, d.Unit), Estimate: v.amount(d.Estimate, d.Unit),
-		Reserved: v.amount(d.Reserved, d.Unit), Payment: idOf(d.Payment),
+		Status: string(d.Status), Open: d.Open(), Overdue: pr.Overdue(d),
+		Unit: d.Unit, Amount: pr.amount(d.Amount, d.Unit), Estimate: pr.amount(d.Estimate, d.Unit),
+		Reserved: pr.amount(d.Reserved, d.Unit), Payment: idOf(d.Payment),
 		From: timeOf(d.From), Until: timeOf(d.Until), Can: []string{},
 	}
-	levies := v.State.Ledger.ChargesOn(d.Payment)
+	levies := pr.State.Ledger.ChargesOn(d.Payment)
 	if d.Is(deal.Requested, deal.Accepted, deal.Delivered, deal.Disputed) {
-		levies = d.LeviesOn(v.State.People, v.State.Ledger, d.Amount)
+		levies = d.LeviesOn(pr.State.People, pr.State.Ledger, d.Amount)
 	}
 	if levies.Total() > 0 {
-		out.Levy = v.amount(levies.Total(), d.Unit)
+		out.Levy = pr.amount(levies.Total(), d.Unit)
 	}
 	if d.InQueue {
-		out.Queue = v.State.Deals.QueuePlace(d)
+		out.Queue = pr.State.Deals.QueuePlace(d)
 	}
 	if d.Day != 0 {
 		out.Day = time.UnixMilli(d.Day * deal.MillisPerDay).UTC().Format(time.DateOnly)
 	}
-	for _, kind := range v.DealActions(d) {
+	for _, kind := range pr.DealActions(d) {
 		out.Can = append(out.Can, strings.TrimPrefix(kind, "deal/"))
 	}
-	minuted, _ := v.State.Minuted.Deals.Deals.Get(d.ID)
-	if out.Minuted = slices.Equal(minuted.Steps, d.Steps); !out.Minuted {
-		out.Waits = v.pendingReason(d.Steps[len(d.Steps)-1].Act)
+	committed, _ := pr.State.Committed.Deals.Deals.Get(d.ID)
+	if out.Committed = slices.Equal(committed.Steps, d.Steps); !out.Committed {
+		out.Waits = pr.pendingReason(d.Steps[len(d.Steps)-1].Act)
 	}
 	return out
 }

@@ -9,9 +9,9 @@ import (
 )
 
 // writeBookingEvents writes the user's accepted deals that have dates. A booking of whole days is an all-day event.
-func writeBookingEvents(w *ical.Writer, v *View) {
+func writeBookingEvents(w *ical.Writer, pr *Presenter) {
 	oldest := w.Oldest().UnixMilli()
-	for d := range v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()) {
+	for d := range pr.State.Deals.OfParty(pr.Me.ID, pr.State.Deals.Next()) {
 		if _, accepted := d.Step(deal.Event(deal.Accepted)); !accepted || d.From == 0 || d.Until < oldest {
 			continue
 		}
@@ -23,6 +23,6 @@ func writeBookingEvents(w *ical.Writer, v *View) {
 		if d.Status == deal.Cancelled {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 		}
-		w.Event("booking", d.ID, start, v.dealTitle(d), more...)
+		w.Event("booking", d.ID, start, pr.dealTitle(d), more...)
 	}
 }

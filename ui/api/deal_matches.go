@@ -6,13 +6,13 @@ import (
 )
 
 type (
-	// MatchesQ requests matches for the user's open listings.
-	MatchesQ struct {
+	// MatchesRequest requests matches for the user's open listings.
+	MatchesRequest struct {
 		Listing string `json:"listing,omitempty"` // only for this one
 	}
 
-	// MatchesA holds the user's listings that have matches, newest first.
-	MatchesA struct {
+	// MatchesResponse holds the user's listings that have matches, newest first.
+	MatchesResponse struct {
 		Matches []Match `json:"matches"`
 	}
 
@@ -28,33 +28,33 @@ type (
 		Kind  string `json:"kind,omitempty"` // offer or need; empty for both
 	}
 
-	// SearchesA holds the saved searches, oldest first.
-	SearchesA struct {
+	// SearchesResponse holds the saved searches, oldest first.
+	SearchesResponse struct {
 		Searches []SavedSearch `json:"searches"`
 	}
 )
 
-func getMatches(v *View, q MatchesQ) (MatchesA, error) {
+func getMatches(pr *Presenter, q MatchesRequest) (MatchesResponse, error) {
 	var only record.ID
 	if q.Listing != "" {
-		l, err := desk.FindListing(v.State, q.Listing)
+		l, err := desk.FindListing(pr.State, q.Listing)
 		if err != nil {
-			return MatchesA{}, err
+			return MatchesResponse{}, err
 		}
 		only = l.ID
 	}
-	out := MatchesA{Matches: []Match{}}
-	for _, m := range v.Matches(only) {
-		match := Match{Listing: v.listing(m.Mine)}
-		match.With = appendEach(match.With, m.Others, v.listing)
+	out := MatchesResponse{Matches: []Match{}}
+	for _, m := range pr.Matches(only) {
+		match := Match{Listing: pr.listing(m.Mine)}
+		match.With = appendEach(match.With, m.Others, pr.listing)
 		out.Matches = append(out.Matches, match)
 	}
 	return out, nil
 }
 
-func listSearches(v *View, _ Nothing) (SearchesA, error) {
-	out := SearchesA{Searches: []SavedSearch{}}
-	for _, s := range v.Searches {
+func listSearches(pr *Presenter, _ Nothing) (SearchesResponse, error) {
+	out := SearchesResponse{Searches: []SavedSearch{}}
+	for _, s := range pr.Searches {
 		out.Searches = append(out.Searches, SavedSearch{Words: s.Words, Kind: string(s.Kind)})
 	}
 	return out, nil

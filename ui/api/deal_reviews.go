@@ -24,8 +24,8 @@ type (
 		Late       bool      `json:"late,omitempty"`   // whether its author could have read the other review first
 	}
 
-	// ReviewsA holds the latest 200 reviews of a person, newest first.
-	ReviewsA struct {
+	// ReviewsResponse holds the latest 200 reviews of a person, newest first.
+	ReviewsResponse struct {
 		Who        Who      `json:"who"`
 		Published  int      `json:"published"`  // how many of them can be read
 		Recommends int      `json:"recommends"` // how many of those recommend the person
@@ -36,11 +36,11 @@ type (
 // Positive reports whether the review is published and recommends its subject.
 func (r Review) Positive() bool { return r.Recommends != nil && *r.Recommends }
 
-func listReviews(v *View, q WhoQ) (ReviewsA, error) {
-	who, err := personOrMe(v, q.Who)
-	out := ReviewsA{Who: v.who(who), Reviews: []Review{}}
-	for _, r := range v.ReviewsAbout(who) {
-		out.Reviews = append(out.Reviews, describeReview(v, r))
+func listReviews(pr *Presenter, q WhoRequest) (ReviewsResponse, error) {
+	who, err := personOrMe(pr, q.Who)
+	out := ReviewsResponse{Who: pr.who(who), Reviews: []Review{}}
+	for _, r := range pr.ReviewsAbout(who) {
+		out.Reviews = append(out.Reviews, describeReview(pr, r))
 		if r.State == desk.ReviewPublished {
 			out.Published++
 		}
@@ -51,12 +51,12 @@ func listReviews(v *View, q WhoQ) (ReviewsA, error) {
 	return out, err
 }
 
-func describeReview(v *View, r desk.Review) Review {
+func describeReview(pr *Presenter, r desk.Review) Review {
 	out := Review{
-		ID: r.Doc, Deal: r.Deal.ID, Title: v.dealTitle(r.Deal), Author: v.who(r.By),
-		About: v.who(r.Deal.Other(r.By)),
+		ID: r.Doc, Deal: r.Deal.ID, Title: pr.dealTitle(r.Deal), Author: pr.who(r.By),
+		About: pr.who(r.Deal.Other(r.By)),
 		Time:  time.UnixMilli(r.Time).UTC(), State: string(r.State), Text: text.Lines(r.Text), Late: r.Late,
-		Hidden: v.State.Hidden.Has(r.Doc),
+		Hidden: pr.State.Hidden.Has(r.Doc),
 	}
 	if r.State == desk.ReviewPublished {
 		out.Recommends = &r.Recommends

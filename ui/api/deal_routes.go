@@ -8,7 +8,7 @@ import (
 )
 
 // dealCommands lists the commands for deals.
-var dealCommands = []Wish{
+var dealCommands = []CommandSpec{
 	declareCommand[wish.RequestDeal]("request-deal", "request what a listing offers, or offer to help with a need"),
 	declareCommand[wish.AcceptDeal]("accept-deal", "accept a request on the user's listing, which reserves its amount"),
 	declareCommand[wish.DeclineDeal]("decline-deal", "decline a request on the user's listing"),
@@ -25,25 +25,25 @@ var dealCommands = []Wish{
 
 // The endpoints for deals, other than commands.
 var (
-	DealsR = query(listDeals, Route[DealsQ, DealsA]{Path: "deals",
+	DealsRoute = query(listDeals, Route[DealsRequest, DealsResponse]{Path: "deals",
 		Does: "list the deals of a person or a listing, newest first"})
-	DealR = query(getDeal, Route[IDQ, Deal]{Path: "deal",
+	DealRoute = query(getDeal, Route[IDRequest, Deal]{Path: "deal",
 		Does: "get one deal with its history and reviews"})
 
-	StockR = query(getStock, Route[IDQ, Stock]{Path: "stock",
+	StockRoute = query(getStock, Route[IDRequest, Stock]{Path: "stock",
 		Does: "get the stock and the queue length of a listing"})
-	CalendarR = query(listCalendar, Route[CalendarQ, CalendarA]{Path: "calendar",
+	CalendarRoute = query(listCalendar, Route[CalendarRequest, CalendarResponse]{Path: "calendar",
 		Does: "list the bookings of a listing or of the user"})
-	ReviewsR = query(listReviews, Route[WhoQ, ReviewsA]{Path: "reviews",
+	ReviewsRoute = query(listReviews, Route[WhoRequest, ReviewsResponse]{Path: "reviews",
 		Does: "list the latest reviews of a person"})
-	MatchesR = query(getMatches, Route[MatchesQ, MatchesA]{Path: "matches",
+	MatchesRoute = query(getMatches, Route[MatchesRequest, MatchesResponse]{Path: "matches",
 		Does: "pair the user's needs with other people's offers, and the reverse"})
 
-	SearchesR = query(listSearches, Route[Nothing, SearchesA]{Path: "searches",
+	SearchesRoute = query(listSearches, Route[Nothing, SearchesResponse]{Path: "searches",
 		Does: "list the saved searches on this computer"})
-	SaveSearchR = call((*Server).saveSearch, Route[SavedSearch, Nothing]{Path: "save-search", Acts: true,
+	SaveSearchRoute = call((*Server).saveSearch, Route[SavedSearch, Nothing]{Path: "save-search", Acts: true,
 		Does: "be notified on this computer of new listings that match a search"})
-	DeleteSearchR = call((*Server).deleteSearch, Route[SavedSearch, Nothing]{Path: "delete-search", Acts: true,
+	DeleteSearchRoute = call((*Server).deleteSearch, Route[SavedSearch, Nothing]{Path: "delete-search", Acts: true,
 		Does: "delete a saved search"})
 )
 

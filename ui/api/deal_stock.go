@@ -29,14 +29,14 @@ type (
 		Taken int64 `json:"taken"`
 	}
 
-	// CalendarQ requests the accepted deals with dates in one month.
-	CalendarQ struct {
+	// CalendarRequest requests the accepted deals with dates in one month.
+	CalendarRequest struct {
 		Listing string `json:"listing,omitempty"` // a bookable listing; without it, the user's own deals
 		Month   string `json:"month,omitempty"`   // such as 2027-01; defaults to the current one
 	}
 
-	// CalendarA holds up to 1,000 bookings that overlap a month, in order of their starts.
-	CalendarA struct {
+	// CalendarResponse holds up to 1,000 bookings that overlap a month, in order of their starts.
+	CalendarResponse struct {
 		Month    string `json:"month"`
 		Bookings []Deal `json:"bookings"`
 
@@ -44,52 +44,54 @@ type (
 	}
 )
 
-// MonthLayout is the layout of [CalendarQ.Month].
+// MonthLayout is the layout of [CalendarRequest.Month].
 const MonthLayout = "2006-01"
 
-func getStock(v *View, q IDQ) (Stock, error) {
-	l, err := desk.FindListing(v.State, q.ID)
-	stock, counted := v.State.Deals.Stocks.Get(l.ID)
+func getStock(pr *Presenter, q IDRequest) (Stock, error) {
+	l, err := desk.FindListing(pr.State, q.ID)
+	stock, counted := pr.State.Deals.Stocks.Get(l.ID)
 	if !counted {
 		stock.Mode = deal.Unlimited
 	}
 	out := Stock{
 		Listing: l.ID, Mode: wish.StockModes[stock.Mode], Count: stock.Count, Loan: stock.Loan,
-		Queue: v.State.Deals.QueueLen(l.ID),
+		Queue: pr.State.Deals.QueueLen(l.ID),
 	}
-	out.Taken, _ = v.State.Deals.Taken.Get(l.ID)
+	out.Taken, _ = pr.State.Deals.Taken.Get(l.ID)
 	if stock.Unit != "" {
-		out.Price = new(v.amountOf(stock.Price, stock.Unit))
+		out.Price = new(pr.amountOf(stock.Price, stock.Unit))
 	}
-	price, exact := desk.ItemPrice(v.State, l)
+	price, exact := desk.ItemPrice(pr.State, l)
 	current := exact && l.Kind == listing.Offer && price == reason.Amount{N: stock.Price, Unit: stock.Unit}
 	out.Outdated = stock.Mode == deal.FirstCome && !current
 	return out, err
 }
 
-func listCalendar(v *View, q CalendarQ) (out CalendarA, err error) {
-	month, ok := parse.Month(cmp.Or(q.Month, v.Today().Time().Format(MonthLayout)))
+func listCalendar(pr *Presenter, q CalendarRequest) (out CalendarResponse, err error) {
+	month, ok := parse.Month(cmp.Or(q.Month, pr.Today().Time().Format(MonthLayout)))
 	if !ok {
 		return out, reason.New("booking/month", q.Month)
 	}
 	from, until := month.UnixMilli(), month.AddDate(0, 1, 0).UnixMilli()
-	candidates, scanned := v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()), 0
+	candidates, scanned := pr.State.Deals.OfParty(pr.Me.ID, pr.State.Deals.Next()), 0
 	var on record.ID
 	if q.Listing != "" {
-		l, err := desk.FindListing(v.State, q.Listing)
+		l, err := desk.FindListing(pr.State, q.Listing)
 		if err != nil {
 			return out, err
 		}
-		on, candidates = l.ID, bookedDeals(v, l.ID, from)
+		on, candidates = l.ID, bookedDeals(pr, l.ID, from)
 	}
-	out = CalendarA{Month: month.Format(MonthLayout), Bookings: []Deal{}, Sales: v.saleBookings(on, from, until)}
+	out = CalendarResponse{
+		Month: month.Format(MonthLayout), Bookings: []Deal{}, Sales: pr.saleBookings(on, from, until),
+	}
 	for d := range candidates {
 		scanned++
 		if scanned > deal.MaxBookings {
 			break
 		}
 		if d.From < until && d.Until > from && !d.Is(deal.Requested, deal.Declined, deal.Cancelled) {
-			out.Bookings = append(out.Bookings, v.deal(d))
+			out.Bookings = append(out.Bookings, pr.deal(d))
 		}
 	}
 	slices.SortStableFunc(out.Bookings, func(a, b Deal) int { return a.From.Compare(*b.From) })
@@ -97,10 +99,10 @@ func listCalendar(v *View, q CalendarQ) (out CalendarA, err error) {
 }
 
 // bookedDeals iterates over the deals that hold a booking of a listing which ends after a time.
-func bookedDeals(v *View, on record.ID, after int64) iter.Seq[deal.Deal] {
+func bookedDeals(pr *Presenter, on record.ID, after int64) iter.Seq[deal.Deal] {
 	return func(yield func(deal.Deal) bool) {
-		for b := range v.State.Deals.Bookings(on, after) {
-			if d, ok := v.State.Deals.Deals.Get(b.Deal); ok && !yield(d) {
+		for b := range pr.State.Deals.Bookings(on, after) {
+			if d, ok := pr.State.Deals.Deals.Get(b.Deal); ok && !yield(d) {
 				return
 			}
 		}

@@ -32,9 +32,9 @@ func dealSubject() subject {
 
 func dealNumber(d deal.Deal) int64 { return d.Number }
 
-func dealRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.Deals.Deals, dealNumber, func(id record.ID, _ deal.Deal) error {
-		d, err := getDeal(v, IDQ{ID: id.String()})
+func dealRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.Deals.Deals, dealNumber, func(id record.ID, _ deal.Deal) error {
+		d, err := getDeal(pr, IDRequest{ID: id.String()})
 		p.add(d)
 		return err
 	})
@@ -50,10 +50,10 @@ func (d Deal) cells() []cell {
 	}
 }
 
-func reviewRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.Deals.Deals, dealNumber, func(_ record.ID, d deal.Deal) error {
+func reviewRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.Deals.Deals, dealNumber, func(_ record.ID, d deal.Deal) error {
 		for _, c := range d.Reviews {
-			p.add(describeReview(v, v.ReviewOf(d, c)))
+			p.add(describeReview(pr, pr.ReviewOf(d, c)))
 		}
 		return nil
 	})
@@ -73,13 +73,13 @@ type stockRow struct {
 	Title string `json:"title"` // of the listing
 }
 
-func stockRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.Deals.Stocks, nil, func(id record.ID, _ deal.Stock) error {
-		l, ok := v.State.Listings.Get(id)
+func stockRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.Deals.Stocks, nil, func(id record.ID, _ deal.Stock) error {
+		l, ok := pr.State.Listings.Get(id)
 		if !ok {
 			return nil
 		}
-		s, err := getStock(v, IDQ{ID: id.String()})
+		s, err := getStock(pr, IDRequest{ID: id.String()})
 		p.add(stockRow{s, l.Title})
 		return err
 	})

@@ -28,7 +28,7 @@ type (
 		Title string    `json:"title"`
 		// the version being voted on; only when one proposal is requested
 		Text       string     `json:"text,omitempty"`
-		TextUnread *Said      `json:"text_unread,omitempty"` // why its text cannot be shown
+		TextUnread *Localized `json:"text_unread,omitempty"` // why its text cannot be shown
 		TextID     *record.ID `json:"text_id,omitempty"`
 		Rule       string     `json:"rule"`   // ordinary, governance or constitutional
 		Status     string     `json:"status"` // open, passed, rejected or withdrawn
@@ -52,25 +52,25 @@ type (
 		// the sole teller who closed it while it was still waiting for voters
 		ClosedEarlyBy *Who `json:"closed_early_by,omitempty"`
 		// the number of members in the second count: at the decision, or now if it is open
-		Members    int    `json:"members"`
-		YesOfThem  int    `json:"yes_of_members"`    // how many of those members voted yes
-		Electorate int    `json:"electorate"`        // how many people could vote when it was opened
-		Needed     int    `json:"needed"`            // the yes votes required, or 0 for a poll
-		Turnout    int    `json:"turnout,omitempty"` // the votes required for a poll's quorum
-		Yes        int    `json:"yes"`
-		YesMinuted int    `json:"yes_minuted"` // how many yes votes are confirmed
-		No         int    `json:"no"`
-		Abstain    int    `json:"abstain"`
-		Votes      []Vote `json:"votes,omitempty"`
-		Silent     []Who  `json:"silent,omitempty"` // the people who have not voted, except those who left
-		Minuted    bool   `json:"minuted"`          // whether its status is confirmed
-		Waits      *Said  `json:"waits,omitempty"`  // what confirmation is waiting for
+		Members      int        `json:"members"`
+		YesOfThem    int        `json:"yes_of_members"`    // how many of those members voted yes
+		Electorate   int        `json:"electorate"`        // how many people could vote when it was opened
+		Needed       int        `json:"needed"`            // the yes votes required, or 0 for a poll
+		Turnout      int        `json:"turnout,omitempty"` // the votes required for a poll's quorum
+		Yes          int        `json:"yes"`
+		YesCommitted int        `json:"yes_minuted"` // how many yes votes are confirmed
+		No           int        `json:"no"`
+		Abstain      int        `json:"abstain"`
+		Votes        []Vote     `json:"votes,omitempty"`
+		Silent       []Who      `json:"silent,omitempty"` // the people who have not voted, except those who left
+		Committed    bool       `json:"minuted"`          // whether its status is confirmed
+		Waits        *Localized `json:"waits,omitempty"`  // what confirmation is waiting for
 		// what it would let an always-on node do
-		Powers []*Said `json:"powers,omitempty"`
+		Powers []*Localized `json:"powers,omitempty"`
 		// a warning that it is open and would pay a dividend above the surplus
-		Excess *Said `json:"excess,omitempty"`
+		Excess *Localized `json:"excess,omitempty"`
 		// consequences for people's money that its effects do not state, while it is open
-		Cautions []*Said `json:"cautions,omitempty"`
+		Cautions []*Localized `json:"cautions,omitempty"`
 		// tellers whom it would remove although a forced change appointed them after it was opened
 		Unseats  []Who     `json:"unseats,omitempty"`
 		Comments []Comment `json:"comments,omitempty"`
@@ -108,11 +108,11 @@ type (
 		Asked  bool   `json:"asked"` // whether it is open and waiting for their vote
 		// why they cannot vote. This field and the following are set only when one proposal is
 		// requested
-		NoVote   *Said `json:"no_vote,omitempty"`
-		Withdraw bool  `json:"withdraw,omitempty"` // whether they can withdraw it
-		Close    bool  `json:"close,omitempty"`    // whether they can close voting as a teller
-		Amend    bool  `json:"amend,omitempty"`    // whether they can propose an amendment
-		Proxy    *Who  `json:"proxy,omitempty"`    // whose ballot counts for them if they do not vote
+		NoVote   *Localized `json:"no_vote,omitempty"`
+		Withdraw bool       `json:"withdraw,omitempty"` // whether they can withdraw it
+		Close    bool       `json:"close,omitempty"`    // whether they can close voting as a teller
+		Amend    bool       `json:"amend,omitempty"`    // whether they can propose an amendment
+		Proxy    *Who       `json:"proxy,omitempty"`    // whose ballot counts for them if they do not vote
 
 		Extend      bool `json:"extend,omitempty"`       // whether they can move its deadline
 		AddOption   bool `json:"add_option,omitempty"`   // whether they can add an option
@@ -120,7 +120,7 @@ type (
 		NeedsSecond bool `json:"needs_second,omitempty"` // whether extending or withdrawing takes a second member
 		Second      bool `json:"second,omitempty"`       // whether they can agree to the author's request
 
-		Late *Said `json:"late,omitempty"` // set if their last vote arrived too late to count
+		Late *Localized `json:"late,omitempty"` // set if their last vote arrived too late to count
 
 		Delivery Delivery `json:"delivery,omitzero"` // how far their last vote has come
 
@@ -140,10 +140,10 @@ type (
 
 		Duplicate *Decision `json:"duplicate,omitempty"` // an identical open proposal
 
-		SlowVoters *Said `json:"slow_voters,omitempty"` // a warning that some votes may arrive too late
-		LeftOut    *Said `json:"left_out,omitempty"`    // a warning that most members cannot vote
+		SlowVoters *Localized `json:"slow_voters,omitempty"` // a warning that some votes may arrive too late
+		LeftOut    *Localized `json:"left_out,omitempty"`    // a warning that most members cannot vote
 
-		Cautions []*Said `json:"cautions,omitempty"` // consequences that its effects do not state
+		Cautions []*Localized `json:"cautions,omitempty"` // consequences that its effects do not state
 
 		Type string `json:"type"`
 		Poll *Poll  `json:"poll,omitempty"` // absent under rules version 1
@@ -151,9 +151,9 @@ type (
 
 	// Effect is a change that a proposal makes when it passes.
 	Effect struct {
-		Kind string `json:"kind"`
-		Does *Said  `json:"does"`          // a sentence that describes the change
-		Who  []Who  `json:"who,omitempty"` // the people it concerns
+		Kind string     `json:"kind"`
+		Does *Localized `json:"does"`          // a sentence that describes the change
+		Who  []Who      `json:"who,omitempty"` // the people it concerns
 		// the new tellers' computers, one for each person concerned
 		Keys   []record.Key `json:"keys,omitempty"`
 		Name   string       `json:"name,omitempty"`   // the name of a role or of a clause of the bylaws
@@ -167,8 +167,8 @@ type (
 		Doc    *record.ID   `json:"doc,omitempty"`    // the listing or comment to erase, if it exists
 		Erases string       `json:"erases,omitempty"` // its author and first words, until it is erased
 		// the verification code of a recovery request; only when one proposal is requested
-		Words  string `json:"words,omitempty"`
-		Failed *Said  `json:"failed,omitempty"` // why the change could not be applied
+		Words  string     `json:"words,omitempty"`
+		Failed *Localized `json:"failed,omitempty"` // why the change could not be applied
 
 		MoreWho int `json:"more_who,omitempty"` // how many people a brief list leaves out of who and does
 
@@ -183,14 +183,14 @@ type (
 
 	// Vote is one vote by a member.
 	Vote struct {
-		ID       record.ID `json:"id"`
-		Member   Who       `json:"member"`
-		Option   string    `json:"option"`
-		Reason   string    `json:"reason,omitempty"`
-		Time     time.Time `json:"time"`
-		Late     bool      `json:"late,omitempty"`     // whether it came after the decision and does not count
-		Replaced bool      `json:"replaced,omitempty"` // whether the member voted again afterwards
-		Waits    *Said     `json:"waits,omitempty"`
+		ID       record.ID  `json:"id"`
+		Member   Who        `json:"member"`
+		Option   string     `json:"option"`
+		Reason   string     `json:"reason,omitempty"`
+		Time     time.Time  `json:"time"`
+		Late     bool       `json:"late,omitempty"`     // whether it came after the decision and does not count
+		Replaced bool       `json:"replaced,omitempty"` // whether the member voted again afterwards
+		Waits    *Localized `json:"waits,omitempty"`
 		// its content, if the poll is not simple or was amended. Option is "ballot" if it marks options, and
 		// "secret" if it is encrypted; it then has no marks or choices
 		Ballot *Ballot `json:"ballot,omitempty"`
@@ -214,73 +214,73 @@ type (
 )
 
 type (
-	// ProposalsQ requests a page of proposals, newest first.
-	ProposalsQ struct {
+	// ProposalsRequest requests a page of proposals, newest first.
+	ProposalsRequest struct {
 		Status string `json:"status,omitempty"` // open, passed, rejected or withdrawn; empty means all
 		Search string `json:"search,omitempty"` // words that must all occur in the title or text
 		About  string `json:"about,omitempty"`  // a name or id of a person whom an effect must concern
 		Brief  bool   `json:"brief,omitempty"`  // whether to shorten long lists of new members; see more_who
 		Page
 	}
-	// ProposalsA is a page of proposals.
-	ProposalsA struct {
+	// ProposalsResponse is a page of proposals.
+	ProposalsResponse struct {
 		Proposals []Proposal `json:"proposals"`
 		Next      string     `json:"next,omitempty"`
 
-		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
+		Incomplete *Localized `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
-	// OpeningQ requests the preview of a proposal.
-	OpeningQ struct {
+	// OpeningRequest requests the preview of a proposal.
+	OpeningRequest struct {
 		Effects []string `json:"effects,omitempty"` // each as KIND:DETAILS, as when opening a proposal
 		Days    int      `json:"days,omitempty"`    // the voting period; 0 uses the default of the bylaws
 	}
-	// DraftsQ requests a page of drafts that have not been proposed.
-	DraftsQ struct {
+	// DraftsRequest requests a page of drafts that have not been proposed.
+	DraftsRequest struct {
 		Page
 		Search string `json:"search,omitempty"` // words that must all occur in the title or text
 	}
-	// DraftsA is a page of drafts.
-	DraftsA struct {
+	// DraftsResponse is a page of drafts.
+	DraftsResponse struct {
 		Drafts []Draft `json:"drafts"`
 		Next   string  `json:"next,omitempty"`
 	}
 )
 
-func (v *View) proposals(q ProposalsQ) (out ProposalsA, err error) {
+func (pr *Presenter) proposals(q ProposalsRequest) (out ProposalsResponse, err error) {
 	page, err := newPager(q.Page, rankedID.compare, func(typed string) (rankedID, error) {
-		p, err := desk.FindProposal(v.State, typed)
-		return rankedID{v.sortableTime(p.Opened), p.ID}, err
+		p, err := desk.FindProposal(pr.State, typed)
+		return rankedID{pr.sortableTime(p.Opened), p.ID}, err
 	})
 	if err != nil {
 		return out, err
 	}
 	var about member.Member
 	if q.About != "" {
-		if about, err = desk.FindMember(v.State, q.About); err != nil {
+		if about, err = desk.FindMember(pr.State, q.About); err != nil {
 			return out, err
 		}
 	}
 	query := listing.NewQuery(q.Search, "")
-	out.Incomplete = v.SearchWarning(q.Search)
+	out.Incomplete = pr.SearchWarning(q.Search)
 	wanted := func(id record.ID) bool {
-		p, _ := v.State.Proposals.Proposals.Get(id)
-		text, _ := v.State.Texts.Get(p.Doc)
+		p, _ := pr.State.Proposals.Proposals.Get(id)
+		text, _ := pr.State.Texts.Get(p.Doc)
 		return query.Finds(p.Title, text.Text) && (q.About == "" || targetsMember(p, about)) &&
-			!desk.PartOfFounding(v.State, p)
+			!desk.PartOfFounding(pr.State, p)
 	}
-	rows := proposalsWithStatus(v, proposal.Status(q.Status))
-	for ; len(rows) > 0 && v.sortableTime(rows[0].rank) != rows[0].rank; rows = rows[1:] { // dated in the future
+	rows := proposalsWithStatus(pr, proposal.Status(q.Status))
+	for ; len(rows) > 0 && pr.sortableTime(rows[0].rank) != rows[0].rank; rows = rows[1:] { // dated in the future
 		if wanted(rows[0].id) {
-			page.offer(rankedID{v.sortableTime(rows[0].rank), rows[0].id})
+			page.offer(rankedID{pr.sortableTime(rows[0].rank), rows[0].id})
 		}
 	}
 	offerRanked(page, rows, wanted)
 	show := func(row rankedID) Proposal {
-		p, _ := v.State.Proposals.Proposals.Get(row.id)
+		p, _ := pr.State.Proposals.Proposals.Get(row.id)
 		if q.Brief {
-			return describeProposal(v, p, briefEffect)
+			return describeProposal(pr, p, briefEffect)
 		}
-		return v.proposal(p)
+		return pr.proposal(p)
 	}
 	out.Proposals, out.Next = convertPage(page, show, func(row Proposal) record.ID { return row.ID })
 	return out, nil
@@ -295,102 +295,102 @@ func targetsMember(p proposal.Proposal, m member.Member) bool {
 }
 
 // listDrafts returns a page of the texts that have not been proposed.
-func listDrafts(v *View, q DraftsQ) (out DraftsA, err error) {
+func listDrafts(pr *Presenter, q DraftsRequest) (out DraftsResponse, err error) {
 	byID := func(a, b proposal.Text) int { return a.ID.Compare(b.ID) }
-	page, err := newPager(q.Page, byID, findIn(v, desk.FindText))
+	page, err := newPager(q.Page, byID, findIn(pr, desk.FindText))
 	if err != nil {
 		return out, err
 	}
-	proposed := facts.ProposalsByText(v.Desk)
+	proposed := facts.ProposalsByText(pr.View)
 	query := listing.NewQuery(q.Search, "")
-	for _, t := range v.State.Texts.All() {
+	for _, t := range pr.State.Texts.All() {
 		_, gone := proposed[t.ID]
-		if !gone && !v.State.Meetings.Drafts.Has(t.ID) && v.seesText(t.ID) && query.Finds(t.Title, t.Text) {
+		if !gone && !pr.State.Meetings.Drafts.Has(t.ID) && pr.seesText(t.ID) && query.Finds(t.Title, t.Text) {
 			page.offer(t)
 		}
 	}
-	row := func(t proposal.Text) Draft { return Draft{ID: t.ID, Title: t.Title, Owner: v.who(t.Owner)} }
+	row := func(t proposal.Text) Draft { return Draft{ID: t.ID, Title: t.Title, Owner: pr.who(t.Owner)} }
 	out.Drafts, out.Next = convertPage(page, row, func(row Draft) record.ID { return row.ID })
 	return out, nil
 }
 
 // getDraft returns the current version of a draft, given its id or that of its proposal.
-func getDraft(v *View, q IDQ) (Draft, error) {
-	t, err := desk.FindText(v.State, q.ID)
+func getDraft(pr *Presenter, q IDRequest) (Draft, error) {
+	t, err := desk.FindText(pr.State, q.ID)
 	if err != nil {
 		return Draft{}, err
 	}
-	out := Draft{ID: t.ID, Title: t.Title, Owner: v.who(t.Owner), Version: v.Coop.Library().Version(t.ID)}
-	out.Text, out.Apart = v.readText(t.ID)
-	if p, is := facts.ProposalsByText(v.Desk)[t.ID]; is {
-		out.Proposal = v.decision(p.ID)
+	out := Draft{ID: t.ID, Title: t.Title, Owner: pr.who(t.Owner), Version: pr.Coop.Library().Version(t.ID)}
+	out.Text, out.Apart = pr.readText(t.ID)
+	if p, is := facts.ProposalsByText(pr.View)[t.ID]; is {
+		out.Proposal = pr.decision(p.ID)
 	}
 	return out, nil
 }
 
-func getProposal(v *View, q IDQ) (Proposal, error) {
-	out, _, err := v.AbridgedProposal(q, math.MaxInt)
+func getProposal(pr *Presenter, q IDRequest) (Proposal, error) {
+	out, _, err := pr.AbridgedProposal(q, math.MaxInt)
 	return out, err
 }
 
-// AbridgedProposal is like [ProposalR], but if a poll with options counts more than maxBallots ballots, it leaves out
-// the counted ones that give no reason. It reports whether it did.
-func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged bool, err error) {
-	p, err := desk.FindProposal(v.State, q.ID)
+// AbridgedProposal is like [ProposalRoute], but if a poll with options counts more than maxBallots ballots, it leaves
+// out the counted ones that give no reason. It reports whether it did.
+func (pr *Presenter) AbridgedProposal(q IDRequest, maxBallots int) (out Proposal, abridged bool, err error) {
+	p, err := desk.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return out, false, err
 	}
-	out = v.proposalWithoutVotes(p)
+	out = pr.proposalWithoutVotes(p)
 	abridged = out.Result.Shape != string(tally.One) && out.Result.Cast > maxBallots &&
 		(out.Item == nil || !out.Item.InRoom) && out.Secret == nil
-	v.fillVotes(&out, p, abridged)
-	out.Attachments, out.MayAttach = v.papers(p.ID), v.State.CheckAttach(v.Me, p.ID) == nil
-	out.Comments, out.MoreComments = v.comments(p.ID)
-	out.Hearing, out.ByClass = describeHearing(v, p, out.Comments), resultsByClass(v, p, out.Result)
-	out.VoterWait = describeVoterWait(v, p)
+	pr.fillVotes(&out, p, abridged)
+	out.Attachments, out.MayAttach = pr.papers(p.ID), pr.State.CheckAttach(pr.Me, p.ID) == nil
+	out.Comments, out.MoreComments = pr.comments(p.ID)
+	out.Hearing, out.ByClass = describeHearing(pr, p, out.Comments), resultsByClass(pr, p, out.Result)
+	out.VoterWait = describeVoterWait(pr, p)
 	if out.Mine != nil && p.Status == proposal.StatusOpen {
-		v.fillMine(out.Mine, p)
+		pr.fillMine(out.Mine, p)
 		out.Mine.Close = out.Mine.Close || (out.VoterWait != nil && out.VoterWait.Here)
 	}
 	if out.Mine != nil && out.Secret != nil {
-		v.fillOwnSecrecy(out.Secret, p)
+		pr.fillOwnSecrecy(out.Secret, p)
 	}
 	return out, abridged, nil
 }
 
 // fillMine sets what this node's member can do about an open proposal.
-func (v *View) fillMine(out *Mine, p proposal.Proposal) {
-	proposals := v.State.Proposals
+func (pr *Presenter) fillMine(out *Mine, p proposal.Proposal) {
+	proposals := pr.State.Proposals
 	poll := proposals.PollOf(p.ID)
-	if why := v.tryVoting(p, poll); why != nil {
-		out.NoVote = v.localize(reason.Of(why))
-	} else if proposals.AfterConclusion(p, poll, v.Me.ID) {
-		out.NoVote = v.localize(reason.New("room/concluded"))
-	} else if !proposals.AcceptsVotes(p.ID) && (!proposals.JoinsRoom(poll, v.Me.ID) || v.VotingStopped(p)) {
-		out.NoVote = v.localize(reason.New("vote/closed"))
+	if why := pr.tryVoting(p, poll); why != nil {
+		out.NoVote = pr.localize(reason.Of(why))
+	} else if proposals.AfterConclusion(p, poll, pr.Me.ID) {
+		out.NoVote = pr.localize(reason.New("room/concluded"))
+	} else if !proposals.AcceptsVotes(p.ID) && (!proposals.JoinsRoom(poll, pr.Me.ID) || pr.VotingStopped(p)) {
+		out.NoVote = pr.localize(reason.New("vote/closed"))
 	}
 	out.Amend = out.NoVote == nil && proposals.Amendable(p) == nil
-	if g, ok := proposals.Grants.Get(v.Me.ID); ok && g.Covers(poll) && slices.Contains(p.Voters, g.Holder) {
-		out.Proxy = new(v.who(g.Holder))
+	if g, ok := proposals.Grants.Get(pr.Me.ID); ok && g.Covers(poll) && slices.Contains(p.Voters, g.Holder) {
+		out.Proxy = new(pr.who(g.Holder))
 	}
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
-	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
-	due := (p.TimeOver(v.Now.UnixMilli()) && !proposals.Items.Has(p.ID)) || proposals.AllVoted(p, poll)
-	if poll.Encrypted() && v.VotingStopped(p) { // the meeting has no result until the close
-		_, closing, _ := v.ItemTimes(p)
-		due = !v.Now.Before(closing)
+	out.Withdraw = pr.Coop.Try(pr.Device, proposal.KindWithdraw, name) == nil
+	due := (p.TimeOver(pr.Now.UnixMilli()) && !proposals.Items.Has(p.ID)) || proposals.AllVoted(p, poll)
+	if poll.Encrypted() && pr.VotingStopped(p) { // the meeting has no result until the close
+		_, closing, _ := pr.ItemTimes(p)
+		due = !pr.Now.Before(closing)
 	}
-	out.Close = due && p.Closable(v.State.People, v.Device) == nil && proposals.Unclosed(p.ID)
-	fillOwnManagement(v, out, p)
+	out.Close = due && p.Closable(pr.State.People, pr.Device) == nil && proposals.Unclosed(p.ID)
+	fillOwnManagement(pr, out, p)
 }
 
 // tryVoting returns why the user cannot vote on p, or nil.
-func (v *View) tryVoting(p proposal.Proposal, poll proposal.Poll) error {
+func (pr *Presenter) tryVoting(p proposal.Proposal, poll proposal.Poll) error {
 	if poll.Procedure.Secret {
-		return v.CheckSecretBallot(p, v.Me.ID)
+		return pr.CheckSecretBallot(p, pr.Me.ID)
 	}
 	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
-	return cmp.Or(v.CheckEntitled(p), v.Coop.Try(v.Device, kind, vote), v.CheckBallotOffered(p))
+	return cmp.Or(pr.CheckEntitled(p), pr.Coop.Try(pr.Device, kind, vote), pr.CheckBallotOffered(p))
 }
 
 // anyMarks returns a valid ballot, with which to try whether someone may vote.
@@ -406,15 +406,15 @@ func anyMarks(poll proposal.Poll) []int {
 	return []int{0}
 }
 
-func previewProposal(v *View, q OpeningQ) (Opening, error) {
-	return v.Opening(wish.OpenProposal{Effects: q.Effects, Days: q.Days})
+func previewProposal(pr *Presenter, q OpeningRequest) (Opening, error) {
+	return pr.Opening(wish.OpenProposal{Effects: q.Effects, Days: q.Days})
 }
 
 // Opening previews the proposal that w would open.
-func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
-	d, err := w.PollTerms(v.Desk)
+func (pr *Presenter) Opening(cmd wish.OpenProposal) (out Opening, err error) {
+	d, err := cmd.PollTerms(pr.View)
 	if err == nil {
-		err = checkEffectNouns(v.Desk, proposal.AllEffects(d.Effects, d.Choices))
+		err = checkEffectNouns(pr.View, proposal.AllEffects(d.Effects, d.Choices))
 	}
 	if err == nil && d.Type != tally.TypeSimple {
 		untitled := d
@@ -424,39 +424,39 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 	if err != nil {
 		return out, err
 	}
-	people := v.State.People.Clone()
-	people.Wake(v.Me.ID) // opening a proposal makes an inactive author active
-	p, poll, err := v.State.Proposals.Preview(people, d)
+	people := pr.State.People.Clone()
+	people.Wake(pr.Me.ID) // opening a proposal makes an inactive author active
+	p, poll, err := pr.State.Proposals.Preview(people, d)
 	if err != nil {
 		return out, err
 	}
 	voters := p.Voters
 	count := poll.Result(p)
 	out = Opening{
-		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(p.ClosesAt).UTC(),
+		Effects: []Effect{}, Rule: string(d.Rule), Voters: pr.whos(voters), ClosesAt: time.UnixMilli(p.ClosesAt).UTC(),
 		Needed: count.Support.Needed, Turnout: count.Turnout.Needed,
-		Result: v.result(methodOf(p, poll), count, count),
+		Result: pr.result(methodOf(p, poll), count, count),
 	}
-	v.nameElectorate(&out.Result, p, poll)
-	if says, most := v.describeLeftOut(p, poll); most {
+	pr.nameElectorate(&out.Result, p, poll)
+	if says, most := pr.describeLeftOut(p, poll); most {
 		out.LeftOut = says
 	}
 	out.Type = string(d.Type)
 	if people.Has(member.Polls) {
-		out.Poll = describePoll(v, p, poll)
+		out.Poll = describePoll(pr, p, poll)
 	}
 	if !poll.Simple() {
-		out.Result = describePollCount(v, p, poll, poll.CountNothing(p))
+		out.Result = describePollCount(pr, p, poll, poll.CountNothing(p))
 		out.Needed, out.Turnout = out.Result.Support.Needed, out.Result.Turnout.Needed
 	}
 	p.Status = proposal.StatusOpen
-	out.Cautions = appendEach(nil, facts.Cautions(v.Desk, p), v.localize)
-	out.SlowVoters = v.localize(v.SlowVoters(p, poll))
-	if same := v.DuplicateProposal(d.Title, d.Effects); same != nil {
-		out.Duplicate = &Decision{ID: same.ID, Title: v.DisplayTitle(*same)}
+	out.Cautions = appendEach(nil, facts.Cautions(pr.View, p), pr.localize)
+	out.SlowVoters = pr.localize(pr.SlowVoters(p, poll))
+	if same := pr.DuplicateProposal(d.Title, d.Effects); same != nil {
+		out.Duplicate = &Decision{ID: same.ID, Title: pr.DisplayTitle(*same)}
 	}
 	for _, e := range d.Effects {
-		shown := v.effect(e)
+		shown := pr.effect(e)
 		shown.Words = verificationCode(e)
 		out.Effects = append(out.Effects, shown)
 	}
@@ -465,28 +465,28 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 
 // fullProposal returns p with its text and votes. Each verification code in it takes about 10
 // ms to derive.
-func (v *View) fullProposal(p proposal.Proposal) Proposal {
-	out := v.proposalWithoutVotes(p)
-	v.fillVotes(&out, p, false)
+func (pr *Presenter) fullProposal(p proposal.Proposal) Proposal {
+	out := pr.proposalWithoutVotes(p)
+	pr.fillVotes(&out, p, false)
 	return out
 }
 
-// proposalWithoutVotes is like [View.fullProposal], but does not list the votes.
-func (v *View) proposalWithoutVotes(p proposal.Proposal) Proposal {
-	out := v.proposal(p)
-	text, unread := desk.TextOf(v.Coop, p)
+// proposalWithoutVotes is like [Presenter.fullProposal], but does not list the votes.
+func (pr *Presenter) proposalWithoutVotes(p proposal.Proposal) Proposal {
+	out := pr.proposal(p)
+	text, unread := desk.TextOf(pr.Coop, p)
 	out.Text = text
 	if unread != nil {
-		out.TextUnread = v.localize(reason.Of(unread))
+		out.TextUnread = pr.localize(reason.Of(unread))
 	}
 	for i, e := range p.Effects {
 		out.Effects[i].Words = verificationCode(e)
 	}
 	if out.Poll != nil {
-		fillManagement(v, out.Poll, p)
-		out.Poll.Amendments, out.Poll.MoreAmendments = describeAmendments(v, p)
-		for _, proxy := range v.State.Proposals.PollOf(p.ID).Proxies {
-			counted := ProxyVote{Voter: v.who(proxy.Voter), Holder: v.who(proxy.Holder)}
+		fillManagement(pr, out.Poll, p)
+		out.Poll.Amendments, out.Poll.MoreAmendments = describeAmendments(pr, p)
+		for _, proxy := range pr.State.Proposals.PollOf(p.ID).Proxies {
+			counted := ProxyVote{Voter: pr.who(proxy.Voter), Holder: pr.who(proxy.Holder)}
 			out.Poll.Proxies = append(out.Poll.Proxies, counted)
 		}
 	}
@@ -497,85 +497,87 @@ func verificationCode(e proposal.Effect) string {
 	if e.Kind != proposal.EffectRecover {
 		return ""
 	}
-	return desk.WordsOf(e.Card)
+	return desk.WordsOf(e.Body)
 }
 
-func (v *View) proposal(p proposal.Proposal) Proposal { return describeProposal(v, p, (*View).effect) }
+func (pr *Presenter) proposal(p proposal.Proposal) Proposal {
+	return describeProposal(pr, p, (*Presenter).effect)
+}
 
 // describeProposal converts p for a list, and its effects with the given function.
-func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.Effect) Effect) Proposal {
+func describeProposal(pr *Presenter, p proposal.Proposal, effect func(*Presenter, proposal.Effect) Effect) Proposal {
 	out := Proposal{
-		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: v.who(p.Author),
+		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: pr.who(p.Author),
 		TextID: idOf(p.Doc), Effects: []Effect{}, Opened: time.UnixMilli(p.Opened).UTC(), ClosesAt: timeOf(p.ClosesAt),
-		Over: p.TimeOver(v.Now.UnixMilli()), Yes: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
-		DisplayTitle: v.DisplayTitle(p),
+		Over: p.TimeOver(pr.Now.UnixMilli()), Yes: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
+		DisplayTitle: pr.DisplayTitle(p),
 	}
-	v.fillCount(&out, p)
-	out.AwaitsVoters = out.Over && len(replica.AwaitedVoters(v.State, p)) > 0
-	if teller, early := v.ClosedEarly(p); early {
-		out.ClosedEarlyBy = new(v.who(teller))
+	pr.fillCount(&out, p)
+	out.AwaitsVoters = out.Over && len(replica.AwaitedVoters(pr.State, p)) > 0
+	if teller, early := pr.ClosedEarly(p); early {
+		out.ClosedEarlyBy = new(pr.who(teller))
 	}
-	poll := v.State.Proposals.PollOf(p.ID)
+	poll := pr.State.Proposals.PollOf(p.ID)
 	if poll.Encrypted() {
-		v.fillSecrecy(&out, p, poll)
+		pr.fillSecrecy(&out, p, poll)
 	}
-	explainEnding(v, &out.Result, p, poll)
+	explainEnding(pr, &out.Result, p, poll)
 	if poll.Conduct.Applies && poll.Type.Motion() && !poll.Procedure.InRoom {
 		out.Result.OwnVotesNeeded = poll.Conduct.Least
 	}
-	out.Decider = describeDecider(v, p)
+	out.Decider = describeDecider(pr, p)
 	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
 	out.Turnout = out.Result.Turnout.Needed
 	for i, e := range p.Effects {
-		shown := effect(v, e)
+		shown := effect(pr, e)
 		if i < len(p.Failed) {
-			shown.Failed = v.localize(&p.Failed[i])
+			shown.Failed = pr.localize(&p.Failed[i])
 		}
 		out.Effects = append(out.Effects, shown)
 	}
-	minuted, ok := v.State.Minuted.Proposals.Proposals.Get(p.ID)
-	out.Minuted, out.YesMinuted = ok && minuted.Status == p.Status, min(minuted.Count.Yes, p.Count.Yes)
-	if ref, held := v.Coop.History().Find(p.Decided); held {
-		act := v.Coop.History().At(ref)
+	committed, ok := pr.State.Committed.Proposals.Proposals.Get(p.ID)
+	out.Committed, out.YesCommitted = ok && committed.Status == p.Status, min(committed.Count.Yes, p.Count.Yes)
+	if ref, held := pr.Coop.History().Find(p.Decided); held {
+		act := pr.Coop.History().At(ref)
 		out.Decided, out.DecidedBy = timeOf(act.Time), &act.ID
 		closed := len(p.Closers)+len(poll.Lot) > 0 || act.Kind == proposal.KindShare
 		byBallot := act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot
-		out.Early = act.Time < p.ClosesAt && (byBallot || (closed && v.State.Proposals.AllVoted(p, poll)))
+		out.Early = act.Time < p.ClosesAt && (byBallot || (closed && pr.State.Proposals.AllVoted(p, poll)))
 	}
-	out.Mine = v.ownRelation(p)
-	out.Delivery = v.ownActDelivery(p.ID)
-	out.Item = describeItem(v, &out, p)
-	if !out.Minuted {
+	out.Mine = pr.ownRelation(p)
+	out.Delivery = pr.ownActDelivery(p.ID)
+	out.Item = describeItem(pr, &out, p)
+	if !out.Committed {
 		act := poll.Began
 		if ok {
 			act = p.Decided
 		}
-		out.Waits = v.pendingReason(act)
+		out.Waits = pr.pendingReason(act)
 	}
-	for _, power := range v.HostPowers(proposal.AllEffects(p.Effects, v.State.Proposals.PollOf(p.ID).Choices)) {
-		out.Powers = append(out.Powers, v.localize(power))
+	for _, power := range pr.HostPowers(proposal.AllEffects(p.Effects, pr.State.Proposals.PollOf(p.ID).Choices)) {
+		out.Powers = append(out.Powers, pr.localize(power))
 	}
-	out.Excess, out.Cautions = describeExcess(v, p), appendEach(nil, facts.Cautions(v.Desk, p), v.localize)
-	if who := v.Unseats(p); who != nil {
-		out.Unseats = v.whos(who)
+	out.Excess, out.Cautions = describeExcess(pr, p), appendEach(nil, facts.Cautions(pr.View, p), pr.localize)
+	if who := pr.Unseats(p); who != nil {
+		out.Unseats = pr.whos(who)
 	}
 	return out
 }
 
 // fillCount sets the type of p and the count of its votes.
-func (v *View) fillCount(out *Proposal, p proposal.Proposal) {
-	poll := v.State.Proposals.PollOf(p.ID)
+func (pr *Presenter) fillCount(out *Proposal, p proposal.Proposal) {
+	poll := pr.State.Proposals.PollOf(p.ID)
 	out.Type = string(poll.Type)
-	if v.State.Proposals.Polls.Has(p.ID) {
-		out.Poll = describePoll(v, p, poll)
+	if pr.State.Proposals.Polls.Has(p.ID) {
+		out.Poll = describePoll(pr, p, poll)
 	}
 	if poll.Simple() {
-		there := v.State.Proposals.Membership(v.State.People, p)
+		there := pr.State.Proposals.Membership(pr.State.People, p)
 		out.Members, out.YesOfThem = there.Members, there.Count.Yes
-		out.Result = v.proposalResult(p, there)
+		out.Result = pr.proposalResult(p, there)
 		return
 	}
-	out.Result, out.Members = pollResult(v, p, poll), len(p.Voters)
+	out.Result, out.Members = pollResult(pr, p, poll), len(p.Voters)
 	if out.Result.Current != nil {
 		out.Members = out.Result.Current.Members
 	}
@@ -584,52 +586,52 @@ func (v *View) fillCount(out *Proposal, p proposal.Proposal) {
 
 // ownRelation returns the relation of this node's member to p, or nil if the node has no
 // member.
-func (v *View) ownRelation(p proposal.Proposal) *Mine {
-	if v.Me.ID == (record.ID{}) {
+func (pr *Presenter) ownRelation(p proposal.Proposal) *Mine {
+	if pr.Me.ID == (record.ID{}) {
 		return nil
 	}
-	vote, _ := v.State.Proposals.Voted(p.ID, v.Me.ID)
-	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: v.AwaitsVote(p)}
-	if v.VotedLate(p) {
-		out.Late = v.localize(reason.New("journey/vote-late"))
+	vote, _ := pr.State.Proposals.Voted(p.ID, pr.Me.ID)
+	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: pr.AwaitsVote(p)}
+	if pr.VotedLate(p) {
+		out.Late = pr.localize(reason.New("journey/vote-late"))
 	}
-	if last, voted := v.State.Proposals.LastVote(p.ID, v.Me.ID); voted {
-		out.Ballot = newBallotWriter(v, p.ID).ballot(last)
+	if last, voted := pr.State.Proposals.LastVote(p.ID, pr.Me.ID); voted {
+		out.Ballot = newBallotWriter(pr, p.ID).ballot(last)
 	}
-	if b, _ := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: v.Me.ID}); len(b.Votes) > 0 {
+	if b, _ := pr.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: pr.Me.ID}); len(b.Votes) > 0 {
 		last := b.Votes[len(b.Votes)-1].ID
-		out.Delivery = v.actDelivery(last, v.State.InMinutes(last))
+		out.Delivery = pr.actDelivery(last, pr.State.InLog(last))
 	}
 	return out
 }
 
 // fillVotes lists the votes and the silent voters. If abridged, a counted vote is listed only if it gives a reason.
-func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
-	writer := newBallotWriter(v, p.ID)
+func (pr *Presenter) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
+	writer := newBallotWriter(pr, p.ID)
 	confirms := func(voter record.ID, vote proposal.Vote) bool { // see [AgendaItem.Witnesses]
-		return vote.Late && len(p.Effects) > 1 && v.ConfirmsForBoard(p, voter, vote)
+		return vote.Late && len(p.Effects) > 1 && pr.ConfirmsForBoard(p, voter, vote)
 	}
-	if s := v.State.Proposals; writer.poll.Encrypted() && s.Unclosed(p.ID) && s.Grants.Len() > 0 { // as in its turnout
-		_, writer.poll.Proxies = s.Forecast(v.State.People, p)
+	if s := pr.State.Proposals; writer.poll.Encrypted() && s.Unclosed(p.ID) && s.Grants.Len() > 0 { // as in its turnout
+		_, writer.poll.Proxies = s.Forecast(pr.State.People, p)
 	}
 	for _, voter := range p.Voters {
 		if c := writer.poll.Conduct; writer.poll.Procedure.InRoom && !(c.Reopened && writer.poll.WasAbsent(voter)) {
 			continue // papers have no names, and replace the signed ballots
 		}
-		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
+		ballot, voted := pr.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
 		if voted && writer.poll.Revision > 1 {
-			_, voted = v.State.Proposals.Voted(p.ID, voter)
+			_, voted = pr.State.Proposals.Voted(p.ID, voter)
 		}
-		if vote, ok := v.State.Proposals.RecordedVote(writer.poll, voter); ok {
-			item, _ := v.State.Proposals.Items.Get(p.ID)
-			_, signed := v.State.Proposals.Voted(p.ID, voter)
+		if vote, ok := pr.State.Proposals.RecordedVote(writer.poll, voter); ok {
+			item, _ := pr.State.Proposals.Items.Get(p.ID)
+			_, signed := pr.State.Proposals.Voted(p.ID, voter)
 			out.Votes, voted = append(out.Votes, Vote{
-				ID: item.Close.Record, Member: v.who(voter), Option: string(vote.Option), Reason: vote.Reason,
+				ID: item.Close.Record, Member: pr.who(voter), Option: string(vote.Option), Reason: vote.Reason,
 				Time: time.UnixMilli(vote.Time).UTC(), Replaced: signed, Ballot: writer.ballot(vote), Recorded: true,
 			}), true
 		}
 		if _, proxied := writer.poll.HolderFor(voter); !voted && !proxied && !slices.Contains(p.Gone, voter) {
-			out.Silent = append(out.Silent, v.who(voter))
+			out.Silent = append(out.Silent, pr.who(voter))
 		}
 		for i, vote := range ballot.Votes {
 			replaced := slices.ContainsFunc(ballot.Votes[i+1:],
@@ -638,54 +640,54 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 				continue
 			}
 			out.Votes = append(out.Votes, Vote{
-				ID: vote.ID, Member: v.who(voter), Option: string(vote.Option), Reason: vote.Reason,
+				ID: vote.ID, Member: pr.who(voter), Option: string(vote.Option), Reason: vote.Reason,
 				Time: time.UnixMilli(vote.Time).UTC(), Late: vote.Late, Replaced: replaced,
-				Waits: v.pendingReason(vote.ID), Ballot: writer.ballot(vote),
+				Waits: pr.pendingReason(vote.ID), Ballot: writer.ballot(vote),
 			})
 		}
 	}
 }
 
-// briefEffect is like [View.effect], but names only the first few of many new members.
-func briefEffect(v *View, e proposal.Effect) Effect {
+// briefEffect is like [Presenter.effect], but names only the first few of many new members.
+func briefEffect(pr *Presenter, e proposal.Effect) Effect {
 	const few, many = 5, 10
 	more := 0
 	if e.Kind == proposal.EffectMembers && len(e.Members) > many {
 		e.Members, more = e.Members[:few], len(e.Members)-few
 	}
-	out := v.effect(e)
+	out := pr.effect(e)
 	out.MoreWho = more
 	return out
 }
 
 // effect converts an effect for a response.
-func (v *View) effect(e proposal.Effect) Effect {
-	out := Effect{Kind: e.Kind, Does: v.localize(e.Says(v.State.Ledger)), Keys: e.Keys, Name: e.Name, On: e.On,
-		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: v.decision(e.Proposal)}
-	out.Bank, out.Balances = proposedBankDetails(v, e), proposedBalances(v, e)
-	out.Accounts, out.Opening, out.Upgrade = proposedAccounts(v, e), proposedOpening(v, e), describeUpgrade(v, e)
+func (pr *Presenter) effect(e proposal.Effect) Effect {
+	out := Effect{Kind: e.Kind, Does: pr.localize(e.Says(pr.State.Ledger)), Keys: e.Keys, Name: e.Name, On: e.On,
+		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: pr.decision(e.Proposal)}
+	out.Bank, out.Balances = proposedBankDetails(pr, e), proposedBalances(pr, e)
+	out.Accounts, out.Opening, out.Upgrade = proposedAccounts(pr, e), proposedOpening(pr, e), describeUpgrade(pr, e)
 	if e.Member != (record.ID{}) {
-		out.Who = []Who{v.who(e.Member)}
+		out.Who = []Who{pr.who(e.Member)}
 	}
-	if s := v.State; s.Listings.Has(e.Doc) || s.Comments.Has(e.Doc) || s.Attached.Has(e.Doc) || s.Erased.Has(e.Doc) {
+	if s := pr.State; s.Listings.Has(e.Doc) || s.Comments.Has(e.Doc) || s.Attached.Has(e.Doc) || s.Erased.Has(e.Doc) {
 		out.Doc = &e.Doc
-		if is, err := getErasure(v, IDQ{ID: e.Doc.String()}); err == nil && !is.Erased {
+		if is, err := getErasure(pr, IDRequest{ID: e.Doc.String()}); err == nil && !is.Erased {
 			out.Erases = fmt.Sprintf("%s: %.60q", is.Author.Name, cmp.Or(is.Title, is.Text))
 		}
 	}
 	if len(e.Members) > 0 {
-		out.Who = v.whos(e.Members)
+		out.Who = pr.whos(e.Members)
 	}
-	out.Seats = v.seats(e.Keys)
+	out.Seats = pr.seats(e.Keys)
 	for _, seat := range out.Seats {
 		out.Who = append(out.Who, seat.Member)
 	}
-	if b, ok := v.State.Ledger.Budgets.Get(ledger.BudgetKey{Proposal: e.Proposal, Line: e.Line}); ok {
-		out.Who = []Who{v.who(b.Line.Payee)}
+	if b, ok := pr.State.Ledger.Budgets.Get(ledger.BudgetKey{Proposal: e.Proposal, Line: e.Line}); ok {
+		out.Who = []Who{pr.who(b.Line.Payee)}
 	}
 	switch {
 	case e.Unit != "":
-		out.Amount, out.Unit = v.amount(e.Amount, e.Unit), e.Unit
+		out.Amount, out.Unit = pr.amount(e.Amount, e.Unit), e.Unit
 	case e.Kind == proposal.EffectBylaw && e.Text == "":
 		out.Amount = strconv.FormatInt(e.Amount, 10)
 	}

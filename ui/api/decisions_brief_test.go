@@ -12,10 +12,10 @@ import (
 
 func TestBriefEffectCountsThePeopleThatItLeavesOut(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	err := ana.Node.Read(t.Context(), func(d *desk.Desk) {
-		v := ViewOf(d, words.Speaker{Language: words.English})
+	err := ana.Node.Read(t.Context(), func(v *desk.View) {
+		pr := NewPresenter(v, words.Speaker{Language: words.English})
 		for people, named := range map[int]int{1: 1, 10: 10, 11: 5, 100: 5} {
-			got := briefEffect(v, proposal.Effect{Kind: proposal.EffectMembers, Members: make([]record.ID, people)})
+			got := briefEffect(pr, proposal.Effect{Kind: proposal.EffectMembers, Members: make([]record.ID, people)})
 			if len(got.Who) != named || got.MoreWho != people-named {
 				t.Errorf("of %d people, %d are named and %d counted", people, len(got.Who), got.MoreWho)
 			}

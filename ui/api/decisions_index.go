@@ -10,14 +10,14 @@ import (
 
 // proposalsWithStatus returns the proposals with a status, or all for "", ranked by the time that their authors state.
 // The result must not be modified.
-func proposalsWithStatus(v *View, status proposal.Status) []rankedID {
+func proposalsWithStatus(pr *Presenter, status proposal.Status) []rankedID {
 	if status == proposal.StatusOpen { // the state has an index of these
-		open := convertAll(v.Open(), func(p *proposal.Proposal) rankedID { return rankedID{p.Opened, p.ID} })
+		open := convertAll(pr.Open(), func(p *proposal.Proposal) rankedID { return rankedID{p.Opened, p.ID} })
 		slices.SortFunc(open, rankedID.compare)
 		return open
 	}
-	all := v.State.Proposals.Proposals
-	return desk.Derive(v.Desk, "proposals by status", all.Identity(), func() map[proposal.Status][]rankedID {
+	all := pr.State.Proposals.Proposals
+	return desk.Derive(pr.View, "proposals by status", all.Identity(), func() map[proposal.Status][]rankedID {
 		lists := map[proposal.Status][]rankedID{}
 		for id, p := range all.All() {
 			row := rankedID{p.Opened, id}
@@ -31,10 +31,10 @@ func proposalsWithStatus(v *View, status proposal.Status) []rankedID {
 }
 
 // LatestDecisions returns the passed and rejected proposals, the most recently decided first. Their effects are as with
-// [ProposalsQ.Brief].
-func (v *View) LatestDecisions() iter.Seq[Proposal] {
-	all, history := v.State.Proposals.Proposals, v.Coop.History()
-	rows := slices.Clone(desk.Derive(v.Desk, "proposals by decision", all.Identity(), func() (rows []rankedID) {
+// [ProposalsRequest.Brief].
+func (pr *Presenter) LatestDecisions() iter.Seq[Proposal] {
+	all, history := pr.State.Proposals.Proposals, pr.Coop.History()
+	rows := slices.Clone(desk.Derive(pr.View, "proposals by decision", all.Identity(), func() (rows []rankedID) {
 		for id, p := range all.All() {
 			ref, held := history.Find(p.Decided)
 			if held && (p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected) {
@@ -44,13 +44,13 @@ func (v *View) LatestDecisions() iter.Seq[Proposal] {
 		return rows
 	}))
 	for i := range rows {
-		rows[i].rank = v.sortableTime(rows[i].rank)
+		rows[i].rank = pr.sortableTime(rows[i].rank)
 	}
 	slices.SortFunc(rows, rankedID.compare)
 	return func(yield func(Proposal) bool) {
 		for _, row := range rows {
 			p, _ := all.Get(row.id)
-			if !desk.PartOfFounding(v.State, p) && !yield(describeProposal(v, p, briefEffect)) {
+			if !desk.PartOfFounding(pr.State, p) && !yield(describeProposal(pr, p, briefEffect)) {
 				return
 			}
 		}

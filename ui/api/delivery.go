@@ -39,33 +39,33 @@ func (d Delivery) Waits() bool {
 }
 
 // delivery describes a record that needs no confirmation. The recipient may be zero.
-func (v *View) delivery(id, recipient record.ID) Delivery {
-	ref, held := v.Coop.History().Find(id)
+func (pr *Presenter) delivery(id, recipient record.ID) Delivery {
+	ref, held := pr.Coop.History().Find(id)
 	if !held {
 		return Delivery{}
 	}
-	state := v.DeliveryOf(ref)
+	state := pr.DeliveryOf(ref)
 	out := Delivery{State: string(state)}
-	if state == desk.DeliveryReached && recipient != (record.ID{}) && recipient != v.Own().Me.ID {
-		m, _ := v.State.People.Members.Get(recipient)
-		if slices.ContainsFunc(m.Devices, func(key record.Key) bool { return v.Holds(key, ref) }) {
-			out.To = Who{recipient, v.name(recipient)}
+	if state == desk.DeliveryReached && recipient != (record.ID{}) && recipient != pr.Own().Me.ID {
+		m, _ := pr.State.People.Members.Get(recipient)
+		if slices.ContainsFunc(m.Devices, func(key record.Key) bool { return pr.Holds(key, ref) }) {
+			out.To = Who{recipient, pr.name(recipient)}
 		}
 	}
 	return out
 }
 
 // documentDelivery describes the latest edit of a document.
-func (v *View) documentDelivery(id record.ID) Delivery {
-	if last, edited := v.Coop.Library().Edited(id); edited {
-		return Delivery{State: string(v.DeliveryOf(last))}
+func (pr *Presenter) documentDelivery(id record.ID) Delivery {
+	if last, edited := pr.Coop.Library().Edited(id); edited {
+		return Delivery{State: string(pr.DeliveryOf(last))}
 	}
-	return v.delivery(id, record.ID{})
+	return pr.delivery(id, record.ID{})
 }
 
 // actDelivery describes an operation. A sole teller confirms its own at once, but they still have to be delivered.
-func (v *View) actDelivery(id record.ID, confirmed bool) Delivery {
-	out := v.delivery(id, record.ID{})
+func (pr *Presenter) actDelivery(id record.ID, confirmed bool) Delivery {
+	out := pr.delivery(id, record.ID{})
 	switch state := desk.Delivery(out.State); {
 	case confirmed && (state == "" || state == desk.DeliverySaved || state == desk.DeliveryReached):
 		out.State = "confirmed"
@@ -75,22 +75,22 @@ func (v *View) actDelivery(id record.ID, confirmed bool) Delivery {
 	return out
 }
 
-// ownActDelivery is like [View.actDelivery], but zero for an operation that the user did not sign.
-func (v *View) ownActDelivery(id record.ID) Delivery {
-	if v.delivery(id, record.ID{}).State == "" {
+// ownActDelivery is like [Presenter.actDelivery], but zero for an operation that the user did not sign.
+func (pr *Presenter) ownActDelivery(id record.ID) Delivery {
+	if pr.delivery(id, record.ID{}).State == "" {
 		return Delivery{}
 	}
-	return v.actDelivery(id, v.State.InMinutes(id))
+	return pr.actDelivery(id, pr.State.InLog(id))
 }
 
 // maxArrived is the number of records beyond which an arrival is not worth counting.
 const maxArrived = 10_000
 
 // arrived returns what came after the last gap, or zero once the user has been told.
-func (v *View) arrived() Arrived {
-	return desk.Derive(v.Desk, "arrived", v.Arrived, func() (out Arrived) {
-		h, s, own := v.Coop.History(), v.State, v.Own()
-		from, to := v.Arrived[0], min(v.Arrived[1], h.Len())
+func (pr *Presenter) arrived() Arrived {
+	return desk.Derive(pr.View, "arrived", pr.Arrived, func() (out Arrived) {
+		h, s, own := pr.Coop.History(), pr.State, pr.Own()
+		from, to := pr.Arrived[0], min(pr.Arrived[1], h.Len())
 		if to-from > maxArrived || from == to {
 			return out
 		}

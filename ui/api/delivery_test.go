@@ -15,9 +15,9 @@ func TestPaymentSaysWhereItIs(t *testing.T) {
 	bo, chi := others[0], others[1]
 	becomes := func(h *nodetest.House, id string, want api.Delivery) {
 		t.Helper()
-		h.Await(want.State, func(*desk.Desk) bool {
-			return want == nodetest.Ask(h, func(d *desk.Desk) api.Delivery {
-				p, _ := api.PaymentR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: id})
+		h.Await(want.State, func(*desk.View) bool {
+			return want == nodetest.Ask(h, func(v *desk.View) api.Delivery {
+				p, _ := api.PaymentRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id})
 				return p.Delivery
 			})
 		})

@@ -17,25 +17,25 @@ type (
 	PersonDetails struct {
 		Who Who `json:"who"`
 		desk.PrivateDetails
-		Unreadable *Said      `json:"unreadable,omitempty"` // why this device cannot show them
+		Unreadable *Localized `json:"unreadable,omitempty"` // why this device cannot show them
 		By         *Who       `json:"by,omitempty"`         // who saved them; absent if there are none
 		Saved      *time.Time `json:"saved,omitempty"`
 	}
 
-	// PersonDetailsA is one person's private details, with who can read them.
-	PersonDetailsA struct {
+	// PersonDetailsResponse is one person's private details, with who can read them.
+	PersonDetailsResponse struct {
 		PersonDetails
-		Readers []Who `json:"readers"`
-		Warning *Said `json:"warning,omitempty"` // set for the only membership admin
+		Readers []Who      `json:"readers"`
+		Warning *Localized `json:"warning,omitempty"` // set for the only membership admin
 	}
 
-	// PrivateRegisterQ requests the register of members with the private details that the user may read.
-	PrivateRegisterQ struct{ Page }
+	// PrivateRegisterRequest requests the register of members with the private details that the user may read.
+	PrivateRegisterRequest struct{ Page }
 
-	// PrivateRegisterA is a page of that register. Only a membership admin gets everyone.
-	PrivateRegisterA struct {
+	// PrivateRegisterResponse is a page of that register. Only a membership admin gets everyone.
+	PrivateRegisterResponse struct {
 		People  []PrivateEntry `json:"people"`
-		Warning *Said          `json:"warning,omitempty"` // set for the only membership admin
+		Warning *Localized     `json:"warning,omitempty"` // set for the only membership admin
 		Next    string         `json:"next,omitempty"`
 	}
 
@@ -46,50 +46,50 @@ type (
 	}
 )
 
-func getPrivateDetails(v *View, q WhoQ) (out PersonDetailsA, err error) {
-	person, err := v.FindPerson(q.Who)
+func getPrivateDetails(pr *Presenter, q WhoRequest) (out PersonDetailsResponse, err error) {
+	person, err := pr.FindPerson(q.Who)
 	if err != nil {
 		return out, err
 	}
-	if !v.ReadsDetailsOf(person.ID) {
+	if !pr.ReadsDetailsOf(person.ID) {
 		return out, reason.New("details/not-reader", person.ID)
 	}
 	var readers []record.ID
 	for _, role := range sealed.DetailsRoles(person.ID) {
-		readers = append(readers, v.State.RoleHolders(role)...)
+		readers = append(readers, pr.State.RoleHolders(role)...)
 	}
-	return PersonDetailsA{
-		describePrivateDetails(v, person.ID), v.whosByName(record.SortIDs(readers)), v.localize(v.SoleAdmin()),
+	return PersonDetailsResponse{
+		describePrivateDetails(pr, person.ID), pr.whosByName(record.SortIDs(readers)), pr.localize(pr.SoleAdmin()),
 	}, nil
 }
 
-func describePrivateDetails(v *View, person record.ID) PersonDetails {
-	details, err := v.PrivateDetails(person)
-	out := PersonDetails{Who: v.who(person), PrivateDetails: details}
+func describePrivateDetails(pr *Presenter, person record.ID) PersonDetails {
+	details, err := pr.PrivateDetails(person)
+	out := PersonDetails{Who: pr.who(person), PrivateDetails: details}
 	if err != nil {
-		out.Unreadable = v.localize(reason.Of(err))
+		out.Unreadable = pr.localize(reason.Of(err))
 	}
-	if doc, has := v.State.DetailsOf(person); has {
-		ref, _ := v.Coop.History().Find(doc)
-		made := v.Coop.History().At(ref)
-		out.By, out.Saved = new(v.who(made.Owner)), timeOf(made.Time)
+	if doc, has := pr.State.DetailsOf(person); has {
+		ref, _ := pr.Coop.History().Find(doc)
+		made := pr.Coop.History().At(ref)
+		out.By, out.Saved = new(pr.who(made.Owner)), timeOf(made.Time)
 	}
 	return out
 }
 
-func getPrivateRegister(v *View, q PrivateRegisterQ) (PrivateRegisterA, error) {
-	register, err := getRegister(v, RegisterQ{Page: q.Page})
-	out := PrivateRegisterA{People: []PrivateEntry{}, Warning: v.localize(v.SoleAdmin()), Next: register.Next}
+func getPrivateRegister(pr *Presenter, q PrivateRegisterRequest) (PrivateRegisterResponse, error) {
+	register, err := getRegister(pr, RegisterRequest{Page: q.Page})
+	out := PrivateRegisterResponse{People: []PrivateEntry{}, Warning: pr.localize(pr.SoleAdmin()), Next: register.Next}
 	for _, entry := range register.People {
-		if v.ReadsDetailsOf(entry.ID) {
-			out.People = append(out.People, PrivateEntry{entry, describePrivateDetails(v, entry.ID)})
+		if pr.ReadsDetailsOf(entry.ID) {
+			out.People = append(out.People, PrivateEntry{entry, describePrivateDetails(pr, entry.ID)})
 		}
 	}
 	return out, err
 }
 
 // CSV returns the register as a table for spreadsheets. The last column says why someone's details are missing.
-func (a PrivateRegisterA) CSV() []byte {
+func (a PrivateRegisterResponse) CSV() []byte {
 	rows := [][]sheet.Cell{sheet.Texts(
 		"name", "status", "joined", "since", "legal_name", "address", "phone", "email", "notes", "id", "unreadable",
 	)}
@@ -97,7 +97,7 @@ func (a PrivateRegisterA) CSV() []byte {
 		d := p.Details
 		rows = append(rows, sheet.Texts(
 			p.Name, p.ShownStanding(), p.Joined.Local().Format(time.DateOnly), p.Since.Local().Format(time.DateOnly),
-			d.LegalName, d.Address, d.Phone, d.Email, d.Notes, p.ID.String(), cmp.Or(d.Unreadable, &Said{}).Text,
+			d.LegalName, d.Address, d.Phone, d.Email, d.Notes, p.ID.String(), cmp.Or(d.Unreadable, &Localized{}).Text,
 		))
 	}
 	var b bytes.Buffer

@@ -12,22 +12,22 @@ import (
 )
 
 type (
-	// DoctorA holds the results of the health checks.
-	DoctorA struct {
+	// DoctorResponse holds the results of the health checks.
+	DoctorResponse struct {
 		Checks []Check `json:"checks"`
 	}
 
-	// DoctorProgressA says how far the check of documents has come. Both numbers are 0 if none is running.
-	DoctorProgressA struct {
+	// DoctorProgressResponse says how far the check of documents has come. Both numbers are 0 if none is running.
+	DoctorProgressResponse struct {
 		Checked int `json:"checked"` // the records whose documents have been checked
 		Records int `json:"records"` // all records
 	}
 
 	// Check is the result of one health check.
 	Check struct {
-		Name  string `json:"name"`  // such as documents, home, network, others, clock or store
-		State string `json:"state"` // well, ill, or unknown if it could not be checked
-		Says  *Said  `json:"says"`
+		Name  string     `json:"name"`  // such as documents, home, network, others, clock or store
+		State string     `json:"state"` // well, ill, or unknown if it could not be checked
+		Says  *Localized `json:"says"`
 	}
 )
 
@@ -64,7 +64,7 @@ var checks = []struct {
 	{"phones", checkInView(checkPhones)},
 }
 
-func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {
+func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorResponse, err error) {
 	for _, c := range checks {
 		if state, says := c.look(s, ctx); says != nil {
 			out.Checks = append(out.Checks, Check{c.name, state, localizeReason(s.speaker(), says)})
@@ -73,15 +73,15 @@ func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error)
 	return out, ctx.Err()
 }
 
-func (s *Server) doctorProgress(context.Context, Nothing) (out DoctorProgressA, err error) {
-	out.Checked, out.Records = s.node.Oracle.Progress()
+func (s *Server) doctorProgress(context.Context, Nothing) (out DoctorProgressResponse, err error) {
+	out.Checked, out.Records = s.node.Checker.Progress()
 	return out, nil
 }
 
 // checkInView adapts a check that needs only the node's read view.
-func checkInView(look func(*desk.Desk) (string, *reason.Reason)) checkFunc {
+func checkInView(look func(*desk.View) (string, *reason.Reason)) checkFunc {
 	return func(s *Server, ctx context.Context) (state string, says *reason.Reason) {
-		if err := s.node.Read(ctx, func(d *desk.Desk) { state, says = look(d) }); err != nil {
+		if err := s.node.Read(ctx, func(v *desk.View) { state, says = look(v) }); err != nil {
 			return CheckUnknown, reason.Of(err)
 		}
 		return state, says
@@ -110,9 +110,9 @@ func (s *Server) checkStore(ctx context.Context) (string, *reason.Reason) {
 	if err != nil {
 		return CheckUnknown, reason.Of(err)
 	}
-	return checkInView(func(d *desk.Desk) (string, *reason.Reason) {
-		if d.Damage != nil {
-			return CheckIll, d.Damage
+	return checkInView(func(v *desk.View) (string, *reason.Reason) {
+		if v.Damage != nil {
+			return CheckIll, v.Damage
 		}
 		return CheckWell, reason.New("damage/none", records)
 	})(s, ctx)
@@ -120,25 +120,25 @@ func (s *Server) checkStore(ctx context.Context) (string, *reason.Reason) {
 
 // checkSigning reports anything that keeps this device from signing or its records from being committed, and any bug
 // that the node has survived.
-func checkSigning(d *desk.Desk) (string, *reason.Reason) {
+func checkSigning(v *desk.View) (string, *reason.Reason) {
 	switch {
-	case d.Broken != nil:
-		return CheckIll, d.Broken
-	case d.State == nil || !d.Known:
-		return CheckUnknown, reason.Of(d.NotIn)
+	case v.Broken != nil:
+		return CheckIll, v.Broken
+	case v.State == nil || !v.Known:
+		return CheckUnknown, reason.Of(v.NotIn)
 	}
-	switch d.Tasks(); { // building them reveals a bug in one of their sources
-	case len(d.Bugs) > 0:
-		return CheckIll, d.Bugs[0]
-	case d.Advice() != nil:
-		return CheckIll, d.Advice()
+	switch v.Tasks(); { // building them reveals a bug in one of their sources
+	case len(v.Bugs) > 0:
+		return CheckIll, v.Bugs[0]
+	case v.Advice() != nil:
+		return CheckIll, v.Advice()
 	}
 	return CheckWell, reason.New("doctor/signs")
 }
 
-func checkPeers(d *desk.Desk) (string, *reason.Reason) {
+func checkPeers(v *desk.View) (string, *reason.Reason) {
 	live := 0
-	for _, p := range d.Peers {
+	for _, p := range v.Peers {
 		if p.Live {
 			live++
 		}
@@ -146,22 +146,22 @@ func checkPeers(d *desk.Desk) (string, *reason.Reason) {
 	switch {
 	case live > 0:
 		return CheckWell, reason.New("doctor/connected", live)
-	case d.ShutOut != nil:
-		return CheckIll, d.ShutOut
-	case len(linksOf(d).Connecting) > 0:
-		return CheckUnknown, reason.New("doctor/connecting", linksOf(d).Connecting)
-	case len(d.Addrs()) == 0:
+	case v.ShutOut != nil:
+		return CheckIll, v.ShutOut
+	case len(linksOf(v).Connecting) > 0:
+		return CheckUnknown, reason.New("doctor/connecting", linksOf(v).Connecting)
+	case len(v.Addrs()) == 0:
 		return CheckUnknown, reason.New("doctor/not-looking")
 	}
 	return CheckUnknown, reason.New("doctor/nobody")
 }
 
 // checkLinks reports slow connections. It also reports unfinished ones, unless [checkPeers] has for want of others.
-func checkLinks(d *desk.Desk) (string, *reason.Reason) {
+func checkLinks(v *desk.View) (string, *reason.Reason) {
 	var slow []record.Key
 	var longest time.Duration
-	links, connected := linksOf(d), false
-	for _, p := range d.Peers {
+	links, connected := linksOf(v), false
+	for _, p := range v.Peers {
 		connected = connected || p.Live
 		if link := links.Sessions[p.Session]; p.Live && link.Slow() {
 			slow, longest = append(slow, p.Device), max(longest, link.RoundTrip)
@@ -177,9 +177,9 @@ func checkLinks(d *desk.Desk) (string, *reason.Reason) {
 }
 
 // checkBacklog reports the progress of the transfer that has the most records left.
-func checkBacklog(d *desk.Desk) (string, *reason.Reason) {
+func checkBacklog(v *desk.View) (string, *reason.Reason) {
 	var from replica.Peer
-	for _, p := range d.Peers {
+	for _, p := range v.Peers {
 		if p.Live && p.Left > from.Left {
 			from = p
 		}
@@ -195,12 +195,12 @@ const maxClockSkew = 5 * time.Minute
 
 // checkClock also reports a single peer whose clock differs, although one peer does not make the node distrust its own
 // clock.
-func checkClock(d *desk.Desk) (string, *reason.Reason) {
-	if d.Clock != nil {
-		return CheckIll, d.Clock
+func checkClock(v *desk.View) (string, *reason.Reason) {
+	if v.Clock != nil {
+		return CheckIll, v.Clock
 	}
 	compared := 0
-	for _, p := range d.Peers {
+	for _, p := range v.Peers {
 		if !p.Live || !p.Timed {
 			continue
 		}
@@ -217,12 +217,12 @@ func checkClock(d *desk.Desk) (string, *reason.Reason) {
 
 // checkDocuments compares the documents that changed since the last check with Automerge.
 func (s *Server) checkDocuments(ctx context.Context) (string, *reason.Reason) {
-	compared, err := s.node.Oracle.Look(ctx)
+	compared, err := s.node.Checker.Look(ctx)
 	if err != nil {
 		return CheckUnknown, reason.Of(err)
 	}
 	differ, unbuilt := 0, 0
-	for _, d := range s.node.Oracle.Found() {
+	for _, d := range s.node.Checker.Found() {
 		if len(d.Fields) > 0 {
 			differ++
 		} else {

@@ -14,16 +14,16 @@ var (
 	processEndpoints []func(*Server) handlerEntry // those that also work without a node
 )
 
-// query declares a route that only reads a [View].
-func query[Q, A any](read func(*View, Q) (A, error), r Route[Q, A]) Route[Q, A] {
+// query declares a route that only reads a [Presenter].
+func query[Q, A any](read func(*Presenter, Q) (A, error), r Route[Q, A]) Route[Q, A] {
 	r.read = read
-	nodeEndpoints = append(nodeEndpoints, serveQuery(untyped(r), func(v *View, q any) (any, error) {
-		return r.Answer(v, *q.(*Q))
+	nodeEndpoints = append(nodeEndpoints, serveQuery(untyped(r), func(pr *Presenter, q any) (any, error) {
+		return r.Answer(pr, *q.(*Q))
 	}))
 	return r
 }
 
-// call declares a route that needs more than a [View].
+// call declares a route that needs more than a [Presenter].
 func call[Q, A any](f func(*Server, context.Context, Q) (A, error), r Route[Q, A]) Route[Q, A] {
 	nodeEndpoints = append(nodeEndpoints, bindCall(f, r))
 	return r
@@ -50,7 +50,7 @@ func stream[Q, A any](f func(*Server, context.Context, Q, func([]A) error) error
 }
 
 // download declares an endpoint whose response is a file. See [serveDownload].
-func download[Q any](f func(*Server, context.Context, Q, io.Writer, func(int)) error, r Given[Q]) Given[Q] {
+func download[Q any](f func(*Server, context.Context, Q, io.Writer, func(int)) error, r Download[Q]) Download[Q] {
 	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry {
 		return serveDownload(s, r, func(ctx context.Context, q Q, to io.Writer, begin func(int)) error {
 			return f(s, ctx, q, to, begin)
@@ -60,7 +60,7 @@ func download[Q any](f func(*Server, context.Context, Q, io.Writer, func(int)) e
 }
 
 // upload declares an endpoint whose request is a file.
-func upload[Q, A any](f func(*Server, context.Context, Q, io.Reader) (A, error), r Taken[Q, A]) Taken[Q, A] {
+func upload[Q, A any](f func(*Server, context.Context, Q, io.Reader) (A, error), r Upload[Q, A]) Upload[Q, A] {
 	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry {
 		return serveUpload(s, r, func(ctx context.Context, q Q, from io.Reader) (A, error) {
 			return f(s, ctx, q, from)

@@ -13,7 +13,7 @@ import (
 // TestEndpointsAreDistinct checks that no endpoint hides another.
 func TestEndpointsAreDistinct(t *testing.T) {
 	all := new(Server).routes()
-	for _, w := range Wanted {
+	for _, w := range Commands {
 		all = append(all, handlerEntry{method: http.MethodPost, path: "do/" + w.Name})
 	}
 	seen := map[string]bool{}

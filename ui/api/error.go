@@ -12,8 +12,8 @@ import (
 	"coop/ui/words"
 )
 
-// Said is a message: a code with arguments for programs, and text for people.
-type Said struct {
+// Localized is a message: a code with arguments for programs, and text for people.
+type Localized struct {
 	Code string `json:"code"`
 	Args []any  `json:"args,omitempty"` // strings, numbers, IDs, amounts, lists or nested messages
 	Text string `json:"text"`
@@ -21,12 +21,14 @@ type Said struct {
 }
 
 // Same reports whether two messages have the same code and arguments, whatever their wording.
-func (s Said) Same(o Said) bool { return s.Code == o.Code && reflect.DeepEqual(s.Args, o.Args) }
+func (s Localized) Same(o Localized) bool {
+	return s.Code == o.Code && reflect.DeepEqual(s.Args, o.Args)
+}
 
 // Error is the response to a failed query or command.
 type Error struct {
 	Status words.Status `json:"status"`
-	Said
+	Localized
 }
 
 func (e *Error) Error() string { return e.Text }
@@ -45,7 +47,7 @@ var defaultSpeaker = words.Speaker{Language: words.English}
 func AsError(err error) *Error { return ErrorIn(err, defaultSpeaker) }
 
 // Error is like [AsError], with the view's language and the co-op's names and units.
-func (v *View) Error(err error) *Error { return ErrorIn(err, v.speaker) }
+func (pr *Presenter) Error(err error) *Error { return ErrorIn(err, pr.speaker) }
 
 // ErrorIn is like [AsError] with a given speaker. An error that wraps an [Error] yields that one.
 func ErrorIn(err error, speaker words.Speaker) *Error {
@@ -58,20 +60,20 @@ func ErrorIn(err error, speaker words.Speaker) *Error {
 		why = reason.Of(node.ErrClosed)
 	}
 	said := speaker.Say(*why)
-	return &Error{Status: said.Status, Said: *newSaid(speaker, why, said)}
+	return &Error{Status: said.Status, Localized: *newLocalized(speaker, why, said)}
 }
 
 // localizeReason words a reason for a response. It returns nil for a nil or zero reason.
-func localizeReason(speaker words.Speaker, why *reason.Reason) *Said {
+func localizeReason(speaker words.Speaker, why *reason.Reason) *Localized {
 	if why == nil || why.Zero() {
 		return nil
 	}
-	return newSaid(speaker, why, speaker.Say(*why))
+	return newLocalized(speaker, why, speaker.Say(*why))
 }
 
-// newSaid combines a reason and its wording.
-func newSaid(speaker words.Speaker, why *reason.Reason, said words.Said) *Said {
-	out := &Said{Code: why.Code, Text: said.Text, Hint: said.Hint}
+// newLocalized combines a reason and its wording.
+func newLocalized(speaker words.Speaker, why *reason.Reason, said words.Localized) *Localized {
+	out := &Localized{Code: why.Code, Text: said.Text, Hint: said.Hint}
 	for _, a := range why.Args {
 		out.Args = append(out.Args, argOf(speaker, a))
 	}

@@ -18,8 +18,8 @@ import (
 func TestAnyPeerRejectionIsShownSafely(t *testing.T) {
 	tier.Long(t)
 	tier.Race(t)
-	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(d *desk.Desk) words.Speaker {
-		return ViewOf(d, defaultSpeaker).speaker
+	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(v *desk.View) words.Speaker {
+		return NewPresenter(v, defaultSpeaker).speaker
 	})
 	shown := func(r reason.Reason) {
 		t.Helper()

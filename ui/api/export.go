@@ -9,8 +9,8 @@ import (
 )
 
 type (
-	// DocumentA holds a listing, a draft or the ledger as a standard Automerge file.
-	DocumentA struct {
+	// DocumentResponse holds a listing, a draft or the ledger as a standard Automerge file.
+	DocumentResponse struct {
 		ID        record.ID `json:"id"` // the document's ID, or the co-op's for the ledger
 		Automerge []byte    `json:"automerge"`
 	}
@@ -21,14 +21,14 @@ const ledgerDocument = "ledger"
 
 // document exports the ledger, or a listing or a draft with its whole history. A draft can be named by its proposal.
 // Automerge runs in a child process.
-func (s *Server) document(ctx context.Context, q IDQ) (out DocumentA, err error) {
+func (s *Server) document(ctx context.Context, q IDRequest) (out DocumentResponse, err error) {
 	var steps document.Steps
 	var page document.Page
-	err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
+	err = s.readKnown(ctx, func(v *desk.View) (err error) {
 		if q.ID == ledgerDocument {
-			page = d.State.Page()
+			page = v.State.Page()
 		} else {
-			steps, err = stepsOf(d, q.ID)
+			steps, err = stepsOf(v, q.ID)
 		}
 		return err
 	})
@@ -37,18 +37,18 @@ func (s *Server) document(ctx context.Context, q IDQ) (out DocumentA, err error)
 		return out, err
 	case page != nil:
 		out.ID = page[0].Names
-		out.Automerge, err = s.node.Oracle.ExportPage(ctx, page)
+		out.Automerge, err = s.node.Checker.ExportPage(ctx, page)
 	default:
 		out.ID = steps.Doc
-		out.Automerge, err = s.node.Oracle.Export(ctx, steps)
+		out.Automerge, err = s.node.Checker.Export(ctx, steps)
 	}
 	return out, err
 }
 
-func stepsOf(d *desk.Desk, typed string) (steps document.Steps, err error) {
+func stepsOf(v *desk.View, typed string) (steps document.Steps, err error) {
 	var id record.ID
-	if id, err = desk.FindDocument(d.State, typed); err == nil {
-		steps, err = d.Coop.Library().Steps(id)
+	if id, err = desk.FindDocument(v.State, typed); err == nil {
+		steps, err = v.Coop.Library().Steps(id)
 	}
 	return steps, err
 }

@@ -34,7 +34,7 @@ func TestDiskErrorsAreExplained(t *testing.T) {
 		cause := fmt.Errorf("saving: %w", &fs.PathError{Op: "write", Path: "stick/file", Err: errno})
 		for code, err := range map[string]error{"other": cause, "file/unwritten": reason.New("file/unwritten", "f", cause)} {
 			if e := api.AsError(err); e.Code != code || !strings.Contains(e.Text, want) || e.Hint == "" {
-				t.Errorf("%v: %+v", errno, e.Said)
+				t.Errorf("%v: %+v", errno, e.Localized)
 			}
 		}
 	}

@@ -20,13 +20,13 @@ import (
 // flood is a command that creates many documents at once.
 type flood []document.Create
 
-func (f flood) Statements(*wish.Author) (all []wish.Statement, _ error) {
+func (f flood) Records(*wish.Author) (all []wish.Unsigned, _ error) {
 	for _, c := range f {
 		kind := document.KindCreate
 		if c.Schema == proposal.TextSchemaName {
 			kind = document.KindCreateText
 		}
-		all = append(all, wish.Statement{Kind: kind, Body: c.Encode()})
+		all = append(all, wish.Unsigned{Kind: kind, Body: c.Encode()})
 	}
 	return all, nil
 }
@@ -49,13 +49,13 @@ func TestCommentFloodBuriesNobody(t *testing.T) {
 	}
 	bo.Does(spam)
 	nodetest.AwaitSame(ana.House, bo.House)
-	l := ask(t, ana, api.ListingR, api.IDQ{ID: id})
+	l := ask(t, ana, api.ListingRoute, api.IDRequest{ID: id})
 	if n := len(l.Comments); n != 101 || l.MoreComments != 3 || l.Comments[0].Text != "still warm" ||
 		l.Comments[1].Text != "spam 3" || l.Comments[n-1].Text != "spam 102" {
 		t.Errorf("%d comments and %d more, from %+v", n, l.MoreComments, l.Comments[:min(n, 2)])
 	}
-	all := pages(t, ana, api.CommentsR, api.CommentsQ{ID: id, Page: api.Page{Limit: 50}},
-		func(a api.CommentsA) (texts []string, next string) {
+	all := pages(t, ana, api.CommentsRoute, api.CommentsRequest{ID: id, Page: api.Page{Limit: 50}},
+		func(a api.CommentsResponse) (texts []string, next string) {
 			for _, c := range a.Comments {
 				texts = append(texts, c.Text)
 			}
@@ -94,7 +94,7 @@ func TestSmallPagesKeepRelatedRowsTogether(t *testing.T) {
 		}
 	}
 	one, totals := api.Page{Limit: 1}, 0
-	accounts := pages(t, ana, api.AccountsR, api.AccountQ{Page: one}, func(a api.AccountsA) ([]string, string) {
+	accounts := pages(t, ana, api.AccountsRoute, api.AccountRequest{Page: one}, func(a api.AccountsResponse) ([]string, string) {
 		if totals += len(a.Totals); len(a.Balances) != 2 || a.Balances[0].Who != a.Balances[1].Who {
 			t.Errorf("a page of one account has %+v", a.Balances)
 		}
@@ -103,7 +103,7 @@ func TestSmallPagesKeepRelatedRowsTogether(t *testing.T) {
 	if slices.Sort(accounts[:2]); !slices.Equal(accounts, []string{"Ana", "Bo", "treasury"}) || totals != 2 {
 		t.Errorf("accounts of %q, with %d totals", accounts, totals)
 	}
-	budgets := pages(t, ana, api.BudgetsR, api.BudgetsQ{Page: one}, func(a api.BudgetsA) ([]string, string) {
+	budgets := pages(t, ana, api.BudgetsRoute, api.BudgetsRequest{Page: one}, func(a api.BudgetsResponse) ([]string, string) {
 		says := ""
 		for _, b := range a.Budgets {
 			says += b.To.Name + b.Total + " "
@@ -113,11 +113,11 @@ func TestSmallPagesKeepRelatedRowsTogether(t *testing.T) {
 	if slices.Sort(budgets); !slices.Equal(budgets, []string{"Ana3.00 ", "Bo1.00 Bo2.00 "}) {
 		t.Errorf("budget lines %q", budgets)
 	}
-	if mine := ask(t, ana, api.BudgetsR, api.BudgetsQ{Who: "Ana"}).Budgets; len(mine) != 1 || mine[0].Left != "3.00" {
+	if mine := ask(t, ana, api.BudgetsRoute, api.BudgetsRequest{Who: "Ana"}).Budgets; len(mine) != 1 || mine[0].Left != "3.00" {
 		t.Errorf("Ana is to get %+v", mine)
 	}
 	for state, want := range map[string]int{"": 3, "open": 2, "used up": 1} {
-		got := pages(t, ana, api.InvitesR, api.InvitesQ{State: state, Page: one}, func(a api.InvitesA) ([]string, string) {
+		got := pages(t, ana, api.InvitesRoute, api.InvitesRequest{State: state, Page: one}, func(a api.InvitesResponse) ([]string, string) {
 			return []string{a.Invites[0].Key.String()}, a.Next
 		})
 		if slices.Sort(got); len(slices.Compact(got)) != want {
@@ -134,9 +134,9 @@ func TestDraftsArePagedWithoutTexts(t *testing.T) {
 		drafts = append(drafts, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(fmt.Sprint(i), "long")})
 	}
 	ana.Does(drafts)
-	seen, q := map[string]bool{}, api.DraftsQ{Page: api.Page{Limit: 2}}
+	seen, q := map[string]bool{}, api.DraftsRequest{Page: api.Page{Limit: 2}}
 	for range 3 {
-		a := ask(t, ana, api.DraftsR, q)
+		a := ask(t, ana, api.DraftsRoute, q)
 		for _, d := range a.Drafts {
 			if seen[d.Title] = true; d.Text != "" || len(a.Drafts) > 2 {
 				t.Errorf("in a page of %d: %+v", len(a.Drafts), d)
@@ -156,7 +156,7 @@ func TestDraftOutlastsWithdrawnProposal(t *testing.T) {
 	draft := ana.do(t, wish.DraftProposal{Title: "House rules", Text: "We sweep."})
 	nodetest.AwaitSame(ana.House, bo.House)
 	bo.do(t, wish.WithdrawProposal{Proposal: bo.do(t, wish.OpenProposal{Draft: draft})})
-	all, one := ask(t, bo, api.DraftsR, api.DraftsQ{}).Drafts, ask(t, bo, api.DraftR, api.IDQ{ID: draft})
+	all, one := ask(t, bo, api.DraftsRoute, api.DraftsRequest{}).Drafts, ask(t, bo, api.DraftRoute, api.IDRequest{ID: draft})
 	if len(all) != 1 || one.Proposal != nil {
 		t.Errorf("drafts: %+v; it was proposed as %+v", all, one.Proposal)
 	}
@@ -179,14 +179,14 @@ func TestNobodyBuriesOthers(t *testing.T) {
 	title = "Bread"
 	ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
 
-	s := ask(t, ana, api.StatusR, api.StatusQ{})
+	s := ask(t, ana, api.StatusRoute, api.StatusRequest{})
 	if len(s.TasksOf(desk.TaskVote)) < 2 || s.TasksOf(desk.TaskVote)[1].Proposal.ID.String() != mine || s.MoreTasks["vote"] != 3 || s.MoreTasks["confirm"] != 1 {
 		t.Errorf("to vote on: %+v, and %+v", s.TasksOf(desk.TaskVote), s.MoreTasks)
 	}
-	if l := ask(t, ana, api.ListingsR, api.ListingsQ{Sort: api.SortNewest}).Listings; l[0].Title != "Bread" {
+	if l := ask(t, ana, api.ListingsRoute, api.ListingsRequest{Sort: api.SortNewest}).Listings; l[0].Title != "Bread" {
 		t.Errorf("the newest listing is %s", l[0].Title)
 	}
-	if p := ask(t, ana, api.ProposalsR, api.ProposalsQ{}).Proposals; p[0].ID.String() != mine ||
+	if p := ask(t, ana, api.ProposalsRoute, api.ProposalsRequest{}).Proposals; p[0].ID.String() != mine ||
 		p[len(p)-1].ID.String() != late {
 		t.Errorf("the newest proposal is %s, the oldest %s", p[0].Title, p[len(p)-1].Title)
 	}

@@ -11,16 +11,16 @@ import (
 	"coop/node/desk"
 )
 
-// Letterbox syncs a node through a shared folder.
-type Letterbox interface {
+// SharedFolder syncs a node through a shared folder.
+type SharedFolder interface {
 	// Choose sets the folder, now and for later starts. An empty path stops syncing through one.
 	Choose(path string) error
 	// Status returns the folder's path, and why it cannot be used at present. It does not block.
-	Status() (FolderA, error)
+	Status() (FolderResponse, error)
 }
 
-// SetFolderQ chooses the shared folder through which this computer syncs automatically.
-type SetFolderQ struct {
+// SetFolderRequest chooses the shared folder through which this computer syncs automatically.
+type SetFolderRequest struct {
 	Path string `json:"path"` // an existing folder; empty to stop
 }
 
@@ -32,35 +32,36 @@ const (
 	FolderFailed  = "failed"  // it is there, but this computer cannot write to it
 )
 
-// FolderA describes the shared folder as Coop last saw it.
-type FolderA struct {
-	Path       string    `json:"path"`              // empty if none is chosen
-	Saved      time.Time `json:"saved,omitzero"`    // when this computer's file was written
-	Others     int       `json:"others"`            // the number of other sync files that could be read
-	Newest     time.Time `json:"newest,omitzero"`   // when the latest of them was written
-	Unreadable int       `json:"unreadable"`        // the number of files that were saved for other devices
-	Problem    *Said     `json:"problem,omitempty"` // why the folder cannot be used at present
+// FolderResponse describes the shared folder as Coop last saw it.
+type FolderResponse struct {
+	Path       string     `json:"path"`              // empty if none is chosen
+	Saved      time.Time  `json:"saved,omitzero"`    // when this computer's file was written
+	Others     int        `json:"others"`            // the number of other sync files that could be read
+	Newest     time.Time  `json:"newest,omitzero"`   // when the latest of them was written
+	Unreadable int        `json:"unreadable"`        // the number of files that were saved for other devices
+	Problem    *Localized `json:"problem,omitempty"` // why the folder cannot be used at present
 
 	State   string        `json:"state,omitempty"`    // writing, written, absent or failed
 	Drive   bool          `json:"drive,omitempty"`    // whether the system says that it is on a removable drive
 	FoundAt string        `json:"found_at,omitempty"` // the path in use, if its drive is mounted elsewhere
-	Warning *Said         `json:"warning,omitempty"`  // what goes wrong although the folder can be used
+	Warning *Localized    `json:"warning,omitempty"`  // what goes wrong although the folder can be used
 	Files   *[]FolderFile `json:"files,omitempty"`    // the other sync files, if there are any
 }
 
 // FolderFile is a sync file that another computer has left in the shared folder.
 type FolderFile struct {
-	Name    string    `json:"name"`
-	From    *Seat     `json:"from,omitempty"`    // the computer after which it is named
-	Written time.Time `json:"written,omitzero"`  // its time of modification
-	Problem *Said     `json:"problem,omitempty"` // why this computer could not use it in full
+	Name    string     `json:"name"`
+	From    *Seat      `json:"from,omitempty"`    // the computer after which it is named
+	Written time.Time  `json:"written,omitzero"`  // its time of modification
+	Problem *Localized `json:"problem,omitempty"` // why this computer could not use it in full
 }
 
 // Name returns the last element of the path in use.
-func (f *FolderA) Name() string { return filepath.Base(cmp.Or(f.FoundAt, f.Path)) }
+func (f *FolderResponse) Name() string { return filepath.Base(cmp.Or(f.FoundAt, f.Path)) }
 
-// files returns the other sync files. The field is a pointer, because callers compare values of FolderA. f may be nil.
-func (f *FolderA) files() []FolderFile {
+// files returns the other sync files. The field is a pointer, because callers compare values of FolderResponse. f may
+// be nil.
+func (f *FolderResponse) files() []FolderFile {
 	if f == nil || f.Files == nil {
 		return nil
 	}
@@ -68,10 +69,10 @@ func (f *FolderA) files() []FolderFile {
 }
 
 // Unusable returns the number of other sync files that have a problem.
-func (f *FolderA) Unusable() int { return len(f.files()) - f.Others }
+func (f *FolderResponse) Unusable() int { return len(f.files()) - f.Others }
 
 // FileOf returns the file of a device, or nil. f may be nil.
-func (f *FolderA) FileOf(device record.Key) *FolderFile {
+func (f *FolderResponse) FileOf(device record.Key) *FolderFile {
 	for _, file := range f.files() {
 		if file.From != nil && file.From.Key == device {
 			return &file
@@ -87,20 +88,20 @@ type Trip struct {
 	Tellers  []Seat    `json:"tellers"` // the tellers that are out of reach
 }
 
-func (v *View) nextTrip() *Trip {
-	trip, ok := v.NextTrip()
+func (pr *Presenter) nextTrip() *Trip {
+	trip, ok := pr.NextTrip()
 	if !ok {
 		return nil
 	}
-	return &Trip{Proposal: v.decision(trip.Proposal), By: trip.By.UTC(), Tellers: v.seats(trip.Tellers)}
+	return &Trip{Proposal: pr.decision(trip.Proposal), By: trip.By.UTC(), Tellers: pr.seats(trip.Tellers)}
 }
 
 // SharedFolder describes the shared folder and its files. Its path is empty if none is chosen.
-func (v *View) SharedFolder() FolderA {
-	f := v.Folder
-	out := FolderA{
-		Path: f.Path, Saved: f.Saved, Problem: v.localize(f.Failure), Drive: f.Drive, FoundAt: f.FoundAt,
-		Warning: v.localize(folderWarning(f)),
+func (pr *Presenter) SharedFolder() FolderResponse {
+	f := pr.Folder
+	out := FolderResponse{
+		Path: f.Path, Saved: f.Saved, Problem: pr.localize(f.Failure), Drive: f.Drive, FoundAt: f.FoundAt,
+		Warning: pr.localize(folderWarning(f)),
 	}
 	switch {
 	case f.Path == "":
@@ -108,15 +109,15 @@ func (v *View) SharedFolder() FolderA {
 		out.State = FolderAbsent
 	case f.Failure != nil:
 		out.State = FolderFailed
-	case v.FolderWaits():
+	case pr.FolderWaits():
 		out.State = FolderWriting
 	default:
 		out.State = FolderWritten
 	}
 	for _, file := range f.Files {
-		shown := FolderFile{Name: file.Name, Written: file.Modified, Problem: v.localize(file.Problem)}
-		if v.State != nil && v.State.People.Devices.Has(file.Device) {
-			shown.From = new(v.seat(file.Device))
+		shown := FolderFile{Name: file.Name, Written: file.Modified, Problem: pr.localize(file.Problem)}
+		if pr.State != nil && pr.State.People.Devices.Has(file.Device) {
+			shown.From = new(pr.seat(file.Device))
 		}
 		out.Files = new(append(out.files(), shown))
 		switch {
@@ -146,27 +147,27 @@ func folderWarning(f desk.Folder) *reason.Reason {
 	return nil
 }
 
-func (s *Server) folder(ctx context.Context, _ Nothing) (out FolderA, err error) {
-	if s.process.Letterbox == nil {
-		return FolderA{Problem: localizeReason(s.plainSpeaker, reason.New("node/no-network"))}, nil
+func (s *Server) folder(ctx context.Context, _ Nothing) (out FolderResponse, err error) {
+	if s.process.SharedFolder == nil {
+		return FolderResponse{Problem: localizeReason(s.plainSpeaker, reason.New("node/no-network"))}, nil
 	}
-	err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).SharedFolder() })
+	err = s.node.Read(ctx, func(v *desk.View) { out = s.presenterOf(v).SharedFolder() })
 	return out, err
 }
 
-func (s *Server) setFolder(_ context.Context, q SetFolderQ) (Nothing, error) {
-	if s.process.Letterbox == nil {
+func (s *Server) setFolder(_ context.Context, q SetFolderRequest) (Nothing, error) {
+	if s.process.SharedFolder == nil {
 		return Nothing{}, reason.New("node/no-network")
 	}
-	return Nothing{}, s.process.Letterbox.Choose(q.Path)
+	return Nothing{}, s.process.SharedFolder.Choose(q.Path)
 }
 
 // checkFolder says nothing unless a folder is chosen.
 func (s *Server) checkFolder(ctx context.Context) (string, *reason.Reason) {
-	if s.process.Letterbox == nil {
+	if s.process.SharedFolder == nil {
 		return "", nil
 	}
-	switch folder, failure := s.process.Letterbox.Status(); {
+	switch folder, failure := s.process.SharedFolder.Status(); {
 	case folder.Path == "":
 		return "", nil
 	case failure != nil:
@@ -175,14 +176,14 @@ func (s *Server) checkFolder(ctx context.Context) (string, *reason.Reason) {
 	return checkInView(checkFolderFiles)(s, ctx)
 }
 
-func checkFolderFiles(d *desk.Desk) (string, *reason.Reason) {
-	if warning := folderWarning(d.Folder); warning != nil {
+func checkFolderFiles(v *desk.View) (string, *reason.Reason) {
+	if warning := folderWarning(v.Folder); warning != nil {
 		return CheckUnknown, warning
 	}
-	for _, file := range d.Folder.Files {
+	for _, file := range v.Folder.Files {
 		if file.Problem == nil {
-			return CheckWell, reason.New("letterbox/shared", d.Folder.Path)
+			return CheckWell, reason.New("letterbox/shared", v.Folder.Path)
 		}
 	}
-	return CheckUnknown, reason.New("letterbox/alone", d.Folder.Path)
+	return CheckUnknown, reason.New("letterbox/alone", v.Folder.Path)
 }

@@ -11,8 +11,8 @@ type (
 	// EffectKind is a [wish.EffectKind] in the view's language.
 	EffectKind struct {
 		Kind  string
-		Group *Said // nil if menus leave the kind out
-		Title *Said
+		Group *Localized // nil if menus leave the kind out
+		Title *Localized
 	}
 
 	// FormField is a [wish.FormField] in the view's language.
@@ -20,9 +20,9 @@ type (
 		Name     string
 		Input    wish.Input
 		Optional bool
-		Intro    *Said
-		Label    *Said
-		Empty    *Said
+		Intro    *Localized
+		Label    *Localized
+		Empty    *Localized
 		Choices  []FormChoice
 	}
 
@@ -30,34 +30,34 @@ type (
 	FormChoice struct {
 		Value    string
 		Name     string // as a user wrote it
-		Label    *Said
+		Label    *Localized
 		Note     string
-		Detail   *Said
+		Detail   *Localized
 		Selected bool
 	}
 )
 
 // EffectKinds lists the kinds of effects that a proposal can have.
-func (v *View) EffectKinds() (kinds []EffectKind) {
+func (pr *Presenter) EffectKinds() (kinds []EffectKind) {
 	for _, k := range wish.EffectKinds() {
-		kinds = append(kinds, EffectKind{Kind: k.Kind, Group: v.localize(k.Group), Title: v.localize(k.Title)})
+		kinds = append(kinds, EffectKind{Kind: k.Kind, Group: pr.localize(k.Group), Title: pr.localize(k.Title)})
 	}
 	return kinds
 }
 
 // EffectForm returns [wish.EffectForm] in the view's language, with named choices
 // in alphabetical order.
-func (v *View) EffectForm(kind string, preset wish.Values) (form []FormField) {
-	fields, _ := wish.EffectForm(v.Desk, kind, preset)
+func (pr *Presenter) EffectForm(kind string, preset wish.Values) (form []FormField) {
+	fields, _ := wish.EffectForm(pr.View, kind, preset)
 	byName := words.Order()
 	for _, f := range fields {
 		out := FormField{
 			Name: f.Name, Input: f.Input, Optional: f.Optional,
-			Intro: v.localize(f.Intro), Label: v.localize(f.Label), Empty: v.localize(f.Empty),
+			Intro: pr.localize(f.Intro), Label: pr.localize(f.Label), Empty: pr.localize(f.Empty),
 		}
 		for _, c := range f.Choices {
 			out.Choices = append(out.Choices, FormChoice{
-				Value: c.Value, Name: c.Name, Label: v.localize(c.Label), Note: c.Note, Detail: v.localize(c.Detail),
+				Value: c.Value, Name: c.Name, Label: pr.localize(c.Label), Note: c.Note, Detail: pr.localize(c.Detail),
 				Selected: c.Selected,
 			})
 		}

@@ -20,7 +20,7 @@ import (
 // empty state machine, so it is used only for what the state alone can tell.
 // Outcomes come from the old rules.
 type format0View struct {
-	*View
+	*Presenter
 	old      *format0.Coop
 	comments map[record.ID][]Comment // by what they are about, in the order written
 }
@@ -30,8 +30,9 @@ func examineFormat0(file []byte, speaker words.Speaker) (subject string, v forma
 		return "", v, err
 	}
 	s := *v.old.State
-	s.Acts, s.Pending = *s.Minuted, nil
-	v.View, v.comments = ViewOf(&desk.Desk{Coop: coop.New(nil), State: &s}, speaker), map[record.ID][]Comment{}
+	s.Acts, s.Pending = *s.Committed, nil
+	v.Presenter, v.comments = NewPresenter(&desk.View{Coop: coop.New(nil), State: &s}, speaker),
+		map[record.ID][]Comment{}
 	ordered := slices.SortedFunc(slices.Values(v.old.Records), func(a, b *record.Record) int {
 		return cmp.Or(cmp.Compare(a.Depth, b.Depth), a.ID.Compare(b.ID))
 	})
@@ -68,15 +69,15 @@ func (v format0View) audit(about string) (Audited, error) {
 	return out, nil
 }
 
-func (v format0View) past() (out PastA, err error) {
-	out = PastA{
+func (v format0View) past() (out PastResponse, err error) {
+	out = PastResponse{
 		People: []Member{}, Proposals: []Proposal{}, Listings: []Listing{}, Drafts: v.pastDrafts(),
 		Tables: []PastTable{},
 	}
 	people := v.State.People
 	for _, m := range people.Members.All() {
 		out.People = append(out.People, Member{
-			ID: m.ID, Name: m.Name, Standing: m.Status.String(), Minuted: true, Offices: nonNil(m.Offices),
+			ID: m.ID, Name: m.Name, Standing: m.Status.String(), Committed: true, Offices: nonNil(m.Offices),
 			Teller: people.IsTeller(m.ID), Devices: []Device{}, Since: timeOf(m.Since),
 		})
 	}
@@ -106,8 +107,8 @@ func (v format0View) proposal(p proposal.Proposal) Proposal {
 	out := Proposal{
 		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: v.who(p.Author),
 		TextID: idOf(p.Doc), Effects: []Effect{}, Opened: time.UnixMilli(p.Opened).UTC(), ClosesAt: timeOf(p.ClosesAt),
-		DecidedBy: idOf(p.Decided), Electorate: len(p.Voters), Members: len(p.Voters), Minuted: true,
-		Yes: p.Count.Yes, YesMinuted: p.Count.Yes, YesOfThem: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
+		DecidedBy: idOf(p.Decided), Electorate: len(p.Voters), Members: len(p.Voters), Committed: true,
+		Yes: p.Count.Yes, YesCommitted: p.Count.Yes, YesOfThem: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
 		Comments: v.comments[p.ID],
 	}
 	out.Needed, out.Turnout = format0.Thresholds(p)

@@ -4,32 +4,32 @@ import "context"
 
 // These handlers pass a request on to the node or the process.
 
-func (s *Server) recoveryPhrase(context.Context, Nothing) (out WordsA, err error) {
-	words, err := s.node.Latch.Words()
+func (s *Server) recoveryPhrase(context.Context, Nothing) (out WordsResponse, err error) {
+	words, err := s.node.KeyLock.Words()
 	if err == nil {
 		out.Words, out.Asked = words.String(), words.Asked()
 	}
 	return out, err
 }
 
-func (s *Server) forgetPhrase(ctx context.Context, q ForgetWordsQ) (Nothing, error) {
+func (s *Server) forgetPhrase(ctx context.Context, q ForgetWordsRequest) (Nothing, error) {
 	return Nothing{}, s.node.ForgetWords(ctx, q.Paper)
 }
 
-func (s *Server) hide(ctx context.Context, q HideQ) (Nothing, error) {
+func (s *Server) hide(ctx context.Context, q HideRequest) (Nothing, error) {
 	return Nothing{}, s.node.Hide(ctx, q.ID, !q.Show)
 }
 
-func (s *Server) markRead(ctx context.Context, q SeeQ) (Nothing, error) {
+func (s *Server) markRead(ctx context.Context, q SeeRequest) (Nothing, error) {
 	return Nothing{}, s.node.Saw(ctx, q.Place)
 }
 
-func (s *Server) setNotificationLevel(ctx context.Context, q HearQ) (Nothing, error) {
+func (s *Server) setNotificationLevel(ctx context.Context, q HearRequest) (Nothing, error) {
 	return Nothing{}, s.node.Hear(ctx, q.ID, q.How)
 }
 
 func (s *Server) lock(context.Context, Nothing) (Nothing, error) {
-	return Nothing{}, s.node.Latch.Lock()
+	return Nothing{}, s.node.KeyLock.Lock()
 }
 
 func (s *Server) trustHome(ctx context.Context, _ Nothing) (Nothing, error) {
@@ -40,7 +40,7 @@ func (s *Server) confirmClock(ctx context.Context, _ Nothing) (Nothing, error) {
 	return Nothing{}, s.node.ClockOK(ctx)
 }
 
-func (s *Server) allow(ctx context.Context, q AllowQ) (Nothing, error) {
+func (s *Server) allow(ctx context.Context, q AllowRequest) (Nothing, error) {
 	return Nothing{}, s.node.Allow(ctx, q.Who)
 }
 

@@ -13,35 +13,35 @@ import (
 )
 
 // forwardRequest forwards a join request, as any member's program can.
-type forwardRequest struct{ member.Card }
+type forwardRequest struct{ member.JoinRequest }
 
-func (w forwardRequest) Statements(*wish.Author) ([]wish.Statement, error) {
-	return []wish.Statement{{Kind: member.KindIntroduce, Body: w.Encode()}}, nil
+func (cmd forwardRequest) Records(*wish.Author) ([]wish.Unsigned, error) {
+	return []wish.Unsigned{{Kind: member.KindIntroduce, Body: cmd.Encode()}}, nil
 }
 
 // TestOneForwarderHidesNoOtherRequests checks that many requests forwarded by one member do not hide those of another.
 func TestOneForwarderHidesNoOtherRequests(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
-	var cards []member.Card
+	var requests []member.JoinRequest
 	for i := range 12 {
 		name := fmt.Sprint("Newcomer ", i)
 		key := func(of string) *record.Private { return record.NewPrivate(record.DomainID.Hash([]byte(of + name))) }
-		terms := member.CardTerms{Coop: ana.See().State.People.Coop, Name: name, DeviceName: "laptop"}
-		c, err := member.NewCard(terms, key("invite"), key("root"), key("device"))
+		terms := member.JoinRequestTerms{Coop: ana.See().State.People.Coop, Name: name, DeviceName: "laptop"}
+		c, err := member.NewJoinRequest(terms, key("invite"), key("root"), key("device"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		cards = append(cards, c)
+		requests = append(requests, c)
 	}
-	slices.SortFunc(cards, func(a, b member.Card) int { return a.Member().Compare(b.Member()) })
-	last := cards[len(cards)-1] // of all that the co-op knows
-	for _, c := range cards[:len(cards)-1] {
+	slices.SortFunc(requests, func(a, b member.JoinRequest) int { return a.Member().Compare(b.Member()) })
+	last := requests[len(requests)-1] // of all that the co-op knows
+	for _, c := range requests[:len(requests)-1] {
 		others[0].Does(forwardRequest{c})
 	}
 	others[1].Does(forwardRequest{last})
 	nodetest.AwaitSame(append(others, ana)...)
-	door := ask(t, serve(t, ana), api.NewcomersR, none)
+	door := ask(t, serve(t, ana), api.NewcomersRoute, none)
 	if !slices.ContainsFunc(door.Carried, func(n api.Newcomer) bool { return n.ID == last.Device }) {
-		t.Errorf("of %d cards %d are shown, and not the one that Chi brought", len(cards), len(door.Carried))
+		t.Errorf("of %d cards %d are shown, and not the one that Chi brought", len(requests), len(door.Carried))
 	}
 }

@@ -15,22 +15,22 @@ import (
 
 // The routes for syncing from home.
 var (
-	FromHomeR = query(getFromHome, Route[Nothing, FromHomeA]{Path: "from-home", Outside: true,
+	FromHomeRoute = query(getFromHome, Route[Nothing, FromHomeResponse]{Path: "from-home", Outside: true,
 		Does: "get how syncing from home is going"})
-	SetFromHomeR = call((*Server).setFromHome, Route[SetFromHomeQ, Nothing]{Path: "set-from-home", Acts: true,
+	SetFromHomeRoute = call((*Server).setFromHome, Route[SetFromHomeRequest, Nothing]{Path: "set-from-home", Acts: true,
 		Outside: true, Guarded: true, Does: "turn syncing from home on or off, now and for later starts"})
 )
 
 type (
-	// SetFromHomeQ turns syncing from home on or off for this co-op on this computer.
-	SetFromHomeQ struct {
+	// SetFromHomeRequest turns syncing from home on or off for this co-op on this computer.
+	SetFromHomeRequest struct {
 		On bool `json:"on"`
 		// whether the present network is the user's home, whose router is asked for a port; absent changes nothing
 		AtHome *bool `json:"at_home,omitempty"`
 	}
 
-	// FromHomeA describes how this computer reaches others across the internet.
-	FromHomeA struct {
+	// FromHomeResponse describes how this computer reaches others across the internet.
+	FromHomeResponse struct {
 		On bool `json:"on"`
 		// off, phone, unlisted, stopped, no-udp, searching, silent or listed
 		State string `json:"state"`
@@ -53,22 +53,22 @@ type (
 	}
 )
 
-func (s *Server) setFromHome(ctx context.Context, q SetFromHomeQ) (Nothing, error) {
+func (s *Server) setFromHome(ctx context.Context, q SetFromHomeRequest) (Nothing, error) {
 	return Nothing{}, s.node.SetFromHome(ctx, reach.Choice{On: q.On, Home: q.AtHome})
 }
 
-func getFromHome(v *View, _ Nothing) (FromHomeA, error) {
-	s := v.FromHome()
-	out := FromHomeA{
+func getFromHome(pr *Presenter, _ Nothing) (FromHomeResponse, error) {
+	s := pr.FromHome()
+	out := FromHomeResponse{
 		On: s.On, State: string(s.State), Port: string(s.Port), Devices: []DevicePath{},
 		RelayedToday: s.RelayedToday, DHTBytes: s.DHTBytes,
 	}
 	health, says := facts.FromHome(s)
-	out.Sync = v.check("from-home", health, says)
+	out.Sync = pr.check("from-home", health, says)
 	health, says = facts.Router(s)
-	out.Router = v.check("router", health, says)
-	if state, says := checkPhones(v.Desk); says != nil {
-		out.Phones = &Check{"phones", state, v.localize(says)}
+	out.Router = pr.check("router", health, says)
+	if state, says := checkPhones(pr.View); says != nil {
+		out.Phones = &Check{"phones", state, pr.localize(says)}
 	}
 	for _, p := range s.Peers {
 		out.Devices = append(out.Devices, DevicePath{p.Device, string(p.Way)})
@@ -77,77 +77,77 @@ func getFromHome(v *View, _ Nothing) (FromHomeA, error) {
 }
 
 // RelayCheck says whether this computer has been reached. It applies only if the computer is set to be a relay.
-func (v *View) RelayCheck() *Check {
-	health, says := facts.Relay(v.FromHome(), v.Addrs())
-	return v.check("relay", health, says)
+func (pr *Presenter) RelayCheck() *Check {
+	health, says := facts.Relay(pr.FromHome(), pr.Addrs())
+	return pr.check("relay", health, says)
 }
 
 var checkStates = map[facts.Health]string{facts.Well: CheckWell, facts.Ill: CheckIll, facts.Unknown: CheckUnknown}
 
 // check returns nil if there is nothing to say.
-func (v *View) check(name string, health facts.Health, says *reason.Reason) *Check {
+func (pr *Presenter) check(name string, health facts.Health, says *reason.Reason) *Check {
 	if says == nil {
 		return nil
 	}
-	return &Check{name, checkStates[health], v.localize(says)}
+	return &Check{name, checkStates[health], pr.localize(says)}
 }
 
 // InvitationFromAfar says whether an invitation that was made here can be used from another network. It returns nil
 // if there is nothing to add, because the code names a computer that is reached without syncing from home.
-func (v *View) InvitationFromAfar(i member.Invite) *Check {
-	s := v.FromHome()
+func (pr *Presenter) InvitationFromAfar(i member.Invite) *Check {
+	s := pr.FromHome()
 	switch {
 	case phoneaddr.In(i) != "":
-		return v.check("invitation", facts.Unknown, reason.New("afar/invite-has-address"))
+		return pr.check("invitation", facts.Unknown, reason.New("afar/invite-has-address"))
 	case s.State == reach.Phone:
 		return nil
-	case !s.On && len(v.Addrs()) == 0:
+	case !s.On && len(pr.Addrs()) == 0:
 		return nil // the node is not running, which is said elsewhere
 	}
-	health, says := facts.Inviting(s, v.FromAfar(i))
-	if health == facts.Ill && v.namesReachedComputer(s, i) {
+	health, says := facts.Inviting(s, pr.FromAfar(i))
+	if health == facts.Ill && pr.namesReachedComputer(s, i) {
 		return nil
 	}
-	return v.check("invitation", health, says)
+	return pr.check("invitation", health, says)
 }
 
 // namesReachedComputer reports whether a code has the address of the always-on node, or a public address of a relay
 // that serves this computer, or of this computer after it was reached.
-func (v *View) namesReachedComputer(s reach.Status, i member.Invite) bool {
-	if v.State.People.Bylaws.Text(member.HostName) != "" {
+func (pr *Presenter) namesReachedComputer(s reach.Status, i member.Invite) bool {
+	if pr.State.People.Bylaws.Text(member.HostName) != "" {
 		return true
 	}
-	reached := v.Relays()
+	reached := pr.Relays()
 	if !s.ReachedFromAfar.IsZero() {
-		reached = slices.Concat(reached, v.Addrs())
+		reached = slices.Concat(reached, pr.Addrs())
 	}
 	return slices.ContainsFunc(i.Addrs, func(a string) bool { return reach.IsPublic(a) && slices.Contains(reached, a) })
 }
 
 // joining says why a computer that asks to join has reached nobody yet, or returns nil.
-func (v *View) joining() *Said {
-	if v.Joined || len(v.Peers) > 0 || v.ShutOut != nil || v.FromHome == nil {
+func (pr *Presenter) joining() *Localized {
+	if pr.Joined || len(pr.Peers) > 0 || pr.ShutOut != nil || pr.FromHome == nil {
 		return nil
 	}
-	return v.localize(facts.Joining(v.FromHome()))
+	return pr.localize(facts.Joining(pr.FromHome()))
 }
 
 // checkFromHome mentions that the switch is off only if this computer is alone.
-func checkFromHome(d *desk.Desk) (string, *reason.Reason) {
-	s := d.FromHome()
-	if why := facts.Joining(s); why != nil && len(d.Peers) == 0 {
+func checkFromHome(v *desk.View) (string, *reason.Reason) {
+	s := v.FromHome()
+	if why := facts.Joining(s); why != nil && len(v.Peers) == 0 {
 		return CheckUnknown, why
 	}
-	hasOthers := d.State != nil && d.Known && !d.Solitary()
-	if !s.On && (!hasOthers || len(d.Peers) > 0 || len(d.Addrs()) == 0) {
+	hasOthers := v.State != nil && v.Known && !v.Solitary()
+	if !s.On && (!hasOthers || len(v.Peers) > 0 || len(v.Addrs()) == 0) {
 		return CheckUnknown, nil
 	}
 	health, says := facts.FromHome(s)
 	return checkStates[health], says
 }
 
-func checkRouter(d *desk.Desk) (string, *reason.Reason) {
-	health, says := facts.Router(d.FromHome())
+func checkRouter(v *desk.View) (string, *reason.Reason) {
+	health, says := facts.Router(v.FromHome())
 	return checkStates[health], says
 }
 
@@ -155,8 +155,8 @@ func (s *Server) checkRelay(ctx context.Context) (string, *reason.Reason) {
 	if s.process.Relaying == nil || !s.process.Relaying() {
 		return CheckUnknown, nil
 	}
-	return checkInView(func(d *desk.Desk) (string, *reason.Reason) {
-		health, says := facts.Relay(d.FromHome(), d.Addrs())
+	return checkInView(func(v *desk.View) (string, *reason.Reason) {
+		health, says := facts.Relay(v.FromHome(), v.Addrs())
 		return checkStates[health], says
 	})(s, ctx)
 }

@@ -12,18 +12,18 @@ import (
 )
 
 // needsOpenPort reports whether a co-op has the phone app, and no always-on node through which phones would sync.
-func needsOpenPort(d *desk.Desk) bool {
-	if d.State == nil {
+func needsOpenPort(v *desk.View) bool {
+	if v.State == nil {
 		return false
 	}
-	laws := d.State.People.Bylaws
+	laws := v.State.People.Bylaws
 	return laws.Text(member.AppAddress) != "" && laws.Text(member.HostName) == ""
 }
 
 // checkPhones says whether phones can sync from home, if that matters in this co-op.
-func checkPhones(d *desk.Desk) (string, *reason.Reason) {
-	s := d.FromHome()
-	if s.State == reach.Phone || !needsOpenPort(d) {
+func checkPhones(v *desk.View) (string, *reason.Reason) {
+	s := v.FromHome()
+	if s.State == reach.Phone || !needsOpenPort(v) {
 		return CheckUnknown, nil
 	}
 	health, says := facts.Phones(s)
@@ -31,23 +31,24 @@ func checkPhones(d *desk.Desk) (string, *reason.Reason) {
 }
 
 // InvitationForPhones says why a phone on another network cannot use an invitation that was made here. It returns nil
-// if one can, or if [View.InvitationFromAfar] already says that nobody elsewhere can and there is no way round that.
-func (v *View) InvitationForPhones(i member.Invite) *Check {
-	s := v.FromHome()
-	if s.State == reach.Phone || !needsOpenPort(v.Desk) || phoneaddr.In(i) != "" || v.namesReachedComputer(s, i) {
+// if one can, or if [Presenter.InvitationFromAfar] already says that nobody elsewhere can and there is no way round
+// that.
+func (pr *Presenter) InvitationForPhones(i member.Invite) *Check {
+	s := pr.FromHome()
+	if s.State == reach.Phone || !needsOpenPort(pr.View) || phoneaddr.In(i) != "" || pr.namesReachedComputer(s, i) {
 		return nil
 	}
-	if general := v.InvitationFromAfar(i); s.Phones.Addr == "" && (general == nil || general.State == CheckIll) {
+	if general := pr.InvitationFromAfar(i); s.Phones.Addr == "" && (general == nil || general.State == CheckIll) {
 		return nil
 	}
 	health, says := facts.InvitingPhone(s)
-	return v.check("phones", health, says)
+	return pr.check("phones", health, says)
 }
 
 // PhoneLink returns the connection link to this computer, or "" unless the co-op has the phone app and this computer
 // an open port. The link reveals the computer's address.
-func (v *View) PhoneLink() string {
-	addr, people := v.FromHome().Phones.Addr, v.State.People
+func (pr *Presenter) PhoneLink() string {
+	addr, people := pr.FromHome().Phones.Addr, pr.State.People
 	if addr == "" {
 		return ""
 	}
@@ -55,8 +56,8 @@ func (v *View) PhoneLink() string {
 }
 
 // PhoneAddr returns the address at which a phone on another network reaches this computer.
-func (v *View) PhoneAddr() (string, error) {
-	addr := v.FromHome().Phones.Addr
+func (pr *Presenter) PhoneAddr() (string, error) {
+	addr := pr.FromHome().Phones.Addr
 	if addr == "" {
 		return "", reason.New("phone/no-open-port")
 	}
@@ -64,17 +65,17 @@ func (v *View) PhoneAddr() (string, error) {
 }
 
 // phoneAddrFor returns the address that an invitation is to carry, or "" if it asks for none.
-func (s *Server) phoneAddrFor(ctx context.Context, q InviteQ) (addr string, err error) {
+func (s *Server) phoneAddrFor(ctx context.Context, q InviteRequest) (addr string, err error) {
 	if !q.WithAddress {
 		return "", nil
 	}
-	if failed := s.node.Read(ctx, func(d *desk.Desk) { addr, err = s.viewOf(d).PhoneAddr() }); failed != nil {
+	if failed := s.node.Read(ctx, func(v *desk.View) { addr, err = s.presenterOf(v).PhoneAddr() }); failed != nil {
 		return "", failed
 	}
 	return addr, err
 }
 
-// WithPhoneAddr returns the same invitation with a phone address from [View.PhoneAddr].
+// WithPhoneAddr returns the same invitation with a phone address from [Presenter.PhoneAddr].
 func WithPhoneAddr(code, addr string) (string, error) {
 	i, err := member.ParseInvite(code)
 	if err != nil {

@@ -16,8 +16,8 @@ import (
 )
 
 type (
-	// BillsA is a page of bills, without their lines.
-	BillsA struct {
+	// BillsResponse is a page of bills, without their lines.
+	BillsResponse struct {
 		Bills []Bill `json:"bills"`
 		Next  string `json:"next,omitempty"`
 	}
@@ -39,7 +39,7 @@ type (
 		Day      string    `json:"day,omitempty"` // on which its payments count, as YYYY-MM-DD, if it states one
 		Category *Category `json:"category,omitempty"`
 
-		Warnings []*Said `json:"warnings,omitempty"` // in a preview, the doubts about the file and the day
+		Warnings []*Localized `json:"warnings,omitempty"` // in a preview, the doubts about the file and the day
 	}
 
 	// BillLine is one person's part of a bill.
@@ -51,28 +51,28 @@ type (
 		Status  string    `json:"status"`         // pending, accepted (paid), declined or cancelled
 	}
 
-	// JournalEntriesA is a page of journal entries.
-	JournalEntriesA struct {
+	// JournalEntriesResponse is a page of journal entries.
+	JournalEntriesResponse struct {
 		Entries []JournalEntry `json:"entries"`
 		Next    string         `json:"next,omitempty"`
 	}
 
 	// JournalEntry is a set of payments that are made together or not at all.
 	JournalEntry struct {
-		ID       record.ID       `json:"id,omitzero"` // absent from a preview
-		By       Who             `json:"by"`
-		Note     string          `json:"note"`
-		For      *record.ID      `json:"for,omitempty"` // the listing or proposal that it is for
-		Time     time.Time       `json:"time"`
-		Status   string          `json:"status"`  // open, paid, declined or cancelled
-		Minuted  bool            `json:"minuted"` // whether its status is committed
-		Legs     []JournalLeg    `json:"legs"`
-		Changes  []JournalChange `json:"changes"`
-		Accepted []Who           `json:"accepted"`
-		EndedBy  *Who            `json:"ended_by,omitempty"` // who declined or cancelled it
-		Answer   string          `json:"answer,omitempty"`   // their note
+		ID        record.ID       `json:"id,omitzero"` // absent from a preview
+		By        Who             `json:"by"`
+		Note      string          `json:"note"`
+		For       *record.ID      `json:"for,omitempty"` // the listing or proposal that it is for
+		Time      time.Time       `json:"time"`
+		Status    string          `json:"status"`  // open, paid, declined or cancelled
+		Committed bool            `json:"minuted"` // whether its status is committed
+		Legs      []JournalLeg    `json:"legs"`
+		Changes   []JournalChange `json:"changes"`
+		Accepted  []Who           `json:"accepted"`
+		EndedBy   *Who            `json:"ended_by,omitempty"` // who declined or cancelled it
+		Answer    string          `json:"answer,omitempty"`   // their note
 
-		Warnings []*Said `json:"warnings,omitempty"` // in a preview, what was guessed about the file
+		Warnings []*Localized `json:"warnings,omitempty"` // in a preview, what was guessed about the file
 
 		// The remaining fields are set only while it is open.
 		Awaited      []Who `json:"awaited,omitempty"`       // the payers who have not accepted it
@@ -99,18 +99,18 @@ type (
 	}
 )
 
-func listBills(v *View, q Page) (BillsA, error) {
-	rows, next, err := pageByRank(v, q, v.State.Funds.AllBills(), desk.FindBill,
+func listBills(pr *Presenter, q Page) (BillsResponse, error) {
+	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllBills(), desk.FindBill,
 		func(b fund.Bill) (int64, record.ID) { return b.Rank, b.ID },
-		func(b fund.Bill) Bill { return billTotals(v, b, billRequests(v, b)) })
-	return BillsA{Bills: rows, Next: next}, err
+		func(b fund.Bill) Bill { return billTotals(pr, b, billRequests(pr, b)) })
+	return BillsResponse{Bills: rows, Next: next}, err
 }
 
-func billRequests(v *View, b fund.Bill) (all []ledger.Payment) {
+func billRequests(pr *Presenter, b fund.Bill) (all []ledger.Payment) {
 	for _, id := range b.Requests {
-		p, _ := v.State.Ledger.Payments.Get(id)
+		p, _ := pr.State.Ledger.Payments.Get(id)
 		if p.Status == ledger.StatusDeclined { // a decision pays for someone who has left
-			if paid, _ := v.State.Ledger.Payments.Get(facts.CorrectionOf(v.Desk, p)); paid.Amount == p.Amount {
+			if paid, _ := pr.State.Ledger.Payments.Get(facts.CorrectionOf(pr.View, p)); paid.Amount == p.Amount {
 				p.Status = ledger.StatusAccepted
 			}
 		}
@@ -119,29 +119,29 @@ func billRequests(v *View, b fund.Bill) (all []ledger.Payment) {
 	return all
 }
 
-func getBill(v *View, q IDQ) (Bill, error) {
-	b, err := desk.FindBill(v.State, q.ID)
+func getBill(pr *Presenter, q IDRequest) (Bill, error) {
+	b, err := desk.FindBill(pr.State, q.ID)
 	if err != nil {
 		return Bill{}, err
 	}
-	requests := billRequests(v, b)
-	out := billWithLines(v, b, requests)
-	code, _ := v.State.Bank.Requested.Get(requests[0].ID)
-	v.fillBillBooking(&out, bank.Day(v.State.Ledger.StatedDay(requests[0])), code)
+	requests := billRequests(pr, b)
+	out := billWithLines(pr, b, requests)
+	code, _ := pr.State.Bank.Requested.Get(requests[0].ID)
+	pr.fillBillBooking(&out, bank.Day(pr.State.Ledger.StatedDay(requests[0])), code)
 	return out, nil
 }
 
-func (v *View) fillBillBooking(out *Bill, day bank.Day, code category.Code) {
+func (pr *Presenter) fillBillBooking(out *Bill, day bank.Day, code category.Code) {
 	if day != 0 {
 		out.Day = day.String()
 	}
 	if code != "" {
-		out.Category = new(v.category(code))
+		out.Category = new(pr.category(code))
 	}
 }
 
-func previewBill(v *View, w wish.SendBill) (Bill, error) {
-	b, err := w.Body(v.Desk)
+func previewBill(pr *Presenter, cmd wish.SendBill) (Bill, error) {
+	b, err := cmd.Body(pr.View)
 	if err != nil {
 		return Bill{}, err
 	}
@@ -151,19 +151,19 @@ func previewBill(v *View, w wish.SendBill) (Bill, error) {
 			From: l.From, Amount: l.Amount, Note: l.Note, Status: ledger.StatusPending,
 		})
 	}
-	bill := fund.Bill{By: v.Me.ID, To: cmp.Or(b.To, v.Me.ID), Unit: b.Unit, Note: b.Note, Time: v.Now.UnixMilli()}
-	out := billWithLines(v, bill, requests)
-	v.fillBillBooking(&out, bank.Day(b.Day), b.Category)
-	out.Warnings = v.tableWarnings(w)
-	if doubt := v.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
-		out.Warnings = append(out.Warnings, v.localize(doubt))
+	bill := fund.Bill{By: pr.Me.ID, To: cmp.Or(b.To, pr.Me.ID), Unit: b.Unit, Note: b.Note, Time: pr.Now.UnixMilli()}
+	out := billWithLines(pr, bill, requests)
+	pr.fillBillBooking(&out, bank.Day(b.Day), b.Category)
+	out.Warnings = pr.tableWarnings(cmd)
+	if doubt := pr.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
+		out.Warnings = append(out.Warnings, pr.localize(doubt))
 	}
 	return out, nil
 }
 
-func billTotals(v *View, b fund.Bill, requests []ledger.Payment) Bill {
+func billTotals(pr *Presenter, b fund.Bill, requests []ledger.Payment) Bill {
 	out := Bill{
-		ID: b.ID, By: v.who(b.By), To: v.who(b.To), Note: b.Note, Unit: b.Unit, People: len(requests),
+		ID: b.ID, By: pr.who(b.By), To: pr.who(b.To), Note: b.Note, Unit: b.Unit, People: len(requests),
 		Time: time.UnixMilli(b.Time).UTC(),
 	}
 	var total, paid int64
@@ -175,14 +175,14 @@ func billTotals(v *View, b fund.Bill, requests []ledger.Payment) Bill {
 			out.Unpaid++
 		}
 	}
-	out.Total, out.Paid = v.amount(total, b.Unit), v.amount(paid, b.Unit)
+	out.Total, out.Paid = pr.amount(total, b.Unit), pr.amount(paid, b.Unit)
 	return out
 }
 
-func billWithLines(v *View, b fund.Bill, requests []ledger.Payment) Bill {
-	out := billTotals(v, b, requests)
+func billWithLines(pr *Presenter, b fund.Bill, requests []ledger.Payment) Bill {
+	out := billTotals(pr, b, requests)
 	for _, p := range requests {
-		line := BillLine{Request: p.ID, Who: v.who(p.From), Amount: v.amount(p.Amount, b.Unit)}
+		line := BillLine{Request: p.ID, Who: pr.who(p.From), Amount: pr.amount(p.Amount, b.Unit)}
 		line.Status = p.Status.String()
 		if p.Note != b.Note {
 			line.Note = p.Note
@@ -193,51 +193,52 @@ func billWithLines(v *View, b fund.Bill, requests []ledger.Payment) Bill {
 	return out
 }
 
-func listJournalEntries(v *View, q Page) (JournalEntriesA, error) {
-	signers := bank.SignersOf(v.State.People)
-	rows, next, err := pageByRank(v, q, v.State.Funds.AllJournals(), desk.FindJournal,
+func listJournalEntries(pr *Presenter, q Page) (JournalEntriesResponse, error) {
+	signers := bank.SignersOf(pr.State.People)
+	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllJournals(), desk.FindJournal,
 		func(j fund.Journal) (int64, record.ID) { return j.Rank, j.ID },
-		func(j fund.Journal) JournalEntry { return describeJournalEntry(v, j, signers) })
-	return JournalEntriesA{Entries: rows, Next: next}, err
+		func(j fund.Journal) JournalEntry { return describeJournalEntry(pr, j, signers) })
+	return JournalEntriesResponse{Entries: rows, Next: next}, err
 }
 
-func getJournalEntry(v *View, q IDQ) (JournalEntry, error) {
-	j, err := desk.FindJournal(v.State, q.ID)
+func getJournalEntry(pr *Presenter, q IDRequest) (JournalEntry, error) {
+	j, err := desk.FindJournal(pr.State, q.ID)
 	if err != nil {
 		return JournalEntry{}, err
 	}
-	return describeJournalEntry(v, j, bank.SignersOf(v.State.People)), nil
+	return describeJournalEntry(pr, j, bank.SignersOf(pr.State.People)), nil
 }
 
-func previewJournalEntry(v *View, w wish.ProposeJournal) (JournalEntry, error) {
-	env, signers := v.State.FundsEnv(), bank.SignersOf(v.State.People)
-	b, err := w.Body(v.Desk)
+func previewJournalEntry(pr *Presenter, cmd wish.ProposeJournal) (JournalEntry, error) {
+	env, signers := pr.State.FundsEnv(), bank.SignersOf(pr.State.People)
+	b, err := cmd.Body(pr.View)
 	if err != nil {
 		return JournalEntry{}, err
 	}
-	j, err := env.NewJournal(v.Me.ID, b)
+	j, err := env.NewJournal(pr.Me.ID, b)
 	if err != nil {
 		return JournalEntry{}, err
 	}
-	j.Time = v.Now.UnixMilli()
-	if env.MayAccept(signers, j, v.Me.ID) {
-		j.Accepted = []record.ID{v.Me.ID}
+	j.Time = pr.Now.UnixMilli()
+	if env.MayAccept(signers, j, pr.Me.ID) {
+		j.Accepted = []record.ID{pr.Me.ID}
 	}
-	out := describeJournalEntry(v, j, signers)
-	out.Warnings = v.tableWarnings(w)
+	out := describeJournalEntry(pr, j, signers)
+	out.Warnings = pr.tableWarnings(cmd)
 	return out, nil
 }
 
-func describeJournalEntry(v *View, j fund.Journal, signers bank.Signers) JournalEntry {
-	committed, _ := v.State.Minuted.Funds.Journals.Get(j.ID)
+func describeJournalEntry(pr *Presenter, j fund.Journal, signers bank.Signers) JournalEntry {
+	committed, _ := pr.State.Committed.Funds.Journals.Get(j.ID)
 	out := JournalEntry{
-		ID: j.ID, By: v.who(j.By), Note: j.Note, For: idOf(j.For), Time: time.UnixMilli(j.Time).UTC(),
-		Status: string(j.Status), Minuted: committed.Status == j.Status, Accepted: v.whos(j.Accepted), Answer: j.Answer,
+		ID: j.ID, By: pr.who(j.By), Note: j.Note, For: idOf(j.For), Time: time.UnixMilli(j.Time).UTC(),
+		Status: string(j.Status), Committed: committed.Status == j.Status, Accepted: pr.whos(j.Accepted),
+		Answer: j.Answer,
 	}
 	for i, l := range j.Legs {
-		leg := JournalLeg{From: v.who(l.From), To: v.who(l.To), Amount: v.amount(l.Amount, l.Unit), Unit: l.Unit}
+		leg := JournalLeg{From: pr.who(l.From), To: pr.who(l.To), Amount: pr.amount(l.Amount, l.Unit), Unit: l.Unit}
 		if fees := j.Charges[i].Total(); fees > 0 {
-			leg.Fees = v.amount(fees, l.Unit)
+			leg.Fees = pr.amount(fees, l.Unit)
 		}
 		if j.Status == fund.Paid {
 			leg.Payment = new(j.Payment(i))
@@ -246,17 +247,17 @@ func describeJournalEntry(v *View, j fund.Journal, signers bank.Signers) Journal
 	}
 	for _, c := range j.Changes() {
 		unit := c.Account.Unit
-		out.Changes = append(out.Changes, JournalChange{v.who(c.Account.Owner), v.amount(c.Amount, unit), unit})
+		out.Changes = append(out.Changes, JournalChange{pr.who(c.Account.Owner), pr.amount(c.Amount, unit), unit})
 	}
-	switch env, me := v.State.FundsEnv(), v.Me.ID; j.Status {
+	switch env, me := pr.State.FundsEnv(), pr.Me.ID; j.Status {
 	case fund.Open:
 		payers, lacksSigners := env.Awaited(signers, j)
-		out.Awaited, out.LacksSigners = v.whos(payers), lacksSigners
-		out.MayAccept = v.AsksToAccept(signers, j) ||
+		out.Awaited, out.LacksSigners = pr.whos(payers), lacksSigners
+		out.MayAccept = pr.AsksToAccept(signers, j) ||
 			(lacksSigners && signers.For(j.Payees()...).May(me) && !slices.Contains(j.Accepted, me))
 		out.MayDecline = j.By == me || env.MayAccept(signers, j, me)
 	case fund.Declined, fund.Cancelled:
-		out.EndedBy = new(v.who(j.Decliner))
+		out.EndedBy = new(pr.who(j.Decliner))
 	}
 	return out
 }

@@ -21,11 +21,11 @@ func TestBillCountsOnItsDayInItsCategory(t *testing.T) {
 	k.ana.Refuses(send, "bill/category")
 	send.To = "treasury"
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Other: "Bo"})
-	bill := askBank(k.ana, api.BillR, api.IDQ{ID: k.do(send)})
+	bill := askBank(k.ana, api.BillRoute, api.IDRequest{ID: k.do(send)})
 	k.wantBilled("the bill", bill.Day+" "+bill.Category.Code, day+" services")
 	income := func() (all []string) {
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
-		for _, f := range askBank(k.ana, api.YearReportR, api.YearReportQ{Year: day[:4]}).Income.Lines {
+		for _, f := range askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: day[:4]}).Income.Lines {
 			all = append(all, f.Key+" "+f.Amount)
 		}
 		return all
@@ -41,16 +41,16 @@ func TestBillPassesToTheNextTreasurer(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	today := nodetest.Ask(k.ana.House, (*desk.Desk).Today).String()
+	today := nodetest.Ask(k.ana.House, (*desk.View).Today).String()
 	id := k.do(wish.SendBill{Note: "Seeder", To: "treasury", Day: today, Lines: []wish.BillLine{{Who: "Bo", Amount: "20 euro"}}})
-	gaps := nodetest.Ask(k.ana.House, func(d *desk.Desk) []desk.Gap { return d.YearGaps(d.State.YearEnv().Of(d.Today())) })
+	gaps := nodetest.Ask(k.ana.House, func(v *desk.View) []desk.Gap { return v.YearGaps(v.State.YearEnv().Of(v.Today())) })
 	i := slices.IndexFunc(gaps, func(g desk.Gap) bool { return g.What.Code == "gap/bill" })
 	k.wantBilled("whether an auditor may overlook it", gaps[i].Advisory(), "false")
 
 	nodetest.Decide([]string{"office:Bo,treasurer", "office:Ana,-treasurer"}, k.ana.House, k.bo.House)
 	k.ana.Refuses(wish.CancelBill{Bill: id}, "bill/not-canceller")
 	k.bo.Does(wish.CancelBill{Bill: id})
-	k.wantBilled("the request", askBank(k.bo, api.BillR, api.IDQ{ID: id}).Lines[0].Status, "cancelled")
+	k.wantBilled("the request", askBank(k.bo, api.BillRoute, api.IDRequest{ID: id}).Lines[0].Status, "cancelled")
 }
 
 func TestLeaversPartOfABillStaysInView(t *testing.T) {
@@ -58,15 +58,15 @@ func TestLeaversPartOfABillStaysInView(t *testing.T) {
 	id := k.do(wish.SendBill{Note: "Boxes", To: "treasury", Day: "2024-04-14", Category: "sales",
 		Lines: []wish.BillLine{{Who: "Bo", Amount: "32 euro"}}})
 	k.boLeaves()
-	listed := func(d *desk.Desk) bool {
-		y, _ := d.FindYear("2024")
-		return slices.ContainsFunc(d.YearGaps(y), func(g desk.Gap) bool { return g.What.Code == "gap/leavers-bill" })
+	listed := func(v *desk.View) bool {
+		y, _ := v.FindYear("2024")
+		return slices.ContainsFunc(v.YearGaps(y), func(g desk.Gap) bool { return g.What.Code == "gap/leavers-bill" })
 	}
 	k.wantBilled("listed", nodetest.Ask(k.ana.House, listed), "true")
-	request := askBank(k.ana, api.BillR, api.IDQ{ID: id}).Lines[0].Request.String()
+	request := askBank(k.ana, api.BillRoute, api.IDRequest{ID: id}).Lines[0].Request.String()
 	nodetest.Decide([]string{"adjust:Bo,treasury,32 euro,Boxes," + request + ",day=2024-04-14"}, k.ana.House)
 	k.wantBilled("still listed", nodetest.Ask(k.ana.House, listed), "false")
-	k.wantBilled("paid", askBank(k.ana, api.BillR, api.IDQ{ID: id}).Paid, "32.00")
-	booking, _ := k.ana.See().State.Bank.Bookings.Get(*askBank(k.ana, api.PaymentR, api.IDQ{ID: request}).Decided)
+	k.wantBilled("paid", askBank(k.ana, api.BillRoute, api.IDRequest{ID: id}).Paid, "32.00")
+	booking, _ := k.ana.See().State.Bank.Bookings.Get(*askBank(k.ana, api.PaymentRoute, api.IDRequest{ID: request}).Decided)
 	k.wantBilled("its category", booking.Split[0].Category, "sales")
 }

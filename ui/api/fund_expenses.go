@@ -14,8 +14,8 @@ import (
 )
 
 type (
-	// FundsA lists the treasury, and then the funds by name.
-	FundsA struct {
+	// FundsResponse lists the treasury, and then the funds by name.
+	FundsResponse struct {
 		Funds     []Fund   `json:"funds"`
 		Approvals int64    `json:"approvals"` // how many people must approve an expense claim
 		Largest   []Amount `json:"largest"`   // the largest claim in each unit
@@ -27,7 +27,7 @@ type (
 		Treasury bool          `json:"treasury,omitempty"`
 		Purpose  string        `json:"purpose,omitempty"`
 		Decision *Decision     `json:"decision,omitempty"` // the decision that created it
-		Round    *Thing        `json:"round,omitempty"`    // the budget round that created it
+		Round    *Item         `json:"round,omitempty"`    // the budget round that created it
 		Balances []FundBalance `json:"balances"`           // in the units that it has used
 	}
 
@@ -40,16 +40,16 @@ type (
 		Spendable string `json:"spendable"` // what claims may take now
 	}
 
-	// ExpensesQ requests expense claims, newest first.
-	ExpensesQ struct {
+	// ExpensesRequest requests expense claims, newest first.
+	ExpensesRequest struct {
 		Status string `json:"status,omitempty"` // open, paid or cancelled
 		Fund   string `json:"fund,omitempty"`   // a fund or "treasury"
 		Who    string `json:"who,omitempty"`    // the claimant or the payee
 		Page
 	}
 
-	// ExpensesA is a page of expense claims.
-	ExpensesA struct {
+	// ExpensesResponse is a page of expense claims.
+	ExpensesResponse struct {
 		Expenses []ExpenseClaim `json:"expenses"`
 		Next     string         `json:"next,omitempty"`
 	}
@@ -70,9 +70,9 @@ type (
 		Approvals int             `json:"approvals"`         // how many approvals count
 		Needed    int             `json:"needed"`            // how many it needs
 		Refused   bool            `json:"refused,omitempty"` // whether a refusal keeps it from being paid
-		Awaits    *Said           `json:"awaits,omitempty"`  // why it is still open
+		Awaits    *Localized      `json:"awaits,omitempty"`  // why it is still open
 		Payment   *record.ID      `json:"payment,omitempty"`
-		Minuted   bool            `json:"minuted"` // whether its status is committed
+		Committed bool            `json:"minuted"` // whether its status is committed
 
 		Day        string         `json:"day,omitempty"` // the receipt's date, as YYYY-MM-DD
 		Categories []CategoryPart `json:"categories,omitempty"`
@@ -101,92 +101,92 @@ type (
 	}
 )
 
-func listFunds(v *View, _ Nothing) (FundsA, error) {
-	people, claimed := v.State.People, claimedByAccount(v)
-	out := FundsA{Approvals: people.Bylaws.Number(member.ExpenseVotes)}
-	for id := range v.State.Funds.Funds.All() {
-		out.Funds = append(out.Funds, describeFund(v, id, claimed))
+func listFunds(pr *Presenter, _ Nothing) (FundsResponse, error) {
+	people, claimed := pr.State.People, claimedByAccount(pr)
+	out := FundsResponse{Approvals: people.Bylaws.Number(member.ExpenseVotes)}
+	for id := range pr.State.Funds.Funds.All() {
+		out.Funds = append(out.Funds, describeFund(pr, id, claimed))
 	}
 	slices.SortStableFunc(out.Funds, func(a, b Fund) int { return compareNames(a.Who, b.Who) })
-	out.Funds = slices.Insert(out.Funds, 0, describeFund(v, people.Coop, claimed))
+	out.Funds = slices.Insert(out.Funds, 0, describeFund(pr, people.Coop, claimed))
 	for _, u := range people.Units {
-		out.Largest = append(out.Largest, v.amountOf(people.ExpenseMax(u.Code), u.Code))
+		out.Largest = append(out.Largest, pr.amountOf(people.ExpenseMax(u.Code), u.Code))
 	}
 	return out, nil
 }
 
-func claimedByAccount(v *View) map[ledger.AccountKey]int64 {
+func claimedByAccount(pr *Presenter) map[ledger.AccountKey]int64 {
 	claimed := map[ledger.AccountKey]int64{}
-	for c := range v.State.Funds.OpenClaims() {
+	for c := range pr.State.Funds.OpenClaims() {
 		claimed[c.Account()] += c.Amount
 	}
 	return claimed
 }
 
-func getFund(v *View, q IDQ) (Fund, error) {
-	id, err := desk.FindFund(v.State, q.ID)
-	return describeFund(v, id, claimedByAccount(v)), err
+func getFund(pr *Presenter, q IDRequest) (Fund, error) {
+	id, err := desk.FindFund(pr.State, q.ID)
+	return describeFund(pr, id, claimedByAccount(pr)), err
 }
 
-func describeFund(v *View, id record.ID, claimed map[ledger.AccountKey]int64) Fund {
-	f, _ := v.State.Funds.Funds.Get(id)
+func describeFund(pr *Presenter, id record.ID, claimed map[ledger.AccountKey]int64) Fund {
+	f, _ := pr.State.Funds.Funds.Get(id)
 	out := Fund{
-		Who: v.who(id), Treasury: id == v.State.People.Coop, Purpose: f.Purpose, Decision: v.decision(f.Origin),
-		Round: v.thing(f.Origin), Balances: []FundBalance{},
+		Who: pr.who(id), Treasury: id == pr.State.People.Coop, Purpose: f.Purpose, Decision: pr.decision(f.Origin),
+		Round: pr.item(f.Origin), Balances: []FundBalance{},
 	}
-	for _, u := range v.State.People.Units {
+	for _, u := range pr.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: id}
-		if a := v.State.Ledger.Account(k); a.Entries > 0 || claimed[k] > 0 || out.Treasury {
+		if a := pr.State.Ledger.Account(k); a.Entries > 0 || claimed[k] > 0 || out.Treasury {
 			out.Balances = append(out.Balances, FundBalance{
-				Unit: u.Code, Balance: v.amount(a.Balance, u.Code), Reserved: v.amount(a.Reserved, u.Code),
-				Claimed: v.amount(claimed[k], u.Code), Spendable: v.amount(v.State.FundsEnv().Spendable(k), u.Code),
+				Unit: u.Code, Balance: pr.amount(a.Balance, u.Code), Reserved: pr.amount(a.Reserved, u.Code),
+				Claimed: pr.amount(claimed[k], u.Code), Spendable: pr.amount(pr.State.FundsEnv().Spendable(k), u.Code),
 			})
 		}
 	}
 	return out
 }
 
-func listExpenses(v *View, q ExpensesQ) (out ExpensesA, err error) {
-	from, err := desk.FindFund(v.State, q.Fund)
+func listExpenses(pr *Presenter, q ExpensesRequest) (out ExpensesResponse, err error) {
+	from, err := desk.FindFund(pr.State, q.Fund)
 	var who record.ID
 	if err == nil && q.Who != "" {
-		who, err = desk.FindAccount(v.State, q.Who)
+		who, err = desk.FindAccount(pr.State, q.Who)
 	}
 	if err != nil {
 		return out, err
 	}
-	all := v.State.Funds.AllClaims()
+	all := pr.State.Funds.AllClaims()
 	if q.Status == string(fund.Open) {
-		all = v.State.Funds.OpenClaims()
+		all = pr.State.Funds.OpenClaims()
 	}
 	matching := filter(all, func(c fund.Claim) bool {
 		return (q.Status == "" || q.Status == string(c.Status)) && (q.Fund == "" || c.Fund == from) &&
 			(q.Who == "" || c.By == who || c.Payee == who)
 	})
-	approvers := v.State.FundsEnv().Approvers()
-	out.Expenses, out.Next, err = pageByRank(v, q.Page, matching, desk.FindExpense,
+	approvers := pr.State.FundsEnv().Approvers()
+	out.Expenses, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindExpense,
 		func(c fund.Claim) (int64, record.ID) { return c.Rank, c.ID },
-		func(c fund.Claim) ExpenseClaim { return describeExpenseClaim(v, c, approvers) })
+		func(c fund.Claim) ExpenseClaim { return describeExpenseClaim(pr, c, approvers) })
 	return out, err
 }
 
-func getExpense(v *View, q IDQ) (ExpenseClaim, error) {
-	c, err := desk.FindExpense(v.State, q.ID)
+func getExpense(pr *Presenter, q IDRequest) (ExpenseClaim, error) {
+	c, err := desk.FindExpense(pr.State, q.ID)
 	if err != nil {
 		return ExpenseClaim{}, err
 	}
-	return describeExpenseClaim(v, c, v.State.FundsEnv().Approvers()), nil
+	return describeExpenseClaim(pr, c, pr.State.FundsEnv().Approvers()), nil
 }
 
-func describeExpenseClaim(v *View, c fund.Claim, approvers fund.Approvers) ExpenseClaim {
-	committed, _ := v.State.Minuted.Funds.Claims.Get(c.ID)
+func describeExpenseClaim(pr *Presenter, c fund.Claim, approvers fund.Approvers) ExpenseClaim {
+	committed, _ := pr.State.Committed.Funds.Claims.Get(c.ID)
 	out := ExpenseClaim{
-		ID: c.ID, By: v.who(c.By), Payee: v.who(c.Payee), Fund: v.who(c.Fund), Amount: v.amount(c.Amount, c.Unit),
+		ID: c.ID, By: pr.who(c.By), Payee: pr.who(c.Payee), Fund: pr.who(c.Fund), Amount: pr.amount(c.Amount, c.Unit),
 		Unit: c.Unit, Note: c.Text, Time: time.UnixMilli(c.Time).UTC(), Status: string(c.Status),
-		Answers: []ExpenseAnswer{}, Minuted: committed.Status == c.Status,
+		Answers: []ExpenseAnswer{}, Committed: committed.Status == c.Status,
 	}
-	purpose := v.State.FundsEnv().PurposeOf(c)
-	out.Categories, out.Attached = v.categoryParts(purpose.Split, c.Unit), v.Attached(purpose.Document)
+	purpose := pr.State.FundsEnv().PurposeOf(c)
+	out.Categories, out.Attached = pr.categoryParts(purpose.Split, c.Unit), pr.Attached(purpose.Document)
 	if purpose.Day != 0 {
 		out.Day = purpose.Day.String()
 	}
@@ -194,21 +194,21 @@ func describeExpenseClaim(v *View, c fund.Claim, approvers fund.Approvers) Expen
 	switch c.Status {
 	case fund.Paid:
 		tally = fund.Tally{Yes: c.PaidOn, Needed: len(c.PaidOn)}
-		out.Payment, out.Receipts = new(c.Payment()), v.photos(c.Receipts)
-		booked, _ := v.State.Bank.Bookings.Get(c.Payment())
+		out.Payment, out.Receipts = new(c.Payment()), pr.photos(c.Receipts)
+		booked, _ := pr.State.Bank.Bookings.Get(c.Payment())
 		if out.Reversed = booked.Cancelled(); !out.Reversed {
-			p, _ := v.State.Ledger.Payments.Get(c.Payment())
-			out.Transfer = v.settlement(desk.Unpaid{Kind: "claim", ID: c.ID, Party: c.Payee,
-				Day: v.State.YearEnv().DateOf(p).Day, Unit: c.Unit, Total: -c.Amount}, c.ID)
+			p, _ := pr.State.Ledger.Payments.Get(c.Payment())
+			out.Transfer = pr.settlement(desk.Unpaid{Kind: "claim", ID: c.ID, Party: c.Payee,
+				Day: pr.State.YearEnv().DateOf(p).Day, Unit: c.Unit, Total: -c.Amount}, c.ID)
 		}
 	case fund.Open:
-		out.Receipts = v.photos(c.Receipts)
-		fillOpenClaim(v, &out, c, approvers, tally)
+		out.Receipts = pr.photos(c.Receipts)
+		fillOpenClaim(pr, &out, c, approvers, tally)
 	}
 	out.Approvals, out.Needed = len(tally.Yes), tally.Needed
-	for who, a := range v.State.Funds.AnswersTo(c.ID) {
+	for who, a := range pr.State.Funds.AnswersTo(c.ID) {
 		out.Answers = append(out.Answers, ExpenseAnswer{
-			Who: v.who(who), Yes: a.Yes, Note: a.Note, Time: time.UnixMilli(a.Time).UTC(),
+			Who: pr.who(who), Yes: a.Yes, Note: a.Note, Time: time.UnixMilli(a.Time).UTC(),
 			Lapsed: !slices.Contains(tally.Yes, who) && !slices.Contains(tally.No, who),
 		})
 	}
@@ -218,10 +218,10 @@ func describeExpenseClaim(v *View, c fund.Claim, approvers fund.Approvers) Expen
 	return out
 }
 
-func fillOpenClaim(v *View, out *ExpenseClaim, c fund.Claim, approvers fund.Approvers, tally fund.Tally) {
-	env, me := v.State.FundsEnv(), v.Me.ID
-	out.Awaits, out.Refused = v.localize(reason.Of(v.ClaimAwaits(c, tally))), len(tally.No) > 0
-	out.Spendable = v.amount(env.Spendable(c.Account()), c.Unit)
+func fillOpenClaim(pr *Presenter, out *ExpenseClaim, c fund.Claim, approvers fund.Approvers, tally fund.Tally) {
+	env, me := pr.State.FundsEnv(), pr.Me.ID
+	out.Awaits, out.Refused = pr.localize(reason.Of(pr.ClaimAwaits(c, tally))), len(tally.No) > 0
+	out.Spendable = pr.amount(env.Spendable(c.Account()), c.Unit)
 	out.TreasurersOnly, out.MayCancel = approvers.TreasurersOnly(c), c.By == me
 	if approvers.Check(c, me) != nil {
 		return

@@ -10,8 +10,8 @@ import (
 )
 
 type (
-	// RoundsA is a page of budget rounds, without their projects.
-	RoundsA struct {
+	// RoundsResponse is a page of budget rounds, without their projects.
+	RoundsResponse struct {
 		Rounds []BudgetRound `json:"rounds"`
 		Next   string        `json:"next,omitempty"`
 	}
@@ -25,7 +25,7 @@ type (
 		Unit      string         `json:"unit"`
 		ClosesAt  time.Time      `json:"closes_at"`
 		Status    string         `json:"status"`  // open or closed
-		Minuted   bool           `json:"minuted"` // whether its status is committed
+		Committed bool           `json:"minuted"` // whether its status is committed
 		Awarded   string         `json:"awarded"` // what went to projects when it closed
 		Decision  *Decision      `json:"decision,omitempty"`
 		Allowance string         `json:"allowance,omitempty"` // the user's, if they take part
@@ -54,49 +54,49 @@ type (
 	}
 )
 
-func listRounds(v *View, q Page) (RoundsA, error) {
-	rows, next, err := pageByRank(v, q, v.State.Funds.AllRounds(), desk.FindRound,
+func listRounds(pr *Presenter, q Page) (RoundsResponse, error) {
+	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllRounds(), desk.FindRound,
 		func(r fund.Round) (int64, record.ID) { return r.Rank, r.ID },
-		func(r fund.Round) BudgetRound { return describeBudgetRound(v, r) })
-	return RoundsA{Rounds: rows, Next: next}, err
+		func(r fund.Round) BudgetRound { return describeBudgetRound(pr, r) })
+	return RoundsResponse{Rounds: rows, Next: next}, err
 }
 
-func describeBudgetRound(v *View, r fund.Round) BudgetRound {
-	committed, known := v.State.Minuted.Funds.Rounds.Get(r.ID)
+func describeBudgetRound(pr *Presenter, r fund.Round) BudgetRound {
+	committed, known := pr.State.Committed.Funds.Rounds.Get(r.ID)
 	out := BudgetRound{
-		ID: r.ID, Title: r.Title, Fund: v.who(r.Fund), Amount: v.amount(r.Amount, r.Unit), Unit: r.Unit,
-		ClosesAt: time.UnixMilli(r.ClosesAt).UTC(), Status: "open", Minuted: known && committed.Closed == r.Closed,
-		Awarded: v.amount(r.Awarded, r.Unit), Decision: v.decision(r.Decision),
+		ID: r.ID, Title: r.Title, Fund: pr.who(r.Fund), Amount: pr.amount(r.Amount, r.Unit), Unit: r.Unit,
+		ClosesAt: time.UnixMilli(r.ClosesAt).UTC(), Status: "open", Committed: known && committed.Closed == r.Closed,
+		Awarded: pr.amount(r.Awarded, r.Unit), Decision: pr.decision(r.Decision),
 	}
 	if r.Closed {
 		out.Status = "closed"
 	}
-	if a, ok := v.State.Funds.Allowances.Get(fund.PersonKey{Of: r.ID, Person: v.Me.ID}); ok && v.Me.Full() {
-		out.Allowance, out.Left = v.amount(a.Amount, r.Unit), v.amount(a.Amount-a.Pledged(), r.Unit)
+	if a, ok := pr.State.Funds.Allowances.Get(fund.PersonKey{Of: r.ID, Person: pr.Me.ID}); ok && pr.Me.Full() {
+		out.Allowance, out.Left = pr.amount(a.Amount, r.Unit), pr.amount(a.Amount-a.Pledged(), r.Unit)
 	}
 	return out
 }
 
-func getRound(v *View, q IDQ) (BudgetRound, error) {
-	r, err := desk.FindRound(v.State, q.ID)
+func getRound(pr *Presenter, q IDRequest) (BudgetRound, error) {
+	r, err := desk.FindRound(pr.State, q.ID)
 	if err != nil {
 		return BudgetRound{}, err
 	}
 	pledges := map[record.ID][]RoundPledge{}
-	for who, a := range v.State.Funds.AllowancesOf(r.ID) {
+	for who, a := range pr.State.Funds.AllowancesOf(r.ID) {
 		for _, p := range a.Pledges {
-			pledges[p.Project] = append(pledges[p.Project], RoundPledge{v.who(who), v.amount(p.Amount, r.Unit)})
+			pledges[p.Project] = append(pledges[p.Project], RoundPledge{pr.who(who), pr.amount(p.Amount, r.Unit)})
 		}
 	}
-	out := describeBudgetRound(v, r)
-	for p := range v.State.Funds.ProjectsOf(r.ID) {
+	out := describeBudgetRound(pr, r)
+	for p := range pr.State.Funds.ProjectsOf(r.ID) {
 		project := RoundProject{
-			ID: p.ID, By: v.who(p.By), Title: p.Title, Note: p.Text, Target: v.amount(p.Target, r.Unit),
-			Pledged: v.amount(p.Pledged, r.Unit), Reached: p.Pledged >= p.Target, Fund: idOf(p.Fund),
+			ID: p.ID, By: pr.who(p.By), Title: p.Title, Note: p.Text, Target: pr.amount(p.Target, r.Unit),
+			Pledged: pr.amount(p.Pledged, r.Unit), Reached: p.Pledged >= p.Target, Fund: idOf(p.Fund),
 			Pledges: append([]RoundPledge{}, pledges[p.ID]...),
 		}
 		slices.SortStableFunc(project.Pledges, func(a, b RoundPledge) int { return compareNames(a.Who, b.Who) })
-		if i := slices.IndexFunc(project.Pledges, func(p RoundPledge) bool { return p.Who.ID == v.Me.ID }); i >= 0 {
+		if i := slices.IndexFunc(project.Pledges, func(p RoundPledge) bool { return p.Who.ID == pr.Me.ID }); i >= 0 {
 			project.Mine = project.Pledges[i].Amount
 		}
 		out.Projects = append(out.Projects, project)

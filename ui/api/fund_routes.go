@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // fundCommands lists the commands for expense claims, budget rounds, bills and journal entries.
-var fundCommands = []Wish{
+var fundCommands = []CommandSpec{
 	declareCommand[wish.ClaimExpense]("claim-expense", "ask the co-op to pay an expense"),
 	declareCommand[wish.ApproveExpense]("approve-expense", "approve someone else's expense claim"),
 	declareCommand[wish.RefuseExpense]("refuse-expense", "refuse an expense claim"),
@@ -20,25 +20,25 @@ var fundCommands = []Wish{
 
 // The endpoints for funds, expense claims, budget rounds, bills and journal entries.
 var (
-	FundsR = query(listFunds, Route[Nothing, FundsA]{Path: "funds",
+	FundsRoute = query(listFunds, Route[Nothing, FundsResponse]{Path: "funds",
 		Does: "list the treasury and the funds with their balances"})
-	FundR     = query(getFund, Route[IDQ, Fund]{Path: "fund", Does: "get a fund by name or ID"})
-	ExpensesR = query(listExpenses, Route[ExpensesQ, ExpensesA]{Path: "expenses",
+	FundRoute     = query(getFund, Route[IDRequest, Fund]{Path: "fund", Does: "get a fund by name or ID"})
+	ExpensesRoute = query(listExpenses, Route[ExpensesRequest, ExpensesResponse]{Path: "expenses",
 		Does: "list expense claims, newest first"})
-	ExpenseR = query(getExpense, Route[IDQ, ExpenseClaim]{Path: "expense",
+	ExpenseRoute = query(getExpense, Route[IDRequest, ExpenseClaim]{Path: "expense",
 		Does: "get an expense claim with its receipts and answers"})
-	RoundsR = query(listRounds, Route[Page, RoundsA]{Path: "rounds",
+	RoundsRoute = query(listRounds, Route[Page, RoundsResponse]{Path: "rounds",
 		Does: "list budget rounds, newest first"})
-	RoundR = query(getRound, Route[IDQ, BudgetRound]{Path: "round",
+	RoundRoute = query(getRound, Route[IDRequest, BudgetRound]{Path: "round",
 		Does: "get a budget round with its projects and pledges"})
-	BillsR       = query(listBills, Route[Page, BillsA]{Path: "bills", Does: "list bills, newest first"})
-	BillR        = query(getBill, Route[IDQ, Bill]{Path: "bill", Does: "get a bill with its requests"})
-	BillPreviewR = query(previewBill, Route[wish.SendBill, Bill]{Path: "bill/preview", Acts: true,
+	BillsRoute       = query(listBills, Route[Page, BillsResponse]{Path: "bills", Does: "list bills, newest first"})
+	BillRoute        = query(getBill, Route[IDRequest, Bill]{Path: "bill", Does: "get a bill with its requests"})
+	BillPreviewRoute = query(previewBill, Route[wish.SendBill, Bill]{Path: "bill/preview", Acts: true,
 		Does: "show what a bill would request"})
-	JournalEntriesR = query(listJournalEntries, Route[Page, JournalEntriesA]{Path: "journal-entries",
+	JournalEntriesRoute = query(listJournalEntries, Route[Page, JournalEntriesResponse]{Path: "journal-entries",
 		Does: "list entries with several legs, newest first"})
-	JournalEntryR = query(getJournalEntry, Route[IDQ, JournalEntry]{Path: "journal-entry",
+	JournalEntryRoute = query(getJournalEntry, Route[IDRequest, JournalEntry]{Path: "journal-entry",
 		Does: "get an entry with several legs"})
-	JournalPreviewR = query(previewJournalEntry, Route[wish.ProposeJournal, JournalEntry]{
+	JournalPreviewRoute = query(previewJournalEntry, Route[wish.ProposeJournal, JournalEntry]{
 		Path: "journal-entry/preview", Acts: true, Does: "show what an entry with several legs would do"})
 )

@@ -35,8 +35,8 @@ func fundSubject() subject {
 	}
 }
 
-func fundRows(v *View, p *rowPage) error {
-	out, err := listFunds(v, Nothing{})
+func fundRows(pr *Presenter, p *rowPage) error {
+	out, err := listFunds(pr, Nothing{})
 	return addPage(p, slices.DeleteFunc(out.Funds, func(f Fund) bool { return f.Treasury }), "", err)
 }
 
@@ -51,8 +51,8 @@ func (f Fund) cells() []cell {
 	}
 }
 
-func expenseRows(v *View, p *rowPage) error {
-	out, err := listExpenses(v, ExpensesQ{Page: p.Page})
+func expenseRows(pr *Presenter, p *rowPage) error {
+	out, err := listExpenses(pr, ExpensesRequest{Page: p.Page})
 	return addPage(p, out.Expenses, out.Next, err)
 }
 
@@ -71,10 +71,10 @@ func (c ExpenseClaim) cells() []cell {
 
 func (c ExpenseClaim) attachments() Attachments { return Attachments{Photos: photoIDs(c.Receipts)} }
 
-func roundRows(v *View, p *rowPage) error {
+func roundRows(pr *Presenter, p *rowPage) error {
 	rank := func(r fund.Round) int64 { return r.Rank }
-	return eachInPage(p.limitSize(maxLongItems), v.State.Funds.Rounds, rank, func(id record.ID, _ fund.Round) error {
-		r, err := getRound(v, IDQ{ID: id.String()})
+	return eachInPage(p.limitSize(maxLongItems), pr.State.Funds.Rounds, rank, func(id record.ID, _ fund.Round) error {
+		r, err := getRound(pr, IDRequest{ID: id.String()})
 		p.add(r)
 		return err
 	})
@@ -101,10 +101,10 @@ func billsLeft(p Predecessor) leftItems {
 	})
 }
 
-func billRows(v *View, p *rowPage) error {
+func billRows(pr *Presenter, p *rowPage) error {
 	rank := func(b fund.Bill) int64 { return b.Rank }
-	return eachInPage(p.limitSize(maxLongItems), v.State.Funds.Bills, rank, func(_ record.ID, b fund.Bill) error {
-		p.add(billWithLines(v, b, billRequests(v, b)))
+	return eachInPage(p.limitSize(maxLongItems), pr.State.Funds.Bills, rank, func(_ record.ID, b fund.Bill) error {
+		p.add(billWithLines(pr, b, billRequests(pr, b)))
 		return nil
 	})
 }
@@ -121,8 +121,8 @@ func (b Bill) cells() []cell {
 	}
 }
 
-func journalEntryRows(v *View, p *rowPage) error {
-	out, err := listJournalEntries(v, p.Page)
+func journalEntryRows(pr *Presenter, p *rowPage) error {
+	out, err := listJournalEntries(pr, p.Page)
 	return addPage(p, out.Entries, out.Next, err)
 }
 

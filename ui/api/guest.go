@@ -19,51 +19,51 @@ import (
 	"coop/ui/api/internal/facts"
 )
 
-// MembersOnly is the code with which a view from [desk.Desk.ForPages] refuses what concerns only other people's
+// MembersOnly is the code with which a view from [desk.View.ForPages] refuses what concerns only other people's
 // accounts. No endpoint returns it.
 const MembersOnly = "guest/members-only"
 
 // screen removes from an answer what a limited view may not show, and fails if that is all of it. It knows the answers
 // that the pages for guests and the discreet pages ask for. The other pages are closed as a whole.
-func (v *View) screen(answer any) error {
+func (pr *Presenter) screen(answer any) error {
 	shown := true
 	switch a := answer.(type) {
-	case *AccountsA: // names are resolved with it, so the rows stay
-		if !v.SeesAll() {
+	case *AccountsResponse: // names are resolved with it, so the rows stay
+		if !pr.SeesAll() {
 			a.Totals = nil
 		}
 		for i, b := range a.Balances {
-			if !v.SeesBalance(b.Who.ID) {
+			if !pr.SeesBalance(b.Who.ID) {
 				a.Balances[i] = Balance{Who: b.Who, Standing: b.Standing, Unit: b.Unit}
 			}
 		}
-	case *StatementA:
-		shown = v.SeesTrade(a.Who.ID)
+	case *StatementResponse:
+		shown = pr.SeesTrade(a.Who.ID)
 		for i := range a.Movements { // the rows stay, so that they add up
-			if m := &a.Movements[i]; v.revealsBalance(m.ID) {
-				m.Other, m.Note = v.someone(), ""
+			if m := &a.Movements[i]; pr.revealsBalance(m.ID) {
+				m.Other, m.Note = pr.someone(), ""
 			}
 		}
 	case *Payment:
-		shown = v.seesPayment(*a)
-	case *PaymentsA:
-		a.Payments = keep(a.Payments, v.seesPayment)
-	case *HelpersA:
-		shown = v.Sees(a.Who.ID)
-		v.hideSpending(slices.Concat(a.Helpers, a.Accounts))
+		shown = pr.seesPayment(*a)
+	case *PaymentsResponse:
+		a.Payments = keep(a.Payments, pr.seesPayment)
+	case *HelpersResponse:
+		shown = pr.Sees(a.Who.ID)
+		pr.hideSpending(slices.Concat(a.Helpers, a.Accounts))
 	case *Deal:
-		shown = facts.SeesDeal(v.Desk, a.ID)
-	case *DealsA:
-		a.Deals = keep(a.Deals, func(d Deal) bool { return facts.SeesDeal(v.Desk, d.ID) })
-	case *CalendarA: // everyone needs to know when an item is taken
+		shown = facts.SeesDeal(pr.View, a.ID)
+	case *DealsResponse:
+		a.Deals = keep(a.Deals, func(d Deal) bool { return facts.SeesDeal(pr.View, d.ID) })
+	case *CalendarResponse: // everyone needs to know when an item is taken
 		for i, d := range a.Bookings {
-			if !facts.SeesDeal(v.Desk, d.ID) {
+			if !facts.SeesDeal(pr.View, d.ID) {
 				d.Amount = "0"
 				d.Estimate = "0"
 				d.Reserved = "0"
 				d.Levy = ""
-				if v.Discretion() != "" {
-					someone := v.someone()
+				if pr.Discretion() != "" {
+					someone := pr.someone()
 					d.Provider = someone
 					d.Recipient = someone
 					d.Requester = someone
@@ -72,55 +72,55 @@ func (v *View) screen(answer any) error {
 				a.Bookings[i] = d
 			}
 		}
-	case *ReportA:
+	case *ReportResponse:
 		for _, list := range []*DebtList{&a.Debtors, &a.Creditors, &a.AfterDues} {
-			list.Lines = keep(list.Lines, func(l DebtLine) bool { return v.SeesBalance(l.Who.ID) })
+			list.Lines = keep(list.Lines, func(l DebtLine) bool { return pr.SeesBalance(l.Who.ID) })
 		}
-	case *UnpaidA:
-		a.Unpaid, a.Dues = keep(a.Unpaid, v.seesUnpaid), keep(a.Dues, v.seesUnpaid)
-	case *PeriodA:
-		a.Accounts = keep(a.Accounts, func(x PeriodAccount) bool { return a.MaySign || v.SeesBalance(x.Who.ID) })
-	case *ReportEntriesA:
-		shown = v.SeesTrade(ownerOfFigure(a.Figure.ReportFigure))
-		a.Figure.Lines = keep(a.Figure.Lines, func(f ReportFigure) bool { return v.SeesBalance(ownerOfFigure(f)) })
-		a.Entries = keep(a.Entries, v.seesReportEntry)
-	case *UnusualA:
-		a.Entries = keep(a.Entries, v.seesReportEntry)
+	case *UnpaidResponse:
+		a.Unpaid, a.Dues = keep(a.Unpaid, pr.seesUnpaid), keep(a.Dues, pr.seesUnpaid)
+	case *PeriodResponse:
+		a.Accounts = keep(a.Accounts, func(x PeriodAccount) bool { return a.MaySign || pr.SeesBalance(x.Who.ID) })
+	case *ReportEntriesResponse:
+		shown = pr.SeesTrade(ownerOfFigure(a.Figure.ReportFigure))
+		a.Figure.Lines = keep(a.Figure.Lines, func(f ReportFigure) bool { return pr.SeesBalance(ownerOfFigure(f)) })
+		a.Entries = keep(a.Entries, pr.seesReportEntry)
+	case *UnusualResponse:
+		a.Entries = keep(a.Entries, pr.seesReportEntry)
 	case *Draft:
-		shown = v.seesText(a.ID)
+		shown = pr.seesText(a.ID)
 	case *ShelfBooking:
-		shown = v.Sees(a.By.ID)
+		shown = pr.Sees(a.By.ID)
 	case *ExpenseClaim:
-		shown = v.seesClaim(*a)
-		if !v.SeesAll() {
+		shown = pr.seesClaim(*a)
+		if !pr.SeesAll() {
 			a.Spendable = ""
 		}
-	case *ExpensesA:
-		a.Expenses = keep(a.Expenses, v.seesClaim)
+	case *ExpensesResponse:
+		a.Expenses = keep(a.Expenses, pr.seesClaim)
 	case *Bill:
-		shown = v.seesBill(*a)
-	case *BillsA:
-		a.Bills = keep(a.Bills, v.seesBill)
+		shown = pr.seesBill(*a)
+	case *BillsResponse:
+		a.Bills = keep(a.Bills, pr.seesBill)
 	case *JournalEntry:
-		shown = v.seesJournalEntry(*a)
-	case *JournalEntriesA:
-		a.Entries = keep(a.Entries, v.seesJournalEntry)
-	case *BookEntryA:
-		shown = (v.SeesAll() && v.seesEntryID(a.ID)) || (!v.SeesAll() && v.seesBookEntry(*a))
-	case *BookEntriesA:
-		a.Entries = keep(a.Entries, func(e BookEntry) bool { return v.seesEntryID(e.ID) })
+		shown = pr.seesJournalEntry(*a)
+	case *JournalEntriesResponse:
+		a.Entries = keep(a.Entries, pr.seesJournalEntry)
+	case *BookEntryResponse:
+		shown = (pr.SeesAll() && pr.seesEntryID(a.ID)) || (!pr.SeesAll() && pr.seesBookEntry(*a))
+	case *BookEntriesResponse:
+		a.Entries = keep(a.Entries, func(e BookEntry) bool { return pr.seesEntryID(e.ID) })
 	case *Attachment:
-		shown = v.seesAttachment(a.ID)
-	case *AttachmentsA:
-		a.Attachments = keep(a.Attachments, func(x Attachment) bool { return v.seesAttachment(x.ID) })
-	case *ErasureA:
-		shown = !a.Attachment || v.seesAttachment(a.ID)
-	case *RecordA:
-		shown = v.seesRecord(a.ID)
+		shown = pr.seesAttachment(a.ID)
+	case *AttachmentsResponse:
+		a.Attachments = keep(a.Attachments, func(x Attachment) bool { return pr.seesAttachment(x.ID) })
+	case *ErasureResponse:
+		shown = !a.Attachment || pr.seesAttachment(a.ID)
+	case *RecordResponse:
+		shown = pr.seesRecord(a.ID)
 	case *Trouble:
-		shown = v.seesTrouble(*a)
-	case *TroublesA:
-		a.Troubles = keep(a.Troubles, v.seesTrouble)
+		shown = pr.seesTrouble(*a)
+	case *TroublesResponse:
+		a.Troubles = keep(a.Troubles, pr.seesTrouble)
 	}
 	if !shown {
 		return reason.New(MembersOnly)
@@ -129,9 +129,9 @@ func (v *View) screen(answer any) error {
 }
 
 // hideSpending clears what is left of the helpers' totals for accounts whose trades the bylaws hide.
-func (v *View) hideSpending(all []Authorization) {
+func (pr *Presenter) hideSpending(all []Authorization) {
 	for _, a := range all {
-		if v.Discretion() != "" && !v.SeesTrade(a.Owner.ID) {
+		if pr.Discretion() != "" && !pr.SeesTrade(a.Owner.ID) {
 			for i := range a.Totals {
 				a.Totals[i].Left = ""
 			}
@@ -143,70 +143,70 @@ func keep[T any](rows []T, wanted func(T) bool) []T {
 	return slices.DeleteFunc(rows, func(row T) bool { return !wanted(row) })
 }
 
-func (v *View) seesPayment(p Payment) bool { return v.seesStoredPayment(p.ID) }
+func (pr *Presenter) seesPayment(p Payment) bool { return pr.seesStoredPayment(p.ID) }
 
 // seesStoredPayment includes, for a member, the payments that they entered, have to countersign or have signed.
-func (v *View) seesStoredPayment(id record.ID) bool {
-	p, _ := v.State.Ledger.Payments.Get(id)
-	me := v.Own().Me
-	signer, _ := v.State.People.Acted.Get(id)
-	return (v.SeesTrade(p.From, p.To) && !v.revealsBalance(id)) ||
-		(v.SeesAll() && (p.By == me.ID || signer == me.ID || v.State.Countersigns(me, p)))
+func (pr *Presenter) seesStoredPayment(id record.ID) bool {
+	p, _ := pr.State.Ledger.Payments.Get(id)
+	me := pr.Own().Me
+	signer, _ := pr.State.People.Acted.Get(id)
+	return (pr.SeesTrade(p.From, p.To) && !pr.revealsBalance(id)) ||
+		(pr.SeesAll() && (p.By == me.ID || signer == me.ID || pr.State.Countersigns(me, p)))
 }
 
 // someone stands in for a person whom the bylaws hide.
-func (v *View) someone() Who { return Who{Name: v.localize(reason.New("privacy/someone")).Text} }
+func (pr *Presenter) someone() Who { return Who{Name: pr.localize(reason.New("privacy/someone")).Text} }
 
 // revealsBalance reports whether a payment brought in the whole balance of an account, which the bylaws hide.
-func (v *View) revealsBalance(id record.ID) bool {
-	if label, _ := v.State.Ledger.Labels.Get(id); label != period.LabelOpening || !v.SeesAll() {
+func (pr *Presenter) revealsBalance(id record.ID) bool {
+	if label, _ := pr.State.Ledger.Labels.Get(id); label != period.LabelOpening || !pr.SeesAll() {
 		return false
 	}
-	p, _ := v.State.Ledger.Payments.Get(id)
-	return !v.SeesBalance(p.From) || !v.SeesBalance(p.To)
+	p, _ := pr.State.Ledger.Payments.Get(id)
+	return !pr.SeesBalance(p.From) || !pr.SeesBalance(p.To)
 }
 
 // seesBalancesIn returns a test for the accounts whose opening balances an effect may show. Members see all of them
 // for as long as they are asked to vote on it.
-func (v *View) seesBalancesIn(e proposal.Effect) func(account record.ID) bool {
-	same := func(other proposal.Effect) bool { return bytes.Equal(e.Card, other.Card) }
-	for id := range v.State.Proposals.Undecided.All() {
-		if p, _ := v.State.Proposals.Proposals.Get(id); slices.ContainsFunc(p.Effects, same) {
-			return func(account record.ID) bool { return v.Sees(account) }
+func (pr *Presenter) seesBalancesIn(e proposal.Effect) func(account record.ID) bool {
+	same := func(other proposal.Effect) bool { return bytes.Equal(e.Body, other.Body) }
+	for id := range pr.State.Proposals.Undecided.All() {
+		if p, _ := pr.State.Proposals.Proposals.Get(id); slices.ContainsFunc(p.Effects, same) {
+			return func(account record.ID) bool { return pr.Sees(account) }
 		}
 	}
-	return v.SeesBalance
+	return pr.SeesBalance
 }
 
 // listsBalances reports whether a proposal has people's opening balances.
-func (v *View) listsBalances(id record.ID) bool {
-	p, _ := v.State.Proposals.Proposals.Get(id)
+func (pr *Presenter) listsBalances(id record.ID) bool {
+	p, _ := pr.State.Proposals.Proposals.Get(id)
 	return slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
 		return e.Kind == proposal.EffectBalances || e.Kind == proposal.EffectOpening
 	})
 }
 
 // seesText is false for a draft with the transfers from another program, unless the user has imported them.
-func (v *View) seesText(id record.ID) bool {
-	t, isDraft := v.State.Texts.Get(id)
-	owner, _ := v.State.People.Person(t.Owner)
-	return !isDraft || v.SeesTrade(owner.ID) || !movein.Document{Title: t.Title, Text: t.Text}.HasTransfers()
+func (pr *Presenter) seesText(id record.ID) bool {
+	t, isDraft := pr.State.Texts.Get(id)
+	owner, _ := pr.State.People.Person(t.Owner)
+	return !isDraft || pr.SeesTrade(owner.ID) || !movein.Document{Title: t.Title, Text: t.Text}.HasTransfers()
 }
 
 // findDocument is like [desk.FindDocument], and fails for a text that the view hides.
-func (v *View) findDocument(typed string) (record.ID, error) {
-	id, err := desk.FindDocument(v.State, typed)
-	if err == nil && !v.seesText(id) {
+func (pr *Presenter) findDocument(typed string) (record.ID, error) {
+	id, err := desk.FindDocument(pr.State, typed)
+	if err == nil && !pr.seesText(id) {
 		err = reason.New(MembersOnly)
 	}
 	return id, err
 }
 
-func (v *View) seesReportEntry(e ReportEntry) bool { return v.seesEntryID(e.ID) }
+func (pr *Presenter) seesReportEntry(e ReportEntry) bool { return pr.seesEntryID(e.ID) }
 
 // seesEntryID is false for an entry of the books that is a hidden payment.
-func (v *View) seesEntryID(id record.ID) bool {
-	return !v.State.Ledger.Payments.Has(id) || v.seesStoredPayment(id)
+func (pr *Presenter) seesEntryID(id record.ID) bool {
+	return !pr.State.Ledger.Payments.Has(id) || pr.seesStoredPayment(id)
 }
 
 // ownerOfFigure returns the account with which a figure's key ends, or zero for a total or a category.
@@ -216,52 +216,54 @@ func ownerOfFigure(f ReportFigure) record.ID {
 }
 
 // seesUnpaid is false for the hidden account of a leaver, and for dues that show that a hidden balance is negative.
-func (v *View) seesUnpaid(u Unpaid) bool {
-	return (u.Kind != "balance" || v.SeesTrade(u.Who.ID)) && (u.Kind != "dues" || v.SeesBalance(u.Who.ID))
+func (pr *Presenter) seesUnpaid(u Unpaid) bool {
+	return (u.Kind != "balance" || pr.SeesTrade(u.Who.ID)) && (u.Kind != "dues" || pr.SeesBalance(u.Who.ID))
 }
 
-func (v *View) seesClaim(c ExpenseClaim) bool { return v.Sees(c.By.ID, c.Payee.ID) }
+func (pr *Presenter) seesClaim(c ExpenseClaim) bool { return pr.Sees(c.By.ID, c.Payee.ID) }
 
 // seesBill is false for a mere payer, who has their own line as a payment request.
-func (v *View) seesBill(b Bill) bool { return v.SeesTrade(b.By.ID, b.To.ID) }
+func (pr *Presenter) seesBill(b Bill) bool { return pr.SeesTrade(b.By.ID, b.To.ID) }
 
 // seesJournalEntry shows all legs to anyone who is in one, because a payer accepts them together.
-func (v *View) seesJournalEntry(j JournalEntry) bool {
-	return v.SeesTrade(j.By.ID) ||
-		slices.ContainsFunc(j.Legs, func(l JournalLeg) bool { return v.SeesTrade(l.From.ID, l.To.ID) })
+func (pr *Presenter) seesJournalEntry(j JournalEntry) bool {
+	return pr.SeesTrade(j.By.ID) ||
+		slices.ContainsFunc(j.Legs, func(l JournalLeg) bool { return pr.SeesTrade(l.From.ID, l.To.ID) })
 }
 
 // seesBookEntry includes the entries whose correction would charge the user, who may object to that.
-func (v *View) seesBookEntry(e BookEntryA) bool {
-	sees := func(who *Who) bool { return who != nil && v.Sees(who.ID) }
+func (pr *Presenter) seesBookEntry(e BookEntryResponse) bool {
+	sees := func(who *Who) bool { return who != nil && pr.Sees(who.ID) }
 	return sees(e.Other) || sees(e.PayoutTo) ||
 		slices.ContainsFunc(e.Corrections, func(c EntryCorrection) bool { return sees(c.Debtor) })
 }
 
 // seesAttachment reports whether a document is the user's, a paper of a proposal or a meeting, or a receipt of a claim
 // that pays them.
-func (v *View) seesAttachment(id record.ID) bool {
-	if v.SeesAll() {
+func (pr *Presenter) seesAttachment(id record.ID) bool {
+	if pr.SeesAll() {
 		return true
 	}
-	a := v.attachment(id)
-	if v.Sees(a.By.ID) {
+	a := pr.attachment(id)
+	if pr.Sees(a.By.ID) {
 		return true
 	}
 	if a.About == nil {
 		return false
 	}
-	claim, isClaim := v.State.Funds.Claims.Get(*a.About)
-	papers, _ := v.State.Attachments.Papers.Get(*a.About)
-	return (isClaim && v.Sees(claim.Payee)) ||
+	claim, isClaim := pr.State.Funds.Claims.Get(*a.About)
+	papers, _ := pr.State.Attachments.Papers.Get(*a.About)
+	return (isClaim && pr.Sees(claim.Payee)) ||
 		slices.ContainsFunc(papers, func(p attachment.Paper) bool { return p.Doc == id })
 }
 
-func (v *View) seesTrouble(t Trouble) bool {
-	if t.Member != nil && v.SeesTrade(t.Member.ID) {
+func (pr *Presenter) seesTrouble(t Trouble) bool {
+	if t.Member != nil && pr.SeesTrade(t.Member.ID) {
 		return true
 	}
-	return !slices.ContainsFunc(slices.Concat(t.Evidence, t.Others), func(s Signed) bool { return !v.seesRecord(s.ID) })
+	return !slices.ContainsFunc(slices.Concat(t.Evidence, t.Others), func(s Signed) bool {
+		return !pr.seesRecord(s.ID)
+	})
 }
 
 // moneylessKinds has the first segments of the kinds of record that concern nobody's account. A record of any other
@@ -272,34 +274,34 @@ var moneylessKinds = []string{
 }
 
 // seesRecord reports whether a record concerns an account that the user uses, or nobody's.
-func (v *View) seesRecord(id record.ID) bool {
-	ref, held := v.Coop.History().Find(id)
+func (pr *Presenter) seesRecord(id record.ID) bool {
+	ref, held := pr.Coop.History().Find(id)
 	if !held {
 		return false
 	}
-	author, _ := v.State.People.Person(v.Coop.History().At(ref).Owner)
-	r, owner := coop.Unwrap(v.Load(ref))
-	_, rejected := v.State.Problem(id) // the reason can name a balance
+	author, _ := pr.State.People.Person(pr.Coop.History().At(ref).Owner)
+	r, owner := coop.Unwrap(pr.Load(ref))
+	_, rejected := pr.State.Problem(id) // the reason can name a balance
 	doc, _ := document.Of(r)
 	switch subject, _, _ := strings.Cut(r.Kind, "/"); {
-	case !v.seesText(doc):
+	case !pr.seesText(doc):
 		return false
-	case v.SeesTrade(author.ID, cmp.Or(owner, author.ID)), slices.Contains(moneylessKinds, subject):
+	case pr.SeesTrade(author.ID, cmp.Or(owner, author.ID)), slices.Contains(moneylessKinds, subject):
 		return true
 	case r.Kind == member.KindFound: // that of a successor has everyone's opening balances
-		return v.State.People.Succeeds == member.Succession{} || v.SeesBalance(author.ID)
-	case v.SeesAll() && subject != "ledger" && subject != "deal":
-		return (!rejected && !v.listsBalances(id)) || v.SeesBalance(author.ID)
+		return pr.State.People.Succeeds == member.Succession{} || pr.SeesBalance(author.ID)
+	case pr.SeesAll() && subject != "ledger" && subject != "deal":
+		return (!rejected && !pr.listsBalances(id)) || pr.SeesBalance(author.ID)
 	case r.Kind == proposal.KindOpen, r.Kind == proposal.KindPoll:
-		return v.State.Proposals.Proposals.Has(id) && !v.listsBalances(id)
+		return pr.State.Proposals.Proposals.Has(id) && !pr.listsBalances(id)
 	case subject == "proposal", subject == "poll":
 		return true
 	case subject == "doc":
-		return !v.State.Attached.Has(doc) || v.seesAttachment(doc)
+		return !pr.State.Attached.Has(doc) || pr.seesAttachment(doc)
 	}
-	if p, ok := facts.PaymentOfRecord(v.Desk, id); ok {
-		return v.seesStoredPayment(p.ID)
+	if p, ok := facts.PaymentOfRecord(pr.View, id); ok {
+		return pr.seesStoredPayment(p.ID)
 	}
 	named, _ := desk.DealNamedBy(r)
-	return v.State.Deals.Deals.Has(named) && facts.SeesDeal(v.Desk, named)
+	return pr.State.Deals.Deals.Has(named) && facts.SeesDeal(pr.View, named)
 }

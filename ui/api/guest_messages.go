@@ -9,8 +9,8 @@ import (
 
 // messageScreen returns the function that replaces the refusals whose figures d hides, or nil if it hides nothing.
 // The rules that refuse know nothing of the reader, so every message about someone's balance needs a case here.
-func messageScreen(d *desk.Desk) func(reason.Reason) reason.Reason {
-	if d.SeesAll() && d.Discretion() == "" {
+func messageScreen(v *desk.View) func(reason.Reason) reason.Reason {
+	if v.SeesAll() && v.Discretion() == "" {
 		return nil
 	}
 	return func(r reason.Reason) reason.Reason {
@@ -22,22 +22,22 @@ func messageScreen(d *desk.Desk) func(reason.Reason) reason.Reason {
 			who = r.Args[arg].ID()
 			return !sees(who)
 		}
-		seesLeaver := func(id record.ID) bool { return d.SeesTrade(id) }
+		seesLeaver := func(id record.ID) bool { return v.SeesTrade(id) }
 		switch r.Code {
 		case "ledger/max-balance":
-			if hidden(1, d.SeesBalance) {
+			if hidden(1, v.SeesBalance) {
 				return *reason.New("privacy/max-balance", who)
 			}
 		case ledger.Short:
-			if hidden(2, d.SeesBalance) {
+			if hidden(2, v.SeesBalance) {
 				return *reason.New("privacy/balance", who)
 			}
 		case "deal/short", "deal/guest-short":
-			if hidden(0, d.SeesBalance) {
+			if hidden(0, v.SeesBalance) {
 				return *reason.New("deal/not-covered", who)
 			}
 		case "expense/short", "round/short", "share/holder-has":
-			if hidden(0, d.SeesBalance) {
+			if hidden(0, v.SeesBalance) {
 				return *reason.New("privacy/balance", who)
 			}
 		case "leaver/more-than-debt", "estate/unsettled", "estate/has-credit", "estate/has-debt":

@@ -15,8 +15,8 @@ func TestPagesWordRefusalsWithoutHiddenFigures(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
-	d := others[0].See()
-	page := api.ViewOf(d.ForPages(), words.Speaker{Language: words.Window})
+	v := others[0].See()
+	page := api.NewPresenter(v.ForPages(), words.Speaker{Language: words.Window})
 	asked, secret := reason.Amount{N: 100, Unit: "euro"}, reason.Amount{N: 7700, Unit: "euro"}
 	for _, h := range []*nodetest.House{ana, others[0]} {
 		who := h.See().Me.ID
@@ -30,7 +30,7 @@ func TestPagesWordRefusalsWithoutHiddenFigures(t *testing.T) {
 			reason.New("estate/has-debt", who, secret),
 		} {
 			said := page.Error(why)
-			if strings.Contains(said.Text+said.Hint, "77") != (who == d.Me.ID) {
+			if strings.Contains(said.Text+said.Hint, "77") != (who == v.Me.ID) {
 				t.Errorf("%v reads %q, %q", why, said.Text, said.Hint)
 			}
 		}

@@ -25,17 +25,19 @@ type Hearing struct {
 }
 
 // describeHearing picks the response of the person whom p accuses from its comments. It is nil for other proposals.
-func describeHearing(v *View, p proposal.Proposal, comments []Comment) *Hearing {
+func describeHearing(pr *Presenter, p proposal.Proposal, comments []Comment) *Hearing {
 	accused, ok := p.Accused()
 	if !ok {
 		return nil
 	}
-	people, open := v.State.People, p.Status == proposal.StatusOpen
+	people, open := pr.State.People, p.Status == proposal.StatusOpen
 	interim, _ := people.Interims.Get(p.ID)
-	out := &Hearing{Who: v.who(accused), Mine: accused == v.Me.ID, Comments: []Comment{}, Interim: v.decision(interim)}
-	out.Waits = open && (proposal.Patience(p.Effects) > 0 || v.State.Proposals.PollOf(p.ID).Procedure.FullTerm)
+	out := &Hearing{
+		Who: pr.who(accused), Mine: accused == pr.Me.ID, Comments: []Comment{}, Interim: pr.decision(interim),
+	}
+	out.Waits = open && (proposal.Patience(p.Effects) > 0 || pr.State.Proposals.PollOf(p.ID).Procedure.FullTerm)
 	out.MayInterim = out.Waits && p.Expels(accused) && out.Interim == nil && !people.Suspensions.Has(accused) &&
-		slices.Contains(p.Voters, v.Me.ID)
+		slices.Contains(p.Voters, pr.Me.ID)
 	for _, c := range comments {
 		if c.Author.ID == accused && c.Text != "" {
 			out.Comments = append(out.Comments, c)
@@ -44,25 +46,25 @@ func describeHearing(v *View, p proposal.Proposal, comments []Comment) *Hearing 
 		}
 	}
 	if !open {
-		out.compareWithDecision(v, p)
+		out.compareWithDecision(pr, p)
 	}
 	return out
 }
 
-func (out *Hearing) compareWithDecision(v *View, p proposal.Proposal) {
-	then, erased := v.ResponseAtDecision(p)
-	then = slices.DeleteFunc(then, func(c listing.Comment) bool { return v.isHidden(c.ID, c.Owner) })
+func (out *Hearing) compareWithDecision(pr *Presenter, p proposal.Proposal) {
+	then, erased := pr.ResponseAtDecision(p)
+	then = slices.DeleteFunc(then, func(c listing.Comment) bool { return pr.isHidden(c.ID, c.Owner) })
 	slices.SortFunc(then, func(a, b listing.Comment) int {
-		first, _ := v.Coop.History().Find(a.ID)
-		second, _ := v.Coop.History().Find(b.ID)
-		return v.causalOrder(first, second)
+		first, _ := pr.Coop.History().Find(a.ID)
+		second, _ := pr.Coop.History().Find(b.ID)
+		return pr.causalOrder(first, second)
 	})
 	out.Incomplete = out.Incomplete || erased
 	out.Changed = !slices.EqualFunc(then, out.Comments, func(before listing.Comment, shown Comment) bool {
-		now, _ := v.State.Comments.Get(shown.ID)
+		now, _ := pr.State.Comments.Get(shown.ID)
 		return before.Text == now.Text
 	})
 	for i := 0; out.Changed && i < min(len(then), maxCommentsPerAuthor); i++ {
-		out.AtDecision = append(out.AtDecision, desk.ShowMentions(v.State, then[i].Text, v.labels.Name))
+		out.AtDecision = append(out.AtDecision, desk.ShowMentions(pr.State, then[i].Text, pr.labels.Name))
 	}
 }

@@ -27,7 +27,7 @@ type (
 		Unlimited bool          `json:"unlimited"`
 		Totals    []HelperTotal `json:"totals"`
 		Actions   []string      `json:"actions"` // what the user may do with it: renew, remove
-		Minuted   bool          `json:"minuted"` // whether it is committed
+		Committed bool          `json:"minuted"` // whether it is committed
 	}
 
 	// HelperTotal is the amount that a helper may spend in one unit until it is renewed.
@@ -37,8 +37,8 @@ type (
 		Left  string `json:"left"`
 	}
 
-	// HelpersA lists the authorizations that concern one person.
-	HelpersA struct {
+	// HelpersResponse lists the authorizations that concern one person.
+	HelpersResponse struct {
 		Who           Who             `json:"who"`
 		WithoutDevice bool            `json:"without_device"`
 		Helpers       []Authorization `json:"helpers"`          // who may act for them
@@ -50,54 +50,54 @@ type (
 
 	// OpenLink is a member's first device, which has their account but no vote or second signature yet.
 	OpenLink struct {
-		Officers  []Who     `json:"officers"`  // who linked it
-		Due       time.Time `json:"due"`       // when it is confirmed at the earliest, unless anyone objects
-		Objectors []Who     `json:"objectors"` // while there are any, only a decision can confirm it
-		Says      *Said     `json:"says"`
-		Actions   []string  `json:"actions"` // what the user may do: object or withdraw, and propose
+		Officers  []Who      `json:"officers"`  // who linked it
+		Due       time.Time  `json:"due"`       // when it is confirmed at the earliest, unless anyone objects
+		Objectors []Who      `json:"objectors"` // while there are any, only a decision can confirm it
+		Says      *Localized `json:"says"`
+		Actions   []string   `json:"actions"` // what the user may do: object or withdraw, and propose
 	}
 
 	// WaitingChange is a change to a member without a device that one officer has signed.
 	WaitingChange struct {
-		What  string `json:"what"` // link, resigned, died or returned
-		Guest *Who   `json:"guest,omitempty"`
-		By    Who    `json:"by"`
-		Says  *Said  `json:"says"`
+		What  string     `json:"what"` // link, resigned, died or returned
+		Guest *Who       `json:"guest,omitempty"`
+		By    Who        `json:"by"`
+		Says  *Localized `json:"says"`
 	}
 )
 
-func listHelpers(v *View, q WhoQ) (out HelpersA, err error) {
-	people := v.State.People
-	m, err := v.FindPerson(q.Who)
+func listHelpers(pr *Presenter, q WhoRequest) (out HelpersResponse, err error) {
+	people := pr.State.People
+	m, err := pr.FindPerson(q.Who)
 	if err != nil {
 		return out, err
 	}
-	out = HelpersA{Who: v.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: waitingChange(v, m),
-		Link: openLink(v, m.ID), Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
+	out = HelpersResponse{Who: pr.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: waitingChange(pr, m),
+		Link: openLink(pr, m.ID), Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
 	for _, a := range people.Authorizations(m.ID) {
-		out.Helpers = append(out.Helpers, v.Authorization(m.ID, a))
+		out.Helpers = append(out.Helpers, pr.Authorization(m.ID, a))
 	}
 	for _, owner := range people.HelpedBy(m) {
 		a, _ := people.AuthorizationOf(m, owner)
-		out.Accounts = append(out.Accounts, v.Authorization(owner, a))
+		out.Accounts = append(out.Accounts, pr.Authorization(owner, a))
 	}
 	byName := words.Order()
 	slices.SortStableFunc(out.Accounts, func(a, b Authorization) int { return byName(a.Owner.Name, b.Owner.Name) })
-	out.ToCountersign = appendEach(out.ToCountersign, v.ToCountersign(m.ID), v.payment)
+	out.ToCountersign = appendEach(out.ToCountersign, pr.ToCountersign(m.ID), pr.payment)
 	return out, nil
 }
 
 // Authorization describes one of owner's authorizations.
-func (v *View) Authorization(owner record.ID, a member.Authorization) Authorization {
-	people, t, user := v.State.People, a.Terms, v.Own().Me
-	committed, _ := v.State.Minuted.People.Authorized(owner, t.Key())
+func (pr *Presenter) Authorization(owner record.ID, a member.Authorization) Authorization {
+	people, t, user := pr.State.People, a.Terms, pr.Own().Me
+	committed, _ := pr.State.Committed.People.Authorized(owner, t.Key())
 	out := Authorization{
-		Key: t.Key(), Owner: v.who(owner), Role: t.Role, Name: v.localize(t.Who()).Text, May: t.May.Names(),
-		Unlimited: t.Unlimited, Totals: []HelperTotal{}, Actions: []string{}, Minuted: committed.Act == a.Act,
+		Key: t.Key(), Owner: pr.who(owner), Role: t.Role, Name: pr.localize(t.Who()).Text, May: t.May.Names(),
+		Unlimited: t.Unlimited, Totals: []HelperTotal{}, Actions: []string{}, Committed: committed.Act == a.Act,
 	}
-	out.Helper = v.optionalWho(t.Helper)
+	out.Helper = pr.optionalWho(t.Helper)
 	for i, total := range t.Totals {
-		limit, left := v.amount(total.Amount, total.Unit), v.amount(total.Amount-a.Spent[i], total.Unit)
+		limit, left := pr.amount(total.Amount, total.Unit), pr.amount(total.Amount-a.Spent[i], total.Unit)
 		out.Totals = append(out.Totals, HelperTotal{total.Unit, limit, left})
 	}
 	m, _ := people.Members.Get(owner)
@@ -111,12 +111,12 @@ func (v *View) Authorization(owner record.ID, a member.Authorization) Authorizat
 	return out
 }
 
-func waitingChange(v *View, m member.Member) *WaitingChange {
-	for _, h := range v.WaitingChanges() {
+func waitingChange(pr *Presenter, m member.Member) *WaitingChange {
+	for _, h := range pr.WaitingChanges() {
 		if c := h.Change; c.Member == m.ID {
-			out := &WaitingChange{What: c.What, By: v.who(h.ChangeBy), Says: v.localize(desk.DescribeChange(c))}
+			out := &WaitingChange{What: c.What, By: pr.who(h.ChangeBy), Says: pr.localize(desk.DescribeChange(c))}
 			if c.What == member.ChangeLink {
-				out.Guest = new(v.who(c.Guest))
+				out.Guest = new(pr.who(c.Guest))
 			}
 			return out
 		}
@@ -124,19 +124,19 @@ func waitingChange(v *View, m member.Member) *WaitingChange {
 	return nil
 }
 
-func openLink(v *View, id record.ID) *OpenLink {
-	people, user := v.State.People, v.Own().Me
+func openLink(pr *Presenter, id record.ID) *OpenLink {
+	people, user := pr.State.People, pr.Own().Me
 	l, ok := people.Links.Get(id)
 	if !ok {
 		return nil
 	}
 	out := &OpenLink{
-		Officers: v.whos(l.Officers), Due: desk.LinkDue(people, l).UTC(), Objectors: nonNil(v.whos(l.Objectors)),
+		Officers: pr.whos(l.Officers), Due: desk.LinkDue(people, l).UTC(), Objectors: nonNil(pr.whos(l.Objectors)),
 		Actions: []string{},
 	}
-	out.Says = v.localize(reason.New("link/news-open", id, out.Due))
+	out.Says = pr.localize(reason.New("link/news-open", id, out.Due))
 	if len(l.Objectors) > 0 {
-		out.Says = v.localize(reason.New("link/has-objections", id, l.Objectors))
+		out.Says = pr.localize(reason.New("link/has-objections", id, l.Objectors))
 	}
 	if slices.Contains(l.Objectors, user.ID) {
 		out.Actions = append(out.Actions, "withdraw")
@@ -150,30 +150,30 @@ func openLink(v *View, id record.ID) *OpenLink {
 }
 
 // household returns the member whose account a guest shares, or nil.
-func (v *View) household(m member.Member) *Who {
-	if owner, ok := desk.HouseholdOf(v.State.People, m); ok {
-		return new(v.who(owner))
+func (pr *Presenter) household(m member.Member) *Who {
+	if owner, ok := desk.HouseholdOf(pr.State.People, m); ok {
+		return new(pr.who(owner))
 	}
 	return nil
 }
 
 // signUpsByHelpers returns the sign-ups for a slot that helpers made.
-func (v *View) signUpsByHelpers(slot shift.Slot) (all []Acted) {
+func (pr *Presenter) signUpsByHelpers(slot shift.Slot) (all []Acted) {
 	for _, who := range slot.SignUps {
-		if acted := v.acted(coop.SignUpID(slot.Key, who), who); acted != nil {
+		if acted := pr.acted(coop.SignUpID(slot.Key, who), who); acted != nil {
 			all = append(all, *acted)
 		}
 	}
 	return all
 }
 
-func (s *Server) inviteHousehold(ctx context.Context, p wish.Powers) (InviteA, error) {
+func (s *Server) inviteHousehold(ctx context.Context, p wish.Powers) (InviteResponse, error) {
 	made, err := s.node.InviteHousehold(ctx, 0, p)
 	if err != nil {
-		return InviteA{}, err
+		return InviteResponse{}, err
 	}
 	return s.describeInvited(ctx, made)
 }
 
 // People returns the display names of people.
-func (v *View) People(ids []record.ID) []Who { return v.whos(ids) }
+func (pr *Presenter) People(ids []record.ID) []Who { return pr.whos(ids) }

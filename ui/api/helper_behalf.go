@@ -37,17 +37,17 @@ func (s *Server) withBehalf(h http.Handler) http.Handler {
 	})
 }
 
-// ViewFor returns the view of someone whom the user helps. On error it returns the user's own.
-func (v *View) ViewFor(owner string) (_ *View, err error) {
-	theirs := *v
-	theirs.Desk, err = v.OnBehalfOf(owner)
+// OnBehalfOfOwner returns the view of someone whom the user helps. On error it returns the user's own.
+func (pr *Presenter) OnBehalfOfOwner(owner string) (_ *Presenter, err error) {
+	theirs := *pr
+	theirs.View, err = pr.OnBehalfOf(owner)
 	return &theirs, err
 }
 
 // WithAccount returns the user's status with the balances and tasks of the account that v shows.
-func (v *View) WithAccount(own Status) Status {
-	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, v.balances(v.Me.ID)
-	v.fillTasks(&own)
+func (pr *Presenter) WithAccount(own Status) Status {
+	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, pr.balances(pr.Me.ID)
+	pr.fillTasks(&own)
 	return own
 }
 
@@ -67,10 +67,10 @@ func (a *Acted) HelperName() string {
 }
 
 // acted returns who signed a record, payment, basket or sign-up for owner, or nil if owner did.
-func (v *View) acted(id, owner record.ID) *Acted {
-	helper, ok := v.State.People.Acted.Get(id)
+func (pr *Presenter) acted(id, owner record.ID) *Acted {
+	helper, ok := pr.State.People.Acted.Get(id)
 	if !ok {
 		return nil
 	}
-	return &Acted{v.who(helper), v.who(owner), v.localize(reason.New("helper/both", helper, owner)).Text}
+	return &Acted{pr.who(helper), pr.who(owner), pr.localize(reason.New("helper/both", helper, owner)).Text}
 }

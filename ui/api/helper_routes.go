@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // helperCommands lists the commands for acting for someone else.
-var helperCommands = []Wish{
+var helperCommands = []CommandSpec{
 	declareCommand[wish.AddHelper]("add-helper", "let someone act on an account"),
 	declareCommand[wish.RenewHelper]("renew-helper", "make a helper's whole total available again"),
 	declareCommand[wish.RemoveHelper]("remove-helper", "end a helper's authorization"),
@@ -15,8 +15,8 @@ var helperCommands = []Wish{
 
 // The endpoints for acting for someone else.
 var (
-	HelpersR = query(listHelpers, Route[WhoQ, HelpersA]{Path: "helpers",
+	HelpersRoute = query(listHelpers, Route[WhoRequest, HelpersResponse]{Path: "helpers",
 		Does: "list who may act for a person, by default the user, and for whom that person may act"})
-	InviteHouseholdR = call((*Server).inviteHousehold, Route[wish.Powers, InviteA]{Path: "invite-household",
+	InviteHouseholdRoute = call((*Server).inviteHousehold, Route[wish.Powers, InviteResponse]{Path: "invite-household",
 		Acts: true, Guarded: true, Does: "create an invitation for someone who will share the user's account"})
 )

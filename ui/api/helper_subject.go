@@ -23,10 +23,10 @@ func helperSubject() subject {
 	}
 }
 
-func helperRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.People.Helped, nil, func(owner record.ID, h member.Helped) error {
+func helperRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.People.Helped, nil, func(owner record.ID, h member.Helped) error {
 		for _, a := range h.Authorizations {
-			p.add(v.Authorization(owner, a))
+			p.add(pr.Authorization(owner, a))
 		}
 		return nil
 	})

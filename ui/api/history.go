@@ -13,26 +13,26 @@ import (
 )
 
 type (
-	// HistoryQ requests the edit history of a listing or a draft.
-	HistoryQ struct {
+	// HistoryRequest requests the edit history of a listing or a draft.
+	HistoryRequest struct {
 		ID     string `json:"id"`               // an ID prefix of the listing, the draft, or the draft's proposal
 		Newest bool   `json:"newest,omitempty"` // sort the latest first
 		Page
 	}
-	// HistoryA is a page of edits.
-	HistoryA struct {
+	// HistoryResponse is a page of edits.
+	HistoryResponse struct {
 		Edits []Revision `json:"edits"`
 		Next  string     `json:"next,omitempty"`
 	}
 
-	// TextQ requests a version of a listing or a draft, with the author of each part of its text.
-	TextQ struct {
+	// TextRequest requests a version of a listing or a draft, with the author of each part of its text.
+	TextRequest struct {
 		ID    string `json:"id"`              // an ID prefix of the listing, the draft, or the draft's proposal
 		At    string `json:"at,omitempty"`    // the edit after which to show it; empty for the current version
 		Since string `json:"since,omitempty"` // an earlier edit to compare it with
 	}
-	// TextA is a version of a listing or a draft.
-	TextA struct {
+	// TextResponse is a version of a listing or a draft.
+	TextResponse struct {
 		Text    string      `json:"text"`
 		Version []record.ID `json:"version"` // identifies this version, for a command that edits it
 		Written []Written   `json:"written"`
@@ -69,21 +69,21 @@ type (
 	}
 )
 
-func listEdits(v *View, q HistoryQ) (HistoryA, error) {
-	out := HistoryA{Edits: []Revision{}}
-	id, err := v.findDocument(q.ID)
+func listEdits(pr *Presenter, q HistoryRequest) (HistoryResponse, error) {
+	out := HistoryResponse{Edits: []Revision{}}
+	id, err := pr.findDocument(q.ID)
 	if err != nil {
 		return out, err
 	}
-	all := v.Coop.Library().History(id)
+	all := pr.Coop.Library().History(id)
 	q.Limit = min(q.Limit, defaultPageSize) // each revision needs a whole version of the text
 	order := cmp.Compare[int]
 	if q.Newest {
 		order = func(a, b int) int { return cmp.Compare(b, a) }
 	}
 	page, err := newPager(q.Page, order, func(typed string) (int, error) {
-		last, err := v.FindRecord(typed)
-		ref, _ := v.Coop.History().Find(last)
+		last, err := pr.FindRecord(typed)
+		ref, _ := pr.Coop.History().Find(last)
 		at := slices.Index(all, ref)
 		if err == nil && at < 0 {
 			err = reason.New("version/no-edit", last)
@@ -100,8 +100,8 @@ func listEdits(v *View, q HistoryQ) (HistoryA, error) {
 	if len(rows) == 0 {
 		return out, nil
 	}
-	for _, r := range v.Coop.Library().Revisions(id, slices.Min(rows), len(rows)) {
-		out.Edits = append(out.Edits, v.revision(r))
+	for _, r := range pr.Coop.Library().Revisions(id, slices.Min(rows), len(rows)) {
+		out.Edits = append(out.Edits, pr.revision(r))
 	}
 	if q.Newest {
 		slices.Reverse(out.Edits)
@@ -113,33 +113,33 @@ func listEdits(v *View, q HistoryQ) (HistoryA, error) {
 }
 
 // getText returns a document's text after an edit, or its current text.
-func getText(v *View, q TextQ) (out TextA, err error) {
-	id, err := v.findDocument(q.ID)
+func getText(pr *Presenter, q TextRequest) (out TextResponse, err error) {
+	id, err := pr.findDocument(q.ID)
 	if err != nil {
 		return out, err
 	}
-	is, at, err := v.contentAt(id, q.At)
+	is, at, err := pr.contentAt(id, q.At)
 	if err != nil {
 		return out, err
 	}
-	written, err := v.Coop.Library().Written(id, at, "text")
+	written, err := pr.Coop.Library().Written(id, at, "text")
 	if err != nil {
 		return out, err
 	}
-	out = TextA{Text: is.text, Version: at, Written: []Written{}}
+	out = TextResponse{Text: is.text, Version: at, Written: []Written{}}
 	if at == nil {
-		out.Version = v.Coop.Library().Version(id)
+		out.Version = pr.Coop.Library().Version(id)
 	}
 	for _, w := range written {
-		out.Written = append(out.Written, Written{w.Text, v.edit(w.Edit)})
+		out.Written = append(out.Written, Written{w.Text, pr.edit(w.Edit)})
 	}
-	if _, ok := v.State.Listings.Get(id); ok {
+	if _, ok := pr.State.Listings.Get(id); ok {
 		out.Fields = describeChanges(is.value.Since(document.Value{}))
 	}
 	if q.Since == "" {
 		return out, nil
 	}
-	was, _, err := v.contentAt(id, q.Since)
+	was, _, err := pr.contentAt(id, q.Since)
 	if err == nil {
 		out.Changes = describeChanges(append(is.value.Since(was.value), document.Between(was.text, is.text)...))
 	}
@@ -154,15 +154,15 @@ type documentContent struct {
 
 // contentAt returns a document's content and version after an edit. For an empty edit it returns the current content
 // and a nil version.
-func (v *View) contentAt(id record.ID, edit string) (is documentContent, at []record.ID, err error) {
+func (pr *Presenter) contentAt(id record.ID, edit string) (is documentContent, at []record.ID, err error) {
 	if edit != "" {
-		named, err := v.FindRecord(edit)
+		named, err := pr.FindRecord(edit)
 		if err != nil {
 			return is, nil, err
 		}
 		at = []record.ID{named}
 	}
-	library := v.Coop.Library()
+	library := pr.Coop.Library()
 	passages, err := library.Passages(id, at, "text")
 	if err != nil {
 		return is, nil, err
@@ -176,8 +176,8 @@ func (v *View) contentAt(id record.ID, edit string) (is documentContent, at []re
 	return is, at, err
 }
 
-func (v *View) revision(r document.Revision) Revision {
-	return Revision{Edit: v.edit(r.Edit), Changes: describeChanges(r.Differences)}
+func (pr *Presenter) revision(r document.Revision) Revision {
+	return Revision{Edit: pr.edit(r.Edit), Changes: describeChanges(r.Differences)}
 }
 
 // describeChanges converts differences for a response.
@@ -189,10 +189,10 @@ func describeChanges(all []document.Difference) []Change {
 	return out
 }
 
-func (v *View) edit(ref history.Ref) Edit {
-	at := v.Coop.History().At(ref)
+func (pr *Presenter) edit(ref history.Ref) Edit {
+	at := pr.Coop.History().At(ref)
 	out := Edit{ID: at.ID, Time: timeOf(at.Time)}
-	out.Author, out.Device = v.ownerOf(at.Device)
+	out.Author, out.Device = pr.ownerOf(at.Device)
 	return out
 }
 

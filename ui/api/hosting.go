@@ -13,28 +13,28 @@ import (
 )
 
 type (
-	// HostA describes the co-op's always-on node.
-	HostA struct {
-		Name      string     `json:"name"`               // its domain name, or empty if there is none
-		Node      *Who       `json:"node,omitempty"`     // the archive that it is
-		Connected bool       `json:"connected"`          // whether this device is connected to it, or is it
-		Teller    bool       `json:"teller"`             // whether it is a teller
-		App       bool       `json:"app"`                // whether it is the address of the phone app
-		Powers    []*Said    `json:"powers"`             // what whoever controls it could do
-		Proposal  *record.ID `json:"proposal,omitempty"` // an open proposal to add, replace or remove it
+	// HostResponse describes the co-op's always-on node.
+	HostResponse struct {
+		Name      string       `json:"name"`               // its domain name, or empty if there is none
+		Node      *Who         `json:"node,omitempty"`     // the archive that it is
+		Connected bool         `json:"connected"`          // whether this device is connected to it, or is it
+		Teller    bool         `json:"teller"`             // whether it is a teller
+		App       bool         `json:"app"`                // whether it is the address of the phone app
+		Powers    []*Localized `json:"powers"`             // what whoever controls it could do
+		Proposal  *record.ID   `json:"proposal,omitempty"` // an open proposal to add, replace or remove it
 		// a warning that the served phone app is not the one that came with this program
-		AppDiffers *Said `json:"app_differs,omitempty"`
+		AppDiffers *Localized `json:"app_differs,omitempty"`
 		// what fails in its background, as it last reported to this device; only admins are told
-		Faults []*Said `json:"faults,omitempty"`
+		Faults []*Localized `json:"faults,omitempty"`
 	}
 
-	// ConnectHostQ names a computer that was set up as an always-on node.
-	ConnectHostQ struct {
+	// ConnectHostRequest names a computer that was set up as an always-on node.
+	ConnectHostRequest struct {
 		Name string `json:"name"` // its domain name
 	}
 
-	// ConnectHostA describes the computer that answered.
-	ConnectHostA struct {
+	// ConnectHostResponse describes the computer that answered.
+	ConnectHostResponse struct {
 		Name   string     `json:"name"`
 		Device record.Key `json:"device"`
 		Code   string     `json:"code"` // the verification code, which must be the one that the computer printed
@@ -42,20 +42,20 @@ type (
 	}
 )
 
-func getHost(v *View, _ Nothing) (HostA, error) {
-	people := v.State.People
-	out := HostA{Name: people.Bylaws.Text(member.HostName), AppDiffers: v.localize(v.AppDiffers)}
-	out.Faults = appendEach(nil, v.HostFaults(), v.localize)
+func getHost(pr *Presenter, _ Nothing) (HostResponse, error) {
+	people := pr.State.People
+	out := HostResponse{Name: people.Bylaws.Text(member.HostName), AppDiffers: pr.localize(pr.AppDiffers)}
+	out.Faults = appendEach(nil, pr.HostFaults(), pr.localize)
 	out.App = people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(out.Name)
-	if m, ok := v.AlwaysOn(); ok {
-		out.Node, out.Teller = new(v.who(m.ID)), people.IsTeller(m.ID)
-		out.Connected = facts.HostAway(v.Desk) == nil
+	if m, ok := pr.AlwaysOn(); ok {
+		out.Node, out.Teller = new(pr.who(m.ID)), people.IsTeller(m.ID)
+		out.Connected = facts.HostAway(pr.View) == nil
 	}
-	out.Powers = nonNil(hostPowers(v, []proposal.Effect{
+	out.Powers = nonNil(hostPowers(pr, []proposal.Effect{
 		{Kind: proposal.EffectBylaw, Name: member.HostName, Text: out.Name},
 		{Kind: proposal.EffectTellers, Keys: people.Tellers},
 	}))
-	for _, p := range v.Open() {
+	for _, p := range pr.Open() {
 		if _, ok := desk.ClauseSetBy(p.Effects, member.HostName); ok {
 			out.Proposal = idOf(p.ID)
 		}
@@ -63,16 +63,16 @@ func getHost(v *View, _ Nothing) (HostA, error) {
 	return out, nil
 }
 
-func hostPowers(v *View, effects []proposal.Effect) []*Said {
-	return appendEach(nil, v.HostPowers(effects), v.localize)
+func hostPowers(pr *Presenter, effects []proposal.Effect) []*Localized {
+	return appendEach(nil, pr.HostPowers(effects), pr.localize)
 }
 
-func (s *Server) connectHost(ctx context.Context, q ConnectHostQ) (out ConnectHostA, err error) {
+func (s *Server) connectHost(ctx context.Context, q ConnectHostRequest) (out ConnectHostResponse, err error) {
 	var unable error
-	unread := s.node.Read(ctx, func(d *desk.Desk) {
-		unable = d.NotIn
-		if d.Me.ID != (record.ID{}) {
-			unable = d.CheckNewWork()
+	unread := s.node.Read(ctx, func(v *desk.View) {
+		unable = v.NotIn
+		if v.Me.ID != (record.ID{}) {
+			unable = v.CheckNewWork()
 		}
 	})
 	out.Name, err = member.TidyHostName(q.Name)
@@ -92,9 +92,9 @@ func (s *Server) connectHost(ctx context.Context, q ConnectHostQ) (out ConnectHo
 // hostedAt returns the value of a clause that names a site, or "" if there is nothing that this process can check.
 func (s *Server) hostedAt(ctx context.Context, clause string) string {
 	var text string
-	err := s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State != nil && d.Known {
-			text = d.State.People.Bylaws.Text(clause)
+	err := s.node.Read(ctx, func(v *desk.View) {
+		if v.State != nil && v.Known {
+			text = v.State.People.Bylaws.Text(clause)
 		}
 	})
 	if err != nil || s.process.Hosting == nil {
@@ -118,11 +118,11 @@ func (s *Server) checkHost(ctx context.Context) (string, *reason.Reason) {
 }
 
 // checkUpkeep names the most urgent failure that the always-on node has reported.
-func checkUpkeep(d *desk.Desk) (string, *reason.Reason) {
-	if d.State == nil {
+func checkUpkeep(v *desk.View) (string, *reason.Reason) {
+	if v.State == nil {
 		return "", nil
 	}
-	if faults := d.HostFaults(); faults != nil {
+	if faults := v.HostFaults(); faults != nil {
 		return CheckIll, faults[0]
 	}
 	return "", nil

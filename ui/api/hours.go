@@ -34,17 +34,17 @@ type (
 		Who Who       `json:"who"`
 		Day string    `json:"day"` // YYYY-MM-DD
 		Worked
-		Note    string    `json:"note,omitempty"`
-		Shift   *Thing    `json:"shift,omitempty"`
-		Status  string    `json:"status"`           // waiting, confirmed, declined or withdrawn
-		Version uint32    `json:"version"`          // how often it was corrected
-		By      Who       `json:"by"`               // who gave it that status
-		Answer  string    `json:"answer,omitempty"` // their reason
-		Time    time.Time `json:"time"`
-		Minuted bool      `json:"minuted"` // whether that is committed
+		Note      string    `json:"note,omitempty"`
+		Shift     *Item     `json:"shift,omitempty"`
+		Status    string    `json:"status"`           // waiting, confirmed, declined or withdrawn
+		Version   uint32    `json:"version"`          // how often it was corrected
+		By        Who       `json:"by"`               // who gave it that status
+		Answer    string    `json:"answer,omitempty"` // their reason
+		Time      time.Time `json:"time"`
+		Committed bool      `json:"minuted"` // whether that is committed
 
-		Client *Thing     `json:"client,omitempty"`
-		Job    *Thing     `json:"job,omitempty"`
+		Client *Item      `json:"client,omitempty"`
+		Job    *Item      `json:"job,omitempty"`
 		Kind   string     `json:"kind,omitempty"` // travel, leave, sick, absence if that is private, or empty for work
 		Twin   *record.ID `json:"twin,omitempty"` // another entry of that day that may be for the same work
 
@@ -53,8 +53,8 @@ type (
 		VisitCancelled bool `json:"visit_cancelled,omitempty"` // whether it is for a visit that was cancelled
 	}
 
-	// HoursQ selects entries of hours worked.
-	HoursQ struct {
+	// HoursRequest selects entries of hours worked.
+	HoursRequest struct {
 		Who       string `json:"who,omitempty"`        // a name or an ID prefix; empty for everyone
 		ToConfirm bool   `json:"to_confirm,omitempty"` // only the waiting ones that the user may confirm
 		Search    string `json:"search,omitempty"`     // text in the note
@@ -63,27 +63,27 @@ type (
 		Page
 	}
 
-	// HoursA is a page of entries, the one added last first.
-	HoursA struct {
+	// HoursResponse is a page of entries, the one added last first.
+	HoursResponse struct {
 		Entries []HoursEntry `json:"entries"`
 		Next    string       `json:"next,omitempty"`
 	}
 
-	// HoursEntryA is an entry in full.
-	HoursEntryA struct {
+	// HoursEntryResponse is an entry in full.
+	HoursEntryResponse struct {
 		HoursEntry
 		History    []HoursEntry `json:"history"`     // its latest 50 states, from the current one back
 		MayConfirm bool         `json:"may_confirm"` // whether the user may confirm, decline and correct it
 	}
 
-	// HoursTotalsQ selects days.
-	HoursTotalsQ struct {
+	// HoursTotalsRequest selects days.
+	HoursTotalsRequest struct {
 		From string `json:"from,omitempty"` // a date; defaults to the start of the last day's financial year
 		To   string `json:"to,omitempty"`   // the last day; defaults to today
 	}
 
-	// HoursTotalsA has the totals of the people who worked on those days, by name.
-	HoursTotalsA struct {
+	// HoursTotalsResponse has the totals of the people who worked on those days, by name.
+	HoursTotalsResponse struct {
 		From   string       `json:"from"`
 		To     string       `json:"to"`
 		Totals []HoursTotal `json:"totals"`
@@ -99,25 +99,25 @@ type (
 
 func worked(minutes int64) Worked { return Worked{minutes, desk.FormatMinutes(minutes)} }
 
-func (v *View) hoursEntry(e hours.Entry) HoursEntry {
-	committed, ok := v.State.Minuted.Hours.Entries.Get(e.ID)
-	p := v.State.Hours.PurposeOf(e)
+func (pr *Presenter) hoursEntry(e hours.Entry) HoursEntry {
+	committed, ok := pr.State.Committed.Hours.Entries.Get(e.ID)
+	p := pr.State.Hours.PurposeOf(e)
 	out := HoursEntry{
-		ID: e.ID, Who: v.who(e.Worker), Day: e.Day.String(), Worked: worked(e.Minutes), Note: e.Note,
-		Shift: v.thing(e.Slot.Shift), Status: string(e.Status), Version: e.Version, By: v.who(e.By), Answer: e.Answer,
-		Time: time.UnixMilli(e.Time).UTC(), Minuted: ok && committed.Changes >= e.Changes,
-		Client: v.clientThing(p.Client), Kind: string(p.Kind), BilledAs: p.Price,
+		ID: e.ID, Who: pr.who(e.Worker), Day: e.Day.String(), Worked: worked(e.Minutes), Note: e.Note,
+		Shift: pr.item(e.Slot.Shift), Status: string(e.Status), Version: e.Version, By: pr.who(e.By), Answer: e.Answer,
+		Time: time.UnixMilli(e.Time).UTC(), Committed: ok && committed.Changes >= e.Changes,
+		Client: pr.clientItem(p.Client), Kind: string(p.Kind), BilledAs: p.Price,
 	}
-	if j, ok := v.State.Clients.Jobs.Get(e.Slot.Shift); ok {
-		visit, _ := v.Visit(j, bank.Day(e.Slot.Number))
+	if j, ok := pr.State.Clients.Jobs.Get(e.Slot.Shift); ok {
+		visit, _ := pr.Visit(j, bank.Day(e.Slot.Number))
 		out.Job = out.Shift
 		out.Shift = nil
 		out.VisitCancelled = visit.Cancelled
 	}
-	if twin, ok := v.TwinOf(e); ok {
+	if twin, ok := pr.TwinOf(e); ok {
 		out.Twin = &twin.ID
 	}
-	if v.isPrivateAbsence(e) {
+	if pr.isPrivateAbsence(e) {
 		out.Kind = "absence"
 		out.Note = ""
 		out.Answer = ""
@@ -126,14 +126,14 @@ func (v *View) hoursEntry(e hours.Entry) HoursEntry {
 }
 
 // seesSickness reports whether the user is shown a worker's leave and sickness apart. The zero ID means all workers.
-func (v *View) seesSickness(worker record.ID) bool {
-	return worker == v.Me.ID || v.Me.Holds(member.Treasurer)
+func (pr *Presenter) seesSickness(worker record.ID) bool {
+	return worker == pr.Me.ID || pr.Me.Holds(member.Treasurer)
 }
 
 // isPrivateAbsence reports whether e is an absence whose kind and notes the user is not shown.
-func (v *View) isPrivateAbsence(e hours.Entry) bool {
-	return !v.seesSickness(e.Worker) && v.State.Hours.PurposeOf(e).Kind.Absent() &&
-		!hours.ConfirmersOf(v.State.People).May(v.Me.ID, e.Worker)
+func (pr *Presenter) isPrivateAbsence(e hours.Entry) bool {
+	return !pr.seesSickness(e.Worker) && pr.State.Hours.PurposeOf(e).Kind.Absent() &&
+		!hours.ConfirmersOf(pr.State.People).May(pr.Me.ID, e.Worker)
 }
 
 // hoursFilter selects the hours of one worker and one client. A zero ID selects all.
@@ -143,25 +143,25 @@ func (f hoursFilter) has(worker, client record.ID) bool {
 	return cmp.Or(f.worker, worker) == worker && cmp.Or(f.client, client) == client
 }
 
-func (v *View) hoursFilter(worker, client string) (f hoursFilter, err error) {
+func (pr *Presenter) hoursFilter(worker, client string) (f hoursFilter, err error) {
 	if worker != "" {
-		m, unknown := desk.FindMember(v.State, worker)
+		m, unknown := desk.FindMember(pr.State, worker)
 		f.worker, err = m.ID, unknown
 	}
 	if client != "" {
-		c, unknown := v.FindClient(client)
+		c, unknown := pr.FindClient(client)
 		f.client, err = c.ID, cmp.Or(err, unknown)
 	}
 	return f, err
 }
 
 // hoursOfMonth returns a month's waiting and confirmed entries, the one added last first.
-func (v *View) hoursOfMonth(month string, only hoursFilter) (iter.Seq[hours.Entry], error) {
+func (pr *Presenter) hoursOfMonth(month string, only hoursFilter) (iter.Seq[hours.Entry], error) {
 	first, last, err := daysOfMonth(month)
 	var all []hours.Entry
-	for r := range v.State.Hours.During(first, last) {
+	for r := range pr.State.Hours.During(first, last) {
 		if only.has(r.Worker, r.Client) {
-			e, _ := v.State.Hours.Entries.Get(r.ID)
+			e, _ := pr.State.Hours.Entries.Get(r.ID)
 			all = append(all, e)
 		}
 	}
@@ -169,70 +169,70 @@ func (v *View) hoursOfMonth(month string, only hoursFilter) (iter.Seq[hours.Entr
 	return slices.Values(all), err
 }
 
-func listHours(v *View, q HoursQ) (out HoursA, err error) {
-	only, err := v.hoursFilter(q.Who, q.Client)
-	all, search := v.State.Hours.Of(only.worker), text.Fold(strings.TrimSpace(q.Search))
+func listHours(pr *Presenter, q HoursRequest) (out HoursResponse, err error) {
+	only, err := pr.hoursFilter(q.Who, q.Client)
+	all, search := pr.State.Hours.Of(only.worker), text.Fold(strings.TrimSpace(q.Search))
 	if err == nil && q.Month != "" {
-		all, err = v.hoursOfMonth(q.Month, only)
+		all, err = pr.hoursOfMonth(q.Month, only)
 	} else if q.ToConfirm {
-		all = slices.Values(v.HoursToConfirm())
+		all = slices.Values(pr.HoursToConfirm())
 	}
 	if err != nil {
 		return out, err
 	}
 	if q.ToConfirm && q.Month != "" {
-		confirmers := hours.ConfirmersOf(v.State.People)
+		confirmers := hours.ConfirmersOf(pr.State.People)
 		all = filter(all, func(e hours.Entry) bool {
-			return e.Status == hours.Waiting && confirmers.May(v.Me.ID, e.Worker)
+			return e.Status == hours.Waiting && confirmers.May(pr.Me.ID, e.Worker)
 		})
 	}
 	matching := filter(all, func(e hours.Entry) bool {
-		found := search == "" || (strings.Contains(text.Fold(e.Note), search) && !v.isPrivateAbsence(e))
-		return found && only.has(e.Worker, v.State.Hours.PurposeOf(e).Client)
+		found := search == "" || (strings.Contains(text.Fold(e.Note), search) && !pr.isPrivateAbsence(e))
+		return found && only.has(e.Worker, pr.State.Hours.PurposeOf(e).Client)
 	})
-	out.Entries, out.Next, err = pageByRank(v, q.Page, matching, desk.FindHours,
-		func(e hours.Entry) (int64, record.ID) { return e.Rank, e.ID }, v.hoursEntry)
+	out.Entries, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindHours,
+		func(e hours.Entry) (int64, record.ID) { return e.Rank, e.ID }, pr.hoursEntry)
 	return out, err
 }
 
-func getHoursEntry(v *View, q IDQ) (out HoursEntryA, err error) {
-	e, err := desk.FindHours(v.State, q.ID)
+func getHoursEntry(pr *Presenter, q IDRequest) (out HoursEntryResponse, err error) {
+	e, err := desk.FindHours(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
-	out.HoursEntry, out.MayConfirm = v.hoursEntry(e), hours.ConfirmersOf(v.State.People).May(v.Me.ID, e.Worker)
-	for state := range v.State.Hours.History(e) {
-		if out.History = append(out.History, v.hoursEntry(state)); len(out.History) == maxHoursHistory {
+	out.HoursEntry, out.MayConfirm = pr.hoursEntry(e), hours.ConfirmersOf(pr.State.People).May(pr.Me.ID, e.Worker)
+	for state := range pr.State.Hours.History(e) {
+		if out.History = append(out.History, pr.hoursEntry(state)); len(out.History) == maxHoursHistory {
 			break
 		}
 	}
 	return out, nil
 }
 
-func totalHours(v *View, q HoursTotalsQ) (out HoursTotalsA, err error) {
+func totalHours(pr *Presenter, q HoursTotalsRequest) (out HoursTotalsResponse, err error) {
 	invalid := reason.New("hours/days")
-	last, err := parse.Day(cmp.Or(q.To, v.Today().String()))
+	last, err := parse.Day(cmp.Or(q.To, pr.Today().String()))
 	if err != nil {
 		return out, parse.Or(err, invalid)
 	}
-	first, err := parse.Day(cmp.Or(q.From, v.State.YearEnv().Of(bank.DayOf(last)).FirstDay().String()))
+	first, err := parse.Day(cmp.Or(q.From, pr.State.YearEnv().Of(bank.DayOf(last)).FirstDay().String()))
 	if err != nil {
 		return out, parse.Or(err, invalid)
 	}
 	if first.After(last) {
 		return out, invalid
 	}
-	out = HoursTotalsA{From: first.Format(time.DateOnly), To: last.Format(time.DateOnly), Totals: []HoursTotal{}}
+	out = HoursTotalsResponse{From: first.Format(time.DateOnly), To: last.Format(time.DateOnly), Totals: []HoursTotal{}}
 	waiting := map[record.ID]int64{}
-	for e := range v.State.Hours.Unconfirmed() {
-		if bank.DayOf(first) <= e.Day && e.Day <= bank.DayOf(last) && v.State.Hours.PurposeOf(e).Kind == hours.Work {
+	for e := range pr.State.Hours.Unconfirmed() {
+		if bank.DayOf(first) <= e.Day && e.Day <= bank.DayOf(last) && pr.State.Hours.PurposeOf(e).Kind == hours.Work {
 			waiting[e.Worker] += e.Minutes
 		}
 	}
 	from, until := bank.DayOf(first).Time(), (bank.DayOf(last) + 1).Time()
-	for id := range v.State.People.Members.All() {
-		if confirmed := v.State.Hours.Worked(id, from, until, math.MaxUint64); confirmed+waiting[id] > 0 {
-			out.Totals = append(out.Totals, HoursTotal{v.who(id), worked(confirmed), worked(waiting[id])})
+	for id := range pr.State.People.Members.All() {
+		if confirmed := pr.State.Hours.Worked(id, from, until, math.MaxUint64); confirmed+waiting[id] > 0 {
+			out.Totals = append(out.Totals, HoursTotal{pr.who(id), worked(confirmed), worked(waiting[id])})
 		}
 	}
 	slices.SortStableFunc(out.Totals, func(a, b HoursTotal) int { return compareNames(a.Who, b.Who) })

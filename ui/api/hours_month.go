@@ -14,15 +14,15 @@ import (
 )
 
 type (
-	// HoursMonthQ selects a month, and optionally one worker or client.
-	HoursMonthQ struct {
+	// HoursMonthRequest selects a month, and optionally one worker or client.
+	HoursMonthRequest struct {
 		Month  string `json:"month,omitempty"` // YYYY-MM; defaults to this one
 		Who    string `json:"who,omitempty"`
 		Client string `json:"client,omitempty"`
 	}
 
-	// HoursMonthA sums a month's hours. Its lists are sorted by name.
-	HoursMonthA struct {
+	// HoursMonthResponse sums a month's hours. Its lists are sorted by name.
+	HoursMonthResponse struct {
 		Month   string     `json:"month"`
 		Total   HoursSum   `json:"total"`
 		Workers []HoursSum `json:"workers"`
@@ -33,7 +33,7 @@ type (
 	// HoursSum has confirmed time by its kind, and the time of all kinds that waits for confirmation.
 	HoursSum struct {
 		Who     *Who   `json:"who,omitempty"`
-		Client  *Thing `json:"client,omitempty"`
+		Client  *Item  `json:"client,omitempty"`
 		Work    Worked `json:"work"`
 		Travel  Worked `json:"travel"`
 		Leave   Worked `json:"leave,omitzero"` // only for the worker and treasurers
@@ -64,7 +64,7 @@ func (s minuteSums) plus(r hours.Row) minuteSums {
 	return s
 }
 
-func (s minuteSums) of(who *Who, c *Thing, withSickness bool) HoursSum {
+func (s minuteSums) of(who *Who, c *Item, withSickness bool) HoursSum {
 	out := HoursSum{
 		Who: who, Client: c, Work: worked(s.work), Travel: worked(s.travel), Absence: worked(s.leave + s.sick),
 		Waiting: worked(s.waiting),
@@ -90,9 +90,9 @@ type workday struct {
 	day            bank.Day
 }
 
-func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
-	first, last, badMonth := daysOfMonth(cmp.Or(q.Month, v.Now.In(time.Local).Format("2006-01")))
-	only, err := v.hoursFilter(q.Who, q.Client)
+func sumMonth(pr *Presenter, q HoursMonthRequest) (out HoursMonthResponse, err error) {
+	first, last, badMonth := daysOfMonth(cmp.Or(q.Month, pr.Now.In(time.Local).Format("2006-01")))
+	only, err := pr.hoursFilter(q.Who, q.Client)
 	if err := cmp.Or(badMonth, err); err != nil {
 		return out, err
 	}
@@ -100,7 +100,7 @@ func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
 	workers := map[record.ID]minuteSums{}
 	clients := map[record.ID]minuteSums{}
 	entries := map[workday]int{}
-	for r := range v.State.Hours.During(first, last) {
+	for r := range pr.State.Hours.During(first, last) {
 		if !only.has(r.Worker, r.Client) {
 			continue
 		}
@@ -112,23 +112,23 @@ func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
 			entries[workday{r.Worker, r.Client, r.Day}]++
 		}
 	}
-	out = HoursMonthA{
+	out = HoursMonthResponse{
 		Month: first.Time().Format("2006-01"), Workers: []HoursSum{}, Clients: []HoursSum{},
-		Total:   total.of(nil, v.clientThing(only.client), v.seesSickness(only.worker)),
-		Missing: v.missingVisits(only, first, last, entries),
+		Total:   total.of(nil, pr.clientItem(only.client), pr.seesSickness(only.worker)),
+		Missing: pr.missingVisits(only, first, last, entries),
 	}
 	if q.Who != "" {
-		out.Total.Who = new(v.who(only.worker))
+		out.Total.Who = new(pr.who(only.worker))
 	}
-	for id := range v.State.People.Members.All() {
+	for id := range pr.State.People.Members.All() {
 		if sum, ok := workers[id]; ok {
-			out.Workers = append(out.Workers, sum.of(new(v.who(id)), nil, v.seesSickness(id)))
+			out.Workers = append(out.Workers, sum.of(new(pr.who(id)), nil, pr.seesSickness(id)))
 		}
 	}
 	slices.SortStableFunc(out.Workers, func(a, b HoursSum) int { return compareNames(*a.Who, *b.Who) })
-	for _, c := range append([]client.Client{{}}, v.Clients()...) {
+	for _, c := range append([]client.Client{{}}, pr.Clients()...) {
 		if sum, ok := clients[c.ID]; ok {
-			out.Clients = append(out.Clients, sum.of(nil, v.clientThing(c.ID), true))
+			out.Clients = append(out.Clients, sum.of(nil, pr.clientItem(c.ID), true))
 		}
 	}
 	return out, nil
@@ -136,8 +136,8 @@ func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
 
 // missingVisits returns visits that lack hours. It looks only at the workdays with fewer entries than visits, because
 // reading each entry of a large co-op would take longer than the rest of the page.
-func (v *View) missingVisits(only hoursFilter, first, last bank.Day, entries map[workday]int) []Visit {
-	all := v.Visits(only.worker, first, min(last, v.Today()))
+func (pr *Presenter) missingVisits(only hoursFilter, first, last bank.Day, entries map[workday]int) []Visit {
+	all := pr.Visits(only.worker, first, min(last, pr.Today()))
 	for _, x := range all {
 		for _, who := range x.Workers {
 			entries[workday{who, x.Job.Client, x.Day}]--
@@ -148,8 +148,8 @@ func (v *View) missingVisits(only hoursFilter, first, last bank.Day, entries map
 			return !only.has(who, x.Job.Client) || entries[workday{who, x.Job.Client, x.Day}] >= 0
 		})
 	}
-	open := v.WithoutHours(all)
+	open := pr.WithoutHours(all)
 	return convertAll(open[:min(len(open), maxMissingVisits)], func(x client.Visit) Visit {
-		return v.visit(x, x.Workers)
+		return pr.visit(x, x.Workers)
 	})
 }

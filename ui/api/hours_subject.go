@@ -16,9 +16,9 @@ func hoursSubject() subject {
 	}
 }
 
-func hoursRows(v *View, p *rowPage) error {
+func hoursRows(pr *Presenter, p *rowPage) error {
 	rank := func(e hours.Entry) int64 { return e.Rank }
-	return addRows(p, v.State.Hours.Entries, rank, v.hoursEntry)
+	return addRows(p, pr.State.Hours.Entries, rank, pr.hoursEntry)
 }
 
 func (e HoursEntry) cells() []cell {
@@ -26,6 +26,6 @@ func (e HoursEntry) cells() []cell {
 		personColumn.with(e.Who), dayColumn.with(e.Day),
 		column{name: "hours", title: "Hours worked"}.with(e.Hours), forPrograms("minutes", e.Minutes),
 		noteColumn.with(e.Note), statusColumn.with(e.Status), forPrograms("by", e.By), idColumn.with(e.ID),
-		forPrograms("client", cmp.Or(e.Client, &Thing{}).Title), forPrograms("kind", e.Kind),
+		forPrograms("client", cmp.Or(e.Client, &Item{}).Title), forPrograms("kind", e.Kind),
 	}
 }

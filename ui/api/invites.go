@@ -13,30 +13,30 @@ import (
 type (
 	// Invite is an invitation.
 	Invite struct {
-		Key     record.Key `json:"key"`
-		By      Who        `json:"by"`
-		Uses    uint32     `json:"uses"`
-		Used    uint32     `json:"used"`
-		Expires *time.Time `json:"expires,omitempty"`
-		Asks    bool       `json:"asks,omitempty"` // whether a sponsor must approve each join request
-		State   string     `json:"state"`          // "open", "used up", "taken back" or "ended"
-		Minuted bool       `json:"minuted"`        // whether its creation is committed
+		Key       record.Key `json:"key"`
+		By        Who        `json:"by"`
+		Uses      uint32     `json:"uses"`
+		Used      uint32     `json:"used"`
+		Expires   *time.Time `json:"expires,omitempty"`
+		Asks      bool       `json:"asks,omitempty"` // whether a sponsor must approve each join request
+		State     string     `json:"state"`          // "open", "used up", "taken back" or "ended"
+		Committed bool       `json:"minuted"`        // whether its creation is committed
 	}
 
-	// InvitesQ filters invitations.
-	InvitesQ struct {
+	// InvitesRequest filters invitations.
+	InvitesRequest struct {
 		State string `json:"state,omitempty"` // only those in this state, such as "open"
 		Page
 	}
 
-	// InvitesA is a page of invitations.
-	InvitesA struct {
+	// InvitesResponse is a page of invitations.
+	InvitesResponse struct {
 		Invites []Invite `json:"invites"`
 		Next    string   `json:"next,omitempty"`
 	}
 
-	// InviteQ creates an invitation.
-	InviteQ struct {
+	// InviteRequest creates an invitation.
+	InviteRequest struct {
 		Uses   int    `json:"uses,omitempty"`   // how many people may join with it, at least 1
 		Hours  int    `json:"hours,omitempty"`  // how long it is valid; 0 uses the default of the bylaws
 		Asks   bool   `json:"asks,omitempty"`   // whether a sponsor must approve each join request
@@ -49,13 +49,13 @@ type (
 		WithAddress bool `json:"with_address,omitempty"`
 	}
 
-	// InviteA holds a new invitation code.
-	InviteA struct {
-		ID      record.ID `json:"id"`
-		Code    string    `json:"code"`
-		Uses    int       `json:"uses"`
-		Expires time.Time `json:"expires"`
-		ShutOut *Said     `json:"shut_out,omitempty"`
+	// InviteResponse holds a new invitation code.
+	InviteResponse struct {
+		ID      record.ID  `json:"id"`
+		Code    string     `json:"code"`
+		Uses    int        `json:"uses"`
+		Expires time.Time  `json:"expires"`
+		ShutOut *Localized `json:"shut_out,omitempty"`
 
 		// the URL that opens the code in the phone app; absent unless the bylaw app-address is set
 		AppLink string `json:"app_link,omitempty"`
@@ -66,39 +66,39 @@ type (
 	}
 )
 
-func listInvites(v *View, q InvitesQ) (out InvitesA, err error) {
+func listInvites(pr *Presenter, q InvitesRequest) (out InvitesResponse, err error) {
 	byKey := func(a, b member.Invitation) int { return a.Key.Compare(b.Key) }
-	page, err := newPager(q.Page, byKey, findIn(v, desk.FindInvite))
+	page, err := newPager(q.Page, byKey, findIn(pr, desk.FindInvite))
 	if err != nil {
 		return out, err
 	}
-	for _, i := range v.State.People.Invites.All() {
-		if q.State == "" || q.State == v.inviteState(i) {
+	for _, i := range pr.State.People.Invites.All() {
+		if q.State == "" || q.State == pr.inviteState(i) {
 			page.offer(i)
 		}
 	}
-	out.Invites, out.Next = convertPage(page, v.invite, func(row Invite) record.ID { return record.ID(row.Key) })
+	out.Invites, out.Next = convertPage(page, pr.invite, func(row Invite) record.ID { return record.ID(row.Key) })
 	return out, nil
 }
 
-func (v *View) invite(i member.Invitation) Invite {
-	return Invite{Key: i.Key, By: v.who(i.By), Uses: i.Uses, Used: i.Used, Asks: i.Asks, Expires: timeOf(i.Expires),
-		State: v.inviteState(i), Minuted: v.State.Minuted.People.Invites.Has(i.Key)}
+func (pr *Presenter) invite(i member.Invitation) Invite {
+	return Invite{Key: i.Key, By: pr.who(i.By), Uses: i.Uses, Used: i.Used, Asks: i.Asks, Expires: timeOf(i.Expires),
+		State: pr.inviteState(i), Committed: pr.State.Committed.People.Invites.Has(i.Key)}
 }
 
-func (v *View) inviteState(i member.Invitation) string {
+func (pr *Presenter) inviteState(i member.Invitation) string {
 	switch {
 	case i.Revoked:
 		return "taken back"
 	case i.Used >= i.Uses:
 		return "used up"
-	case i.Expires != 0 && i.Expires < v.Now.UnixMilli():
+	case i.Expires != 0 && i.Expires < pr.Now.UnixMilli():
 		return "ended"
 	}
 	return "open"
 }
 
-func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error) {
+func (s *Server) invite(ctx context.Context, q InviteRequest) (out InviteResponse, err error) {
 	phoneAddr, err := s.phoneAddrFor(ctx, q)
 	if err != nil {
 		return out, err
@@ -122,16 +122,16 @@ func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error)
 	return s.describeInvited(ctx, made)
 }
 
-func (s *Server) describeInvited(ctx context.Context, made node.Invited) (out InviteA, err error) {
-	out = InviteA{ID: made.ID, Code: made.Code, Uses: made.Uses, Expires: made.Expires.UTC()}
+func (s *Server) describeInvited(ctx context.Context, made node.Invited) (out InviteResponse, err error) {
+	out = InviteResponse{ID: made.ID, Code: made.Code, Uses: made.Uses, Expires: made.Expires.UTC()}
 	code, err := member.ParseInvite(made.Code)
 	if err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(d *desk.Desk) {
-		out.FromAfar = s.viewOf(d).InvitationFromAfar(code)
-		out.ForPhones = s.viewOf(d).InvitationForPhones(code)
-		out.ShutOut, out.AppLink = s.viewOf(d).localize(d.ShutOut), d.State.People.Bylaws.AppLink(made.Code)
+	err = s.node.Read(ctx, func(v *desk.View) {
+		out.FromAfar = s.presenterOf(v).InvitationFromAfar(code)
+		out.ForPhones = s.presenterOf(v).InvitationForPhones(code)
+		out.ShutOut, out.AppLink = s.presenterOf(v).localize(v.ShutOut), v.State.People.Bylaws.AppLink(made.Code)
 	})
 	return out, err
 }

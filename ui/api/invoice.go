@@ -53,11 +53,11 @@ type (
 		Fund     *Who      `json:"fund,omitempty"`
 		Category *Category `json:"category,omitempty"`
 
-		Status  string    `json:"status"`  // entered, corrected or withdrawn
-		Version record.ID `json:"version"` // the record that gave it that status
-		By      Who       `json:"by"`      // that record's author
-		Time    time.Time `json:"time"`
-		Minuted bool      `json:"minuted"` // whether this version is committed
+		Status    string    `json:"status"`  // entered, corrected or withdrawn
+		Version   record.ID `json:"version"` // the record that gave it that status
+		By        Who       `json:"by"`      // that record's author
+		Time      time.Time `json:"time"`
+		Committed bool      `json:"minuted"` // whether this version is committed
 
 		Payment *Settlement `json:"payment,omitempty"` // absent without a bank account or cash box
 
@@ -78,8 +78,8 @@ type (
 		InvoiceAmounts
 	}
 
-	// InvoicesQ selects invoices.
-	InvoicesQ struct {
+	// InvoicesRequest selects invoices.
+	InvoicesRequest struct {
 		Supplier string `json:"supplier,omitempty"` // a name or an ID prefix
 		Order    string `json:"order,omitempty"`    // only those that cover it and are not withdrawn
 		// words that must all occur in the number, the total, its texts, the supplier's name or the orders' titles
@@ -87,8 +87,8 @@ type (
 		Page
 	}
 
-	// InvoicesA is a page of invoices, the one entered last first.
-	InvoicesA struct {
+	// InvoicesResponse is a page of invoices, the one entered last first.
+	InvoicesResponse struct {
 		Invoices []Invoice `json:"invoices"`
 		Next     string    `json:"next,omitempty"`
 		Owed     *Amount   `json:"owed,omitempty"` // the balance of the supplier's account, if one was selected
@@ -102,8 +102,8 @@ type (
 		Amount
 	}
 
-	// InvoiceA is an invoice in full.
-	InvoiceA struct {
+	// InvoiceResponse is an invoice in full.
+	InvoiceResponse struct {
 		Invoice
 		Earlier   []Invoice        `json:"earlier"`   // up to 50 earlier versions, newest first
 		Summaries []InvoiceSummary `json:"summaries"` // of its orders
@@ -113,17 +113,17 @@ type (
 
 		// Only an invoice without an order has these, but any whose withdrawal is not booked has held.
 		Balance *PartyBalance `json:"balance,omitempty"` // over all invoices and payments
-		Held    *Said         `json:"held,omitempty"`    // what is not booked yet, and why
-		Late    *Said         `json:"late,omitempty"`    // set if a correction would count in a later year
-		Doubt   *Said         `json:"doubt,omitempty"`   // set if it may repeat a debt
+		Held    *Localized    `json:"held,omitempty"`    // what is not booked yet, and why
+		Late    *Localized    `json:"late,omitempty"`    // set if a correction would count in a later year
+		Doubt   *Localized    `json:"doubt,omitempty"`   // set if it may repeat a debt
 	}
 )
 
-func invoiceAmounts(v *View, a invoice.Amounts, unit string) InvoiceAmounts {
+func invoiceAmounts(pr *Presenter, a invoice.Amounts, unit string) InvoiceAmounts {
 	return InvoiceAmounts{
-		Total: v.amount(a.Total, unit), Goods: v.amount(a.Goods(), unit), Deposits: v.amount(a.Deposits, unit),
-		Returned: v.amount(a.Returned, unit), Shelf: v.amount(a.Shelf, unit), Delivery: v.amount(a.Delivery, unit),
-		Discount: v.amount(a.Discount, unit),
+		Total: pr.amount(a.Total, unit), Goods: pr.amount(a.Goods(), unit), Deposits: pr.amount(a.Deposits, unit),
+		Returned: pr.amount(a.Returned, unit), Shelf: pr.amount(a.Shelf, unit), Delivery: pr.amount(a.Delivery, unit),
+		Discount: pr.amount(a.Discount, unit),
 	}
 }
 
@@ -138,94 +138,95 @@ func invoiceStatus(in invoice.Invoice) string {
 	return "entered"
 }
 
-func (v *View) invoice(in invoice.Invoice) Invoice {
-	_, committed := v.State.Minuted.Invoices.Version(in.ID, in.Record)
+func (pr *Presenter) invoice(in invoice.Invoice) Invoice {
+	_, committed := pr.State.Committed.Invoices.Version(in.ID, in.Record)
 	out := Invoice{
-		ID: in.ID, Supplier: v.who(in.Supplier), Number: in.Number, Day: in.Day.String(), Unit: in.Unit,
-		InvoiceAmounts:  invoiceAmounts(v, in.Sum(), in.Unit),
+		ID: in.ID, Supplier: pr.who(in.Supplier), Number: in.Number, Day: in.Day.String(), Unit: in.Unit,
+		InvoiceAmounts:  invoiceAmounts(pr, in.Sum(), in.Unit),
 		DeliverySharing: cmp.Or(string(in.DeliverySharing), wish.SharingFund),
 		DiscountSharing: cmp.Or(string(in.DiscountSharing), wish.SharingFund),
-		Note:            in.Note, Photos: v.photos(in.Photos), Status: invoiceStatus(in), Version: in.Record,
-		Time: time.UnixMilli(in.Time).UTC(), Minuted: committed, Attached: v.Attached(in.Document),
-		By: v.who(in.By), Payment: v.invoiceSettlement(in),
+		Note:            in.Note, Photos: pr.photos(in.Photos), Status: invoiceStatus(in), Version: in.Record,
+		Time: time.UnixMilli(in.Time).UTC(), Committed: committed, Attached: pr.Attached(in.Document),
+		By: pr.who(in.By), Payment: pr.invoiceSettlement(in),
 	}
 	if in.IsDirect() {
-		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(v.who(in.Direct.Fund)), v.amount(0, in.Unit)
+		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(pr.who(in.Direct.Fund)), pr.amount(0, in.Unit)
 		out.Orders = []InvoicePart{}
-		out.Unapproved = !in.Withdrawn && v.State.Allowances.Held(in.ID, in.Supplier) > 0
+		out.Unapproved = !in.Withdrawn && pr.State.Allowances.Held(in.ID, in.Supplier) > 0
 	}
-	if c, held := desk.ChangeAwaiting(v.State, in); held {
+	if c, held := desk.ChangeAwaiting(pr.State, in); held {
 		out.Approval = string(c.Status)
 	}
 	if in.Withdrawn && in.IsDirect() && out.Approval != "" { // it still counts
-		debt, _ := desk.Debt(v.State, in.ID)
-		out.Payment = v.settlement(debt, in.ID)
+		debt, _ := desk.Debt(pr.State, in.ID)
+		out.Payment = pr.settlement(debt, in.ID)
 	}
-	if taxes := v.State.Invoices.TaxesOf(in); len(taxes) > 0 && taxes[len(taxes)-1].Rate > 0 {
-		out.Taxes = taxedAmounts(v, taxes, in.Unit)
+	if taxes := pr.State.Invoices.TaxesOf(in); len(taxes) > 0 && taxes[len(taxes)-1].Rate > 0 {
+		out.Taxes = taxedAmounts(pr, taxes, in.Unit)
 	}
-	if b, ok := v.State.Invoices.Bills.Get(in.ID); ok {
-		out.Billed, out.Number = billKind(b), desk.InvoiceNumber(v.State, in)
-		if left := desk.OwedAfterCredits(v.State, in); left == 0 || b.Corrects != (record.ID{}) { // nothing to pay
-			reversed := b.CancelsOut() && len(slices.Collect(v.State.Invoices.CreditsOf(in.ID))) > 0
+	if b, ok := pr.State.Invoices.Bills.Get(in.ID); ok {
+		out.Billed, out.Number = billKind(b), desk.InvoiceNumber(pr.State, in)
+		if left := desk.OwedAfterCredits(pr.State, in); left == 0 || b.Corrects != (record.ID{}) { // nothing to pay
+			reversed := b.CancelsOut() && len(slices.Collect(pr.State.Invoices.CreditsOf(in.ID))) > 0
 			out.Payment, out.Cancelled = nil, left != in.Owed() || reversed
 		}
-	} else if of, _ := v.State.Invoices.Invoices.Get(v.State.Invoices.DebtOf(in.ID)); of.IsDirect() && of.ID != in.ID {
+	} else if of, _ := pr.State.Invoices.Invoices.Get(pr.State.Invoices.DebtOf(in.ID)); of.IsDirect() &&
+		of.ID != in.ID {
 		out.Payment, out.Reduces = nil, cmp.Or(of.Number, of.ID.Short())
-	} else if desk.OwedAfterCredits(v.State, in) == 0 && in.Owed() != 0 {
+	} else if desk.OwedAfterCredits(pr.State, in) == 0 && in.Owed() != 0 {
 		out.Payment, out.Cancelled = nil, true
 	}
 	if in.Direct.Category != "" {
-		out.Category = new(v.category(in.Direct.Category))
+		out.Category = new(pr.category(in.Direct.Category))
 	}
 	numbers := map[record.ID]int64{}
 	for _, p := range in.Parts {
-		o, _ := v.State.Orders.Orders.Get(p.Order)
-		out.Orders = append(out.Orders, InvoicePart{o.ID, o.Title, invoiceAmounts(v, p.Amounts, in.Unit)})
+		o, _ := pr.State.Orders.Orders.Get(p.Order)
+		out.Orders = append(out.Orders, InvoicePart{o.ID, o.Title, invoiceAmounts(pr, p.Amounts, in.Unit)})
 		numbers[o.ID] = o.Number
 	}
 	slices.SortFunc(out.Orders, func(a, b InvoicePart) int { return cmp.Compare(numbers[a.Order], numbers[b.Order]) })
 	return out
 }
 
-func listInvoices(v *View, q InvoicesQ) (out InvoicesA, err error) {
+func listInvoices(pr *Presenter, q InvoicesRequest) (out InvoicesResponse, err error) {
 	var supplier record.ID
 	if q.Supplier != "" {
-		s, ok := desk.FindOwner(v.State, q.Supplier, ledger.OwnerSupplier)
+		s, ok := desk.FindOwner(pr.State, q.Supplier, ledger.OwnerSupplier)
 		if !ok {
 			return out, reason.New("supplier/none", q.Supplier)
 		}
-		supplier, out.Owed = s.ID, new(partyBalance(v, s.ID, s.Unit).Amount)
+		supplier, out.Owed = s.ID, new(partyBalance(pr, s.ID, s.Unit).Amount)
 	}
-	out.Unpaid = unpaidParties(v, supplier)
-	all := v.State.Invoices.From(supplier)
+	out.Unpaid = unpaidParties(pr, supplier)
+	all := pr.State.Invoices.From(supplier)
 	if q.Order != "" {
-		o, err := desk.FindOrder(v.State, q.Order)
+		o, err := desk.FindOrder(pr.State, q.Order)
 		if err != nil {
 			return out, err
 		}
-		all = v.State.Invoices.Of(o.ID)
+		all = pr.State.Invoices.Of(o.ID)
 	}
 	words := strings.Fields(q.Search)
 	matching := filter(all, func(in invoice.Invoice) bool {
-		return (q.Supplier == "" || in.Supplier == supplier) && invoiceHas(v, in, words)
+		return (q.Supplier == "" || in.Supplier == supplier) && invoiceHas(pr, in, words)
 	})
-	out.Invoices, out.Next, err = pageByRank(v, q.Page, matching, desk.FindInvoice,
-		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, v.invoice)
+	out.Invoices, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindInvoice,
+		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, pr.invoice)
 	return out, err
 }
 
-func partyBalance(v *View, party record.ID, unit string) PartyBalance {
-	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: party}).Balance
-	return PartyBalance{v.who(party), v.amountOf(owed, unit)}
+func partyBalance(pr *Presenter, party record.ID, unit string) PartyBalance {
+	owed := pr.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: party}).Balance
+	return PartyBalance{pr.who(party), pr.amountOf(owed, unit)}
 }
 
 // unpaidParties returns the balances that are not zero: that of one party or, for the zero ID, those of all.
-func unpaidParties(v *View, only record.ID) (all []PartyBalance) {
-	for id, o := range v.State.Ledger.Owners.All() {
+func unpaidParties(pr *Presenter, only record.ID) (all []PartyBalance) {
+	for id, o := range pr.State.Ledger.Owners.All() {
 		selected := o.Kind == ledger.OwnerSupplier && cmp.Or(only, id) == id
-		if selected && v.State.Ledger.Account(ledger.AccountKey{Unit: o.Unit, Owner: id}).Balance != 0 {
-			all = append(all, partyBalance(v, id, o.Unit))
+		if selected && pr.State.Ledger.Account(ledger.AccountKey{Unit: o.Unit, Owner: id}).Balance != 0 {
+			all = append(all, partyBalance(pr, id, o.Unit))
 		}
 	}
 	slices.SortStableFunc(all, func(a, b PartyBalance) int { return compareNames(a.Who, b.Who) })
@@ -233,16 +234,16 @@ func unpaidParties(v *View, only record.ID) (all []PartyBalance) {
 }
 
 // invoiceHas reports whether all words occur in an invoice. Separators in numbers make no difference.
-func invoiceHas(v *View, in invoice.Invoice, words []string) bool {
+func invoiceHas(pr *Presenter, in invoice.Invoice, words []string) bool {
 	if len(words) == 0 {
 		return true
 	}
-	supplier, _ := v.State.Ledger.Owners.Get(in.Supplier)
-	attached, _ := v.State.Attached.Get(in.Document)
-	texts := supplier.Name + " " + in.Note + " " + in.Number + " " + v.amount(in.Sum().Total, in.Unit) + " " +
+	supplier, _ := pr.State.Ledger.Owners.Get(in.Supplier)
+	attached, _ := pr.State.Attached.Get(in.Document)
+	texts := supplier.Name + " " + in.Note + " " + in.Number + " " + pr.amount(in.Sum().Total, in.Unit) + " " +
 		attached.Description
 	for _, p := range in.Parts {
-		o, _ := v.State.Orders.Orders.Get(p.Order)
+		o, _ := pr.State.Orders.Orders.Get(p.Order)
 		texts += " " + o.Title
 	}
 	comparable := func(s string) string { return strings.ReplaceAll(text.Fold(s), ",", ".") }
@@ -254,57 +255,57 @@ func invoiceHas(v *View, in invoice.Invoice, words []string) bool {
 	})
 }
 
-func getInvoice(v *View, q IDQ) (InvoiceA, error) {
-	in, err := desk.FindInvoice(v.State, q.ID)
+func getInvoice(pr *Presenter, q IDRequest) (InvoiceResponse, error) {
+	in, err := desk.FindInvoice(pr.State, q.ID)
 	if err != nil {
-		return InvoiceA{}, err
+		return InvoiceResponse{}, err
 	}
-	out := wholeInvoice(v, v.Coop.Trial(v.Device), in.ID)
+	out := wholeInvoice(pr, pr.Coop.Trial(pr.Device), in.ID)
 	out.MayWithdraw = out.MayChange
-	if !out.MayChange && !in.Withdrawn && v.Me.Holds(member.Treasurer) {
-		trial, b := v.Coop.Trial(v.Device), invoice.WithdrawBody{Invoice: in.ID, Replaces: in.Record}
+	if !out.MayChange && !in.Withdrawn && pr.Me.Holds(member.Treasurer) {
+		trial, b := pr.Coop.Trial(pr.Device), invoice.WithdrawBody{Invoice: in.ID, Replaces: in.Record}
 		out.MayWithdraw = trial.Apply(trial.NextID(), invoice.KindWithdraw, record.MarshalFields(b)) == nil
 	}
 	return out, nil
 }
 
-func previewInvoice(v *View, w wish.EnterInvoice) (InvoiceA, error) {
-	b, err := w.Body(v.Desk)
+func previewInvoice(pr *Presenter, cmd wish.EnterInvoice) (InvoiceResponse, error) {
+	b, err := cmd.Body(pr.View)
 	if err != nil {
-		return InvoiceA{}, err
+		return InvoiceResponse{}, err
 	}
-	trial := v.Coop.Trial(v.Device)
+	trial := pr.Coop.Trial(pr.Device)
 	id := trial.NextID()
 	if err := trial.Apply(id, invoice.KindEnter, record.MarshalFields(b)); err != nil {
-		return InvoiceA{}, err
+		return InvoiceResponse{}, err
 	}
-	out := wholeInvoice(v, trial, cmp.Or(b.Invoice, id))
-	out.ID, out.Version, out.Time = b.Invoice, b.Replaces, v.Now.UTC()
-	out.Attached = v.previewAttached(w.Attached, b.Document)
+	out := wholeInvoice(pr, trial, cmp.Or(b.Invoice, id))
+	out.ID, out.Version, out.Time = b.Invoice, b.Replaces, pr.Now.UTC()
+	out.Attached = pr.previewAttached(cmd.Attached, b.Document)
 	return out, nil
 }
 
 // wholeInvoice describes an invoice in the state of a trial, which it uses up.
-func wholeInvoice(v *View, trial *coop.Trial, id record.ID) InvoiceA {
+func wholeInvoice(pr *Presenter, trial *coop.Trial, id record.ID) InvoiceResponse {
 	in, _ := trial.Acts().Invoices.Invoices.Get(id)
-	out := InvoiceA{Invoice: v.invoice(in), Earlier: []Invoice{}}
-	out.MayChange = !in.Withdrawn && invoice.CheckAuthor(v.State.People, v.Me, in.Direct) == nil && out.Billed == ""
+	out := InvoiceResponse{Invoice: pr.invoice(in), Earlier: []Invoice{}}
+	out.MayChange = !in.Withdrawn && invoice.CheckAuthor(pr.State.People, pr.Me, in.Direct) == nil && out.Billed == ""
 	if in.IsDirect() {
-		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(v, in.Supplier, in.Unit))
-		out.Held = v.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
-		out.Late, out.Doubt = v.localize(v.ChangesLate(in.ID, in.Day)), v.localize(v.InvoiceDoubt(in, false))
+		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(pr, in.Supplier, in.Unit))
+		out.Held = pr.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
+		out.Late, out.Doubt = pr.localize(pr.ChangesLate(in.ID, in.Day)), pr.localize(pr.InvoiceDoubt(in, false))
 	}
-	out.Held = cmp.Or(v.localize(desk.HeldWithdrawal(v.State, in)), out.Held)
+	out.Held = cmp.Or(pr.localize(desk.HeldWithdrawal(pr.State, in)), out.Held)
 	for version := range trial.Acts().Invoices.Versions(in) {
 		if len(out.Earlier) == maxInvoiceVersions {
 			break
 		}
 		if version.Record != in.Record {
-			out.Earlier = append(out.Earlier, v.invoice(version))
+			out.Earlier = append(out.Earlier, pr.invoice(version))
 		}
 	}
 	for _, p := range out.Orders {
-		out.Summaries = append(out.Summaries, invoiceSummary(v, trial, p.Order))
+		out.Summaries = append(out.Summaries, invoiceSummary(pr, trial, p.Order))
 	}
 	return out
 }

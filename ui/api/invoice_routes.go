@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // invoiceCommands lists the commands for suppliers' invoices.
-var invoiceCommands = []Wish{
+var invoiceCommands = []CommandSpec{
 	declareCommand[wish.EnterInvoice]("enter-invoice", "enter or correct an invoice or a credit note, as a buyer"),
 	declareCommand[wish.BookInvoice]("book-invoice", "enter or correct a received or issued invoice"),
 	declareCommand[wish.WithdrawInvoice]("withdraw-invoice", "withdraw an invoice or a credit note, as a buyer"),
@@ -11,12 +11,13 @@ var invoiceCommands = []Wish{
 
 // The endpoints for suppliers' invoices.
 var (
-	InvoicesR = query(listInvoices, Route[InvoicesQ, InvoicesA]{Path: "invoices",
+	InvoicesRoute = query(listInvoices, Route[InvoicesRequest, InvoicesResponse]{Path: "invoices",
 		Does: "list suppliers' invoices and credit notes, newest first"})
-	InvoiceR = query(getInvoice, Route[IDQ, InvoiceA]{Path: "invoice",
+	InvoiceRoute = query(getInvoice, Route[IDRequest, InvoiceResponse]{Path: "invoice",
 		Does: "get an invoice with its earlier versions and its orders' summaries"})
-	InvoicePreviewR = query(previewInvoice, Route[wish.EnterInvoice, InvoiceA]{Path: "invoice/preview", Acts: true,
-		Does: "show what entering or correcting an invoice would do"})
-	InvoiceSummaryR = query(getInvoiceSummary, Route[IDQ, InvoiceSummary]{Path: "invoice-summary",
+	InvoicePreviewRoute = query(previewInvoice,
+		Route[wish.EnterInvoice, InvoiceResponse]{Path: "invoice/preview", Acts: true,
+			Does: "show what entering or correcting an invoice would do"})
+	InvoiceSummaryRoute = query(getInvoiceSummary, Route[IDRequest, InvoiceSummary]{Path: "invoice-summary",
 		Does: "compare what the members pay for an order with what its supplier gets"})
 )

@@ -12,9 +12,9 @@ func invoiceSubject() subject {
 	}
 }
 
-func invoiceRows(v *View, p *rowPage) error {
+func invoiceRows(pr *Presenter, p *rowPage) error {
 	rank := func(in invoice.Invoice) int64 { return in.Rank }
-	return addRows(p, v.State.Invoices.Invoices, rank, v.invoice)
+	return addRows(p, pr.State.Invoices.Invoices, rank, pr.invoice)
 }
 
 func (in Invoice) cells() []cell {

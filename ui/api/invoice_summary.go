@@ -27,8 +27,8 @@ type (
 		Causes       []DifferenceCause `json:"causes"`     // those that are not zero; they add up to difference
 
 		// Held says that a part of supplier_gets is not booked, or would not be if the user settled the order now.
-		Held     *Said `json:"held,omitempty"`
-		MayEnter bool  `json:"may_enter"` // whether the user can enter an invoice for the order
+		Held     *Localized `json:"held,omitempty"`
+		MayEnter bool       `json:"may_enter"` // whether the user can enter an invoice for the order
 	}
 
 	// DifferenceCause is one reason why the members pay more or less than the supplier gets.
@@ -40,46 +40,46 @@ type (
 	}
 )
 
-func getInvoiceSummary(v *View, q IDQ) (InvoiceSummary, error) {
-	o, err := desk.FindOrder(v.State, q.ID)
+func getInvoiceSummary(pr *Presenter, q IDRequest) (InvoiceSummary, error) {
+	o, err := desk.FindOrder(pr.State, q.ID)
 	if err != nil {
 		return InvoiceSummary{}, err
 	}
-	return v.InvoiceSummary(o.ID), nil
+	return pr.InvoiceSummary(o.ID), nil
 }
 
 // InvoiceSummary returns the summary of an order that exists, under any rules. A page shows it with
 //
 //	{{template "invoice-summary" ($.With .Summary)}}
-func (v *View) InvoiceSummary(id record.ID) InvoiceSummary {
-	return invoiceSummary(v, v.Coop.Trial(v.Device), id)
+func (pr *Presenter) InvoiceSummary(id record.ID) InvoiceSummary {
+	return invoiceSummary(pr, pr.Coop.Trial(pr.Device), id)
 }
 
 // invoiceSummary summarizes an order in the state of a trial. It may then settle the order in that trial, to see
 // what would be held back.
-func invoiceSummary(v *View, trial *coop.Trial, id record.ID) InvoiceSummary {
-	acts, buyer := trial.Acts(), v.State.People.MayBuy(v.Me)
+func invoiceSummary(pr *Presenter, trial *coop.Trial, id record.ID) InvoiceSummary {
+	acts, buyer := trial.Acts(), pr.State.People.MayBuy(pr.Me)
 	o, _ := acts.Orders.Orders.Get(id)
 	s := desk.SummarizeOrder(acts, o)
 	out := InvoiceSummary{
-		Order: id, Title: o.Title, Status: o.Status.String(), Unit: o.Unit, Fund: v.who(o.Fund),
-		MembersPay: v.amount(s.Members, o.Unit), SupplierGets: v.amount(s.Supplier, o.Unit),
-		Estimate: v.amount(s.Estimate, o.Unit), Invoiced: s.Invoiced,
-		Difference: v.amount(s.Members-s.Supplier, o.Unit), Causes: differenceCauses(v, s, o.Unit),
+		Order: id, Title: o.Title, Status: o.Status.String(), Unit: o.Unit, Fund: pr.who(o.Fund),
+		MembersPay: pr.amount(s.Members, o.Unit), SupplierGets: pr.amount(s.Supplier, o.Unit),
+		Estimate: pr.amount(s.Estimate, o.Unit), Invoiced: s.Invoiced,
+		Difference: pr.amount(s.Members-s.Supplier, o.Unit), Causes: differenceCauses(pr, s, o.Unit),
 		MayEnter: buyer && invoice.CheckOrder(o) == nil,
 	}
-	out.Supplier = v.optionalWho(o.Supplier)
+	out.Supplier = pr.optionalWho(o.Supplier)
 	if o.Status == order.Delivered && out.MayEnter {
 		settlement := record.MarshalFields(acts.Orders.Allocate(o).Settlement(o))
 		if trial.Apply(trial.NextID(), order.KindSettle, settlement) != nil {
 			return out // the user finds out why when they settle
 		}
 	}
-	out.Held = v.localize(desk.HeldFromSupplier(acts, o))
+	out.Held = pr.localize(desk.HeldFromSupplier(acts, o))
 	return out
 }
 
-func differenceCauses(v *View, s desk.OrderSummary, unit string) []DifferenceCause {
+func differenceCauses(pr *Presenter, s desk.OrderSummary, unit string) []DifferenceCause {
 	all := []DifferenceCause{}
 	for _, c := range []struct {
 		cause  string
@@ -91,7 +91,7 @@ func differenceCauses(v *View, s desk.OrderSummary, unit string) []DifferenceCau
 		{"delivery", s.Delivery}, {"credits", s.Credits}, {"cancelled", s.Cancelled}, {"unexplained", s.Unexplained},
 	} {
 		if c.amount != 0 {
-			all = append(all, DifferenceCause{c.cause, v.amount(c.amount, unit)})
+			all = append(all, DifferenceCause{c.cause, pr.amount(c.amount, unit)})
 		}
 	}
 	return all

@@ -12,8 +12,8 @@ import (
 )
 
 type (
-	// JoiningA says how guests become members.
-	JoiningA struct {
+	// JoiningResponse says how guests become members.
+	JoiningResponse struct {
 		Agreement *Agreement `json:"agreement,omitempty"`
 		Questions string     `json:"questions,omitempty"`
 		// how many members can promote a guest without a decision, or 0 if only a decision can
@@ -24,11 +24,11 @@ type (
 
 	// Agreement is the text that guests accept before they become members.
 	Agreement struct {
-		ID       record.ID `json:"id"` // the proposal that adopted it
-		Title    string    `json:"title"`
-		Text     string    `json:"text"`             // Markdown
-		Unread   *Said     `json:"unread,omitempty"` // why the text cannot be shown
-		Accepted bool      `json:"accepted"`         // whether the user has accepted it
+		ID       record.ID  `json:"id"` // the proposal that adopted it
+		Title    string     `json:"title"`
+		Text     string     `json:"text"`             // Markdown
+		Unread   *Localized `json:"unread,omitempty"` // why the text cannot be shown
+		Accepted bool       `json:"accepted"`         // whether the user has accepted it
 	}
 
 	// Application holds a person's answers to the questions for joining.
@@ -36,8 +36,9 @@ type (
 		ID   record.ID `json:"id"`
 		Text string    `json:"text"`
 
-		Private    bool  `json:"private,omitempty"`    // whether only its author and the membership admins can read it
-		Unreadable *Said `json:"unreadable,omitempty"` // why the text is empty on this device
+		// whether only its author and the membership admins can read it
+		Private    bool       `json:"private,omitempty"`
+		Unreadable *Localized `json:"unreadable,omitempty"` // why the text is empty on this device
 	}
 
 	// Admission is a guest's progress towards membership.
@@ -58,14 +59,14 @@ type (
 		Contact string    `json:"contact,omitempty"`
 	}
 
-	// ProfilesQ requests the profiles of the people in the co-op, sorted by name.
-	ProfilesQ struct {
+	// ProfilesRequest requests the profiles of the people in the co-op, sorted by name.
+	ProfilesRequest struct {
 		Search string `json:"search,omitempty"` // words that must occur in the name, the skills or the bio
 		Page
 	}
 
-	// ProfilesA is a page of profiles.
-	ProfilesA struct {
+	// ProfilesResponse is a page of profiles.
+	ProfilesResponse struct {
 		Profiles []Profile `json:"profiles"`
 		Next     string    `json:"next,omitempty"`
 	}
@@ -78,76 +79,76 @@ type (
 	}
 )
 
-func getJoining(v *View, _ Nothing) (out JoiningA, err error) {
-	people := v.State.People
-	out.Questions, out.Answers = people.Bylaws.Text(member.JoinQuestions), describeApplication(v, v.Me.ID)
+func getJoining(pr *Presenter, _ Nothing) (out JoiningResponse, err error) {
+	people := pr.State.People
+	out.Questions, out.Answers = people.Bylaws.Text(member.JoinQuestions), describeApplication(pr, pr.Me.ID)
 	out.Private = people.Bylaws.Discreet()
 	out.Endorsements = int(people.Bylaws.Number(member.EndorsementsNeeded))
 	if current, ok := people.CurrentAgreement(); ok {
-		p, _ := v.State.Proposals.Proposals.Get(current.Decision)
-		text, unread := desk.TextOf(v.Coop, p)
-		out.Agreement = &Agreement{ID: p.ID, Title: current.Title, Text: text, Accepted: !people.MustAgree(v.Me.ID)}
+		p, _ := pr.State.Proposals.Proposals.Get(current.Decision)
+		text, unread := desk.TextOf(pr.Coop, p)
+		out.Agreement = &Agreement{ID: p.ID, Title: current.Title, Text: text, Accepted: !people.MustAgree(pr.Me.ID)}
 		if unread != nil {
-			out.Agreement.Unread = v.localize(reason.Of(unread))
+			out.Agreement.Unread = pr.localize(reason.Of(unread))
 		}
 	}
 	return out, nil
 }
 
-func describeApplication(v *View, person record.ID) *Application {
-	id, doc, ok := v.PersonalDocument(member.ApplicationSchemaName, person)
+func describeApplication(pr *Presenter, person record.ID) *Application {
+	id, doc, ok := pr.PersonalDocument(member.ApplicationSchemaName, person)
 	if !ok {
 		return nil
 	}
-	if !v.State.Sealed.Has(id) {
+	if !pr.State.Sealed.Has(id) {
 		return &Application{ID: id, Text: doc.Text("text")}
 	}
-	answers, err := v.Unseal(id)
+	answers, err := pr.Unseal(id)
 	out := &Application{ID: id, Text: answers, Private: true}
 	if err != nil {
-		out.Unreadable = v.localize(reason.Of(err))
+		out.Unreadable = pr.localize(reason.Of(err))
 	}
 	return out
 }
 
-func describeProfile(v *View, person record.ID) *Profile {
-	id, doc, ok := v.PersonalDocument(member.ProfileSchemaName, person)
+func describeProfile(pr *Presenter, person record.ID) *Profile {
+	id, doc, ok := pr.PersonalDocument(member.ProfileSchemaName, person)
 	if !ok {
 		return nil
 	}
 	return &Profile{
-		ID: id, Who: v.who(person), Bio: doc.Text("bio"), Skills: doc.Text("skills"), Contact: doc.Text("contact"),
+		ID: id, Who: pr.who(person), Bio: doc.Text("bio"), Skills: doc.Text("skills"), Contact: doc.Text("contact"),
 	}
 }
 
-func listProfiles(v *View, q ProfilesQ) (out ProfilesA, err error) {
-	page, err := v.newPeoplePager(q.Page)
+func listProfiles(pr *Presenter, q ProfilesRequest) (out ProfilesResponse, err error) {
+	page, err := pr.newPeoplePager(q.Page)
 	if err != nil {
 		return out, err
 	}
 	query := listing.NewQuery(q.Search, "")
-	for id, m := range v.State.People.Members.All() {
-		if p := describeProfile(v, id); p != nil && !m.Gone() && query.Finds(m.Name, p.Skills, p.Bio) {
+	for id, m := range pr.State.People.Members.All() {
+		if p := describeProfile(pr, id); p != nil && !m.Gone() && query.Finds(m.Name, p.Skills, p.Bio) {
 			page.offer(m)
 		}
 	}
 	out.Profiles, out.Next = convertPage(page,
-		func(m member.Member) Profile { return *describeProfile(v, m.ID) }, func(p Profile) record.ID {
+		func(m member.Member) Profile { return *describeProfile(pr, m.ID) }, func(p Profile) record.ID {
 			return p.Who.ID
 		})
 	return out, nil
 }
 
 // describeAdmission returns nil unless m is a guest in a co-op that has an agreement or allows endorsements.
-func describeAdmission(v *View, m member.Member) *Admission {
-	people := v.State.People
+func describeAdmission(pr *Presenter, m member.Member) *Admission {
+	people := pr.State.People
 	needed, endorsers := people.Bylaws.Number(member.EndorsementsNeeded), people.Endorsers(m.ID)
 	if m.Status != member.StatusAssociate || (needed == 0 && !people.MustAgree(m.ID)) {
 		return nil
 	}
 	return &Admission{
-		MustAgree: people.MustAgree(m.ID), Needed: needed, Endorsers: v.whos(endorsers),
-		HasSponsor: people.AnySponsor(endorsers), MayEndorse: people.CheckEndorse(v.Me, m.ID) == nil,
+		MustAgree: people.MustAgree(m.ID), Needed: needed, Endorsers: pr.whos(endorsers),
+		HasSponsor: people.AnySponsor(endorsers), MayEndorse: people.CheckEndorse(pr.Me, m.ID) == nil,
 	}
 }
 
@@ -180,20 +181,20 @@ func shownStanding(standing string, suspended bool) string {
 
 // suspendedAt reports whether a person in the register was suspended. For an earlier register, that is known only if
 // the suspension changed their status.
-func suspendedAt(v *View, s desk.Standing, current bool) bool {
+func suspendedAt(pr *Presenter, s desk.Standing, current bool) bool {
 	if current {
-		return v.State.People.Suspensions.Has(s.Member)
+		return pr.State.People.Suspensions.Has(s.Member)
 	}
-	p, _ := v.State.Proposals.Proposals.Get(s.Decision)
+	p, _ := pr.State.Proposals.Proposals.Get(s.Decision)
 	_, suspends := p.Suspension()
 	return suspends
 }
 
-func describeSuspension(v *View, person record.ID) *Suspension {
-	x, ok := v.State.People.Suspensions.Get(person)
+func describeSuspension(pr *Presenter, person record.ID) *Suspension {
+	x, ok := pr.State.People.Suspensions.Get(person)
 	if !ok {
 		return nil
 	}
-	return &Suspension{Until: desk.EndOfSuspension(x).UTC(), Decision: v.decision(x.Decision),
+	return &Suspension{Until: desk.EndOfSuspension(x).UTC(), Decision: pr.decision(x.Decision),
 		Offices: nonNil(x.Offices)}
 }

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // joiningCommands lists the commands for agreements, admission and suspension.
-var joiningCommands = []Wish{
+var joiningCommands = []CommandSpec{
 	declareCommand[wish.AcceptAgreement]("accept-agreement", "accept the membership agreement"),
 	declareCommand[wish.AnswerQuestions]("answer-questions", "answer the questions for joining"),
 	declareCommand[wish.Endorse]("endorse", "support a guest's membership"),
@@ -15,8 +15,8 @@ var joiningCommands = []Wish{
 
 // The endpoints for agreements, admission and profiles, other than commands.
 var (
-	JoiningR = query(getJoining, Route[Nothing, JoiningA]{Path: "joining",
+	JoiningRoute = query(getJoining, Route[Nothing, JoiningResponse]{Path: "joining",
 		Does: "get the membership agreement, the questions for joining and the admission rule"})
-	ProfilesR = query(listProfiles, Route[ProfilesQ, ProfilesA]{Path: "profiles",
+	ProfilesRoute = query(listProfiles, Route[ProfilesRequest, ProfilesResponse]{Path: "profiles",
 		Does: "list or search the profiles"})
 )

@@ -46,9 +46,9 @@ func personalDocumentsLeft(schema string) fate {
 	}
 }
 
-func profileRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.People.Members, nil, func(id record.ID, _ member.Member) error {
-		if profile := describeProfile(v, id); profile != nil {
+func profileRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.People.Members, nil, func(id record.ID, _ member.Member) error {
+		if profile := describeProfile(pr, id); profile != nil {
 			p.add(*profile)
 		}
 		return nil
@@ -68,10 +68,10 @@ type applicationRow struct {
 	Who Who `json:"who"`
 }
 
-func applicationRows(v *View, p *rowPage) error {
-	return eachInPage(p, v.State.People.Members, nil, func(id record.ID, _ member.Member) error {
-		if answers := describeApplication(v, id); answers != nil {
-			p.add(applicationRow{*answers, v.who(id)})
+func applicationRows(pr *Presenter, p *rowPage) error {
+	return eachInPage(p, pr.State.People.Members, nil, func(id record.ID, _ member.Member) error {
+		if answers := describeApplication(pr, id); answers != nil {
+			p.add(applicationRow{*answers, pr.who(id)})
 		}
 		return nil
 	})
@@ -88,15 +88,15 @@ type agreementRow struct {
 	Accepted []Who     `json:"accepted"` // the people for whom it is the last one that they accepted
 }
 
-func agreementRows(v *View, p *rowPage) error {
+func agreementRows(pr *Presenter, p *rowPage) error {
 	accepted := map[record.ID][]record.ID{}
-	for person, agreement := range v.State.People.Accepted.All() {
+	for person, agreement := range pr.State.People.Accepted.All() {
 		accepted[agreement] = append(accepted[agreement], person)
 	}
-	for _, a := range v.State.People.Agreements.All() {
-		decision, _ := v.State.Proposals.Proposals.Get(a.Decision)
-		text, _ := desk.TextOf(v.Coop, decision) // the row of the proposal says why a text cannot be read
-		p.add(agreementRow{a.Decision, a.Title, text, v.whosByName(accepted[a.Decision])})
+	for _, a := range pr.State.People.Agreements.All() {
+		decision, _ := pr.State.Proposals.Proposals.Get(a.Decision)
+		text, _ := desk.TextOf(pr.Coop, decision) // the row of the proposal says why a text cannot be read
+		p.add(agreementRow{a.Decision, a.Title, text, pr.whosByName(accepted[a.Decision])})
 	}
 	return nil
 }
@@ -113,9 +113,9 @@ type endorsementRow struct {
 	Endorsers []Who `json:"endorsers"`
 }
 
-func endorsementRows(v *View, p *rowPage) error {
-	for guest, endorsers := range v.State.People.Endorsements.All() {
-		p.add(endorsementRow{v.who(guest), v.whos(endorsers)})
+func endorsementRows(pr *Presenter, p *rowPage) error {
+	for guest, endorsers := range pr.State.People.Endorsements.All() {
+		p.add(endorsementRow{pr.who(guest), pr.whos(endorsers)})
 	}
 	return nil
 }
@@ -129,9 +129,9 @@ type suspensionRow struct {
 	Suspension
 }
 
-func suspensionRows(v *View, p *rowPage) error {
-	for person := range v.State.People.Suspensions.All() {
-		p.add(suspensionRow{v.who(person), *describeSuspension(v, person)})
+func suspensionRows(pr *Presenter, p *rowPage) error {
+	for person := range pr.State.People.Suspensions.All() {
+		p.add(suspensionRow{pr.who(person), *describeSuspension(pr, person)})
 	}
 	return nil
 }

@@ -76,8 +76,8 @@ type (
 )
 
 type (
-	// ListingsQ filters and sorts listings.
-	ListingsQ struct {
+	// ListingsRequest filters and sorts listings.
+	ListingsRequest struct {
 		Search   string `json:"search,omitempty"`   // words that must all occur in it
 		Kind     string `json:"kind,omitempty"`     // offer or need
 		Category string `json:"category,omitempty"` // compared without case and accents
@@ -90,79 +90,80 @@ type (
 		Page
 		Sort string `json:"sort,omitempty"` // title (the default), newest or price
 	}
-	// ListingsA is a page of listings.
-	ListingsA struct {
+	// ListingsResponse is a page of listings.
+	ListingsResponse struct {
 		Listings []Listing `json:"listings"`
 		Next     string    `json:"next,omitempty"`
 
-		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
+		Incomplete *Localized `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
-	// HideQ hides a listing or a comment on this computer.
-	HideQ struct {
+	// HideRequest hides a listing or a comment on this computer.
+	HideRequest struct {
 		ID   string `json:"id"`
 		Show bool   `json:"show,omitempty"` // show it again instead
 	}
 )
 
-// maxSpellingSources bounds the listings that [View.Nearest] reads. In the order of their IDs, they are a fair sample.
+// maxSpellingSources bounds the listings that [Presenter.Nearest] reads. In the order of their IDs, they are a fair
+// sample.
 const maxSpellingSources = 15_000
 
 // Nearest suggests a spelling for a search that found nothing, or returns "". It uses the titles, categories, places
 // and tags of listings and, if all is set, people's names and proposal titles.
-func (v *View) Nearest(search string, all bool) string {
+func (pr *Presenter) Nearest(search string, all bool) string {
 	near := desk.NewNear(search)
 	read := 0
-	for _, l := range v.State.Listings.All() {
+	for _, l := range pr.State.Listings.All() {
 		read++
 		if read > maxSpellingSources {
 			break
 		}
-		if !v.isHidden(l.ID, l.Owner) {
+		if !pr.isHidden(l.ID, l.Owner) {
 			near.Read(l.Title, l.Category, l.Place)
 			near.Read(l.Tags...)
 		}
 	}
 	if all {
-		for _, m := range v.State.People.Members.All() {
+		for _, m := range pr.State.People.Members.All() {
 			near.Read(m.Name)
 		}
-		for _, p := range v.State.Proposals.Proposals.All() {
+		for _, p := range pr.State.Proposals.Proposals.All() {
 			near.Read(p.Title)
 		}
 	}
 	return near.Words()
 }
 
-func getListing(v *View, q IDQ) (Listing, error) {
-	l, err := desk.FindListing(v.State, q.ID)
+func getListing(pr *Presenter, q IDRequest) (Listing, error) {
+	l, err := desk.FindListing(pr.State, q.ID)
 	if err != nil {
 		return Listing{}, err
 	}
-	out := v.listing(l)
-	out.Comments, out.MoreComments = v.comments(l.ID)
+	out := pr.listing(l)
+	out.Comments, out.MoreComments = pr.comments(l.ID)
 	return out, nil
 }
 
-func (v *View) listing(l listing.Listing) Listing {
+func (pr *Presenter) listing(l listing.Listing) Listing {
 	out := Listing{
-		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: desk.ListingOver(v.State, &l, v.Now),
+		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: desk.ListingOver(pr.State, &l, pr.Now),
 		Title: l.Title, Text: l.Text, Category: l.Category,
 		Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity, Place: l.Place, Code: l.Code, List: l.List,
-		Made: timeOf(v.recordTime(l.ID)), Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Mine: v.isMine(l.Owner),
-		Public: v.State.Sales.Public.Has(l.ID),
-		Hidden: v.hidden(l.ID), Photos: v.photos(l.Photos), Erasing: v.State.Erasures.Has(l.ID),
+		Made: timeOf(pr.recordTime(l.ID)), Expires: timeOf(l.Expires), Owner: pr.who(l.Owner), Mine: pr.isMine(l.Owner),
+		Public: pr.State.Sales.Public.Has(l.ID),
+		Hidden: pr.hidden(l.ID), Photos: pr.photos(l.Photos), Erasing: pr.State.Erasures.Has(l.ID),
 	}
 	if out.Mine {
-		out.Delivery = v.documentDelivery(l.ID)
+		out.Delivery = pr.documentDelivery(l.ID)
 	}
-	if v.Coop.Library().Branched(l.ID) {
-		out.Text, out.Apart = v.readText(l.ID)
+	if pr.Coop.Library().Branched(l.ID) {
+		out.Text, out.Apart = pr.readText(l.ID)
 	}
-	if person, ok := desk.ListedFor(v.State, &l); ok {
-		out.For = new(v.who(person))
-		out.MayTakeOver, out.ReplacedBy = v.MayTakeOver(&l), idOf(desk.Replacement(v.State, &l))
+	if person, ok := desk.ListedFor(pr.State, &l); ok {
+		out.For = new(pr.who(person))
+		out.MayTakeOver, out.ReplacedBy = pr.MayTakeOver(&l), idOf(desk.Replacement(pr.State, &l))
 	}
-	markShared(v, &l, &out)
+	markShared(pr, &l, &out)
 	return out
 }
 

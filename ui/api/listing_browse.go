@@ -15,7 +15,7 @@ import (
 	"coop/ui/words"
 )
 
-// The values of [ListingsQ.Sort].
+// The values of [ListingsRequest.Sort].
 const (
 	SortTitle  = "title"
 	SortNewest = "newest"
@@ -24,13 +24,13 @@ const (
 	SortPrice = "price"
 )
 
-// maxFacetValues bounds each list in a [FacetsA].
+// maxFacetValues bounds each list in a [FacetsResponse].
 const maxFacetValues = 200
 
 type (
-	// FacetsA holds the values by which a list of listings can be narrowed. Each count applies all filters of the
-	// query except the one that it belongs to, so it is the length of the list after choosing that value.
-	FacetsA struct {
+	// FacetsResponse holds the values by which a list of listings can be narrowed. Each count applies all filters of
+	// the query except the one that it belongs to, so it is the length of the list after choosing that value.
+	FacetsResponse struct {
 		Total      int             `json:"total"`      // number of listings that pass all filters
 		Categories []CategoryCount `json:"categories"` // the 200 largest, in alphabetical order
 		Owners     []OwnerCount    `json:"owners"`     // the 200 people with most listings, in alphabetical order
@@ -49,8 +49,8 @@ type (
 	}
 )
 
-func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
-	owner, err := findOwner(v, q.Owner)
+func (pr *Presenter) listings(q ListingsRequest) (out ListingsResponse, err error) {
+	owner, err := findOwner(pr, q.Owner)
 	if err != nil {
 		return out, err
 	}
@@ -59,30 +59,30 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		return out, err
 	}
 	wanted := func(l *listing.Listing) bool {
-		_, ofOwner := v.listedBy(l, owner)
-		return ofOwner && passesFilters(v, l, &q)
+		_, ofOwner := pr.listedBy(l, owner)
+		return ofOwner && passesFilters(pr, l, &q)
 	}
 	var ids iter.Seq[record.ID]
 	switch {
 	case !slices.Contains([]string{"", SortTitle, SortNewest, SortPrice}, q.Sort):
 		err = reason.New("listings/sort", q.Sort, []string{SortTitle, SortNewest, SortPrice})
 	case q.Sort == SortPrice || q.Search != "" || q.Category != "":
-		ids, err = searchOrder(v, q, q.Sort, wanted)
+		ids, err = searchOrder(pr, q, q.Sort, wanted)
 	default:
-		ids, err = catalogOrder(v, q.Sort == SortNewest, q.After)
+		ids, err = catalogOrder(pr, q.Sort == SortNewest, q.After)
 	}
 	if err != nil {
 		return out, err
 	}
-	out.Listings, out.Incomplete = []Listing{}, v.SearchWarning(q.Search)
+	out.Listings, out.Incomplete = []Listing{}, pr.SearchWarning(q.Search)
 	for id := range ids {
-		switch l, _ := v.State.Listings.Get(id); {
+		switch l, _ := pr.State.Listings.Get(id); {
 		case !wanted(&l):
 		case len(out.Listings) == limit:
 			out.Next = out.Listings[limit-1].ID.String()
 			return out, nil
 		default:
-			out.Listings = append(out.Listings, v.listing(l))
+			out.Listings = append(out.Listings, pr.listing(l))
 		}
 	}
 	return out, nil
@@ -90,40 +90,40 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 
 // SearchWarning returns a warning that a search may miss results because records are still arriving. It returns nil
 // if none are known to be, or if search is empty.
-func (v *View) SearchWarning(search string) *Said {
+func (pr *Presenter) SearchWarning(search string) *Localized {
 	if search == "" {
 		return nil
 	}
-	return v.localize(v.Incomplete())
+	return pr.localize(pr.Incomplete())
 }
 
 // findOwner resolves the owner filter of a query. An empty filter gives the zero ID.
-func findOwner(v *View, typed string) (record.ID, error) {
+func findOwner(pr *Presenter, typed string) (record.ID, error) {
 	if typed == "" {
 		return record.ID{}, nil
 	}
-	m, err := desk.FindMember(v.State, typed)
-	if network, ok := desk.FindOwner(v.State, typed, ledger.OwnerNetwork); ok && err != nil {
+	m, err := desk.FindMember(pr.State, typed)
+	if network, ok := desk.FindOwner(pr.State, typed, ledger.OwnerNetwork); ok && err != nil {
 		return network.ID, nil
 	}
 	return m.ID, err
 }
 
 // listedBy returns whose offer or need a listing is, and whether that matches a result of [findOwner].
-func (v *View) listedBy(l *listing.Listing, owner record.ID) (party record.ID, matches bool) {
-	party, _ = desk.ListedFor(v.State, l)
-	return party, owner == record.ID{} || party == owner || v.isOwnedBy(party, owner)
+func (pr *Presenter) listedBy(l *listing.Listing, owner record.ID) (party record.ID, matches bool) {
+	party, _ = desk.ListedFor(pr.State, l)
+	return party, owner == record.ID{} || party == owner || pr.isOwnedBy(party, owner)
 }
 
 // passesFilters applies all filters of q except search, category and owner.
-func passesFilters(v *View, l *listing.Listing, q *ListingsQ) bool {
-	over := desk.ListingOver(v.State, l, v.Now)
-	_, isCopy := outside.AddressIn(v.State, l)
+func passesFilters(pr *Presenter, l *listing.Listing, q *ListingsRequest) bool {
+	over := desk.ListingOver(pr.State, l, pr.Now)
+	_, isCopy := outside.AddressIn(pr.State, l)
 	switch {
 	case isCopy && (q.Mine || (over && !q.Hidden)):
-	case !q.Hidden && v.isHidden(l.ID, l.Owner):
+	case !q.Hidden && pr.isHidden(l.ID, l.Owner):
 	case over && !q.All && !q.Over, q.Over && !over:
-	case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !v.isMine(l.Owner):
+	case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !pr.isMine(l.Owner):
 	case q.Tag != "" && !slices.Contains(l.Tags, q.Tag):
 	default:
 		return true
@@ -132,32 +132,32 @@ func passesFilters(v *View, l *listing.Listing, q *ListingsQ) bool {
 }
 
 // catalogOrder iterates over all listings by title or by age, starting behind the listing after. Listings that are
-// dated in the future come last, as in [View.sortableTime].
-func catalogOrder(v *View, newest bool, after string) (iter.Seq[record.ID], error) {
+// dated in the future come last, as in [Presenter.sortableTime].
+func catalogOrder(pr *Presenter, newest bool, after string) (iter.Seq[record.ID], error) {
 	from := listing.Place{Shelf: listing.ByTitle}
-	tomorrow := listing.MadeAt(v.Now.Add(maxTimeAhead).UnixMilli())
+	tomorrow := listing.MadeAt(pr.Now.Add(maxTimeAhead).UnixMilli())
 	if newest {
 		from = tomorrow
 	}
 	if after != "" {
-		l, err := desk.FindListing(v.State, after)
+		l, err := desk.FindListing(pr.State, after)
 		if err != nil {
 			return nil, err
 		}
-		from, _ = listing.NewSorter().Place(from.Shelf, &l, v.recordTime(l.ID))
+		from, _ = listing.NewSorter().Place(from.Shelf, &l, pr.recordTime(l.ID))
 	}
 	ahead := func(p listing.Place) bool { return newest && p.Compare(tomorrow) < 0 }
 	return func(yield func(record.ID) bool) {
 		rest := from
 		if !ahead(from) {
-			for p := range v.State.Catalog.Behind(from) {
+			for p := range pr.State.Catalog.Behind(from) {
 				if !yield(p.ID) {
 					return
 				}
 			}
 			rest = listing.Place{Shelf: from.Shelf}
 		}
-		for p := range v.State.Catalog.Behind(rest) {
+		for p := range pr.State.Catalog.Behind(rest) {
 			if !ahead(p) || !yield(p.ID) {
 				return
 			}
@@ -167,12 +167,14 @@ func catalogOrder(v *View, newest bool, after string) (iter.Seq[record.ID], erro
 
 // searchOrder returns one page of the wanted listings that match q, followed by the first of the next page if there
 // is one.
-func searchOrder(v *View, q ListingsQ, order string, wanted func(*listing.Listing) bool) (iter.Seq[record.ID], error) {
-	page, err := newHitPage(v, q.Page, order)
+func searchOrder(
+	pr *Presenter, q ListingsRequest, order string, wanted func(*listing.Listing) bool,
+) (iter.Seq[record.ID], error) {
+	page, err := newHitPage(pr, q.Page, order)
 	if err != nil {
 		return nil, err
 	}
-	v.State.Index.Search(listing.NewQuery(q.Search, q.Category), func(h *listing.Hit) {
+	pr.State.Index.Search(listing.NewQuery(q.Search, q.Category), func(h *listing.Hit) {
 		if wanted(&h.Listing) {
 			page.add(h)
 		}
@@ -186,19 +188,19 @@ func searchOrder(v *View, q ListingsQ, order string, wanted func(*listing.Listin
 }
 
 // countFacets counts the listings by category and by owner in one scan. It ignores the order and the page of q.
-func countFacets(v *View, q ListingsQ) (out FacetsA, err error) {
-	owner, err := findOwner(v, q.Owner)
+func countFacets(pr *Presenter, q ListingsRequest) (out FacetsResponse, err error) {
+	owner, err := findOwner(pr, q.Owner)
 	if err != nil {
 		return out, err
 	}
 	search, category := listing.NewQuery(q.Search, ""), listing.NewQuery("", q.Category)
 	bySpelling, byAuthor := map[string]int{}, map[record.ID]int{}
-	v.State.Index.Search(search, func(h *listing.Hit) {
+	pr.State.Index.Search(search, func(h *listing.Hit) {
 		l := &h.Listing
-		if !passesFilters(v, l, &q) {
+		if !passesFilters(pr, l, &q) {
 			return
 		}
-		party, ofOwner := v.listedBy(l, owner)
+		party, ofOwner := pr.listedBy(l, owner)
 		inCategory := category.Match(*l)
 		if ofOwner && l.Category != "" {
 			bySpelling[l.Category]++
@@ -210,7 +212,7 @@ func countFacets(v *View, q ListingsQ) (out FacetsA, err error) {
 			out.Total++
 		}
 	})
-	out.Categories, out.Owners = categoryCounts(bySpelling), ownerCounts(v, byAuthor)
+	out.Categories, out.Owners = categoryCounts(bySpelling), ownerCounts(pr, byAuthor)
 	return out, nil
 }
 
@@ -231,10 +233,10 @@ func categoryCounts(bySpelling map[string]int) []CategoryCount {
 }
 
 // ownerCounts merges the counts of each person, who has several author IDs after a recovery.
-func ownerCounts(v *View, byAuthor map[record.ID]int) []OwnerCount {
+func ownerCounts(pr *Presenter, byAuthor map[record.ID]int) []OwnerCount {
 	all, index := []OwnerCount{}, map[record.ID]int{}
 	for _, author := range slices.SortedFunc(maps.Keys(byAuthor), record.ID.Compare) {
-		who := v.who(author)
+		who := pr.who(author)
 		if _, ok := index[who.ID]; !ok {
 			index[who.ID], all = len(all), append(all, OwnerCount{Owner: who})
 		}

@@ -30,7 +30,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 		l.by.Sleep(time.Second) // so that no two have the same time
 	}
 	nodetest.AwaitSame(ana.House, bo.House)
-	for q, want := range map[api.ListingsQ]string{
+	for q, want := range map[api.ListingsRequest]string{
 		{Sort: api.SortPrice}:                     "Apples Bread Rolls Cake Lesson Drill",
 		{Sort: api.SortPrice, Category: "BAKERY"}: "Bread Rolls Cake",
 		{Sort: api.SortPrice, Owner: "Bo"}:        "Apples Rolls Drill",
@@ -39,7 +39,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 	} {
 		var titles []string
 		for q.Limit = 2; len(titles) < 10; {
-			page := ask(t, ana, api.ListingsR, q)
+			page := ask(t, ana, api.ListingsRoute, q)
 			for _, l := range page.Listings {
 				titles = append(titles, l.Title)
 			}
@@ -51,14 +51,14 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 			t.Errorf("%+v: got %s, want %s", q, got, want)
 		}
 	}
-	for q, want := range map[api.ListingsQ]string{
+	for q, want := range map[api.ListingsRequest]string{
 		{}:                               "6 [{Bakery 3} {Fruit 1}] Ana:3 Bo:3",
 		{Category: "bakery"}:             "3 [{Bakery 3} {Fruit 1}] Ana:2 Bo:1",
 		{Category: "Fruit", Owner: "Bo"}: "1 [{bakery 1} {Fruit 1}] Bo:1",
 		{Search: "cake"}:                 "1 [{Bakery 1}] Ana:1",
 		{Kind: "need"}:                   "0 []",
 	} {
-		facets := ask(t, ana, api.FacetsR, q)
+		facets := ask(t, ana, api.FacetsRoute, q)
 		got := fmt.Sprint(facets.Total, facets.Categories)
 		for _, o := range facets.Owners {
 			got += fmt.Sprintf(" %s:%d", o.Owner.Name, o.Count)
@@ -67,7 +67,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 			t.Errorf("%+v: got %s, want %s", q, got, want)
 		}
 	}
-	_, err := api.Ask(t.Context(), ana.client, api.ListingsR, api.ListingsQ{Sort: "size"})
+	_, err := api.Call(t.Context(), ana.client, api.ListingsRoute, api.ListingsRequest{Sort: "size"})
 	if statusOf(t, err) != words.Usage {
 		t.Errorf("an unknown order: got %v", err)
 	}
@@ -77,9 +77,9 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 func TestSearchWarnsOnlyWhileReceiving(t *testing.T) {
 	_, bo := startPair(t)
 	warns := func(search string, peer replica.Peer) bool {
-		return viewIn(bo, words.English, func(v *api.View) bool {
-			v.Peers = []replica.Peer{peer}
-			found, _ := api.ListingsR.Answer(v, api.ListingsQ{Search: search})
+		return viewIn(bo, words.English, func(pr *api.Presenter) bool {
+			pr.Peers = []replica.Peer{peer}
+			found, _ := api.ListingsRoute.Answer(pr, api.ListingsRequest{Search: search})
 			return found.Incomplete != nil
 		})
 	}
@@ -99,7 +99,7 @@ func TestPricesAreComparedForTheSameQuantity(t *testing.T) {
 		ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Price: &price}})
 	}
 	var titles []string
-	for _, l := range ask(t, ana, api.ListingsR, api.ListingsQ{Sort: api.SortPrice}).Listings {
+	for _, l := range ask(t, ana, api.ListingsRoute, api.ListingsRequest{Sort: api.SortPrice}).Listings {
 		titles = append(titles, l.Title)
 	}
 	if got, want := strings.Join(titles, " "), "Herbs Cake Oats Salt Rice Figs Tea Juice Milk Oil"; got != want {

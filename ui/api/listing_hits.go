@@ -10,7 +10,7 @@ import (
 	"coop/node/desk"
 )
 
-// sortKey is the position of a listing in one of the orders of [ListingsQ.Sort].
+// sortKey is the position of a listing in one of the orders of [ListingsRequest.Sort].
 type sortKey struct {
 	group  int
 	text   string  // a key of the catalog, or the unit and measure of a price
@@ -62,12 +62,12 @@ func pricedQuantity(per string) (base string, quantity float64) {
 
 // sortKeys returns the function that positions listings in an order. Titles and times sort as in
 // [catalogOrder], and an unknown order sorts by title.
-func sortKeys(v *View, order string) func(*listing.Hit) sortKey {
+func sortKeys(pr *Presenter, order string) func(*listing.Hit) sortKey {
 	switch order {
 	case SortPrice:
 		return priceKey
 	case SortNewest:
-		tomorrow := string(listing.MadeAt(v.Now.Add(maxTimeAhead).UnixMilli()).Key)
+		tomorrow := string(listing.MadeAt(pr.Now.Add(maxTimeAhead).UnixMilli()).Key)
 		return func(h *listing.Hit) sortKey {
 			key := sortKey{text: string(h.TimeKey), id: h.ID}
 			if key.text < tomorrow { // dated in the future
@@ -85,12 +85,12 @@ type hitPage struct {
 	keyOf func(*listing.Hit) sortKey
 }
 
-func newHitPage(v *View, q Page, order string) (p hitPage, err error) {
-	p.keyOf = sortKeys(v, order)
+func newHitPage(pr *Presenter, q Page, order string) (p hitPage, err error) {
+	p.keyOf = sortKeys(pr, order)
 	p.pager, err = newPager(q, sortKey.compare, func(typed string) (sortKey, error) {
-		l, err := desk.FindListing(v.State, typed)
+		l, err := desk.FindListing(pr.State, typed)
 		title, _ := listing.NewSorter().Place(listing.ByTitle, &l, 0)
-		made := listing.MadeAt(v.recordTime(l.ID))
+		made := listing.MadeAt(pr.recordTime(l.ID))
 		return p.keyOf(&listing.Hit{Listing: l, TitleKey: []byte(title.Key), TimeKey: []byte(made.Key)}), err
 	})
 	return p, err

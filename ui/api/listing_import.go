@@ -11,14 +11,14 @@ import (
 )
 
 type (
-	// ImportQ creates and updates listings from a price list.
-	ImportQ struct {
+	// ImportRequest creates and updates listings from a price list.
+	ImportRequest struct {
 		wish.Import
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
-	// ImportA reports what an import did or would do.
-	ImportA struct {
+	// ImportResponse reports what an import did or would do.
+	ImportResponse struct {
 		IDs       []record.ID    `json:"ids,omitempty"`     // the records that it created
 		New       []string       `json:"new"`               // titles of new listings
 		Changed   []string       `json:"changed"`           // titles of changed listings
@@ -29,19 +29,19 @@ type (
 		Encoding  string         `json:"encoding"`
 		Separator string         `json:"separator"`
 		// the decimal mark: point, comma, or unknown if the file has none
-		Decimals string   `json:"decimals"`
-		Shown    string   `json:"shown,omitempty"`  // the evidence for that decimal mark
-		Unused   []string `json:"unused,omitempty"` // columns that were ignored
-		Twice    []*Said  `json:"twice,omitempty"`  // rows that name the same product as another
-		Sums     []*Said  `json:"sums,omitempty"`   // rows that were skipped because they are totals
-		First    []string `json:"first"`            // the first rows, as they were read
-		ShutOut  *Said    `json:"shut_out,omitempty"`
+		Decimals string       `json:"decimals"`
+		Shown    string       `json:"shown,omitempty"`  // the evidence for that decimal mark
+		Unused   []string     `json:"unused,omitempty"` // columns that were ignored
+		Twice    []*Localized `json:"twice,omitempty"`  // rows that name the same product as another
+		Sums     []*Localized `json:"sums,omitempty"`   // rows that were skipped because they are totals
+		First    []string     `json:"first"`            // the first rows, as they were read
+		ShutOut  *Localized   `json:"shut_out,omitempty"`
 
 		Sheet   string              `json:"sheet,omitempty"`   // the sheet of a workbook that was read
 		Columns []listing.Column    `json:"columns,omitempty"` // how each column was read
 		Changes []wish.ImportChange `json:"changes,omitempty"` // old and new values of the changed listings
-		Notes   []*Said             `json:"notes,omitempty"`   // other rows that were skipped, and untrusted codes
-		Reused  []*Said             `json:"reused,omitempty"`  // codes that now name a different product
+		Notes   []*Localized        `json:"notes,omitempty"`   // other rows that were skipped, and untrusted codes
+		Reused  []*Localized        `json:"reused,omitempty"`  // codes that now name a different product
 	}
 )
 
@@ -51,38 +51,38 @@ type plannedImport struct {
 	out wish.Imported
 }
 
-func (p *plannedImport) Statements(a *wish.Author) (all []wish.Statement, err error) {
+func (p *plannedImport) Records(a *wish.Author) (all []wish.Unsigned, err error) {
 	all, p.out, err = p.Plan(a)
 	return all, err
 }
 
 // importListings imports a price list or previews the import.
-func (s *Server) importListings(ctx context.Context, q ImportQ) (out ImportA, err error) {
+func (s *Server) importListings(ctx context.Context, q ImportRequest) (out ImportResponse, err error) {
 	p := &plannedImport{Import: q.Import}
 	if !q.Look {
-		_, err = s.node.Do(ctx, p, func(d *desk.Desk, ids []record.ID, refused error) {
+		_, err = s.node.Do(ctx, p, func(v *desk.View, ids []record.ID, refused error) {
 			if refused == nil {
-				out = describeImport(s.viewOf(d), p.out, ids)
+				out = describeImport(s.presenterOf(v), p.out, ids)
 			}
 		})
 		return out, err
 	}
 	if err = s.node.Try(ctx, p); err == nil {
-		err = s.node.Read(ctx, func(d *desk.Desk) { out = describeImport(s.viewOf(d), p.out, nil) })
+		err = s.node.Read(ctx, func(v *desk.View) { out = describeImport(s.presenterOf(v), p.out, nil) })
 	}
 	return out, err
 }
 
-func describeImport(v *View, i wish.Imported, ids []record.ID) ImportA {
-	out := ImportA{
+func describeImport(pr *Presenter, i wish.Imported, ids []record.ID) ImportResponse {
+	out := ImportResponse{
 		IDs: ids, New: nonNil(i.New), Changed: nonNil(i.Changed), Same: len(i.Same), Gone: nonNil(i.Gone),
 		First: []string{},
 		Units: i.Units, Foreign: i.Foreign, Encoding: i.Table.Encoding, Separator: i.Table.Separator,
-		Decimals: i.Table.Marks.String(), Shown: v.speaker.Text(i.Table.Shown), Unused: i.Table.Unused,
-		ShutOut: v.localize(v.ShutOut), Sheet: i.Sheet, Columns: i.Table.Columns, Changes: i.Changes,
+		Decimals: i.Table.Marks.String(), Shown: pr.speaker.Text(i.Table.Shown), Unused: i.Table.Unused,
+		ShutOut: pr.localize(pr.ShutOut), Sheet: i.Sheet, Columns: i.Table.Columns, Changes: i.Changes,
 	}
-	out.Sums, out.Twice = appendEach(nil, i.Table.Sums, v.localize), appendEach(nil, i.Twice, v.localize)
-	out.Notes, out.Reused = appendEach(nil, i.Table.Notes, v.localize), appendEach(nil, i.Reused, v.localize)
+	out.Sums, out.Twice = appendEach(nil, i.Table.Sums, pr.localize), appendEach(nil, i.Twice, pr.localize)
+	out.Notes, out.Reused = appendEach(nil, i.Table.Notes, pr.localize), appendEach(nil, i.Reused, pr.localize)
 	for _, row := range i.Table.Rows[:min(len(i.Table.Rows), 3)] {
 		out.First = append(out.First, strings.TrimSuffix(row.Title+": "+row.Price, ": "))
 	}

@@ -9,10 +9,10 @@ import (
 )
 
 type (
-	// StorefrontQ filters and sorts listings for [View.Storefront]. Its page applies to Imported if OnlyImported is
-	// set, and otherwise to Posted.
-	StorefrontQ struct {
-		ListingsQ
+	// StorefrontRequest filters and sorts listings for [Presenter.Storefront]. Its page applies to Imported if
+	// OnlyImported is set, and otherwise to Posted.
+	StorefrontRequest struct {
+		ListingsRequest
 		List         string // the name of a price list; empty for all listings
 		OnlyImported bool   // leave out the listings that are in no price list
 		Sample       int    // the length of Imported unless OnlyImported is set
@@ -21,11 +21,11 @@ type (
 	// Storefront keeps the listings that people posted one by one apart from the rows of imported price lists, so
 	// that a long price list cannot push them off the page.
 	Storefront struct {
-		Posted, Imported ListingsA
+		Posted, Imported ListingsResponse
 		ImportedTotal    int         // the number of price list rows that pass all filters
 		Lists            []ListCount // the 200 largest price lists, in alphabetical order
-		FacetsA
-		Incomplete *Said // set if a search may miss records that are still arriving
+		FacetsResponse
+		Incomplete *Localized // set if a search may miss records that are still arriving
 	}
 
 	// ListCount is a price list and its number of listings.
@@ -36,7 +36,7 @@ type (
 )
 
 // Storefront returns the listings that pass q and the values by which they can be narrowed, from one scan.
-func (v *View) Storefront(q StorefrontQ) (out Storefront, err error) {
+func (pr *Presenter) Storefront(q StorefrontRequest) (out Storefront, err error) {
 	if _, err = q.rows(); err != nil {
 		return out, err
 	}
@@ -44,28 +44,28 @@ func (v *View) Storefront(q StorefrontQ) (out Storefront, err error) {
 	if q.OnlyImported {
 		sample = q.Page
 	}
-	posted, err := newHitPage(v, q.Page, q.Sort)
+	posted, err := newHitPage(pr, q.Page, q.Sort)
 	if err != nil {
 		return out, err
 	}
-	imported, err := newHitPage(v, sample, q.Sort)
+	imported, err := newHitPage(pr, sample, q.Sort)
 	if err == nil {
-		err = scanStorefront(v, q, &out, posted, imported)
+		err = scanStorefront(pr, q, &out, posted, imported)
 	}
 	if err != nil {
 		return out, err
 	}
-	out.Posted, out.Incomplete = listingsOnPage(v, posted), v.SearchWarning(q.Search)
+	out.Posted, out.Incomplete = listingsOnPage(pr, posted), pr.SearchWarning(q.Search)
 	if q.OnlyImported || q.Sample > 0 {
-		out.Imported = listingsOnPage(v, imported)
+		out.Imported = listingsOnPage(pr, imported)
 	}
 	return out, nil
 }
 
 // scanStorefront adds the listings that pass q to the two pages and fills in the counts of out. Each count ignores
-// the filter that it belongs to, as in [FacetsA].
-func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hitPage) error {
-	owner, err := findOwner(v, q.Owner)
+// the filter that it belongs to, as in [FacetsResponse].
+func scanStorefront(pr *Presenter, q StorefrontRequest, out *Storefront, posted, imported hitPage) error {
+	owner, err := findOwner(pr, q.Owner)
 	if err != nil {
 		return err
 	}
@@ -73,13 +73,13 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 	bySpelling := map[string]int{}
 	byAuthor := map[record.ID]int{}
 	byList := map[string]int{}
-	v.State.Index.Search(search, func(h *listing.Hit) {
+	pr.State.Index.Search(search, func(h *listing.Hit) {
 		l := &h.Listing
-		if (q.OnlyImported && l.List == "") || !passesFilters(v, l, &q.ListingsQ) {
+		if (q.OnlyImported && l.List == "") || !passesFilters(pr, l, &q.ListingsRequest) {
 			return
 		}
 		inCategory, inList := category.Match(*l), q.List == "" || q.List == l.List
-		party, ofOwner := v.listedBy(l, owner)
+		party, ofOwner := pr.listedBy(l, owner)
 		if ofOwner && inList && l.Category != "" {
 			bySpelling[l.Category]++
 		}
@@ -100,7 +100,7 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 			out.ImportedTotal++
 		}
 	})
-	out.Categories, out.Owners = categoryCounts(bySpelling), ownerCounts(v, byAuthor)
+	out.Categories, out.Owners = categoryCounts(bySpelling), ownerCounts(pr, byAuthor)
 	for _, name := range slices.Sorted(maps.Keys(byList)) {
 		out.Lists = append(out.Lists, ListCount{name, byList[name]})
 	}
@@ -109,11 +109,11 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 }
 
 // listingsOnPage returns the listings of a finished page.
-func listingsOnPage(v *View, page hitPage) (out ListingsA) {
+func listingsOnPage(pr *Presenter, page hitPage) (out ListingsResponse) {
 	keys, more := page.result()
 	for _, key := range keys {
-		l, _ := v.State.Listings.Get(key.id)
-		out.Listings = append(out.Listings, v.listing(l))
+		l, _ := pr.State.Listings.Get(key.id)
+		out.Listings = append(out.Listings, pr.listing(l))
 	}
 	if more {
 		out.Next = keys[len(keys)-1].id.String()

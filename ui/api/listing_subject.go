@@ -39,8 +39,8 @@ func listingSubject() subject {
 	}
 }
 
-func listingRows(v *View, p *rowPage) error {
-	out, err := v.listings(ListingsQ{All: true, Hidden: true, Page: p.Page})
+func listingRows(pr *Presenter, p *rowPage) error {
+	out, err := pr.listings(ListingsRequest{All: true, Hidden: true, Page: p.Page})
 	return addPage(p, out.Listings, out.Next, err)
 }
 
@@ -78,22 +78,22 @@ func discussedItem(s *coop.State, c listing.Comment) (id record.ID, name string,
 	if t, ok := s.Texts.Get(id); ok {
 		return id, t.Title, true
 	}
-	thing, ok := desk.Identify(s, id)
-	return id, thing.Title, ok
+	item, ok := desk.Identify(s, id)
+	return id, item.Title, ok
 }
 
-func commentRows(v *View, p *rowPage) error {
-	h, proposed := v.Coop.History(), facts.ProposalsByText(v.Desk)
+func commentRows(pr *Presenter, p *rowPage) error {
+	h, proposed := pr.Coop.History(), facts.ProposalsByText(pr.View)
 	causalOrder := func(c listing.Comment) int64 {
 		ref, _ := h.Find(c.ID)
 		return -int64(h.At(ref).Depth)
 	}
-	return eachInPage(p, v.State.Comments, causalOrder, func(id record.ID, c listing.Comment) error {
-		about, name, ok := discussedItem(v.State, c)
+	return eachInPage(p, pr.State.Comments, causalOrder, func(id record.ID, c listing.Comment) error {
+		about, name, ok := discussedItem(pr.State, c)
 		if ref, held := h.Find(id); ok && held {
 			_, ofProposal := proposed[about]
-			hasSection := ofProposal || v.State.Listings.Has(about) || v.State.Proposals.Proposals.Has(about)
-			p.add(commentRow{v.commentInThread(ref), about, name, hasSection})
+			hasSection := ofProposal || pr.State.Listings.Has(about) || pr.State.Proposals.Proposals.Has(about)
+			p.add(commentRow{pr.commentInThread(ref), about, name, hasSection})
 		}
 		return nil
 	})

@@ -15,34 +15,34 @@ import (
 )
 
 type (
-	// LogQ requests records in this node's order of arrival.
-	LogQ struct {
+	// LogRequest requests records in this node's order of arrival.
+	LogRequest struct {
 		After int `json:"after,omitempty"` // the position of the last known record
 		Limit int `json:"limit,omitempty"` // the most rows to return, up to 1,000; 0 means 100
 	}
-	// FollowQ requests a stream of records as they arrive.
-	FollowQ struct {
+	// FollowRequest requests a stream of records as they arrive.
+	FollowRequest struct {
 		After int `json:"after,omitempty"` // the position of the last known record; 0 starts at the first
 	}
-	// LogA is a page of the log.
-	LogA struct {
+	// LogResponse is a page of the log.
+	LogResponse struct {
 		Entries []LogEntry `json:"entries"`
 		Next    int        `json:"next,omitempty"` // the after value for the next page; absent on the last
 	}
 
-	// RecordA is one record, and who is known to hold it.
-	RecordA struct {
+	// RecordResponse is one record, and who is known to hold it.
+	RecordResponse struct {
 		Signed
 		Depth    uint64      `json:"depth"`              // the length of the longest path back to the founding record
 		Previous *record.ID  `json:"previous,omitempty"` // the same device's previous record
 		Parents  []record.ID `json:"parents"`            // its other direct ancestors
 		Fields   []Field     `json:"fields"`             // the fields of its body, in order
 
-		HeldBy   []Who `json:"held_by"`         // people who built on it or reported the same records as this node
-		Unknown  []Who `json:"unknown"`         // the other people in the co-op
-		Tellers  []Who `json:"tellers"`         // the tellers who are known to hold it
-		Archives []Who `json:"archives"`        // the archives that are known to hold it
-		Waits    *Said `json:"waits,omitempty"` // what it waits for, if it is not committed
+		HeldBy   []Who      `json:"held_by"`         // people who built on it or reported the same records as this node
+		Unknown  []Who      `json:"unknown"`         // the other people in the co-op
+		Tellers  []Who      `json:"tellers"`         // the tellers who are known to hold it
+		Archives []Who      `json:"archives"`        // the archives that are known to hold it
+		Waits    *Localized `json:"waits,omitempty"` // what it waits for, if it is not committed
 	}
 
 	// Field is one field of a record's body.
@@ -54,72 +54,72 @@ type (
 
 	// LogEntry summarizes one record.
 	LogEntry struct {
-		Place   int       `json:"place"` // its position in this node's order of arrival, starting at 1
-		ID      record.ID `json:"id"`
-		Kind    string    `json:"kind"`
-		Author  *Who      `json:"author,omitempty"`
-		Device  string    `json:"device"`
-		Time    time.Time `json:"time"`              // by the author's clock
-		Minuted bool      `json:"minuted"`           // whether it is committed
-		Problem *Said     `json:"problem,omitempty"` // why it was rejected
+		Place     int        `json:"place"` // its position in this node's order of arrival, starting at 1
+		ID        record.ID  `json:"id"`
+		Kind      string     `json:"kind"`
+		Author    *Who       `json:"author,omitempty"`
+		Device    string     `json:"device"`
+		Time      time.Time  `json:"time"`              // by the author's clock
+		Committed bool       `json:"minuted"`           // whether it is committed
+		Problem   *Localized `json:"problem,omitempty"` // why it was rejected
 	}
 )
 
-func listRecords(v *View, q LogQ) (LogA, error) {
+func listRecords(pr *Presenter, q LogRequest) (LogResponse, error) {
 	most := pageSize(q.Limit)
-	out := LogA{Entries: convertAll(v.Log(q.After, most), v.logEntry)}
-	if n := len(out.Entries); n == most && out.Entries[n-1].Place < v.Coop.History().Len() {
+	out := LogResponse{Entries: convertAll(pr.Log(q.After, most), pr.logEntry)}
+	if n := len(out.Entries); n == most && out.Entries[n-1].Place < pr.Coop.History().Len() {
 		out.Next = out.Entries[n-1].Place
 	}
 	return out, nil
 }
 
-func (v *View) logEntry(e desk.Entry) LogEntry {
-	shown := LogEntry{Place: e.Place, ID: e.ID, Kind: e.Kind, Time: e.Time.UTC(), Minuted: e.Minuted,
-		Problem: v.describeRejection(e.Problem)}
-	if shown.Author, shown.Device = v.ownerOf(e.Device); e.Author != (record.ID{}) {
-		who := v.who(e.Author)
+func (pr *Presenter) logEntry(e desk.Entry) LogEntry {
+	shown := LogEntry{Place: e.Place, ID: e.ID, Kind: e.Kind, Time: e.Time.UTC(), Committed: e.Committed,
+		Problem: pr.describeRejection(e.Problem)}
+	if shown.Author, shown.Device = pr.ownerOf(e.Device); e.Author != (record.ID{}) {
+		who := pr.who(e.Author)
 		shown.Author = &who
 	}
 	return shown
 }
 
 // getRecord returns one record of any author.
-func getRecord(v *View, q IDQ) (RecordA, error) {
-	id, err := v.FindRecord(q.ID)
+func getRecord(pr *Presenter, q IDRequest) (RecordResponse, error) {
+	id, err := pr.FindRecord(q.ID)
 	if err != nil {
-		return RecordA{}, err
+		return RecordResponse{}, err
 	}
-	reach := v.ReachOf(id)
-	signed := v.Signed([]record.ID{id})[0]
-	out := RecordA{
-		Signed: v.signedRecord(signed), Depth: signed.Depth, Previous: idOf(signed.Prev),
-		Parents: nonNil(signed.Parents), Fields: []Field{}, Waits: v.localize(v.WaitsFor(id)),
-		HeldBy: v.whos(reach.Held), Unknown: v.whos(reach.Unknown), Tellers: []Who{},
-		Archives: v.whos(reach.Archives),
+	reach := pr.ReachOf(id)
+	signed := pr.Signed([]record.ID{id})[0]
+	out := RecordResponse{
+		Signed: pr.signedRecord(signed), Depth: signed.Depth, Previous: idOf(signed.Prev),
+		Parents: nonNil(signed.Parents), Fields: []Field{}, Waits: pr.localize(pr.WaitsFor(id)),
+		HeldBy: pr.whos(reach.Held), Unknown: pr.whos(reach.Unknown), Tellers: []Who{},
+		Archives: pr.whos(reach.Archives),
 	}
-	out.Fields = appendEach(out.Fields, coop.Fields(signed.Record), v.field)
-	for _, seat := range v.seats(reach.Tellers) {
+	out.Fields = appendEach(out.Fields, coop.Fields(signed.Record), pr.field)
+	for _, seat := range pr.seats(reach.Tellers) {
 		out.Tellers = append(out.Tellers, seat.Member)
 	}
 	return out, nil
 }
 
 // Provenance returns the record that opened a proposal, and how many people are known to hold it. For a run-off, that
-// is the record that ended the tied poll. Unlike [RecordR], it does not name the holders, who may be many.
-func (v *View) Provenance(proposal record.ID) (_ Signed, holders int) {
-	id := v.State.Proposals.PollOf(proposal).Began
-	return v.signedRecord(v.Signed([]record.ID{id})[0]), len(v.ReachOf(id).Held)
+// is the record that ended the tied poll. Unlike [RecordRoute], it does not name the holders, who may be many.
+func (pr *Presenter) Provenance(proposal record.ID) (_ Signed, holders int) {
+	id := pr.State.Proposals.PollOf(proposal).Began
+	return pr.signedRecord(pr.Signed([]record.ID{id})[0]), len(pr.ReachOf(id).Held)
 }
 
-func (v *View) field(f coop.Field) Field {
+func (pr *Presenter) field(f coop.Field) Field {
 	out := Field{Name: f.Name, Value: f.Value}
 	switch value := f.Value.(type) {
 	case nil:
 	case record.ID:
-		out.Text = v.speaker.Name(value)
+		out.Text = pr.speaker.Name(value)
 	case record.Key:
-		out.Text = v.speaker.Device(value)
+		out.Text = pr.speaker.Device(value)
 	case []byte:
 		out.Text = base64.StdEncoding.EncodeToString(value)
 	case int64:
@@ -141,16 +141,16 @@ type logCursor struct {
 }
 
 // follow sends each record when it arrives, and again when it is committed.
-func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) error) error {
-	news, err := s.node.Follow(ctx)
+func (s *Server) follow(ctx context.Context, q FollowRequest, send func([]LogEntry) error) error {
+	notifications, err := s.node.Follow(ctx)
 	if err != nil {
 		return err
 	}
 	for t := (logCursor{after: q.After}); ; {
 		var rows []LogEntry
-		err := s.node.Read(ctx, func(d *desk.Desk) {
-			if d.State != nil && d.Known {
-				rows = s.viewOf(d).unsentEntries(&t)
+		err := s.node.Read(ctx, func(v *desk.View) {
+			if v.State != nil && v.Known {
+				rows = s.presenterOf(v).unsentEntries(&t)
 			}
 		})
 		if err == nil {
@@ -163,7 +163,7 @@ func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) er
 			continue
 		}
 		select {
-		case <-news:
+		case <-notifications:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -171,9 +171,9 @@ func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) er
 }
 
 // unsentEntries returns up to a page of entries for a follower and advances its cursor.
-func (v *View) unsentEntries(t *logCursor) (rows []LogEntry) {
-	final := func(place int) bool { return v.Coop.Minutes().Minuted(history.Ref(place - 1)) }
-	for place := 1; !t.started && place <= min(t.after, v.Coop.History().Len()); place++ {
+func (pr *Presenter) unsentEntries(t *logCursor) (rows []LogEntry) {
+	final := func(place int) bool { return pr.Coop.Log().Committed(history.Ref(place - 1)) }
+	for place := 1; !t.started && place <= min(t.after, pr.Coop.History().Len()); place++ {
 		if !final(place) {
 			t.unconfirmed = append(t.unconfirmed, place)
 		}
@@ -183,12 +183,12 @@ func (v *View) unsentEntries(t *logCursor) (rows []LogEntry) {
 		if len(rows) == PageMost || !final(place) {
 			return false
 		}
-		rows = append(rows, v.logEntry(v.Log(place-1, 1)[0]))
+		rows = append(rows, pr.logEntry(pr.Log(place-1, 1)[0]))
 		return true
 	})
-	for _, e := range v.Log(t.after, PageMost-len(rows)) {
-		rows, t.after = append(rows, v.logEntry(e)), e.Place
-		if !e.Minuted {
+	for _, e := range pr.Log(t.after, PageMost-len(rows)) {
+		rows, t.after = append(rows, pr.logEntry(e)), e.Place
+		if !e.Committed {
 			t.unconfirmed = append(t.unconfirmed, e.Place)
 		}
 	}

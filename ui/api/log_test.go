@@ -21,7 +21,7 @@ func TestFollowerGetsArrivalAndCommit(t *testing.T) {
 	}
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("joined", func(d *desk.Desk) bool { return d.Joined && d.Me.ID != record.ID{} })
+	bo.Await("joined", func(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} })
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	id := bo.Does(wish.Request{Who: "Ana", Amount: "1"})
@@ -29,23 +29,23 @@ func TestFollowerGetsArrivalAndCommit(t *testing.T) {
 	before, since := &logCursor{after: held - 1}, &logCursor{after: held}
 	hears := func(when string, of *logCursor, want ...bool) {
 		t.Helper()
-		minuted := nodetest.Ask(bo, func(d *desk.Desk) (minuted []bool) {
-			for _, e := range ViewOf(d, defaultSpeaker).unsentEntries(of) {
+		committed := nodetest.Ask(bo, func(v *desk.View) (committed []bool) {
+			for _, e := range NewPresenter(v, defaultSpeaker).unsentEntries(of) {
 				if e.ID == id {
-					minuted = append(minuted, e.Minuted)
+					committed = append(committed, e.Committed)
 				}
 			}
-			return minuted
+			return committed
 		})
-		if !slices.Equal(minuted, want) {
-			t.Errorf("%s: got %v, want %v", when, minuted, want)
+		if !slices.Equal(committed, want) {
+			t.Errorf("%s: got %v, want %v", when, committed, want)
 		}
 	}
 	hears("it comes", before, false)
 	hears("nothing is new", before)
 	hears("it is known", since)
 	street.Meet(ana, bo)
-	bo.Await("in the minutes", func(d *desk.Desk) bool { return d.State.InMinutes(id) })
+	bo.Await("in the minutes", func(v *desk.View) bool { return v.State.InLog(id) })
 	hears("it is final", before, true)
 	hears("what was known is final", since, true)
 	hears("nothing is new again", since)

@@ -15,14 +15,14 @@ import (
 )
 
 type (
-	// MeetingsQ requests a page of meetings.
-	MeetingsQ struct {
+	// MeetingsRequest requests a page of meetings.
+	MeetingsRequest struct {
 		Page
 		Search string `json:"search,omitempty"` // words that must all be in its title, place or minutes
 	}
 
-	// MeetingsA is a page of meetings, latest start first.
-	MeetingsA struct {
+	// MeetingsResponse is a page of meetings, latest start first.
+	MeetingsResponse struct {
 		Meetings []MeetingSummary `json:"meetings"`
 		Next     string           `json:"next,omitempty"`
 	}
@@ -52,7 +52,7 @@ type (
 		Draft      record.ID          `json:"draft"`            // the shared draft of the meeting minutes
 		Text       string             `json:"text"`             // their signed text, or else the current one
 		Version    []record.ID        `json:"version"`          // the version of that text
-		Unread     *Said              `json:"unread,omitempty"` // why the agenda or the text cannot be shown
+		Unread     *Localized         `json:"unread,omitempty"` // why the agenda or the text cannot be shown
 		Signatures []MeetingSignature `json:"signatures"`
 
 		Attendees   []Who       `json:"attendees"`   // those who recorded their own attendance
@@ -65,7 +65,7 @@ type (
 		Polls        []Proposal `json:"polls"`
 		Comments     []Comment  `json:"comments"`
 		MoreComments int        `json:"more_comments,omitempty"`
-		Minuted      bool       `json:"minuted"` // whether its notice, status and signatures are committed
+		Committed    bool       `json:"minuted"` // whether its notice, status and signatures are committed
 		// what the user can do: attend, withdraw, sign, appoint, cancel, move, correct or list (those present)
 		Actions []string `json:"actions"`
 
@@ -110,106 +110,109 @@ type (
 	}
 )
 
-func listMeetings(v *View, q MeetingsQ) (out MeetingsA, err error) {
+func listMeetings(pr *Presenter, q MeetingsRequest) (out MeetingsResponse, err error) {
 	latest := func(a, b meeting.Meeting) int { return cmp.Or(cmp.Compare(b.Start, a.Start), a.ID.Compare(b.ID)) }
-	page, err := newPager(q.Page, latest, findIn(v, desk.FindMeeting))
+	page, err := newPager(q.Page, latest, findIn(pr, desk.FindMeeting))
 	if err != nil {
 		return out, err
 	}
-	for m := range searchMeetings(v, q.Search) {
+	for m := range searchMeetings(pr, q.Search) {
 		page.offer(m)
 	}
-	out.Meetings, out.Next = convertPage(page, v.meetingSummary, func(row MeetingSummary) record.ID { return row.ID })
+	out.Meetings, out.Next = convertPage(page, pr.meetingSummary, func(row MeetingSummary) record.ID { return row.ID })
 	return out, nil
 }
 
-func (v *View) meetingSummary(m meeting.Meeting) MeetingSummary {
+func (pr *Presenter) meetingSummary(m meeting.Meeting) MeetingSummary {
 	out := MeetingSummary{ID: m.ID, Title: m.Title, Start: *timeOf(m.Start), Place: m.Place, Status: "upcoming"}
-	out.End, out.Board = *timeOf(v.MeetingEnd(m)), v.State.Proposals.BoardOfMeeting(m.ID)
+	out.End, out.Board = *timeOf(pr.MeetingEnd(m)), pr.State.Proposals.BoardOfMeeting(m.ID)
 	switch {
 	case m.Cancelled:
 		out.Status = "cancelled"
 	case m.Final:
 		out.Status = "signed"
-	case v.Now.UnixMilli() >= m.Start:
+	case pr.Now.UnixMilli() >= m.Start:
 		out.Status = "unsigned"
 	}
 	return out
 }
 
-func getMeeting(v *View, q IDQ) (Meeting, error) { return describeMeeting(v, q, v.proposal) }
+func getMeeting(pr *Presenter, q IDRequest) (Meeting, error) {
+	return describeMeeting(pr, q, pr.proposal)
+}
 
-// MeetingOutline is like [MeetingR], but counts no votes. Its polls have only their title, type and stage,
+// MeetingOutline is like [MeetingRoute], but counts no votes. Its polls have only their title, type and stage,
 // unless a count awaits its second signature.
-func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
-	return describeMeeting(v, q, func(p proposal.Proposal) Proposal {
-		poll := v.State.Proposals.PollOf(p.ID)
+func (pr *Presenter) MeetingOutline(q IDRequest) (Meeting, error) {
+	return describeMeeting(pr, q, func(p proposal.Proposal) Proposal {
+		poll := pr.State.Proposals.PollOf(p.ID)
 		out := Proposal{ID: p.ID, Title: p.Title, Status: string(p.Status), Type: string(poll.Type)}
-		committed, _ := v.State.Minuted.Proposals.Proposals.Get(p.ID)
-		out.DisplayTitle, out.Minuted = v.DisplayTitle(p), committed.Status == p.Status
+		committed, _ := pr.State.Committed.Proposals.Proposals.Get(p.ID)
+		out.DisplayTitle, out.Committed = pr.DisplayTitle(p), committed.Status == p.Status
 		out.Poll = &Poll{Motion: poll.Type.Motion(), End: string(poll.End)}
-		out.Result.Sealed = v.isSealed(poll)
-		if item, ok := v.State.Proposals.Items.Get(p.ID); ok {
-			i := itemView{View: v, p: p, poll: poll, item: item}
+		out.Result.Sealed = pr.isSealed(poll)
+		if item, ok := pr.State.Proposals.Items.Get(p.ID); ok {
+			i := itemView{Presenter: pr, p: p, poll: poll, item: item}
 			stage, _ := i.stage()
-			out.Item = &AgendaItem{Stage: stage, Lapses: v.State.Proposals.Lapses(v.State.People, p)}
+			out.Item = &AgendaItem{Stage: stage, Lapses: pr.State.Proposals.Lapses(pr.State.People, p)}
 			out.Item.Unconfirmed = i.unconfirmed()
-			out.Item.Amends = v.decision(v.State.Proposals.AmendedBy(p.ID))
+			out.Item.Amends = pr.decision(pr.State.Proposals.AmendedBy(p.ID))
 			if len(item.Count.Waiting) > 0 {
-				return v.proposal(p)
+				return pr.proposal(p)
 			}
 		}
 		return out
 	})
 }
 
-// ProposalTotals is like [ProposalR] without the list of votes and the discussion.
-func (v *View) ProposalTotals(q IDQ) (Proposal, error) {
-	p, err := desk.FindProposal(v.State, q.ID)
+// ProposalTotals is like [ProposalRoute] without the list of votes and the discussion.
+func (pr *Presenter) ProposalTotals(q IDRequest) (Proposal, error) {
+	p, err := desk.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return Proposal{}, err
 	}
-	return v.proposalWithoutVotes(p), nil
+	return pr.proposalWithoutVotes(p), nil
 }
 
-func describeMeeting(v *View, q IDQ, describe func(proposal.Proposal) Proposal) (Meeting, error) {
-	m, err := desk.FindMeeting(v.State, q.ID)
+func describeMeeting(pr *Presenter, q IDRequest, describe func(proposal.Proposal) Proposal) (Meeting, error) {
+	m, err := desk.FindMeeting(pr.State, q.ID)
 	if err != nil {
 		return Meeting{}, err
 	}
-	committed, known := v.State.Minuted.Meetings.Meetings.Get(m.ID)
+	committed, known := pr.State.Committed.Meetings.Meetings.Get(m.ID)
 	out := Meeting{
-		MeetingSummary: v.meetingSummary(m), Caller: v.who(m.Caller), Called: time.UnixMilli(v.recordTime(m.ID)).UTC(),
-		NoticeDays: int(v.State.People.Bylaws.Number(member.MeetingNotice)), Chair: v.who(m.Chair),
-		Secretary: v.who(m.Secretary), Draft: m.Doc, Polls: []Proposal{}, Actions: meetingActions(v, m),
-		Minuted: known && slices.Equal(record.Marshal(committed), record.Marshal(m)),
+		MeetingSummary: pr.meetingSummary(m), Caller: pr.who(m.Caller),
+		Called:     time.UnixMilli(pr.recordTime(m.ID)).UTC(),
+		NoticeDays: int(pr.State.People.Bylaws.Number(member.MeetingNotice)), Chair: pr.who(m.Chair),
+		Secretary: pr.who(m.Secretary), Draft: m.Doc, Polls: []Proposal{}, Actions: meetingActions(pr, m),
+		Committed: known && slices.Equal(record.Marshal(committed), record.Marshal(m)),
 	}
-	fillNotices(v, &out, m)
-	fillMeetingTexts(v, &out, m)
-	fillAttendance(v, &out, m)
-	out.Attachments, out.MayAttach = v.papers(m.ID), v.State.CheckAttach(v.Me, m.ID) == nil
-	for _, id := range v.State.Proposals.Agenda(m.ID) {
-		p, _ := v.State.Proposals.Proposals.Get(id)
+	fillNotices(pr, &out, m)
+	fillMeetingTexts(pr, &out, m)
+	fillAttendance(pr, &out, m)
+	out.Attachments, out.MayAttach = pr.papers(m.ID), pr.State.CheckAttach(pr.Me, m.ID) == nil
+	for _, id := range pr.State.Proposals.Agenda(m.ID) {
+		p, _ := pr.State.Proposals.Proposals.Get(id)
 		out.Polls = append(out.Polls, describe(p))
 	}
-	out.Comments, out.MoreComments = v.comments(m.ID)
+	out.Comments, out.MoreComments = pr.comments(m.ID)
 	return out, nil
 }
 
-func fillNotices(v *View, out *Meeting, m meeting.Meeting) {
-	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
-	noticed := time.UnixMilli(v.recordTime(cmp.Or(a.Advanced, m.ID))).UTC()
-	for _, id := range v.State.Proposals.PollsOfMeeting(m.ID) {
-		if item := v.State.Proposals.PollOf(id).Declared; item.Applies { // the bylaw may have been raised since
+func fillNotices(pr *Presenter, out *Meeting, m meeting.Meeting) {
+	a, _ := pr.State.Proposals.Assemblies.Get(m.ID)
+	noticed := time.UnixMilli(pr.recordTime(cmp.Or(a.Advanced, m.ID))).UTC()
+	for _, id := range pr.State.Proposals.PollsOfMeeting(m.ID) {
+		if item := pr.State.Proposals.PollOf(id).Declared; item.Applies { // the bylaw may have been raised since
 			out.NoticeDays = min(out.NoticeDays, int(item.NoticeDays))
 		}
 	}
 	out.ShortNotice = m.Open() && out.Board == "" && out.Start.Before(noticed.AddDate(0, 0, out.NoticeDays))
-	out.Delivery = v.ownActDelivery(m.ID)
+	out.Delivery = pr.ownActDelivery(m.ID)
 	for i := 1; i < len(a.Notices); i++ {
 		id := a.Notices[i].Record
-		out.Delivery = v.ownActDelivery(id)
-		change := MeetingChange{Record: id, Time: time.UnixMilli(v.recordTime(id)).UTC()}
+		out.Delivery = pr.ownActDelivery(id)
+		change := MeetingChange{Record: id, Time: time.UnixMilli(pr.recordTime(id)).UTC()}
 		if before := a.Notices[i-1].Start; before != a.Notices[i].Start {
 			change.MovedFrom = timeOf(before)
 		}
@@ -217,70 +220,70 @@ func fillNotices(v *View, out *Meeting, m meeting.Meeting) {
 	}
 }
 
-func fillMeetingTexts(v *View, out *Meeting, m meeting.Meeting) {
+func fillMeetingTexts(pr *Presenter, out *Meeting, m meeting.Meeting) {
 	last, _ := m.Latest()
 	current := last
 	if !m.Final {
-		current.Doc, current.Version = m.Doc, v.Coop.Library().Version(m.Doc)
+		current.Doc, current.Version = m.Doc, pr.Coop.Library().Version(m.Doc)
 	}
-	agenda, noAgenda := v.MeetingText(m.Doc, m.Agenda)
-	text, noText := v.MeetingText(current.Doc, current.Version)
+	agenda, noAgenda := pr.MeetingText(m.Doc, m.Agenda)
+	text, noText := pr.MeetingText(current.Doc, current.Version)
 	out.Agenda, out.Text, out.Version = agenda, text, append([]record.ID{}, current.Version...)
 	if err := cmp.Or(noAgenda, noText); err != nil {
-		out.Unread = v.localize(reason.Of(err))
+		out.Unread = pr.localize(reason.Of(err))
 	}
 	out.Signatures = []MeetingSignature{}
 	for _, s := range m.Signatures {
 		signature := MeetingSignature{
-			By: v.who(s.By), Record: s.Record, Time: time.UnixMilli(v.recordTime(s.Record)).UTC(),
+			By: pr.who(s.By), Record: s.Record, Time: time.UnixMilli(pr.recordTime(s.Record)).UTC(),
 			Outdated: !s.Agrees(current),
 		}
 		if signature.Outdated && m.Open() && noText == nil {
-			signature.Since = v.changesSince(s, text, current.Present)
+			signature.Since = pr.changesSince(s, text, current.Present)
 		}
 		out.Signatures = append(out.Signatures, signature)
 	}
 	describe := func(a meeting.Addendum) MeetingAddendum {
-		signed := time.UnixMilli(v.recordTime(a.Record)).UTC()
-		return MeetingAddendum{a.Record, signed, mdfile.Visible(a.Text), v.whos(a.Signers)}
+		signed := time.UnixMilli(pr.recordTime(a.Record)).UTC()
+		return MeetingAddendum{a.Record, signed, mdfile.Visible(a.Text), pr.whos(a.Signers)}
 	}
-	all, _ := v.State.Meetings.Addenda.Get(m.ID)
+	all, _ := pr.State.Meetings.Addenda.Get(m.ID)
 	out.Addenda, out.AddendaWaiting = appendEach(nil, all.Signed, describe), appendEach(nil, all.Waiting, describe)
 }
 
-func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
-	present := v.PresentAt(m)
-	out.Attendees = v.whosByName(v.State.Meetings.Attendees(m.ID))
-	out.Proxies = v.State.Proposals.ProxyLimit(v.State.People, m.ID) > 0 && out.Board == ""
+func fillAttendance(pr *Presenter, out *Meeting, m meeting.Meeting) {
+	present := pr.PresentAt(m)
+	out.Attendees = pr.whosByName(pr.State.Meetings.Attendees(m.ID))
+	out.Proxies = pr.State.Proposals.ProxyLimit(pr.State.People, m.ID) > 0 && out.Board == ""
 	if !m.Final {
-		v.Coop.CountAttendance(&m, present)
+		pr.Coop.CountAttendance(&m, present)
 	}
-	out.Present = v.whosByName(present)
+	out.Present = pr.whosByName(present)
 	out.Members = int(m.Members)
 	out.Counted = int(m.Counted)
-	fillRoom(v, out, m, present)
+	fillRoom(pr, out, m, present)
 	out.Represented = []ProxyVote{}
 	for _, p := range m.Proxies {
-		out.Represented = append(out.Represented, ProxyVote{Voter: v.who(p.Member), Holder: v.who(p.Holder)})
+		out.Represented = append(out.Represented, ProxyVote{Voter: pr.who(p.Member), Holder: pr.who(p.Holder)})
 	}
 }
 
-func meetingActions(v *View, m meeting.Meeting) []string {
+func meetingActions(pr *Presenter, m meeting.Meeting) []string {
 	actions := []string{}
-	if m.MayCorrect(v.State.People, v.Me.ID) {
+	if m.MayCorrect(pr.State.People, pr.Me.ID) {
 		return []string{"correct"}
 	}
-	if !m.Open() || v.Me.ID == (record.ID{}) || v.Me.MayWrite(meeting.KindAttend) != nil {
+	if !m.Open() || pr.Me.ID == (record.ID{}) || pr.Me.MayWrite(meeting.KindAttend) != nil {
 		return actions
 	}
-	attends, organises := v.State.Meetings.Attends(m.ID, v.Me.ID), m.MayOrganise(v.State.People, v.Me)
-	people, polls := v.State.People, v.State.Proposals
+	attends, organises := pr.State.Meetings.Attends(m.ID, pr.Me.ID), m.MayOrganise(pr.State.People, pr.Me)
+	people, polls := pr.State.People, pr.State.Proposals
 	for action, allowed := range map[string]bool{
-		"attend": !attends && v.TakesAttendance(m), "withdraw": attends,
-		"sign":    m.Signs(v.Me.ID) && v.Now.UnixMilli() >= m.Start,
+		"attend": !attends && pr.TakesAttendance(m), "withdraw": attends,
+		"sign":    m.Signs(pr.Me.ID) && pr.Now.UnixMilli() >= m.Start,
 		"appoint": organises, "cancel": organises && len(m.Signatures) == 0 && !polls.WasHeld(m.ID),
-		"move": m.MayMove(people, v.Me) && len(m.Signatures) == 0,
-		"list": v.TakesAttendance(m) && v.Me.Holds(member.Scrutineer) && polls.BoardOfMeeting(m.ID) == "",
+		"move": m.MayMove(people, pr.Me) && len(m.Signatures) == 0,
+		"list": pr.TakesAttendance(m) && pr.Me.Holds(member.Scrutineer) && polls.BoardOfMeeting(m.ID) == "",
 	} {
 		if allowed {
 			actions = append(actions, action)

@@ -16,14 +16,14 @@ type MinutesChanges struct {
 }
 
 // changesSince compares what s has signed with a text and a list. It returns nil if the signed text cannot be read.
-func (v *View) changesSince(s meeting.Signature, text string, present []record.ID) *MinutesChanges {
-	signed, err := v.MeetingText(s.Doc, s.Version)
+func (pr *Presenter) changesSince(s meeting.Signature, text string, present []record.ID) *MinutesChanges {
+	signed, err := pr.MeetingText(s.Doc, s.Version)
 	if err != nil {
 		return nil
 	}
 	onlyIn := func(list, other []record.ID) []Who {
 		isInOther := func(id record.ID) bool { return slices.Contains(other, id) }
-		return append([]Who{}, v.whos(slices.DeleteFunc(slices.Clone(list), isInOther))...)
+		return append([]Who{}, pr.whos(slices.DeleteFunc(slices.Clone(list), isInOther))...)
 	}
 	return &MinutesChanges{
 		Text:    describeChanges(document.Between(signed, text)),

@@ -27,24 +27,24 @@ type (
 )
 
 // commentLinks returns the links of a comment, or nil if it has none.
-func commentLinks(v *View, c listing.Comment) *CommentLinks {
+func commentLinks(pr *Presenter, c listing.Comment) *CommentLinks {
 	var out CommentLinks
-	if id, isReply := v.Answered(c); isReply {
+	if id, isReply := pr.Answered(c); isReply {
 		out.ReplyTo = &id
-		if parent, ok := v.State.Comments.Get(id); ok {
-			out.Answers = new(v.who(parent.Owner))
+		if parent, ok := pr.State.Comments.Get(id); ok {
+			out.Answers = new(pr.who(parent.Owner))
 		}
 	}
 	for _, id := range desk.Mentioned(c.Text) {
-		if v.State.People.Members.Has(id) && !v.isHidden(c.ID, c.Owner) {
-			out.Mentions = append(out.Mentions, v.who(id))
+		if pr.State.People.Members.Has(id) && !pr.isHidden(c.ID, c.Owner) {
+			out.Mentions = append(out.Mentions, pr.who(id))
 		}
 	}
-	reactions := v.Reactions(c.ID)
+	reactions := pr.Reactions(c.ID)
 	for _, e := range desk.Emojis {
 		if people := reactions[e.Symbol]; len(people) > 0 {
 			out.Reactions = append(out.Reactions, Reaction{
-				Name: e.Name, Emoji: e.Symbol, Who: v.whosByName(people), Mine: slices.Contains(people, v.Me.ID),
+				Name: e.Name, Emoji: e.Symbol, Who: pr.whosByName(people), Mine: slices.Contains(people, pr.Me.ID),
 			})
 		}
 	}
@@ -55,10 +55,10 @@ func commentLinks(v *View, c listing.Comment) *CommentLinks {
 }
 
 // Discussion returns the comments on a subject in causal order, but only each author's latest 100.
-func (v *View) Discussion(about record.ID) []Comment { return v.CommentsOn(about) }
+func (pr *Presenter) Discussion(about record.ID) []Comment { return pr.CommentsOn(about) }
 
-// CommentsOn is like [View.Discussion] for several subjects together.
-func (v *View) CommentsOn(subjects ...record.ID) []Comment {
-	comments, _ := v.comments(subjects...)
+// CommentsOn is like [Presenter.Discussion] for several subjects together.
+func (pr *Presenter) CommentsOn(subjects ...record.ID) []Comment {
+	comments, _ := pr.comments(subjects...)
 	return comments
 }

@@ -57,8 +57,8 @@ type (
 		Rows [][]string `json:"rows"`
 	}
 
-	// MeetingEvidenceQ selects the evidence that a copy of a meeting's minutes refers to.
-	MeetingEvidenceQ struct {
+	// MeetingEvidenceRequest selects the evidence that a copy of a meeting's minutes refers to.
+	MeetingEvidenceRequest struct {
 		ID      string `json:"id"`
 		Records int    `json:"records,omitempty"` // the number of records that the copy states; all by default
 		// whether it includes erasable text, as the files did whose hash release 0.3 printed
@@ -66,72 +66,72 @@ type (
 	}
 )
 
-func getMeetingEvidence(v *View, q MeetingEvidenceQ) (EvidenceA, error) {
-	m, err := desk.FindMeeting(v.State, q.ID)
+func getMeetingEvidence(pr *Presenter, q MeetingEvidenceRequest) (EvidenceResponse, error) {
+	m, err := desk.FindMeeting(pr.State, q.ID)
 	if err != nil {
-		return EvidenceA{}, err
+		return EvidenceResponse{}, err
 	}
-	held := v.Coop.History().Len()
+	held := pr.Coop.History().Len()
 	if q.Records < 0 || q.Records > held {
-		return EvidenceA{}, reason.New("meeting/records", held)
+		return EvidenceResponse{}, reason.New("meeting/records", held)
 	}
 	if q.Whole {
-		return EvidenceA{v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), cmp.Or(q.Records, held))}, nil
+		return EvidenceResponse{pr.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), cmp.Or(q.Records, held))}, nil
 	}
-	return EvidenceA{evidenceOfMeeting(v, m, cmp.Or(q.Records, held))}, nil
+	return EvidenceResponse{evidenceOfMeeting(pr, m, cmp.Or(q.Records, held))}, nil
 }
 
 // evidenceOfMeeting returns the first n records, without erasable text. Its subject is the call. Under older
 // rules the text stays in, so that the file matches the hash on minutes that were printed under them.
-func evidenceOfMeeting(v *View, m meeting.Meeting, n int) []byte {
-	if !v.State.People.Has(member.MeetingVotes) {
-		return v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), n)
+func evidenceOfMeeting(pr *Presenter, m meeting.Meeting, n int) []byte {
+	if !pr.State.People.Has(member.MeetingVotes) {
+		return pr.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), n)
 	}
-	return v.Coop.Excerpt(aboutRecord+m.ID.String(), n)
+	return pr.Coop.Excerpt(aboutRecord+m.ID.String(), n)
 }
 
-func getMeetingMinutes(v *View, q IDQ) (MeetingMinutes, error) {
-	m, err := desk.FindMeeting(v.State, q.ID)
+func getMeetingMinutes(pr *Presenter, q IDRequest) (MeetingMinutes, error) {
+	m, err := desk.FindMeeting(pr.State, q.ID)
 	if err != nil {
 		return MeetingMinutes{}, err
 	}
-	return writeMinutes(v, q, evidenceOfMeeting(v, m, v.Coop.History().Len()))
+	return writeMinutes(pr, q, evidenceOfMeeting(pr, m, pr.Coop.History().Len()))
 }
 
-// auditedMinutes returns the minutes that an audit file proves, or nil if its subject is not a confirmed meeting.
-func auditedMinutes(report coop.Report, file []byte) *MeetingMinutes {
+// auditedLog returns the minutes that an audit file proves, or nil if its subject is not a confirmed meeting.
+func auditedLog(report coop.Report, file []byte) *MeetingMinutes {
 	id, ok := strings.CutPrefix(report.Subject, aboutRecord)
 	if !ok {
 		return nil
 	}
-	v := committedView(report.Coop, defaultSpeaker)
-	v.Now = medianTellerTime(v.State, v.Coop.History())
-	if minutes, err := writeMinutes(v, IDQ{ID: id}, file); err == nil {
+	pr := committedView(report.Coop, defaultSpeaker)
+	pr.Now = medianTellerTime(pr.State, pr.Coop.History())
+	if minutes, err := writeMinutes(pr, IDRequest{ID: id}, file); err == nil {
 		return &minutes
 	}
 	return nil
 }
 
-func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err error) {
-	m, err := v.MeetingOutline(q)
+func writeMinutes(pr *Presenter, q IDRequest, evidence []byte) (out MeetingMinutes, err error) {
+	m, err := pr.MeetingOutline(q)
 	if err != nil {
 		return out, err
 	}
 	sum := sha256.Sum256(evidence)
 	out = MeetingMinutes{
-		Meeting: m.MeetingSummary, Heading: v.label(reason.New("meeting/minutes")) + ": " + m.Title,
-		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
-		Excerpt: v.State.People.Has(member.MeetingVotes),
+		Meeting: m.MeetingSummary, Heading: pr.label(reason.New("meeting/minutes")) + ": " + m.Title,
+		Notice: pr.label(minutesStatus(m)), Records: pr.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
+		Excerpt: pr.State.People.Has(member.MeetingVotes),
 	}
 	var c minutesCopy
-	if row, _ := v.State.Meetings.Meetings.Get(m.ID); !row.Final {
-		c = currentMinutes(v, m)
-	} else if c, err = signedMinutes(v, row); err != nil {
+	if row, _ := pr.State.Meetings.Meetings.Get(m.ID); !row.Final {
+		c = currentMinutes(pr, m)
+	} else if c, err = signedMinutes(pr, row); err != nil {
 		return out, err
 	} else {
-		out.Addenda = minutesAddenda(v, m, c)
-		if final := v.finalSince(c, m); final != nil {
-			out.Notice += ". " + v.label(final)
+		out.Addenda = minutesAddenda(pr, m, c)
+		if final := pr.finalSince(c, m); final != nil {
+			out.Notice += ". " + pr.label(final)
 		}
 	}
 	out.Parts = slices.Clone(c.head)
@@ -140,29 +140,29 @@ func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err erro
 	}
 	last := c.signatures
 	last.Facts = slices.Clone(last.Facts)
-	addMinutesFact(v, &last, reason.New("meeting/label-records"), strconv.Itoa(out.Records))
-	addMinutesFact(v, &last, reason.New("meeting/label-hash"), out.SHA256)
+	addMinutesFact(pr, &last, reason.New("meeting/label-records"), strconv.Itoa(out.Records))
+	addMinutesFact(pr, &last, reason.New("meeting/label-hash"), out.SHA256)
 	out.Parts = append(out.Parts, last)
 	out.Markdown = out.markdown()
 	return out, nil
 }
 
 // currentMinutes returns the minutes as they are in v.
-func currentMinutes(v *View, m Meeting) (c minutesCopy) {
-	notes := MinutesPart{Heading: v.label(reason.New("meeting/notes")), Text: m.Text}
+func currentMinutes(pr *Presenter, m Meeting) (c minutesCopy) {
+	notes := MinutesPart{Heading: pr.label(reason.New("meeting/notes")), Text: m.Text}
 	if m.Unread != nil {
 		notes.Text = m.Unread.Text
 	}
 	c.head = []MinutesPart{
-		minutesHead(v, m), minutesAttendance(v, m), {Heading: v.label(reason.New("meeting/agenda")), Text: m.Agenda},
+		minutesHead(pr, m), minutesAttendance(pr, m), {Heading: pr.label(reason.New("meeting/agenda")), Text: m.Agenda},
 	}
 	if notes.Text != m.Agenda {
 		c.head = append(c.head, notes)
 	}
 	for _, poll := range m.Polls {
-		c.polls = append(c.polls, describeMinutedPoll(v, poll.ID))
+		c.polls = append(c.polls, describeCommittedPoll(pr, poll.ID))
 	}
-	c.signatures = minutesSignatures(v, m)
+	c.signatures = minutesSignatures(pr, m)
 	return c
 }
 
@@ -172,71 +172,73 @@ func minutesStatus(m Meeting) *reason.Reason {
 		return reason.New("meeting/cancelled")
 	case m.Status != "signed":
 		return reason.New("meeting/minutes-draft")
-	case !m.Minuted:
+	case !m.Committed:
 		return reason.New("meeting/minutes-pending")
 	}
 	return reason.New("meeting/minutes-final")
 }
 
 // label words a message and capitalizes it.
-func (v *View) label(what *reason.Reason) string { return words.Capitalize(v.localize(what).Text) }
+func (pr *Presenter) label(what *reason.Reason) string {
+	return words.Capitalize(pr.localize(what).Text)
+}
 
 // addMinutesFact adds a line to a part of the minutes, unless its value is empty.
-func addMinutesFact(v *View, p *MinutesPart, label *reason.Reason, value string) {
+func addMinutesFact(pr *Presenter, p *MinutesPart, label *reason.Reason, value string) {
 	if value != "" {
-		p.Facts = append(p.Facts, MinutesFact{v.label(label), value})
+		p.Facts = append(p.Facts, MinutesFact{pr.label(label), value})
 	}
 }
 
 // addMinutesSentence is like addMinutesFact for a message, which may be nil.
-func addMinutesSentence(v *View, p *MinutesPart, label *reason.Reason, value *Said) {
+func addMinutesSentence(pr *Presenter, p *MinutesPart, label *reason.Reason, value *Localized) {
 	if value != nil {
-		addMinutesFact(v, p, label, words.Capitalize(value.Text))
+		addMinutesFact(pr, p, label, words.Capitalize(value.Text))
 	}
 }
 
 // dateAndTime formats a time for a document that is kept, where "today" would soon be wrong.
-func (v *View) dateAndTime(at time.Time) string {
+func (pr *Presenter) dateAndTime(at time.Time) string {
 	at = at.Local()
-	return v.language.SpellDate(at.Format(time.DateOnly)) + at.Format(" 15:04 MST")
+	return pr.language.SpellDate(at.Format(time.DateOnly)) + at.Format(" 15:04 MST")
 }
 
-func minutesHead(v *View, m Meeting) (p MinutesPart) {
-	addMinutesFact(v, &p, reason.New("meeting/label-coop"), v.State.People.Name)
-	addMinutesFact(v, &p, reason.New("meeting/label-board"), m.Board)
-	addMinutesFact(v, &p, reason.New("meeting/label-date"), v.dateAndTime(m.Start))
-	if v.State.People.Has(member.MeetingVotes) {
-		addMinutesFact(v, &p, reason.New("room/label-end"), v.dateAndTime(m.End))
+func minutesHead(pr *Presenter, m Meeting) (p MinutesPart) {
+	addMinutesFact(pr, &p, reason.New("meeting/label-coop"), pr.State.People.Name)
+	addMinutesFact(pr, &p, reason.New("meeting/label-board"), m.Board)
+	addMinutesFact(pr, &p, reason.New("meeting/label-date"), pr.dateAndTime(m.Start))
+	if pr.State.People.Has(member.MeetingVotes) {
+		addMinutesFact(pr, &p, reason.New("room/label-end"), pr.dateAndTime(m.End))
 	}
-	addMinutesFact(v, &p, reason.New("meeting/label-place"), m.Place)
-	addMinutesFact(v, &p, reason.New("meeting/label-called"), m.Caller.Name+", "+v.dateAndTime(m.Called))
+	addMinutesFact(pr, &p, reason.New("meeting/label-place"), m.Place)
+	addMinutesFact(pr, &p, reason.New("meeting/label-called"), m.Caller.Name+", "+pr.dateAndTime(m.Called))
 	for _, c := range m.Changes {
-		when := v.dateAndTime(c.Time)
+		when := pr.dateAndTime(c.Time)
 		if c.MovedFrom != nil {
-			when = v.localize(reason.New("room/moved-from", when, v.dateAndTime(*c.MovedFrom))).Text
+			when = pr.localize(reason.New("room/moved-from", when, pr.dateAndTime(*c.MovedFrom))).Text
 		}
-		addMinutesFact(v, &p, reason.New("room/label-changed"), when)
+		addMinutesFact(pr, &p, reason.New("room/label-changed"), when)
 	}
-	addMinutesFact(v, &p, reason.New("meeting/label-chair"), m.Chair.Name)
-	addMinutesFact(v, &p, reason.New("meeting/label-secretary"), m.Secretary.Name)
+	addMinutesFact(pr, &p, reason.New("meeting/label-chair"), m.Chair.Name)
+	addMinutesFact(pr, &p, reason.New("meeting/label-secretary"), m.Secretary.Name)
 	return p
 }
 
-func minutesAttendance(v *View, m Meeting) MinutesPart {
-	p := MinutesPart{Heading: v.label(reason.New("meeting/attendance"))}
-	addMinutesFact(v, &p, reason.New("meeting/label-present"), joinNames(m.Present))
-	addMinutesFact(v, &p, reason.New("meeting/label-proxies"), joinProxies(v, m.Represented))
-	counted := v.localize(reason.New("meeting/counted", m.Counted, m.Members)).Text
-	addMinutesFact(v, &p, reason.New("meeting/label-counted"), counted)
-	quorum := v.localize(reason.New("room/quorum-none"))
+func minutesAttendance(pr *Presenter, m Meeting) MinutesPart {
+	p := MinutesPart{Heading: pr.label(reason.New("meeting/attendance"))}
+	addMinutesFact(pr, &p, reason.New("meeting/label-present"), joinNames(m.Present))
+	addMinutesFact(pr, &p, reason.New("meeting/label-proxies"), joinProxies(pr, m.Represented))
+	counted := pr.localize(reason.New("meeting/counted", m.Counted, m.Members)).Text
+	addMinutesFact(pr, &p, reason.New("meeting/label-counted"), counted)
+	quorum := pr.localize(reason.New("room/quorum-none"))
 	if m.Quorum != nil {
 		quorum = m.Quorum.Sentence
 	}
-	if v.State.People.Has(member.MeetingVotes) {
-		addMinutesSentence(v, &p, reason.New("room/label-quorum"), quorum)
+	if pr.State.People.Has(member.MeetingVotes) {
+		addMinutesSentence(pr, &p, reason.New("room/label-quorum"), quorum)
 	}
 	if m.List != nil {
-		addMinutesFact(v, &p, reason.New("room/label-scrutineers"), joinNames(m.List.Signers))
+		addMinutesFact(pr, &p, reason.New("room/label-scrutineers"), joinNames(m.List.Signers))
 	}
 	return p
 }
@@ -249,190 +251,192 @@ func joinNames(people []Who) string {
 	return strings.Join(names, ", ")
 }
 
-func joinProxies(v *View, proxies []ProxyVote) string {
+func joinProxies(pr *Presenter, proxies []ProxyVote) string {
 	var all []string
 	for _, p := range proxies {
-		all = append(all, v.localize(reason.New("meeting/proxy", p.Holder.ID, p.Voter.ID)).Text)
+		all = append(all, pr.localize(reason.New("meeting/proxy", p.Holder.ID, p.Voter.ID)).Text)
 	}
 	return strings.Join(all, ", ")
 }
 
 // minutesMotion returns what a proposal asks for, and what it takes to pass.
-func minutesMotion(v *View, poll Proposal) MinutesPart {
-	p := MinutesPart{Heading: v.label(reason.New("meeting/poll")) + ": " + poll.Title, Text: poll.Text}
+func minutesMotion(pr *Presenter, poll Proposal) MinutesPart {
+	p := MinutesPart{Heading: pr.label(reason.New("meeting/poll")) + ": " + poll.Title, Text: poll.Text}
 	if poll.Item != nil && poll.Item.Amends != nil {
 		p.Heading = poll.DisplayTitle
 	}
-	addMinutesFact(v, &p, reason.New("room/label-mover"), poll.Author.Name)
+	addMinutesFact(pr, &p, reason.New("room/label-mover"), poll.Author.Name)
 	if poll.Poll != nil && poll.Poll.Opposable {
-		addMinutesFact(v, &p, reason.New("room/label-seats"), strconv.Itoa(poll.Poll.Seats))
+		addMinutesFact(pr, &p, reason.New("room/label-seats"), strconv.Itoa(poll.Poll.Seats))
 	}
 	for _, e := range poll.Effects {
 		if e.Kind == proposal.EffectByBoard && poll.Item != nil {
-			addMinutesFact(v, &p, reason.New("meeting/label-board"), poll.Decider.Board)
+			addMinutesFact(pr, &p, reason.New("meeting/label-board"), poll.Decider.Board)
 			continue
 		}
 		label := reason.New("meeting/label-effect")
 		if poll.Status == string(proposal.StatusPassed) {
 			label = reason.New("room/label-resolved")
 		}
-		addMinutesFact(v, &p, label, e.Does.Text)
-		addMinutesSentence(v, &p, reason.New("meeting/label-failed"), e.Failed)
+		addMinutesFact(pr, &p, label, e.Does.Text)
+		addMinutesSentence(pr, &p, reason.New("meeting/label-failed"), e.Failed)
 	}
 	rule := poll.Result.Summary
 	if !poll.Poll.Motion { // its summary addresses a voter
 		rule = poll.Poll.Name
 		if poll.Item != nil && poll.Item.Declared && poll.Type == string(tally.TypeApprove) {
-			rule = v.localize(reason.New("room/rule-any"))
+			rule = pr.localize(reason.New("room/rule-any"))
 			if poll.Poll.Top > 0 {
-				rule = v.localize(reason.New("room/rule-some", poll.Poll.Top))
+				rule = pr.localize(reason.New("room/rule-some", poll.Poll.Top))
 			}
 		}
 	}
-	addMinutesSentence(v, &p, reason.New("room/label-majority"), rule)
+	addMinutesSentence(pr, &p, reason.New("room/label-majority"), rule)
 	if poll.Item != nil && poll.Item.Declared {
-		addMinutesSentence(v, &p, reason.New("room/label-electorate"), poll.Item.LeftOut)
+		addMinutesSentence(pr, &p, reason.New("room/label-electorate"), poll.Item.LeftOut)
 		if poll.Type == string(tally.TypeApprove) && poll.Poll.Top > 0 {
-			addMinutesFact(v, &p, reason.New("room/label-ticks"), strconv.Itoa(poll.Poll.Top))
+			addMinutesFact(pr, &p, reason.New("room/label-ticks"), strconv.Itoa(poll.Poll.Top))
 		}
 	}
 	return p
 }
 
 // minutesItem adds how a meeting dealt with one of its items.
-func minutesItem(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
+func minutesItem(pr *Presenter, p *MinutesPart, poll Proposal, item *AgendaItem) {
 	if n := poll.Poll.Revision - 1; n > 0 {
-		addMinutesFact(v, p, reason.New("room/label-amendments"), strconv.Itoa(n))
+		addMinutesFact(pr, p, reason.New("room/label-amendments"), strconv.Itoa(n))
 	}
-	addMinutesSentence(v, p, reason.New("room/label-procedure"), item.Procedure)
+	addMinutesSentence(pr, p, reason.New("room/label-procedure"), item.Procedure)
 	if item.Quorum != nil && item.SecondCall {
-		addMinutesSentence(v, p, reason.New("room/quorum-again"), item.Quorum.Sentence)
+		addMinutesSentence(pr, p, reason.New("room/quorum-again"), item.Quorum.Sentence)
 	} else if item.Quorum != nil {
-		addMinutesSentence(v, p, reason.New("room/label-quorum"), item.Quorum.Sentence)
+		addMinutesSentence(pr, p, reason.New("room/label-quorum"), item.Quorum.Sentence)
 	}
-	addMinutesSentence(v, p, reason.New("meeting/label-result"), item.Outcome)
-	addMinutesSentence(v, p, reason.New("meeting/label-status"), item.Next)
-	minutesCount(v, p, poll, item)
+	addMinutesSentence(pr, p, reason.New("meeting/label-result"), item.Outcome)
+	addMinutesSentence(pr, p, reason.New("meeting/label-status"), item.Next)
+	minutesCount(pr, p, poll, item)
 }
 
 // minutesCount adds the figures of a count that its totals lack, and what became of a challenge.
-func minutesCount(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
+func minutesCount(pr *Presenter, p *MinutesPart, poll Proposal, item *AgendaItem) {
 	if item.InRoom && item.Count != nil {
 		for _, total := range item.Count.RunOff {
-			addMinutesFact(v, p, reason.New("room/label-run-off"), total.Label+": "+strconv.Itoa(total.Votes))
+			addMinutesFact(pr, p, reason.New("room/label-run-off"), total.Label+": "+strconv.Itoa(total.Votes))
 		}
 	}
 	if poll.Poll.Opposable && poll.Result.Cast > 0 {
-		addMinutesFact(v, p, reason.New("room/label-cast"), strconv.Itoa(poll.ItemResult().Cast))
+		addMinutesFact(pr, p, reason.New("room/label-cast"), strconv.Itoa(poll.ItemResult().Cast))
 	}
 	if item.Count != nil && item.Count.Blank+item.Count.Spoiled > 0 {
-		addMinutesFact(v, p, reason.New("room/label-blank"), strconv.Itoa(item.Count.Blank))
-		addMinutesFact(v, p, reason.New("room/label-spoiled"), strconv.Itoa(item.Count.Spoiled))
+		addMinutesFact(pr, p, reason.New("room/label-blank"), strconv.Itoa(item.Count.Blank))
+		addMinutesFact(pr, p, reason.New("room/label-spoiled"), strconv.Itoa(item.Count.Spoiled))
 	}
 	if item.Count != nil && !item.InRoom && item.DemandsToRefer > 0 {
 		var totals []string
 		for _, total := range item.Count.Totals {
 			totals = append(totals, total.Label+": "+strconv.Itoa(total.Votes))
 		}
-		addMinutesFact(v, p, reason.New("room/label-disputed"), strings.Join(totals, "; "))
+		addMinutesFact(pr, p, reason.New("room/label-disputed"), strings.Join(totals, "; "))
 	}
-	addMinutesFact(v, p, reason.New("room/label-witnesses"), joinNames(item.Witnesses))
+	addMinutesFact(pr, p, reason.New("room/label-witnesses"), joinNames(item.Witnesses))
 	if item.InRoom && item.Count != nil && item.Count.Lot > 0 {
-		addMinutesFact(v, p, reason.New("room/label-lot"), strconv.FormatInt(item.Count.Lot, 10))
+		addMinutesFact(pr, p, reason.New("room/label-lot"), strconv.FormatInt(item.Count.Lot, 10))
 	}
 }
 
-func minutesPoll(v *View, poll Proposal) MinutesPart {
-	p := minutesMotion(v, poll)
-	votes := votesTable(v, poll)
+func minutesPoll(pr *Presenter, poll Proposal) MinutesPart {
+	p := minutesMotion(pr, poll)
+	votes := votesTable(pr, poll)
 	item := poll.Item
 	if item == nil {
-		addMinutesFact(v, &p, reason.New("meeting/label-result"), minutesResult(v, poll))
+		addMinutesFact(pr, &p, reason.New("meeting/label-result"), minutesResult(pr, poll))
 	} else {
-		minutesItem(v, &p, poll, item)
+		minutesItem(pr, &p, poll, item)
 		for _, b := range item.ProxyBallots {
-			who := joinProxies(v, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}})
+			who := joinProxies(pr, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}})
 			votes.Rows = append(votes.Rows, []string{who, b.Text})
 		}
 	}
-	minutesPending(v, &p, poll)
-	addMinutesFact(v, &p, reason.New("meeting/label-proxies"), joinProxies(v, poll.Poll.Proxies))
-	addMinutesFact(v, &p, reason.New("room/label-id"), poll.ID.String())
+	minutesPending(pr, &p, poll)
+	addMinutesFact(pr, &p, reason.New("meeting/label-proxies"), joinProxies(pr, poll.Poll.Proxies))
+	addMinutesFact(pr, &p, reason.New("room/label-id"), poll.ID.String())
 	if item != nil && item.Stage == "lapsed" && poll.Poll.End != string(proposal.EndUnsigned) {
 		return p
 	}
 	if !poll.Result.Sealed {
-		p.Tables = []MinutesTable{totalsTable(v, poll.ItemResult())}
+		p.Tables = []MinutesTable{totalsTable(pr, poll.ItemResult())}
 	}
 	if len(votes.Rows) > 0 && (item == nil || !item.InRoom || len(poll.Votes) > 0) {
 		p.Tables = append(p.Tables, votes)
 	}
-	minutesStages(v, &p, poll.Type, poll.ItemResult())
+	minutesStages(pr, &p, poll.Type, poll.ItemResult())
 	return p
 }
 
 // minutesPending adds what trustees or tellers still have to do.
-func minutesPending(v *View, p *MinutesPart, poll Proposal) {
+func minutesPending(pr *Presenter, p *MinutesPart, poll Proposal) {
 	if poll.Secret != nil {
-		addMinutesSentence(v, p, reason.New("secrecy/label"), poll.Secret.Progress)
-		addMinutesSentence(v, p, reason.New("secrecy/label"), poll.Secret.Warning)
+		addMinutesSentence(pr, p, reason.New("secrecy/label"), poll.Secret.Progress)
+		addMinutesSentence(pr, p, reason.New("secrecy/label"), poll.Secret.Warning)
 	}
-	if !poll.Minuted {
-		addMinutesFact(v, p, reason.New("meeting/label-status"), v.label(reason.New("meeting/poll-pending")))
+	if !poll.Committed {
+		addMinutesFact(pr, p, reason.New("meeting/label-status"), pr.label(reason.New("meeting/poll-pending")))
 	}
 }
 
-func minutesStages(v *View, p *MinutesPart, kind string, r Result) {
+func minutesStages(pr *Presenter, p *MinutesPart, kind string, r Result) {
 	if kind == string(tally.TypeElect) && r.Details != nil && len(r.Details.Stages) > 0 {
-		addMinutesFact(v, p, reason.New("meeting/label-quota"), r.Details.Quota)
-		p.Tables = append(p.Tables, stageTables(v, r)...)
+		addMinutesFact(pr, p, reason.New("meeting/label-quota"), r.Details.Quota)
+		p.Tables = append(p.Tables, stageTables(pr, r)...)
 	}
 }
 
-func minutesResult(v *View, p Proposal) string {
+func minutesResult(pr *Presenter, p Proposal) string {
 	switch status := proposal.Status(p.Status); {
 	case status == proposal.StatusOpen:
-		return v.label(reason.New("meeting/poll-open"))
+		return pr.label(reason.New("meeting/poll-open"))
 	case status == proposal.StatusWithdrawn:
-		return v.label(reason.New("meeting/poll-withdrawn"))
+		return pr.label(reason.New("meeting/poll-withdrawn"))
 	case p.Result.Sentence != nil:
 		return p.Result.Sentence.Text
 	case status == proposal.StatusPassed:
-		return v.label(reason.New("meeting/poll-passed"))
+		return pr.label(reason.New("meeting/poll-passed"))
 	}
-	return v.label(reason.New("meeting/poll-rejected"))
+	return pr.label(reason.New("meeting/poll-rejected"))
 }
 
-func optionLabel(v *View, o OptionTotal) string { return cmp.Or(o.Label, v.language.Sentence(o.Name)) }
+func optionLabel(pr *Presenter, o OptionTotal) string {
+	return cmp.Or(o.Label, pr.language.Sentence(o.Name))
+}
 
-func totalsTable(v *View, r Result) MinutesTable {
-	t := MinutesTable{Head: []string{v.label(reason.New("meeting/option")), v.label(reason.New("meeting/total"))}}
+func totalsTable(pr *Presenter, r Result) MinutesTable {
+	t := MinutesTable{Head: []string{pr.label(reason.New("meeting/option")), pr.label(reason.New("meeting/total"))}}
 	for _, o := range r.Options {
-		name := optionLabel(v, o)
+		name := optionLabel(pr, o)
 		if o.Withdrawn {
-			name = v.localize(reason.New("meeting/stood-down", name)).Text
+			name = pr.localize(reason.New("meeting/stood-down", name)).Text
 		}
 		t.Rows = append(t.Rows, []string{name, strconv.Itoa(o.Votes)})
 	}
 	if r.None != nil {
-		t.Rows = append(t.Rows, []string{v.label(reason.New("count/none")), strconv.Itoa(*r.None)})
+		t.Rows = append(t.Rows, []string{pr.label(reason.New("count/none")), strconv.Itoa(*r.None)})
 	}
 	return t
 }
 
 // votesTable lists the votes that count. For a board it adds the reasons, and a vote that came after the decision.
-func votesTable(v *View, p Proposal) MinutesTable {
+func votesTable(pr *Presenter, p Proposal) MinutesTable {
 	byBoard := p.Decider != nil && p.Decider.Board != ""
-	t := MinutesTable{Head: []string{v.label(reason.New("meeting/voter")), v.label(reason.New("meeting/ballot"))}}
+	t := MinutesTable{Head: []string{pr.label(reason.New("meeting/voter")), pr.label(reason.New("meeting/ballot"))}}
 	for _, vote := range p.Votes {
-		text := v.language.Sentence(vote.Option)
+		text := pr.language.Sentence(vote.Option)
 		if vote.Ballot != nil {
 			text = vote.Ballot.Text
 		}
 		if vote.Late {
-			text = v.localize(reason.New("meeting/vote-late", text)).Text
+			text = pr.localize(reason.New("meeting/vote-late", text)).Text
 		} else if vote.Recorded {
-			text = v.localize(reason.New("meeting/vote-recorded", text)).Text
+			text = pr.localize(reason.New("meeting/vote-recorded", text)).Text
 		}
 		if byBoard && p.Item != nil && vote.Reason != "" {
 			text += ": " + vote.Reason
@@ -445,24 +449,24 @@ func votesTable(v *View, p Proposal) MinutesTable {
 }
 
 // stageTables returns one table for each stage of an election, so that any number of stages fits on paper.
-func stageTables(v *View, r Result) (all []MinutesTable) {
+func stageTables(pr *Presenter, r Result) (all []MinutesTable) {
 	elected, excluded := map[int]bool{}, map[int]bool{} // by option number
 	for _, s := range r.Details.Stages {
-		t := MinutesTable{Head: []string{v.label(stageHeading(r, s)), v.label(reason.New("meeting/total"))}}
+		t := MinutesTable{Head: []string{pr.label(stageHeading(r, s)), pr.label(reason.New("meeting/total"))}}
 		excluded[s.From] = s.Action == string(tally.Exclusion)
 		for _, n := range s.Elected {
 			elected[n] = true
 		}
 		for i, o := range r.Options {
-			name := optionLabel(v, o)
+			name := optionLabel(pr, o)
 			if elected[o.Number] {
-				name += " (" + v.localize(reason.New("meeting/elected")).Text + ")"
+				name += " (" + pr.localize(reason.New("meeting/elected")).Text + ")"
 			}
 			if !excluded[o.Number] && !o.Withdrawn && !o.Rejected {
 				t.Rows = append(t.Rows, []string{name, s.Votes[i]})
 			}
 		}
-		t.Rows = append(t.Rows, []string{v.label(reason.New("meeting/non-transferable")), s.NonTransferable})
+		t.Rows = append(t.Rows, []string{pr.label(reason.New("meeting/non-transferable")), s.NonTransferable})
 		all = append(all, t)
 	}
 	return all
@@ -485,17 +489,17 @@ func stageHeading(r Result, s CountStage) *reason.Reason {
 	return what
 }
 
-func minutesSignatures(v *View, m Meeting) MinutesPart {
-	p := MinutesPart{Heading: v.label(reason.New("meeting/signatures"))}
+func minutesSignatures(pr *Presenter, m Meeting) MinutesPart {
+	p := MinutesPart{Heading: pr.label(reason.New("meeting/signatures"))}
 	for _, s := range m.Signatures {
 		if !s.Outdated {
-			signed := s.By.Name + ", " + v.dateAndTime(s.Time) + ", " + s.Record.Short()
-			addMinutesFact(v, &p, reason.New("meeting/label-signed"), signed)
+			signed := s.By.Name + ", " + pr.dateAndTime(s.Time) + ", " + s.Record.Short()
+			addMinutesFact(pr, &p, reason.New("meeting/label-signed"), signed)
 		}
 	}
-	if v.State.People.Has(member.MeetingVotes) {
-		addMinutesFact(v, &p, reason.New("room/label-coop-id"), v.State.People.Coop.String())
+	if pr.State.People.Has(member.MeetingVotes) {
+		addMinutesFact(pr, &p, reason.New("room/label-coop-id"), pr.State.People.Coop.String())
 	}
-	addMinutesFact(v, &p, reason.New("meeting/label-id"), m.ID.String())
+	addMinutesFact(pr, &p, reason.New("meeting/label-id"), m.ID.String())
 	return p
 }

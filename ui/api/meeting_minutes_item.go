@@ -17,85 +17,85 @@ import (
 
 // minutesDeclaredItem returns the minutes of an item under [member.DeclaredResults]. It gives each figure once.
 // [minutesPoll] keeps the longer form in which earlier minutes were signed.
-func minutesDeclaredItem(v *View, p proposal.Proposal, shown Proposal) MinutesPart {
+func minutesDeclaredItem(pr *Presenter, p proposal.Proposal, shown Proposal) MinutesPart {
 	item, result := shown.Item, shown.ItemResult()
 	for n, e := range p.Effects {
 		if e.Kind == proposal.EffectBylaw {
-			shown.Effects[n].Does = v.localize(v.effectTitle(e))
+			shown.Effects[n].Does = pr.localize(pr.effectTitle(e))
 		}
 	}
-	part := minutesMotion(v, shown)
-	rule := v.label(reason.New("room/label-majority"))
+	part := minutesMotion(pr, shown)
+	rule := pr.label(reason.New("room/label-majority"))
 	if shown.Type == string(tally.TypeSimple) && p.Rule.Poll() {
 		part.Facts = slices.DeleteFunc(part.Facts, func(f MinutesFact) bool { return f.Label == rule })
 	}
-	addMinutesFact(v, &part, reason.New("room/label-original"), v.originalWording(p))
-	addMinutesFact(v, &part, reason.New("room/label-recused"), joinNames(v.recusedFrom(p)))
+	addMinutesFact(pr, &part, reason.New("room/label-original"), pr.originalWording(p))
+	addMinutesFact(pr, &part, reason.New("room/label-recused"), joinNames(pr.recusedFrom(p)))
 	procedure := new(*item.Procedure)
 	if item.Quorum != nil && item.Stage != "lapsed" {
 		procedure.Text += " (" + item.Quorum.Sentence.Text + ")"
 	}
-	addMinutesSentence(v, &part, reason.New("room/label-procedure"), procedure)
+	addMinutesSentence(pr, &part, reason.New("room/label-procedure"), procedure)
 	if item.Quorum != nil && item.SecondCall {
-		addMinutesFact(v, &part, reason.New("room/quorum-again"), strconv.Itoa(item.Quorum.Needed))
+		addMinutesFact(pr, &part, reason.New("room/quorum-again"), strconv.Itoa(item.Quorum.Needed))
 	}
-	addMinutesSentence(v, &part, reason.New("meeting/label-result"), item.Outcome)
-	if poll := v.State.Proposals.PollOf(p.ID); poll.BoardItem(p) && len(p.Effects) > 1 && poll.CastingVote() == "yes" {
-		addMinutesSentence(v, &part, reason.New("room/label-tie"), v.localize(reason.New("room/chair-for")))
+	addMinutesSentence(pr, &part, reason.New("meeting/label-result"), item.Outcome)
+	if poll := pr.State.Proposals.PollOf(p.ID); poll.BoardItem(p) && len(p.Effects) > 1 && poll.CastingVote() == "yes" {
+		addMinutesSentence(pr, &part, reason.New("room/label-tie"), pr.localize(reason.New("room/chair-for")))
 	}
-	addMinutesFact(v, &part, reason.New("meeting/elected"), joinNames(item.Elected))
-	addMinutesFact(v, &part, reason.New("room/label-not-serving"), joinNames(item.NotServing))
+	addMinutesFact(pr, &part, reason.New("meeting/elected"), joinNames(item.Elected))
+	addMinutesFact(pr, &part, reason.New("room/label-not-serving"), joinNames(item.NotServing))
 	if item.Vacant > 0 {
-		addMinutesFact(v, &part, reason.New("room/label-vacant"), strconv.Itoa(item.Vacant))
+		addMinutesFact(pr, &part, reason.New("room/label-vacant"), strconv.Itoa(item.Vacant))
 	}
 	if item.InRoom && item.Count != nil && item.Count.Majority {
-		addMinutesFact(v, &part, reason.New("room/label-absolute"), strconv.Itoa(result.Cast/2+1))
+		addMinutesFact(pr, &part, reason.New("room/label-absolute"), strconv.Itoa(result.Cast/2+1))
 	}
-	minutesCount(v, &part, shown, item)
+	minutesCount(pr, &part, shown, item)
 	if item.Stage != "lapsed" || shown.Poll.End == string(proposal.EndUnsigned) {
-		minutesVotes(v, &part, p, shown, result)
+		minutesVotes(pr, &part, p, shown, result)
 	}
 	for _, doubt := range item.Doubts {
-		addMinutesSentence(v, &part, reason.New("room/label-doubt"), doubt)
+		addMinutesSentence(pr, &part, reason.New("room/label-doubt"), doubt)
 	}
-	addMinutesSentence(v, &part, reason.New("meeting/label-status"), item.Next)
-	minutesPending(v, &part, shown)
+	addMinutesSentence(pr, &part, reason.New("meeting/label-status"), item.Next)
+	minutesPending(pr, &part, shown)
 	return part
 }
 
 // recusedFrom returns the directors who have no vote on a board's proposal because of whom it concerns.
-func (v *View) recusedFrom(p proposal.Proposal) []Who {
-	people := v.State.People
+func (pr *Presenter) recusedFrom(p proposal.Proposal) []Who {
+	people := pr.State.People
 	d, _ := proposal.DelegationOf(p.Effects)
 	board, _ := people.Board(d.Board) // it has no seats if the members decide
 	var directors []record.ID
 	for _, seats := range board.Seats {
 		directors = append(directors, people.Appointed(seats.Role)...)
 	}
-	return v.whosByName(slices.DeleteFunc(record.SortIDs(directors), func(id record.ID) bool {
+	return pr.whosByName(slices.DeleteFunc(record.SortIDs(directors), func(id record.ID) bool {
 		return !d.Recuses(people, id) || slices.Contains(p.Voters, id)
 	}))
 }
 
 // originalWording returns the title, text and changes of an amended motion that differed in its notice, or "".
-func (v *View) originalWording(p proposal.Proposal) string {
-	ref, held := v.Coop.History().Find(p.ID)
-	if !held || len(v.State.Proposals.PollOf(p.ID).Revisions) == 0 {
+func (pr *Presenter) originalWording(p proposal.Proposal) string {
+	ref, held := pr.Coop.History().Find(p.ID)
+	if !held || len(pr.State.Proposals.PollOf(p.ID).Revisions) == 0 {
 		return ""
 	}
 	var parts []string
-	if title := proposal.SignedBody[proposal.PollBody](v.Load(ref).Body).Title; title != p.Title {
+	if title := proposal.SignedBody[proposal.PollBody](pr.Load(ref).Body).Title; title != p.Title {
 		parts = append(parts, title)
 	}
-	now, _ := desk.TextOf(v.Coop, p) // one that cannot be read is left out
-	if text, _ := v.TextOfRevision(p, 1); text != now {
+	now, _ := desk.TextOf(pr.Coop, p) // one that cannot be read is left out
+	if text, _ := pr.TextOfRevision(p, 1); text != now {
 		parts = append(parts, cmp.Or(strings.Join(strings.Fields(mdfile.Visible(text)), " "), "–"))
 	}
-	item, _ := v.State.Proposals.Items.Get(p.ID)
+	item, _ := pr.State.Proposals.Items.Get(p.ID)
 	for n, noticed := range item.Amounts {
 		if sum := p.Effects[n].AmendableAmount(); sum.N != noticed {
 			sum.N = noticed
-			part := v.localize(reason.New("room/amount", sum)).Text
+			part := pr.localize(reason.New("room/amount", sum)).Text
 			if purpose := p.Effects[n].Text; purpose != "" && len(item.Amounts) > 1 {
 				part += " (" + purpose + ")"
 			}
@@ -106,17 +106,17 @@ func (v *View) originalWording(p proposal.Proposal) string {
 }
 
 // minutesVotes adds the totals that the result's sentence lacks, and who voted how. Only a board's votes get a table.
-func minutesVotes(v *View, part *MinutesPart, p proposal.Proposal, shown Proposal, result Result) {
-	s, item, votes := v.State.Proposals, shown.Item, votesTable(v, shown)
+func minutesVotes(pr *Presenter, part *MinutesPart, p proposal.Proposal, shown Proposal, result Result) {
+	s, item, votes := pr.State.Proposals, shown.Item, votesTable(pr, shown)
 	stated := item.Outcome != nil && (item.Outcome.Code == "room/carried" || item.Outcome.Code == "room/defeated")
 	if !result.Sealed && !stated && result.Cast > 0 {
-		part.Tables = append(part.Tables, totalsTable(v, result))
+		part.Tables = append(part.Tables, totalsTable(pr, result))
 	}
-	minutesStages(v, part, shown.Type, result)
+	minutesStages(pr, part, shown.Type, result)
 	for _, stage := range cmp.Or(result.Details, &CountDetails{}).Stages {
 		if stage.ByEarlierStage {
 			why := reason.New("room/earlier-stage", stage.Stage, result.Options[stage.From-1].Label)
-			addMinutesSentence(v, part, reason.New("room/label-tie"), v.localize(why))
+			addMinutesSentence(pr, part, reason.New("room/label-tie"), pr.localize(why))
 		}
 	}
 	if s.PollOf(p.ID).BoardItem(p) && len(votes.Rows) > 0 {
@@ -134,21 +134,21 @@ func minutesVotes(v *View, part *MinutesPart, p proposal.Proposal, shown Proposa
 		add(row[0], row[1])
 	}
 	for _, b := range item.ProxyBallots {
-		add(joinProxies(v, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}}), b.Text)
+		add(joinProxies(pr, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}}), b.Text)
 	}
 	slices.SortFunc(ballots, alphabet.Compare)
 	for _, ballot := range ballots {
 		slices.SortFunc(voters[ballot], alphabet.Compare)
-		addMinutesFact(v, part, reason.New("room/label-voted", ballot), strings.Join(voters[ballot], ", "))
+		addMinutesFact(pr, part, reason.New("room/label-voted", ballot), strings.Join(voters[ballot], ", "))
 	}
 	proxies := shown.Poll.Proxies
 	if item.WithProxies != nil {
-		_, forecast := s.Forecast(v.State.People, p)
+		_, forecast := s.Forecast(pr.State.People, p)
 		proxies = appendEach(nil, forecast, func(p proposal.Proxy) ProxyVote {
-			return ProxyVote{Voter: v.who(p.Voter), Holder: v.who(p.Holder)}
+			return ProxyVote{Voter: pr.who(p.Voter), Holder: pr.who(p.Holder)}
 		})
 	}
-	addMinutesFact(v, part, reason.New("meeting/label-proxies"), joinProxies(v, proxies))
+	addMinutesFact(pr, part, reason.New("meeting/label-proxies"), joinProxies(pr, proxies))
 }
 
 // standingOf returns the facts about an item that an addendum reports. Taking effect as expected changes none.
@@ -172,7 +172,7 @@ func standingOf(shown Proposal) []any {
 }
 
 // causeOfAddendum says why an item differs from the signed minutes, in which it may be missing.
-func causeOfAddendum(was, now minutedPoll) *reason.Reason {
+func causeOfAddendum(was, now committedPoll) *reason.Reason {
 	before, after := cmp.Or(was.item, &AgendaItem{}), now.item
 	switch {
 	case before.Count != nil && after.Count == nil:

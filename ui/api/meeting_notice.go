@@ -22,8 +22,8 @@ type MeetingNotice struct {
 	AnnouncedText string        `json:"announced_text"` // like Text, for Announced
 }
 
-func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
-	m, err := v.MeetingOutline(q)
+func getMeetingNotice(pr *Presenter, q IDRequest) (out MeetingNotice, err error) {
+	m, err := pr.MeetingOutline(q)
 	if err != nil {
 		return out, err
 	}
@@ -31,17 +31,17 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 		return out, reason.New("meeting/cancelled")
 	}
 	out = MeetingNotice{
-		Meeting: m.MeetingSummary, Heading: v.label(reason.New("room/notice")) + ": " + m.Title,
-		Parts: []MinutesPart{minutesHead(v, m), {Heading: v.label(reason.New("meeting/agenda")), Text: m.Agenda}},
+		Meeting: m.MeetingSummary, Heading: pr.label(reason.New("room/notice")) + ": " + m.Title,
+		Parts: []MinutesPart{minutesHead(pr, m), {Heading: pr.label(reason.New("meeting/agenda")), Text: m.Agenda}},
 	}
 	out.Announced = slices.Clone(out.Parts)
 	for _, poll := range m.Polls {
 		if poll.Status == "withdrawn" || (m.Status == "upcoming" && poll.Status != "open") {
 			continue
 		}
-		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		out.Parts = append(out.Parts, noticeOfItem(v, p, v.proposalWithoutVotes(p)))
-		out.Announced = append(out.Announced, v.announcedItem(p, m))
+		p, _ := pr.State.Proposals.Proposals.Get(poll.ID)
+		out.Parts = append(out.Parts, noticeOfItem(pr, p, pr.proposalWithoutVotes(p)))
+		out.Announced = append(out.Announced, pr.announcedItem(p, m))
 	}
 	out.Text = noticeText(out.Heading, out.Parts)
 	out.AnnouncedText = noticeText(out.Heading, out.Announced)
@@ -60,25 +60,25 @@ func noticeText(heading string, parts []MinutesPart) string {
 	return text
 }
 
-func noticeOfItem(v *View, p proposal.Proposal, shown Proposal) MinutesPart {
-	part := minutesMotion(v, shown)
-	options := optionLabels(v, v.State.Proposals.PollOf(p.ID))
-	addMinutesFact(v, &part, reason.New("meeting/option"), strings.Join(options, ", "))
+func noticeOfItem(pr *Presenter, p proposal.Proposal, shown Proposal) MinutesPart {
+	part := minutesMotion(pr, shown)
+	options := optionLabels(pr, pr.State.Proposals.PollOf(p.ID))
+	addMinutesFact(pr, &part, reason.New("meeting/option"), strings.Join(options, ", "))
 	return part
 }
 
-func (v *View) announcedItem(p proposal.Proposal, m Meeting) MinutesPart {
-	shown := v.proposalWithoutVotes(p)
+func (pr *Presenter) announcedItem(p proposal.Proposal, m Meeting) MinutesPart {
+	shown := pr.proposalWithoutVotes(p)
 	shown.Status = string(proposal.StatusOpen)
 	for i := range shown.Effects {
 		shown.Effects[i].Failed = nil
 	}
-	part := noticeOfItem(v, p, shown)
-	if least := v.State.Proposals.PollOf(p.ID).Conduct.Least; least > 1 {
-		addMinutesSentence(v, &part, reason.New("room/label-in-app"), v.localize(reason.New("room/least", least)))
+	part := noticeOfItem(pr, p, shown)
+	if least := pr.State.Proposals.PollOf(p.ID).Conduct.Least; least > 1 {
+		addMinutesSentence(pr, &part, reason.New("room/label-in-app"), pr.localize(reason.New("room/least", least)))
 	}
-	if item, _ := v.State.Proposals.Items.Get(p.ID); m.Status != "upcoming" && item.Noticed == p.ID {
-		addMinutesFact(v, &part, reason.New("room/label-original"), v.originalWording(p))
+	if item, _ := pr.State.Proposals.Items.Get(p.ID); m.Status != "upcoming" && item.Noticed == p.ID {
+		addMinutesFact(pr, &part, reason.New("room/label-original"), pr.originalWording(p))
 	}
 	return part
 }

@@ -17,7 +17,7 @@ type (
 		Proposal record.ID       `json:"proposal"`
 		Title    string          `json:"title"`
 		Owners   []Who           `json:"owners"`           // those who report on it
-		Tasks    []*Said         `json:"tasks,omitempty"`  // the work that it assigned
+		Tasks    []*Localized    `json:"tasks,omitempty"`  // the work that it assigned
 		State    string          `json:"state"`            // planned, started, done or dropped
 		Progress int             `json:"progress"`         // 0 to 100
 		Review   string          `json:"review,omitempty"` // the day of the next review, as YYYY-MM-DD
@@ -36,11 +36,11 @@ type (
 		Progress int       `json:"progress"`
 	}
 
-	// OutcomesQ requests a page of outcomes.
-	OutcomesQ struct{ Page }
+	// OutcomesRequest requests a page of outcomes.
+	OutcomesRequest struct{ Page }
 
-	// OutcomesA is a page of outcomes.
-	OutcomesA struct {
+	// OutcomesResponse is a page of outcomes.
+	OutcomesResponse struct {
 		Outcomes []Outcome `json:"outcomes"`
 		Next     string    `json:"next,omitempty"`
 	}
@@ -52,23 +52,23 @@ type decidedProposal struct {
 	outcome desk.Outcome
 }
 
-func (v *View) findDecided(typed string) (decidedProposal, error) {
-	p, err := desk.FindProposal(v.State, typed)
+func (pr *Presenter) findDecided(typed string) (decidedProposal, error) {
+	p, err := desk.FindProposal(pr.State, typed)
 	if err == nil && p.Status != proposal.StatusPassed {
 		err = reason.New("outcome/not-passed")
 	}
-	return decidedProposal{p, v.OutcomeOf(p)}, err
+	return decidedProposal{p, pr.OutcomeOf(p)}, err
 }
 
-func getOutcome(v *View, q IDQ) (Outcome, error) {
-	d, err := v.findDecided(q.ID)
+func getOutcome(pr *Presenter, q IDRequest) (Outcome, error) {
+	d, err := pr.findDecided(q.ID)
 	if err != nil {
 		return Outcome{}, err
 	}
-	return v.decidedOutcome(d), nil
+	return pr.decidedOutcome(d), nil
 }
 
-func listOutcomes(v *View, q OutcomesQ) (out OutcomesA, err error) {
+func listOutcomes(pr *Presenter, q OutcomesRequest) (out OutcomesResponse, err error) {
 	finished := func(d decidedProposal) int {
 		if d.outcome.Current().Finished() {
 			return 1
@@ -77,37 +77,37 @@ func listOutcomes(v *View, q OutcomesQ) (out OutcomesA, err error) {
 	}
 	page, err := newPager(q.Page, func(a, b decidedProposal) int {
 		return cmp.Or(finished(a)-finished(b), cmp.Compare(b.Opened, a.Opened), a.ID.Compare(b.ID))
-	}, v.findDecided)
+	}, pr.findDecided)
 	if err != nil {
 		return out, err
 	}
-	for _, p := range v.State.Proposals.Proposals.All() {
+	for _, p := range pr.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusPassed {
 			continue
 		}
-		if o := v.OutcomeOf(p); len(o.Reports) > 0 || len(v.State.Meetings.Assignees(p.ID)) > 0 {
+		if o := pr.OutcomeOf(p); len(o.Reports) > 0 || len(pr.State.Meetings.Assignees(p.ID)) > 0 {
 			page.offer(decidedProposal{p, o})
 		}
 	}
-	out.Outcomes, out.Next = convertPage(page, v.decidedOutcome, func(row Outcome) record.ID { return row.Proposal })
+	out.Outcomes, out.Next = convertPage(page, pr.decidedOutcome, func(row Outcome) record.ID { return row.Proposal })
 	return out, nil
 }
 
-func (v *View) decidedOutcome(d decidedProposal) Outcome {
+func (pr *Presenter) decidedOutcome(d decidedProposal) Outcome {
 	now := d.outcome.Current()
 	out := Outcome{
-		Proposal: d.ID, Title: d.Title, Owners: v.whos(d.outcome.Owners), State: now.State, Progress: now.Progress,
-		Review: now.Review, Due: now.Due(v.Now), Reports: []OutcomeReport{},
-		Mine: slices.Contains(d.outcome.Owners, v.Me.ID),
+		Proposal: d.ID, Title: d.Title, Owners: pr.whos(d.outcome.Owners), State: now.State, Progress: now.Progress,
+		Review: now.Review, Due: now.Due(pr.Now), Reports: []OutcomeReport{},
+		Mine: slices.Contains(d.outcome.Owners, pr.Me.ID),
 	}
 	for _, e := range d.Effects {
-		if e.Kind == proposal.EffectTask && slices.Contains(v.State.Meetings.Assignees(d.ID), e.Member) {
-			out.Tasks = append(out.Tasks, v.localize(e.Says(v.State.Ledger)))
+		if e.Kind == proposal.EffectTask && slices.Contains(pr.State.Meetings.Assignees(d.ID), e.Member) {
+			out.Tasks = append(out.Tasks, pr.localize(e.Says(pr.State.Ledger)))
 		}
 	}
 	for _, r := range d.outcome.Reports {
 		out.Reports = append(out.Reports, OutcomeReport{
-			ID: r.ID, Author: v.who(r.By), Time: r.Created.UTC(), Text: r.Text, State: r.State, Progress: r.Progress,
+			ID: r.ID, Author: pr.who(r.By), Time: r.Created.UTC(), Text: r.Text, State: r.State, Progress: r.Progress,
 		})
 	}
 	return out

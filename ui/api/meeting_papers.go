@@ -27,9 +27,9 @@ type PaperForm struct {
 	Text     string         `json:"text"`             // all of the above, laid out for printing
 }
 
-func newPaperForm(v *View, m meeting.Meeting, heading *reason.Reason) PaperForm {
-	occasion := reason.New("paper/occasion", v.State.People.Name, m.Title, v.dateAndTime(time.UnixMilli(m.Start)))
-	return PaperForm{Meeting: v.meetingSummary(m), Occasion: v.localize(occasion).Text, Heading: v.label(heading)}
+func newPaperForm(pr *Presenter, m meeting.Meeting, heading *reason.Reason) PaperForm {
+	occasion := reason.New("paper/occasion", pr.State.People.Name, m.Title, pr.dateAndTime(time.UnixMilli(m.Start)))
+	return PaperForm{Meeting: pr.meetingSummary(m), Occasion: pr.localize(occasion).Text, Heading: pr.label(heading)}
 }
 
 func (f PaperForm) withText() PaperForm {
@@ -45,39 +45,39 @@ func (f PaperForm) withText() PaperForm {
 	return f
 }
 
-func getBallotPaper(v *View, q IDQ) (out PaperForm, err error) {
-	p, err := desk.FindProposal(v.State, q.ID)
+func getBallotPaper(pr *Presenter, q IDRequest) (out PaperForm, err error) {
+	p, err := desk.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
-	poll := v.State.Proposals.PollOf(p.ID)
-	m, atMeeting := v.State.Meetings.Meetings.Get(poll.Meeting)
+	poll := pr.State.Proposals.PollOf(p.ID)
+	m, atMeeting := pr.State.Meetings.Meetings.Get(poll.Meeting)
 	if !atMeeting || p.Status != proposal.StatusOpen {
 		return out, reason.New("paper/no-item")
 	}
-	if err := v.State.Proposals.CheckCountable(v.State.People, p); err != nil {
+	if err := pr.State.Proposals.CheckCountable(pr.State.People, p); err != nil {
 		return out, err
 	}
-	shown := v.proposalWithoutVotes(p)
-	out = newPaperForm(v, m, reason.New("paper/ballot", shown.DisplayTitle))
+	shown := pr.proposalWithoutVotes(p)
+	out = newPaperForm(pr, m, reason.New("paper/ballot", shown.DisplayTitle))
 	if shown.Item != nil && shown.Item.Amends != nil {
-		text, _ := desk.TextOf(v.Coop, p) // one that cannot be read is left out
-		out.Lines = append(out.Lines, v.label(reason.New("room/label-mover"))+": "+shown.Author.Name)
+		text, _ := desk.TextOf(pr.Coop, p) // one that cannot be read is left out
+		out.Lines = append(out.Lines, pr.label(reason.New("room/label-mover"))+": "+shown.Author.Name)
 		out.Lines = append(out.Lines, strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })...)
 	}
 	for _, e := range shown.Effects {
 		out.Lines = append(out.Lines, words.Capitalize(e.Does.Text))
 	}
 	instructions := ballotInstructions(poll.Type, shown.Poll)
-	out.Boxes = ballotBoxes(v, shown)
-	if first := v.currentCount(p).First; poll.Procedure.InRoom && poll.Type != tally.TypeElect && len(first.Tied) > 0 {
+	out.Boxes = ballotBoxes(pr, shown)
+	if first := pr.currentCount(p).First; poll.Procedure.InRoom && poll.Type != tally.TypeElect && len(first.Tied) > 0 {
 		seats := max(1, poll.Seats) - len(first.Winners)
 		instructions = append([]*reason.Reason{reason.New("paper/second-round")},
 			ballotInstructions(tally.TypeApprove, &Poll{Seats: seats, Top: seats})...)
 		out.Boxes = convertAll(slices.Sorted(slices.Values(first.Tied)), shown.boxLabel)
 	}
 	for _, line := range instructions {
-		out.Lines = append(out.Lines, v.label(line))
+		out.Lines = append(out.Lines, pr.label(line))
 	}
 	return out.withText(), nil
 }
@@ -101,7 +101,7 @@ func ballotInstructions(t tally.Type, poll *Poll) (all []*reason.Reason) {
 }
 
 // ballotBoxes returns a motion's answers, or else the options under the numbers by which scrutineers enter them.
-func ballotBoxes(v *View, p Proposal) (labels []string) {
+func ballotBoxes(pr *Presenter, p Proposal) (labels []string) {
 	for _, a := range p.Poll.Answers {
 		labels = append(labels, words.Capitalize(a.Label.Text))
 	}
@@ -114,7 +114,7 @@ func ballotBoxes(v *View, p Proposal) (labels []string) {
 		}
 	}
 	if p.Poll.Opposable {
-		labels = append(labels, v.label(reason.New("paper/none")))
+		labels = append(labels, pr.label(reason.New("paper/none")))
 	}
 	return labels
 }
@@ -124,23 +124,23 @@ func (p Proposal) boxLabel(option int) string {
 	return fmt.Sprintf("%d. %s", o.Number, o.Label)
 }
 
-func getProxyForm(v *View, q IDQ) (out PaperForm, err error) {
-	m, err := desk.FindMeeting(v.State, q.ID)
+func getProxyForm(pr *Presenter, q IDRequest) (out PaperForm, err error) {
+	m, err := desk.FindMeeting(pr.State, q.ID)
 	if err == nil {
-		_, err = v.State.Meetings.FindOpen(m.ID)
+		_, err = pr.State.Meetings.FindOpen(m.ID)
 	}
 	if err != nil {
 		return out, err
 	}
-	out = newPaperForm(v, m, reason.New("paper/proxy"))
-	most := v.State.Proposals.ProxyLimit(v.State.People, m.ID)
+	out = newPaperForm(pr, m, reason.New("paper/proxy"))
+	most := pr.State.Proposals.ProxyLimit(pr.State.People, m.ID)
 	if most == 0 || out.Meeting.Board != "" {
 		return PaperForm{}, reason.New("paper/no-proxies")
 	}
-	out.Lines = []string{v.label(reason.New("paper/appoints")), v.label(reason.New("paper/hand-in", most))}
+	out.Lines = []string{pr.label(reason.New("paper/appoints")), pr.label(reason.New("paper/hand-in", most))}
 	out.Blanks = []string{
-		v.label(reason.New("paper/grantor")), v.label(reason.New("paper/holder")),
-		v.label(reason.New("paper/signature")),
+		pr.label(reason.New("paper/grantor")), pr.label(reason.New("paper/holder")),
+		pr.label(reason.New("paper/signature")),
 	}
 	return out.withText(), nil
 }

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // meetingCommands lists the commands for meetings, discussions and outcomes.
-var meetingCommands = []Wish{
+var meetingCommands = []CommandSpec{
 	declareCommand[wish.CallMeeting]("call-meeting", "give notice of a meeting, with its agenda"),
 	declareCommand[wish.AttendMeeting]("attend-meeting", "record or withdraw the user's attendance at a meeting"),
 	declareCommand[wish.AppointOfficers]("appoint-officers", "replace the chair or the secretary of a meeting"),
@@ -18,19 +18,20 @@ var meetingCommands = []Wish{
 
 // The endpoints for meetings and outcomes, other than commands.
 var (
-	MeetingsR = query(listMeetings, Route[MeetingsQ, MeetingsA]{Path: "meetings",
+	MeetingsRoute = query(listMeetings, Route[MeetingsRequest, MeetingsResponse]{Path: "meetings",
 		Does: "list meetings, latest first"})
-	MeetingR = query(getMeeting, Route[IDQ, Meeting]{Path: "meeting",
+	MeetingRoute = query(getMeeting, Route[IDRequest, Meeting]{Path: "meeting",
 		Does: "get one meeting with its agenda, attendance and polls"})
-	MeetingMinutesR = query(getMeetingMinutes, Route[IDQ, MeetingMinutes]{Path: "meeting-minutes",
+	MeetingMinutesRoute = query(getMeetingMinutes, Route[IDRequest, MeetingMinutes]{Path: "meeting-minutes",
 		Does: "get the minutes of a meeting, with the hash of their evidence"})
-	MeetingEvidenceR = query(getMeetingEvidence, Route[MeetingEvidenceQ, EvidenceA]{Path: "meeting-evidence",
-		Guarded: true, Does: "export the evidence whose hash the minutes of a meeting state"})
-	ICalR = query(getICal, Route[Nothing, ICalA]{Path: "ical",
+	MeetingEvidenceRoute = query(getMeetingEvidence,
+		Route[MeetingEvidenceRequest, EvidenceResponse]{Path: "meeting-evidence",
+			Guarded: true, Does: "export the evidence whose hash the minutes of a meeting state"})
+	ICalRoute = query(getICal, Route[Nothing, ICalResponse]{Path: "ical",
 		Does: "export meetings and deadlines in iCalendar format"})
 
-	OutcomesR = query(listOutcomes, Route[OutcomesQ, OutcomesA]{Path: "outcomes",
+	OutcomesRoute = query(listOutcomes, Route[OutcomesRequest, OutcomesResponse]{Path: "outcomes",
 		Does: "list the decisions that have an assignee or a report, unfinished first"})
-	OutcomeR = query(getOutcome, Route[IDQ, Outcome]{Path: "outcome",
+	OutcomeRoute = query(getOutcome, Route[IDRequest, Outcome]{Path: "outcome",
 		Does: "get the owner, progress and reports of a decision"})
 )

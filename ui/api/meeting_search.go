@@ -10,11 +10,11 @@ import (
 )
 
 // searchMeetings yields the meetings that have all the words, latest first.
-func searchMeetings(v *View, words string) iter.Seq[meeting.Meeting] {
+func searchMeetings(pr *Presenter, words string) iter.Seq[meeting.Meeting] {
 	query := listing.NewQuery(words, "")
 	return func(yield func(meeting.Meeting) bool) {
-		for m := range v.State.Meetings.Newest() {
-			if (query.Finds(m.Title) || query.Finds(searchedTexts(v, m)...)) && !yield(m) {
+		for m := range pr.State.Meetings.Newest() {
+			if (query.Finds(m.Title) || query.Finds(searchedTexts(pr, m)...)) && !yield(m) {
 				return
 			}
 		}
@@ -23,25 +23,25 @@ func searchMeetings(v *View, words string) iter.Seq[meeting.Meeting] {
 
 // searchedTexts returns what members wrote in a meeting's notice and minutes. Final minutes have the signed text,
 // whatever has become of their draft.
-func searchedTexts(v *View, m meeting.Meeting) []string {
+func searchedTexts(pr *Presenter, m meeting.Meeting) []string {
 	textAt := func(doc record.ID, version []record.ID) string {
-		if draft, ok := v.State.Texts.Get(doc); ok && slices.Equal(version, v.Coop.Library().Version(doc)) {
+		if draft, ok := pr.State.Texts.Get(doc); ok && slices.Equal(version, pr.Coop.Library().Version(doc)) {
 			return draft.Text // which saves replaying its edits
 		}
-		text, _ := v.MeetingText(doc, version) // an unreadable text matches nothing
+		text, _ := pr.MeetingText(doc, version) // an unreadable text matches nothing
 		return text
 	}
 	minutes, _ := m.Latest()
 	if !m.Final {
-		minutes.Doc, minutes.Version = m.Doc, v.Coop.Library().Version(m.Doc)
+		minutes.Doc, minutes.Version = m.Doc, pr.Coop.Library().Version(m.Doc)
 	}
 	texts := []string{m.Title, m.Place, textAt(m.Doc, m.Agenda), textAt(minutes.Doc, minutes.Version)}
-	addenda, _ := v.State.Meetings.Addenda.Get(m.ID)
+	addenda, _ := pr.State.Meetings.Addenda.Get(m.ID)
 	for _, a := range addenda.Signed {
 		texts = append(texts, a.Text)
 	}
-	for _, id := range v.State.Proposals.PollsOfMeeting(m.ID) {
-		p, _ := v.State.Proposals.Proposals.Get(id)
+	for _, id := range pr.State.Proposals.PollsOfMeeting(m.ID) {
+		p, _ := pr.State.Proposals.Proposals.Get(id)
 		texts = append(texts, p.Title)
 	}
 	return texts

@@ -20,12 +20,12 @@ import (
 // minutesCopy is the text of a meeting's minutes in one state of the co-op.
 type minutesCopy struct {
 	head       []MinutesPart // everything before the polls
-	polls      []minutedPoll
+	polls      []committedPoll
 	signatures MinutesPart
 }
 
-// minutedPoll is one poll in a [minutesCopy].
-type minutedPoll struct {
+// committedPoll is one poll in a [minutesCopy].
+type committedPoll struct {
 	id   record.ID
 	part MinutesPart
 	// hashes of its votes and of its status, which do not depend on names or on the language
@@ -34,32 +34,32 @@ type minutedPoll struct {
 	item *AgendaItem // nil unless it is [AgendaItem.Declared]
 }
 
-func (c minutesCopy) poll(id record.ID) (minutedPoll, bool) {
-	i := slices.IndexFunc(c.polls, func(p minutedPoll) bool { return p.id == id })
+func (c minutesCopy) poll(id record.ID) (committedPoll, bool) {
+	i := slices.IndexFunc(c.polls, func(p committedPoll) bool { return p.id == id })
 	if i < 0 {
-		return minutedPoll{}, false
+		return committedPoll{}, false
 	}
 	return c.polls[i], true
 }
 
-func describeMinutedPoll(v *View, id record.ID) minutedPoll {
-	s := v.State.Proposals
+func describeCommittedPoll(pr *Presenter, id record.ID) committedPoll {
+	s := pr.State.Proposals
 	p, _ := s.Proposals.Get(id)
-	poll, r := s.PollOf(id), v.currentCount(p)
+	poll, r := s.PollOf(id), pr.currentCount(p)
 	hash := func(facts ...any) record.ID { return record.DomainDerived.Hash(record.Marshal(facts)) }
-	shown, out := v.fullProposal(p), minutedPoll{id: id, votes: hash(r.First.Votes, r.First.Totals, poll.Revision)}
+	shown, out := pr.fullProposal(p), committedPoll{id: id, votes: hash(r.First.Votes, r.First.Totals, poll.Revision)}
 	if poll.Declared.Applies {
-		out.part, out.status, out.item = minutesDeclaredItem(v, p, shown), hash(standingOf(shown)...), shown.Item
+		out.part, out.status, out.item = minutesDeclaredItem(pr, p, shown), hash(standingOf(shown)...), shown.Item
 	} else {
-		out.part, out.status = minutesPoll(v, shown), hash(p.Status, poll.End, poll.Procedure.InRoom)
+		out.part, out.status = minutesPoll(pr, shown), hash(p.Status, poll.End, poll.Procedure.InRoom)
 	}
 	return out
 }
 
 // finalSince says which provisional results of signed minutes have become final, which gets them no addendum. It
 // returns nil if none has.
-func (v *View) finalSince(signed minutesCopy, m Meeting) *reason.Reason {
-	s := v.State.Minuted.Proposals
+func (pr *Presenter) finalSince(signed minutesCopy, m Meeting) *reason.Reason {
+	s := pr.State.Committed.Proposals
 	undecided := func(p Proposal) bool { return !s.Proposals.Has(p.ID) || s.Undecided.Has(p.ID) }
 	var titles []string
 	voided := false
@@ -80,7 +80,7 @@ func (v *View) finalSince(signed minutesCopy, m Meeting) *reason.Reason {
 		}
 	}
 	switch {
-	case titles == nil || !m.Minuted:
+	case titles == nil || !m.Committed:
 		return nil
 	case voided || slices.ContainsFunc(m.Polls, undecided):
 		return reason.New("room/some-final", strings.Join(titles, "; "))
@@ -89,7 +89,7 @@ func (v *View) finalSince(signed minutesCopy, m Meeting) *reason.Reason {
 }
 
 // dateStatus rewords the status of a provisional result, so that signed minutes are still true once it is final.
-func (p *minutedPoll) dateStatus(then *View) {
+func (p *committedPoll) dateStatus(then *Presenter) {
 	if p.item == nil || (p.item.Stage != "counted" && p.item.Stage != "closing") {
 		return
 	}
@@ -116,37 +116,37 @@ type signedKey struct {
 	zone       *time.Location
 }
 
-func (v *View) signedKeyOf(m meeting.Meeting) signedKey {
-	key := signedKey{language: v.language, zone: time.Local}
+func (pr *Presenter) signedKeyOf(m meeting.Meeting) signedKey {
+	key := signedKey{language: pr.language, zone: time.Local}
 	for i, s := range m.Signatures[len(m.Signatures)-2:] {
 		key.signatures[i] = s.Record
 	}
 	slices.SortFunc(key.signatures[:], func(a, b record.ID) int {
-		h := v.Coop.History()
-		return cmp.Or(cmp.Compare(h.At(v.refOf(a)).Depth, h.At(v.refOf(b)).Depth), a.Compare(b))
+		h := pr.Coop.History()
+		return cmp.Or(cmp.Compare(h.At(pr.refOf(a)).Depth, h.At(pr.refOf(b)).Depth), a.Compare(b))
 	})
 	return key
 }
 
-func (v *View) refOf(id record.ID) history.Ref {
-	ref, _ := v.Coop.History().Find(id)
+func (pr *Presenter) refOf(id record.ID) history.Ref {
+	ref, _ := pr.Coop.History().Find(id)
 	return ref
 }
 
 // signedMinutes returns the final minutes of m as its signers saw them. The replay also yields those of the earlier
 // meetings on its way, so that an export of all minutes needs only one.
-func signedMinutes(v *View, m meeting.Meeting) (signed minutesCopy, err error) {
+func signedMinutes(pr *Presenter, m meeting.Meeting) (signed minutesCopy, err error) {
 	signedCopies.Lock()
 	defer signedCopies.Unlock()
-	if signed, ok := signedCopies.all[v.signedKeyOf(m)]; ok {
+	if signed, ok := signedCopies.all[pr.signedKeyOf(m)]; ok {
 		return signed, nil
 	}
 	chain := []meeting.Meeting{m}
-	for earlier := range v.State.Meetings.Newest() {
-		next := v.refOf(v.signedKeyOf(chain[len(chain)-1]).signatures[0])
+	for earlier := range pr.State.Meetings.Newest() {
+		next := pr.refOf(pr.signedKeyOf(chain[len(chain)-1]).signatures[0])
 		follows := func(s meeting.Signature) bool {
-			ref := v.refOf(s.Record)
-			return ref == next || !v.Coop.History().InPast(ref, next)
+			ref := pr.refOf(s.Record)
+			return ref == next || !pr.Coop.History().InPast(ref, next)
 		}
 		if earlier.Final && !slices.ContainsFunc(earlier.Signatures, follows) && len(chain) < maxSignedCopies/2 {
 			chain = append(chain, earlier)
@@ -157,11 +157,11 @@ func signedMinutes(v *View, m meeting.Meeting) (signed minutesCopy, err error) {
 	}
 	var past coop.Past
 	for _, m := range slices.Backward(chain) {
-		key := v.signedKeyOf(m)
+		key := pr.signedKeyOf(m)
 		if _, ok := signedCopies.all[key]; ok {
 			continue
 		}
-		if signed, err = recallMinutes(v, &past, m.ID, key.signatures); err != nil {
+		if signed, err = recallMinutes(pr, &past, m.ID, key.signatures); err != nil {
 			return signed, err
 		}
 		signedCopies.all[key] = signed
@@ -171,12 +171,12 @@ func signedMinutes(v *View, m meeting.Meeting) (signed minutesCopy, err error) {
 
 // recallMinutes reads only the two signatures and their ancestors. If a poll had other votes at the second signature,
 // it appears as it was at the first.
-func recallMinutes(v *View, past *coop.Past, id record.ID, signatures [2]record.ID) (minutesCopy, error) {
-	first, err := minutesAt(v, past, id, signatures[0])
+func recallMinutes(pr *Presenter, past *coop.Past, id record.ID, signatures [2]record.ID) (minutesCopy, error) {
+	first, err := minutesAt(pr, past, id, signatures[0])
 	if err != nil {
 		return first, err
 	}
-	signed, err := minutesAt(v, past, id, signatures[:]...)
+	signed, err := minutesAt(pr, past, id, signatures[:]...)
 	for i, p := range first.polls {
 		if later, ok := signed.poll(p.id); ok && later.votes == p.votes {
 			first.polls[i] = later
@@ -187,17 +187,17 @@ func recallMinutes(v *View, past *coop.Past, id record.ID, signatures [2]record.
 }
 
 // minutesAt returns the minutes of a meeting from some signatures and their ancestors, at the time of the last.
-func minutesAt(v *View, past *coop.Past, id record.ID, signatures ...record.ID) (minutesCopy, error) {
-	if err := past.Recall(v.Coop, signatures...); err != nil {
+func minutesAt(pr *Presenter, past *coop.Past, id record.ID, signatures ...record.ID) (minutesCopy, error) {
+	if err := past.Recall(pr.Coop, signatures...); err != nil {
 		return minutesCopy{}, err
 	}
-	d := &desk.Desk{
+	v := &desk.View{
 		Coop: past.Coop, State: past.State(), Load: past.Record,
-		Now: time.UnixMilli(v.recordTime(signatures[len(signatures)-1])),
+		Now: time.UnixMilli(pr.recordTime(signatures[len(signatures)-1])),
 	}
-	d.HasPhoto = func(record.ID) bool { return false }
-	then := ViewOf(d, words.Speaker{Language: v.language})
-	m, err := then.MeetingOutline(IDQ{ID: id.String()})
+	v.HasPhoto = func(record.ID) bool { return false }
+	then := NewPresenter(v, words.Speaker{Language: pr.language})
+	m, err := then.MeetingOutline(IDRequest{ID: id.String()})
 	if err != nil {
 		return minutesCopy{}, err
 	}
@@ -212,7 +212,7 @@ func minutesAt(v *View, past *coop.Past, id record.ID, signatures ...record.ID) 
 }
 
 // minutesAddenda returns, oldest first, the results that differ from the signed ones, and the officers' corrections.
-func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) {
+func minutesAddenda(pr *Presenter, m Meeting, signed minutesCopy) (all []MinutesPart) {
 	type addendum struct {
 		time time.Time
 		part MinutesPart
@@ -220,7 +220,7 @@ func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) 
 	var dated []addendum
 	for _, shown := range m.Polls {
 		was, _ := signed.poll(shown.ID)
-		now := describeMinutedPoll(v, shown.ID)
+		now := describeCommittedPoll(pr, shown.ID)
 		if now.votes == was.votes && now.status == was.status {
 			continue
 		} else if now.votes == was.votes {
@@ -230,7 +230,7 @@ func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) 
 			now.part.Text = ""
 		}
 		if now.item != nil {
-			cause := MinutesFact{v.label(reason.New("room/label-cause")), v.label(causeOfAddendum(was, now))}
+			cause := MinutesFact{pr.label(reason.New("room/label-cause")), pr.label(causeOfAddendum(was, now))}
 			known := func(f MinutesFact) bool { return slices.Contains(was.part.Facts, f) }
 			now.part.Facts = append([]MinutesFact{cause}, slices.DeleteFunc(now.part.Facts, known)...)
 		}
@@ -238,30 +238,30 @@ func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) 
 		if now.item != nil && now.item.Amends != nil {
 			now.part.Heading = shown.DisplayTitle
 		}
-		dated = append(dated, addendum{v.lastChangeOf(shown.ID), now.part})
+		dated = append(dated, addendum{pr.lastChangeOf(shown.ID), now.part})
 	}
 	for _, a := range m.Addenda {
-		part := MinutesPart{Heading: v.label(reason.New("meeting/correction")), Text: a.Text}
-		addMinutesFact(v, &part, reason.New("meeting/label-signed"), joinNames(a.Signers)+", "+a.Record.Short())
+		part := MinutesPart{Heading: pr.label(reason.New("meeting/correction")), Text: a.Text}
+		addMinutesFact(pr, &part, reason.New("meeting/label-signed"), joinNames(a.Signers)+", "+a.Record.Short())
 		dated = append(dated, addendum{a.Time, part})
 	}
 	slices.SortStableFunc(dated, func(a, b addendum) int { return a.time.Compare(b.time) })
 	for _, a := range dated {
-		a.part.Heading = v.label(reason.New("meeting/addendum", v.dateAndTime(a.time))) + ": " + a.part.Heading
+		a.part.Heading = pr.label(reason.New("meeting/addendum", pr.dateAndTime(a.time))) + ": " + a.part.Heading
 		all = append(all, a.part)
 	}
 	return all
 }
 
 // lastChangeOf returns when a poll was decided, or else last voted on or reopened, by the authors' clocks.
-func (v *View) lastChangeOf(id record.ID) time.Time {
-	s := v.State.Proposals
+func (pr *Presenter) lastChangeOf(id record.ID) time.Time {
+	s := pr.State.Proposals
 	p, _ := s.Proposals.Get(id)
 	if p.Status != proposal.StatusOpen {
-		return time.UnixMilli(v.recordTime(p.Decided))
+		return time.UnixMilli(pr.recordTime(p.Decided))
 	}
 	poll := s.PollOf(id)
-	latest := max(v.recordTime(poll.Began), v.recordTime(cmp.Or(poll.Closed, poll.Wait.Since, poll.Began)))
+	latest := max(pr.recordTime(poll.Began), pr.recordTime(cmp.Or(poll.Closed, poll.Wait.Since, poll.Began)))
 	for _, voter := range p.Voters {
 		vote, _ := s.Voted(id, voter)
 		latest = max(latest, vote.Time)

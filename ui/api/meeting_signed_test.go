@@ -35,9 +35,9 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 			if _, _, err := c.Add(r); err != nil {
 				t.Fatal(err)
 			}
-			d := &desk.Desk{Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
-			d.Known = true
-			for id, m := range d.State.Meetings.Meetings.All() {
+			v := &desk.View{Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
+			v.Known = true
+			for id, m := range v.State.Meetings.Meetings.All() {
 				if !m.Final {
 					continue
 				} else if i%100 == 0 {
@@ -45,8 +45,8 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 				} else if signed[id] != nil && i%10 != 0 {
 					continue
 				}
-				view := api.ViewOf(d, words.Speaker{Language: words.English})
-				minutes, err := api.MeetingMinutesR.Answer(view, api.IDQ{ID: id.String()})
+				pr := api.NewPresenter(v, words.Speaker{Language: words.English})
+				minutes, err := api.MeetingMinutesRoute.Answer(pr, api.IDRequest{ID: id.String()})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -56,7 +56,7 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 					t.Fatalf("seed %d: after record %d, the minutes changed from\n%+v\nto\n%+v", seed, i, signed[id], minutes.Parts)
 				}
 				signed[id], compared, addenda = minutes.Parts, compared+1, addenda+len(minutes.Addenda)
-				withPolls += len(d.State.Proposals.PollsOfMeeting(id))
+				withPolls += len(v.State.Proposals.PollsOfMeeting(id))
 			}
 		}
 	}

@@ -25,11 +25,11 @@ func meetingSubject() subject {
 
 var attendanceColumn = column{name: "attended", title: "Attendance"}
 
-func meetingRows(v *View, p *rowPage) error {
+func meetingRows(pr *Presenter, p *rowPage) error {
 	start := func(m meeting.Meeting) int64 { return m.Start }
-	return eachInPage(p.limitSize(maxLongItems), v.State.Meetings.Meetings, start,
+	return eachInPage(p.limitSize(maxLongItems), pr.State.Meetings.Meetings, start,
 		func(id record.ID, _ meeting.Meeting) error {
-			m, err := getMeeting(v, IDQ{ID: id.String()})
+			m, err := getMeeting(pr, IDRequest{ID: id.String()})
 			p.add(m)
 			return err
 		})
@@ -60,8 +60,8 @@ func (m Meeting) attachments() Attachments {
 	return a
 }
 
-func outcomeRows(v *View, p *rowPage) error {
-	out, err := listOutcomes(v, OutcomesQ{Page: p.Page})
+func outcomeRows(pr *Presenter, p *rowPage) error {
+	out, err := listOutcomes(pr, OutcomesRequest{Page: p.Page})
 	return addPage(p, out.Outcomes, out.Next, err)
 }
 

@@ -11,15 +11,15 @@ import (
 // follows the new amounts.
 type retitledAmendment struct{ wish.AmendItem }
 
-func (w retitledAmendment) Statements(a *wish.Author) ([]wish.Statement, error) {
-	all, err := w.AmendItem.Statements(a)
+func (cmd retitledAmendment) Records(a *wish.Author) ([]wish.Unsigned, error) {
+	all, err := cmd.AmendItem.Records(a)
 	if err != nil {
 		return nil, err
 	}
 	b := proposal.SignedBody[proposal.FloorAmendBody](all[len(all)-1].Body)
 	before, _ := a.State.Proposals.Proposals.Get(b.Poll)
-	v := ViewOf(a.Desk, words.Speaker{Language: words.English})
-	language := v.languageOfTitle(before)
+	pr := NewPresenter(a.View, words.Speaker{Language: words.English})
+	language := pr.languageOfTitle(before)
 	b.Doc, b.Version = before.Doc, before.Version // a new text is not signed yet
 	trial := a.Coop.Trial(a.Device)
 	if language == nil || b.Title != before.Title ||
@@ -27,6 +27,6 @@ func (w retitledAmendment) Statements(a *wish.Author) ([]wish.Statement, error) 
 		return all, nil
 	}
 	after, _ := trial.Acts().Proposals.Proposals.Get(b.Poll)
-	w.Title = v.describeEffects(language, after.Effects)
-	return w.AmendItem.Statements(a)
+	cmd.Title = pr.describeEffects(language, after.Effects)
+	return cmd.AmendItem.Records(a)
 }

@@ -21,13 +21,13 @@ type (
 		// waiting (for the meeting), closing (ended in the app), counted (in the room, not yet in effect), voting
 		// (in the app, beyond the meeting), lapsed or ended
 		Stage      string         `json:"stage"`
-		Procedure  *Said          `json:"procedure"`         // how it is or was voted on
-		Next       *Said          `json:"next,omitempty"`    // what happens next
-		Outcome    *Said          `json:"outcome,omitempty"` // its result once voting has stopped, even if provisional
+		Procedure  *Localized     `json:"procedure"`         // how it is or was voted on
+		Next       *Localized     `json:"next,omitempty"`    // what happens next
+		Outcome    *Localized     `json:"outcome,omitempty"` // its result once voting has stopped, even if provisional
 		Quorum     *MeetingQuorum `json:"quorum,omitempty"`  // absent unless the meeting's thresholds decide it
 		SecondCall bool           `json:"second_call,omitempty"`
-		AppOnly    *Said          `json:"app_only,omitempty"` // why it cannot be voted on in the room
-		LeftOut    *Said          `json:"left_out,omitempty"` // who can vote, if members without a device cannot
+		AppOnly    *Localized     `json:"app_only,omitempty"` // why it cannot be voted on in the room
+		LeftOut    *Localized     `json:"left_out,omitempty"` // who can vote, if members without a device cannot
 
 		Closing       []Who       `json:"closing,omitempty"` // who has asked to close it, and awaits the other officer
 		InRoom        bool        `json:"in_room,omitempty"` // whether the count decides it, and not signed votes
@@ -41,8 +41,8 @@ type (
 		// what the user can do: amend, close, count, decline, demand, nominate, postpone, reorder, stand or witness
 		Actions []string `json:"actions"`
 
-		Lapses  bool  `json:"lapses,omitempty"`   // whether it would lapse if the minutes became final now
-		IfEnded *Said `json:"if_ended,omitempty"` // the result of ending the vote in the app now; not in tasks
+		Lapses  bool       `json:"lapses,omitempty"`   // whether it would lapse if the minutes became final now
+		IfEnded *Localized `json:"if_ended,omitempty"` // the result of ending the vote in the app now; not in tasks
 		// while it waits and the room may decide it, those present who cannot vote in the app
 		WithoutDevice []Who          `json:"without_device,omitempty"`
 		VotesWaiting  []DirectorVote `json:"votes_waiting,omitempty"`  // what the other officer of a board has signed
@@ -53,10 +53,10 @@ type (
 		Witnesses      []Who `json:"witnesses,omitempty"`        // who confirmed a disputed count or a board's vote
 		DemandsToRefer int   `json:"demands_to_refer,omitempty"` // how many demands send it to the next meeting
 
-		Declared bool    `json:"declared,omitempty"` // whether its scrutineers declare a result in the room
-		Doubts   []*Said `json:"doubts,omitempty"`   // what this node finds wrong with that result
-		Warnings []*Said `json:"warnings,omitempty"` // what must happen before the vote; not in tasks
-		Cautions []*Said `json:"cautions,omitempty"` // if it began under older rules, what can change its result
+		Declared bool         `json:"declared,omitempty"` // whether its scrutineers declare a result in the room
+		Doubts   []*Localized `json:"doubts,omitempty"`   // what this node finds wrong with that result
+		Warnings []*Localized `json:"warnings,omitempty"` // what must happen before the vote; not in tasks
+		Cautions []*Localized `json:"cautions,omitempty"` // if it began under older rules, what can change its result
 		// whether its notice has run but the tellers have not said so, and absentees could still vote after its end
 		Unfixed bool `json:"unfixed,omitempty"`
 
@@ -99,7 +99,7 @@ type (
 		Blank   int `json:"blank,omitempty"`   // blank papers, which cast leaves out
 		Spoiled int `json:"spoiled,omitempty"` // likewise
 
-		Declares *Said       `json:"declares,omitempty"` // the result that it declares
+		Declares *Localized  `json:"declares,omitempty"` // the result that it declares
 		FromApp  []RoomTotal `json:"from_app,omitempty"` // the open ballots that it adds to totals and cast
 		Wording  string      `json:"wording,omitempty"`  // in Markdown, if it is not the motion's present one
 		Early    bool        `json:"early,omitempty"`    // whether it came before the end of the notice
@@ -127,7 +127,7 @@ type (
 
 // itemView describes one item.
 type itemView struct {
-	*View
+	*Presenter
 	p      proposal.Proposal
 	poll   proposal.Poll
 	item   proposal.Item
@@ -137,47 +137,47 @@ type itemView struct {
 
 // describeItem returns what a meeting has done with p, or nil if p is no item. It corrects what shown says about the
 // deadline and the user's vote.
-func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
-	s := v.State.Proposals
+func describeItem(pr *Presenter, shown *Proposal, p proposal.Proposal) *AgendaItem {
+	s := pr.State.Proposals
 	item, ok := s.Items.Get(p.ID)
 	if !ok {
 		return nil
 	}
-	i := itemView{v, p, s.PollOf(p.ID), item, nil, nil}
-	i.count = sync.OnceValue(func() proposal.Recount { return v.currentCount(p) })
-	if i.byMark = optionLabels(v, i.poll); len(i.byMark) == 0 {
+	i := itemView{pr, p, s.PollOf(p.ID), item, nil, nil}
+	i.count = sync.OnceValue(func() proposal.Recount { return pr.currentCount(p) })
+	if i.byMark = optionLabels(pr, i.poll); len(i.byMark) == 0 {
 		for _, answer := range shown.Poll.Answers {
 			i.byMark = append(i.byMark, answer.Label.Text)
 		}
 	}
-	m, _ := v.State.Meetings.Meetings.Get(i.poll.Meeting)
+	m, _ := pr.State.Meetings.Meetings.Get(i.poll.Meeting)
 	stage, next := i.stage()
 	out := &AgendaItem{
-		Meeting: v.meetingSummary(m), Stage: stage, Procedure: v.localize(i.procedure()), Next: v.localize(next),
+		Meeting: pr.meetingSummary(m), Stage: stage, Procedure: pr.localize(i.procedure()), Next: pr.localize(next),
 		SecondCall: item.Repeats != record.ID{},
-		InRoom:     i.poll.Procedure.InRoom, Demands: v.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
-		Lapses: s.Lapses(v.State.People, p), Witnesses: v.whos(i.poll.Conduct.Disputed.Witnesses),
-		Declared: i.poll.Declared.Applies, Amends: v.decision(s.AmendedBy(p.ID)), Unconfirmed: i.unconfirmed(),
+		InRoom:     i.poll.Procedure.InRoom, Demands: pr.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
+		Lapses: s.Lapses(pr.State.People, p), Witnesses: pr.whos(i.poll.Conduct.Disputed.Witnesses),
+		Declared: i.poll.Declared.Applies, Amends: pr.decision(s.AmendedBy(p.ID)), Unconfirmed: i.unconfirmed(),
 		ChairCasts: i.poll.Declared.ChairCasts,
 	}
-	if !v.inTasks || stage != "waiting" || !i.poll.Conduct.Applies {
-		out.Quorum = itemQuorum(v, p, i.poll)
+	if !pr.inTasks || stage != "waiting" || !i.poll.Conduct.Applies {
+		out.Quorum = itemQuorum(pr, p, i.poll)
 	}
 	if i.poll.BoardItem(p) && item.Close.Agreed() && i.poll.Type.Motion() && len(p.Effects) > 1 {
-		out.Witnesses = v.whosByName(s.Supporters(v.State.People, p))
+		out.Witnesses = pr.whosByName(s.Supporters(pr.State.People, p))
 	}
 	if i.poll.Conduct.Applies && item.Count.Agreed() {
 		out.DemandsToRefer = s.DemandsToRefer(p)
 	}
-	if err := s.CheckCountable(v.State.People, p); err != nil && stage == "waiting" {
-		out.AppOnly = v.localize(reason.Of(err))
+	if err := s.CheckCountable(pr.State.People, p); err != nil && stage == "waiting" {
+		out.AppOnly = pr.localize(reason.Of(err))
 	} else if stage == "waiting" && i.poll.Conduct.Applies && i.lacksScrutineers() {
-		out.AppOnly = v.localize(reason.New("room/scrutineers-concerned"))
+		out.AppOnly = pr.localize(reason.New("room/scrutineers-concerned"))
 	}
 	if stage == "waiting" {
 		i.fillPreview(out, m)
 	} else if stage != "voting" || s.Provisional(i.poll) {
-		out.Outcome = v.localize(i.outcome(out.Quorum))
+		out.Outcome = pr.localize(i.outcome(out.Quorum))
 		i.mentionTie(out.Outcome)
 	}
 	if out.Outcome != nil || out.IfEnded != nil {
@@ -186,23 +186,23 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	if (stage == "waiting" && out.Meeting.Status == "unsigned") || i.votesCorrectable() {
 		i.fillDirectorVotes(out)
 	}
-	out.LeftOut, _ = v.describeLeftOut(p, i.poll)
+	out.LeftOut, _ = pr.describeLeftOut(p, i.poll)
 	i.fillSeats(out)
 	i.fillSignatures(out, m)
 	i.fillProxies(out)
 	out.Actions = i.actions(out)
 	i.fillWarnings(out)
-	if !v.inTasks {
+	if !pr.inTasks {
 		i.fillWordingDoubts(out)
 	}
 	switch {
 	case stage == "waiting": // a meeting may run late
 		shown.Over = false
 	case stage == "counted" || stage == "voting":
-		_, closing, _ := v.ItemTimes(p)
-		shown.ClosesAt, shown.Over = new(closing.UTC()), !v.Now.Before(closing)
+		_, closing, _ := pr.ItemTimes(p)
+		shown.ClosesAt, shown.Over = new(closing.UTC()), !pr.Now.Before(closing)
 	case stage == "closing" && shown.Mine != nil:
-		shown.Mine.Asked, shown.Mine.NoVote = false, v.localize(reason.New("room/concluded"))
+		shown.Mine.Asked, shown.Mine.NoVote = false, pr.localize(reason.New("room/concluded"))
 	}
 	return out
 }
@@ -319,7 +319,7 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 		return reason.New("secrecy/no-result")
 	}
 	r := i.count()
-	why := withNames(r.First.Contest, optionLabels(i.View, i.poll)).Explain(r.First.Outcome)
+	why := withNames(r.First.Contest, optionLabels(i.Presenter, i.poll)).Explain(r.First.Outcome)
 	carried := i.p.Status == proposal.StatusPassed ||
 		(i.p.Status == proposal.StatusOpen && r.First.Carried && r.Second.Carried)
 	if carried && i.p.Status == proposal.StatusOpen {

@@ -13,11 +13,11 @@ import (
 type (
 	// MeetingQuorum compares the attendance with what the bylaws require of a meeting.
 	MeetingQuorum struct {
-		Members  int   `json:"members"` // who can vote, with or without a device; for a board, its members
-		Counted  int   `json:"counted"` // how many of them are present or represented
-		Needed   int   `json:"needed"`
-		Met      bool  `json:"met"`
-		Sentence *Said `json:"sentence"`
+		Members  int        `json:"members"` // who can vote, with or without a device; for a board, its members
+		Counted  int        `json:"counted"` // how many of them are present or represented
+		Needed   int        `json:"needed"`
+		Met      bool       `json:"met"`
+		Sentence *Localized `json:"sentence"`
 	}
 
 	// AttendanceList is the scrutineers' signed list of who is in the room.
@@ -31,12 +31,12 @@ type (
 		Counted int            `json:"counted,omitempty"` // how many members are present or represented
 		Quorum  *MeetingQuorum `json:"quorum,omitempty"`
 		// one for each proxy that does not count, because its holder has more than the bylaws allow
-		Warnings []*Said `json:"warnings,omitempty"`
+		Warnings []*Localized `json:"warnings,omitempty"`
 	}
 )
 
 // describeQuorum returns nil if the bylaws set no quorum.
-func describeQuorum(v *View, q proposal.Quorum) *MeetingQuorum {
+func describeQuorum(pr *Presenter, q proposal.Quorum) *MeetingQuorum {
 	if !q.Applies {
 		return nil
 	}
@@ -44,48 +44,48 @@ func describeQuorum(v *View, q proposal.Quorum) *MeetingQuorum {
 	if q.Met() {
 		says = reason.New("room/quorum-met", q.Counted, q.Members, q.Needed)
 	}
-	return &MeetingQuorum{q.Members, q.Counted, q.Needed, q.Met(), v.localize(says)}
+	return &MeetingQuorum{q.Members, q.Counted, q.Needed, q.Met(), pr.localize(says)}
 }
 
 // itemQuorum is like describeQuorum for an item. Under the latest rules, a vote in the app counts only its own ballots.
-func itemQuorum(v *View, p proposal.Proposal, poll proposal.Poll) *MeetingQuorum {
-	q := v.State.Proposals.QuorumOfItem(v.State.People, p)
-	out := describeQuorum(v, q)
+func itemQuorum(pr *Presenter, p proposal.Proposal, poll proposal.Poll) *MeetingQuorum {
+	q := pr.State.Proposals.QuorumOfItem(pr.State.People, p)
+	out := describeQuorum(pr, q)
 	if out != nil && poll.Conduct.Applies && !poll.Procedure.InRoom {
-		out.Sentence = v.localize(reason.New("room/turnout", q.Counted, q.Members, q.Needed))
+		out.Sentence = pr.localize(reason.New("room/turnout", q.Counted, q.Members, q.Needed))
 	}
 	return out
 }
 
 // fillRoom sets the quorum and the scrutineers' lists. The attendance of m must be counted.
-func fillRoom(v *View, out *Meeting, m meeting.Meeting, present []record.ID) {
-	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
+func fillRoom(pr *Presenter, out *Meeting, m meeting.Meeting, present []record.ID) {
+	a, _ := pr.State.Proposals.Assemblies.Get(m.ID)
 	q := a.Final
-	ofBoard, onlyBoard := boardQuorum(v, m, present)
+	ofBoard, onlyBoard := boardQuorum(pr, m, present)
 	if onlyBoard && out.Board == "" {
 		q = ofBoard
 	} else if m.Open() {
-		q = v.State.Proposals.QuorumOfMeeting(v.State.People, m)
+		q = pr.State.Proposals.QuorumOfMeeting(pr.State.People, m)
 	}
-	out.Quorum, out.Scrutineers = describeQuorum(v, q), v.whosByName(v.State.People.Holders(member.Scrutineer))
+	out.Quorum, out.Scrutineers = describeQuorum(pr, q), pr.whosByName(pr.State.People.Holders(member.Scrutineer))
 	if a.Roll.Agreed() {
-		out.List = new(attendanceList(v, a.Roll.Record, a.Roll.Body, a.Roll.Signers...))
+		out.List = new(attendanceList(pr, a.Roll.Record, a.Roll.Body, a.Roll.Signers...))
 		if m.Open() && !onlyBoard && out.Board == "" {
-			fillListInForce(v, out.List, m.ID, q)
+			fillListInForce(pr, out.List, m.ID, q)
 		}
 	}
 	for _, s := range a.Roll.Waiting {
-		out.ListsWaiting = append(out.ListsWaiting, attendanceList(v, s.Record, s.Body, s.By))
+		out.ListsWaiting = append(out.ListsWaiting, attendanceList(pr, s.Record, s.Body, s.By))
 	}
 }
 
 // fillListInForce counts those whom the scrutineers list now at a meeting of the members, whose quorum is q.
-func fillListInForce(v *View, out *AttendanceList, id record.ID, q proposal.Quorum) {
-	s, voters := v.State.Proposals, v.State.People.RoomVoters()
+func fillListInForce(pr *Presenter, out *AttendanceList, id record.ID, q proposal.Quorum) {
+	s, voters := pr.State.Proposals, pr.State.People.RoomVoters()
 	roll := s.RollOf(id)
-	represented := s.Represented(v.State.People, id, voters, roll.Present)
+	represented := s.Represented(pr.State.People, id, voters, roll.Present)
 	q.Counted = len(roll.Present) + len(represented)
-	out.Counted, out.Quorum = q.Counted, describeQuorum(v, q)
+	out.Counted, out.Quorum = q.Counted, describeQuorum(pr, q)
 
 	holders := map[record.ID]record.ID{} // by grantor
 	for grantor, g := range s.Grants.All() {
@@ -106,22 +106,22 @@ func fillListInForce(v *View, out *AttendanceList, id record.ID, q proposal.Quor
 	for _, voter := range voters {
 		holder, unused := holders[voter]
 		if unused && !among(roll.Present, voter) && among(roll.Present, holder) && among(voters, holder) {
-			out.Warnings = append(out.Warnings, v.localize(reason.New("room/proxy-dropped", holder, voter)))
+			out.Warnings = append(out.Warnings, pr.localize(reason.New("room/proxy-dropped", holder, voter)))
 		}
 	}
 }
 
 // boardQuorum returns the quorum of a meeting whose proposals are all for one board: a majority of its seats. It goes
 // by the proposals' voters, so that a later election does not change the minutes.
-func boardQuorum(v *View, m meeting.Meeting, present []record.ID) (q proposal.Quorum, ok bool) {
+func boardQuorum(pr *Presenter, m meeting.Meeting, present []record.ID) (q proposal.Quorum, ok bool) {
 	board, seated := "", map[record.ID]bool{}
-	for _, id := range v.State.Proposals.PollsOfMeeting(m.ID) {
-		p, _ := v.State.Proposals.Proposals.Get(id)
+	for _, id := range pr.State.Proposals.PollsOfMeeting(m.ID) {
+		p, _ := pr.State.Proposals.Proposals.Get(id)
 		d, delegated := proposal.DelegationOf(p.Effects)
 		if !delegated || (board != "" && board != d.Board) {
 			return q, false
 		}
-		board, q.Needed = d.Board, v.State.Proposals.PollOf(id).BoardQuorum()
+		board, q.Needed = d.Board, pr.State.Proposals.PollOf(id).BoardQuorum()
 		for _, voter := range p.Voters {
 			seated[voter] = true
 		}
@@ -135,15 +135,15 @@ func boardQuorum(v *View, m meeting.Meeting, present []record.ID) (q proposal.Qu
 	return q, board != ""
 }
 
-func attendanceList(v *View, id record.ID, body []byte, signers ...record.ID) AttendanceList {
+func attendanceList(pr *Presenter, id record.ID, body []byte, signers ...record.ID) AttendanceList {
 	b := proposal.SignedBody[proposal.RollBody](body)
-	out := AttendanceList{Record: id, Signers: v.whos(signers), Present: v.whosByName(b.Present)}
+	out := AttendanceList{Record: id, Signers: pr.whos(signers), Present: pr.whosByName(b.Present)}
 	out.Proxies = []ProxyVote{}
 	for _, p := range b.Proxies {
-		out.Proxies = append(out.Proxies, ProxyVote{Voter: v.who(p.Member), Holder: v.who(p.Holder)})
+		out.Proxies = append(out.Proxies, ProxyVote{Voter: pr.who(p.Member), Holder: pr.who(p.Holder)})
 	}
 	return out
 }
 
 // RoomVoters returns, by name, everyone who can vote in a meeting's room.
-func (v *View) RoomVoters() []Who { return v.whosByName(v.State.People.RoomVoters()) }
+func (pr *Presenter) RoomVoters() []Who { return pr.whosByName(pr.State.People.RoomVoters()) }

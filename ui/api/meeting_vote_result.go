@@ -35,7 +35,7 @@ func (i itemView) withProxies(own Result) *Result {
 	if own.Sealed || c.Cast == own.Cast || !i.State.Proposals.AcceptsVotes(i.p.ID) {
 		return nil
 	} else if !i.poll.Simple() {
-		return new(describePollCount(i.View, i.p, i.poll, c))
+		return new(describePollCount(i.Presenter, i.p, i.poll, c))
 	}
 	i.p.Count = proposal.Count{
 		Yes: int(c.Totals[tally.MarkYes]), No: int(c.Totals[tally.MarkNo]), Abstain: int(c.Totals[tally.MarkAbstain]),
@@ -57,7 +57,7 @@ func (i itemView) winners() []int {
 }
 
 // mentionTie adds to an outcome that the leaders, who all lack a majority, have equal votes.
-func (i itemView) mentionTie(outcome *Said) {
+func (i itemView) mentionTie(outcome *Localized) {
 	if outcome == nil || outcome.Code != "count/too-few-approvals" || !i.poll.Declared.Applies {
 		return
 	}
@@ -122,7 +122,7 @@ func (i itemView) fillResults(out *AgendaItem, m meeting.Meeting) {
 func (i itemView) describeResult(id record.ID, body []byte, signers []record.ID) RoomCount {
 	poll, b, sameWording := i.poll.ReadResult(i.p, proposal.SignedBody[proposal.CountBody](body))
 	if len(poll.Choices) > 0 {
-		i.byMark = optionLabels(i.View, poll)
+		i.byMark = optionLabels(i.Presenter, poll)
 	}
 	r, runOff := b.Result, b.RunOff
 	b.RunOff = nil
@@ -155,12 +155,12 @@ func (i itemView) describeResult(id record.ID, body []byte, signers []record.ID)
 }
 
 // explainRounds words a result in the room that its first round's totals do not explain. Otherwise it returns nil.
-func (v *View) explainRounds(p proposal.Proposal, poll proposal.Poll, c proposal.Counting) *reason.Reason {
+func (pr *Presenter) explainRounds(p proposal.Proposal, poll proposal.Poll, c proposal.Counting) *reason.Reason {
 	if !poll.Declared.Room.Declared || !poll.Procedure.InRoom || c.Declared {
 		return nil
 	}
-	item, _ := v.State.Proposals.Items.Get(p.ID)
-	i := itemView{View: v, p: p, poll: poll, item: item, byMark: optionLabels(v, poll)}
+	item, _ := pr.State.Proposals.Items.Get(p.ID)
+	i := itemView{Presenter: pr, p: p, poll: poll, item: item, byMark: optionLabels(pr, poll)}
 	short := func(option int) bool { return 2*c.Totals[option] <= int64(c.Cast) }
 	switch b := i.signedCount(); {
 	case b.Result.Majority && len(c.Tied) > 0 && len(b.RunOff) == 0:
@@ -209,14 +209,14 @@ func (i itemView) mayDeclare(out *AgendaItem) bool {
 
 // Declinable returns the candidates in the open item p for whom the user can decline, or undo that: the user, and the
 // members without a device whom they help.
-func (v *View) Declinable(p proposal.Proposal) (all []Who) {
-	poll, people := v.State.Proposals.PollOf(p.ID), v.State.People
-	if !poll.Declared.Applies || !poll.Conduct.Opposable || !v.State.Proposals.Unclosed(p.ID) {
+func (pr *Presenter) Declinable(p proposal.Proposal) (all []Who) {
+	poll, people := pr.State.Proposals.PollOf(p.ID), pr.State.People
+	if !poll.Declared.Applies || !poll.Conduct.Opposable || !pr.State.Proposals.Unclosed(p.ID) {
 		return nil
 	}
 	for _, c := range poll.Choices {
-		if c.Person == v.Me.ID || (people.WithoutDevice(c.Person) && people.ActsFor(v.Me.ID, c.Person)) {
-			all = append(all, v.who(c.Person))
+		if c.Person == pr.Me.ID || (people.WithoutDevice(c.Person) && people.ActsFor(pr.Me.ID, c.Person)) {
+			all = append(all, pr.who(c.Person))
 		}
 	}
 	return all

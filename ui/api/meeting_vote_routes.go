@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // roomCommands lists the commands for votes at meetings.
-var roomCommands = []Wish{
+var roomCommands = []CommandSpec{
 	declareCommand[wish.MoveMeeting]("move-meeting", "change the time, place, title or agenda of a meeting"),
 	declareCommand[wish.ConcludeItem]("conclude-item", "end a meeting's vote in the app, as its chair or secretary"),
 	declareCommand[wish.AmendItem]("amend-item", "record a meeting's amendment to a motion"),
@@ -17,6 +17,6 @@ var roomCommands = []Wish{
 	declareCommand[wish.WitnessCount]("witness-count", "confirm a disputed count, or a board's decision"),
 }
 
-// MeetingNoticeR is the endpoint for the notice of a meeting.
-var MeetingNoticeR = query(getMeetingNotice, Route[IDQ, MeetingNotice]{Path: "meeting-notice",
+// MeetingNoticeRoute is the endpoint for the notice of a meeting.
+var MeetingNoticeRoute = query(getMeetingNotice, Route[IDRequest, MeetingNotice]{Path: "meeting-notice",
 	Does: "get the notice of a meeting, to print or to send"})

@@ -18,7 +18,7 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 	}
 	countable := s.CheckCountable(i.State.People, i.p) == nil
 	if i.poll.BoardItem(i.p) && !i.item.Concluded() && !i.poll.Board.Applies {
-		out.Cautions = []*Said{i.localize(reason.New("caution/board-tellers"))}
+		out.Cautions = []*Localized{i.localize(reason.New("caution/board-tellers"))}
 	}
 	if !i.poll.Declared.Applies {
 		out.Cautions = appendEach(out.Cautions, i.olderRuleCautions(out, countable), i.localize)
@@ -114,7 +114,7 @@ func (i itemView) secondSeats() (all []*reason.Reason) {
 		if id == i.p.ID || f.Role != fill.Role || (p.Status == proposal.StatusOpen && !item.Concluded()) {
 			continue
 		}
-		other := itemView{View: i.View, p: p, poll: s.PollOf(id), item: item}
+		other := itemView{Presenter: i.Presenter, p: p, poll: s.PollOf(id), item: item}
 		other.count = func() proposal.Recount { return i.currentCount(p) }
 		for _, option := range other.winners() {
 			if person := other.poll.Choices[option].Person; other.poll.CanServe(i.State.People, person, f.Role) {

@@ -26,16 +26,16 @@ func TestDeathIsRecordedInACoopOfTwo(t *testing.T) {
 	if err := k.ana.ClockOK(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	k.ana.Await("the wait for Bo", func(d *desk.Desk) bool { return len(d.Open()) == 1 })
+	k.ana.Await("the wait for Bo", func(v *desk.View) bool { return len(v.Open()) == 1 })
 	k.ana.Does(wish.CloseProposal{Proposal: k.ana.See().Open()[0].ID.String()})
-	k.ana.Await("the result", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+	k.ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 
 	var register []string
-	for _, p := range askBank(k.ana, api.RegisterR, api.RegisterQ{}).People {
+	for _, p := range askBank(k.ana, api.RegisterRoute, api.RegisterRequest{}).People {
 		register = append(register, fmt.Sprint(p.Name, ": ", p.Standing, ", ", p.ShownStanding()))
 	}
 	k.wantBilled("the register", register, "[Ana: member, member Bo: resting, died]")
-	credits := askBank(k.ana, api.BankR, api.Nothing{}).Leavers
+	credits := askBank(k.ana, api.BankRoute, api.Nothing{}).Leavers
 	if len(credits) != 1 || credits[0].Amount != "70.00" || !credits[0].Died {
 		t.Errorf("the transfers to make are %+v, want Bo's 70.00", credits)
 	}
@@ -50,14 +50,14 @@ func TestLeaversCreditIsPaidOutWithoutAVote(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Other: "Chi"})
 	nodetest.AwaitSame(k.ana.House, chi)
 	chi.Does(wish.Leave{Coop: chi.See().State.People.Name})
-	k.ana.Await("the departure", func(d *desk.Desk) bool { return d.State.Minuted.People.Removals > 0 })
-	payable := askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers[0].Payable
+	k.ana.Await("the departure", func(v *desk.View) bool { return v.State.Committed.People.Removals > 0 })
+	payable := askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers[0].Payable
 	if len(payable) != 1 || payable[0].Amount != "70.00" {
 		t.Fatalf("%+v can be paid out, want 70.00", payable)
 	}
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "Chi"})
-	k.wantBilled("the transfers to make", askBank(k.ana, api.BankR, api.Nothing{}).Leavers, "[]")
-	k.wantBilled("what is left to settle", askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers, "[]")
+	k.wantBilled("the transfers to make", askBank(k.ana, api.BankRoute, api.Nothing{}).Leavers, "[]")
+	k.wantBilled("what is left to settle", askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers, "[]")
 }
 
 func TestRenamedCoopKeepsItsInvitationsMinutesAndInvoices(t *testing.T) {
@@ -78,7 +78,7 @@ func TestRenamedCoopKeepsItsInvitationsMinutesAndInvoices(t *testing.T) {
 	nodetest.Decide([]string{"name:Corner Pantry, North"}, k.ana.House, k.bo.House)
 	k.wantBilled("the old invoice", k.printed(invoice).Seller.Name, was)
 	k.wantBilled("a new invoice", k.printed(k.do(extraInvoice("20"))).Seller.Name, "Corner Pantry, North")
-	minutes := askBank(k.ana, api.MeetingMinutesR, api.IDQ{ID: meeting}).Markdown
+	minutes := askBank(k.ana, api.MeetingMinutesRoute, api.IDRequest{ID: meeting}).Markdown
 	if !strings.Contains(minutes, was) || strings.Contains(minutes, "Corner Pantry") {
 		t.Errorf("the signed minutes must keep the name %s:\n%s", was, minutes)
 	}

@@ -42,8 +42,8 @@ func memberSubject() subject {
 	}
 }
 
-func peopleRows(v *View, p *rowPage) error {
-	out, err := v.members(MembersQ{Gone: true, Page: p.Page})
+func peopleRows(pr *Presenter, p *rowPage) error {
+	out, err := pr.members(MembersRequest{Gone: true, Page: p.Page})
 	return addPage(p, out.Members, out.Next, err)
 }
 
@@ -64,10 +64,10 @@ type registerRow struct {
 	Cause    string    `json:"cause,omitempty"`
 }
 
-func registerRows(v *View, p *rowPage) error {
-	for _, c := range v.State.People.Register.All() {
-		at := time.UnixMilli(v.recordTime(c.Act)).UTC()
-		p.add(registerRow{v.who(c.Member), c.Status.String(), at, c.Act, v.decision(c.Decision), v.CauseOf(c)})
+func registerRows(pr *Presenter, p *rowPage) error {
+	for _, c := range pr.State.People.Register.All() {
+		at := time.UnixMilli(pr.recordTime(c.Act)).UTC()
+		p.add(registerRow{pr.who(c.Member), c.Status.String(), at, c.Act, pr.decision(c.Decision), pr.CauseOf(c)})
 	}
 	return nil
 }
@@ -79,8 +79,8 @@ func (r registerRow) cells() []cell {
 	}
 }
 
-func invitationRows(v *View, p *rowPage) error {
-	out, err := listInvites(v, InvitesQ{Page: p.Page})
+func invitationRows(pr *Presenter, p *rowPage) error {
+	out, err := listInvites(pr, InvitesRequest{Page: p.Page})
 	return addPage(p, out.Invites, out.Next, err)
 }
 
@@ -91,8 +91,8 @@ func (i Invite) cells() []cell {
 	}
 }
 
-func bylawRows(v *View, p *rowPage) error {
-	out, err := getBylaws(v, Nothing{})
+func bylawRows(pr *Presenter, p *rowPage) error {
+	out, err := getBylaws(pr, Nothing{})
 	return addPage(p, out.Clauses, "", err)
 }
 

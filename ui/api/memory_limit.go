@@ -25,7 +25,7 @@ var softLimit struct {
 
 // LimitMemory has the garbage collector work harder instead of growing the heap, if q has a large file, until ctx ends.
 // It leaves a limit that the user has set.
-func (q BankImportQ) LimitMemory(ctx context.Context) {
+func (q BankImportRequest) LimitMemory(ctx context.Context) {
 	if len(q.File) < minLimitedBytes || ctx.Done() == nil {
 		return
 	}

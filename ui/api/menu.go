@@ -11,15 +11,15 @@ import (
 type (
 	// Part is a group of pages that a co-op can leave out of its menus.
 	Part struct {
-		Name  string `json:"name"`
-		Label *Said  `json:"label"` // its name for people; the hint says what it is for
-		Used  bool   `json:"used"`
-		Main  bool   `json:"main"` // whether it is the co-op's main job
-		Job   bool   `json:"job"`  // whether it could be
+		Name  string     `json:"name"`
+		Label *Localized `json:"label"` // its name for people; the hint says what it is for
+		Used  bool       `json:"used"`
+		Main  bool       `json:"main"` // whether it is the co-op's main job
+		Job   bool       `json:"job"`  // whether it could be
 	}
 
-	// PartsA lists all parts.
-	PartsA struct {
+	// PartsResponse lists all parts.
+	PartsResponse struct {
 		Parts     []Part `json:"parts"`
 		MayChange bool   `json:"may_change"` // whether the user may choose them
 	}
@@ -48,29 +48,31 @@ var partLabels = map[menu.Part]*reason.Reason{
 	menu.Clients: reason.New("part/clients"),
 }
 
-func listParts(v *View, _ Nothing) (PartsA, error) {
-	people, choice := v.State.People, v.State.Menus.Choice()
-	out := PartsA{MayChange: menu.MaySet(people, v.Me)}
-	for _, p := range v.Parts() {
+func listParts(pr *Presenter, _ Nothing) (PartsResponse, error) {
+	people, choice := pr.State.People, pr.State.Menus.Choice()
+	out := PartsResponse{MayChange: menu.MaySet(people, pr.Me)}
+	for _, p := range pr.Parts() {
 		out.Parts = append(out.Parts, Part{
-			Name: string(p), Label: v.localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
+			Name: string(p), Label: pr.localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
 			Job: slices.Contains(menu.Jobs(), p),
 		})
 	}
 	return out, nil
 }
 
-func (v *View) setup(tasks []Task) Setup {
-	out := Setup{Main: string(v.State.Menus.Choice().Job()), TopUp: v.TopUpUnits(), Endorses: v.AdmitsByEndorsement()}
-	_, out.Storefront = v.State.Sales.Storefront()
-	out.Clients, out.Network = v.UsesClients(), outside.InUse(&v.State.Acts)
+func (pr *Presenter) setup(tasks []Task) Setup {
+	out := Setup{
+		Main: string(pr.State.Menus.Choice().Job()), TopUp: pr.TopUpUnits(), Endorses: pr.AdmitsByEndorsement(),
+	}
+	_, out.Storefront = pr.State.Sales.Storefront()
+	out.Clients, out.Network = pr.UsesClients(), outside.InUse(&pr.State.Acts)
 	var kinds []string
 	for _, t := range tasks {
 		if t.About != nil {
 			kinds = append(kinds, t.About.Kind)
 		}
 	}
-	for _, p := range v.HiddenParts(kinds) {
+	for _, p := range pr.HiddenParts(kinds) {
 		out.Hidden = append(out.Hidden, string(p))
 	}
 	return out

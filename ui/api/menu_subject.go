@@ -11,8 +11,8 @@ func menuSubject() subject {
 	}
 }
 
-func partRows(v *View, p *rowPage) error {
-	all, err := listParts(v, Nothing{})
+func partRows(pr *Presenter, p *rowPage) error {
+	all, err := listParts(pr, Nothing{})
 	for _, part := range all.Parts {
 		if part.Used {
 			p.add(part)

@@ -12,14 +12,14 @@ import (
 )
 
 type (
-	// MoveInQ is a file that another program exported.
-	MoveInQ struct {
+	// MoveInRequest is a file that another program exported.
+	MoveInRequest struct {
 		wish.MoveIn
 		DryRun bool `json:"dry_run,omitempty"` // only report what the import would do
 	}
 
-	// MoveInA says what an import from another program does.
-	MoveInA struct {
+	// MoveInResponse says what an import from another program does.
+	MoveInResponse struct {
 		Kind       string            `json:"kind"`               // balances, history, listings or articles
 		Unit       string            `json:"unit,omitempty"`     // of the balances
 		Rows       []MovedRow        `json:"rows"`               // the balances or listings
@@ -28,12 +28,12 @@ type (
 		Treasury   string            `json:"treasury,omitempty"` // how they change the treasury's balance
 		Documents  []MovedDocument   `json:"documents"`          // the drafts that hold the history
 		Catalogues []CatalogueChange `json:"catalogues"`
-		LeftOut    []*Said           `json:"left_out"` // what is not carried over, besides the rows that say so
+		LeftOut    []*Localized      `json:"left_out"` // what is not carried over, besides the rows that say so
 		IDs        []record.ID       `json:"ids"`      // the records that were signed
-		ShutOut    *Said             `json:"shut_out,omitempty"`
+		ShutOut    *Localized        `json:"shut_out,omitempty"`
 		// what was guessed, and the balances that exceed a limit or may count twice
-		Warnings []*Said `json:"warnings,omitempty"`
-		Details  int     `json:"details,omitempty"` // how many people get private details
+		Warnings []*Localized `json:"warnings,omitempty"`
+		Details  int          `json:"details,omitempty"` // how many people get private details
 	}
 
 	// MovedRow is a balance or a listing from another program.
@@ -65,60 +65,63 @@ type moveInCommand struct {
 	out wish.Move
 }
 
-func (w *moveInCommand) Statements(a *wish.Author) (all []wish.Statement, err error) {
-	if source, err := movein.ParseSource(w.From); err == nil && w.Title == "" {
-		w.Title = w.server.viewOf(a.Desk).localize(reason.New("movein/title", string(source))).Text
+func (cmd *moveInCommand) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+	if source, err := movein.ParseSource(cmd.From); err == nil && cmd.Title == "" {
+		cmd.Title = cmd.server.presenterOf(a.View).localize(reason.New("movein/title", string(source))).Text
 	}
-	all, w.out, err = w.Plan(a)
+	all, cmd.out, err = cmd.Plan(a)
 	return all, err
 }
 
-func (s *Server) moveIn(ctx context.Context, q MoveInQ) (out MoveInA, err error) {
-	w := &moveInCommand{server: s, MoveIn: q.MoveIn}
-	err = s.doOrTry(ctx, w, q.DryRun, func(v *View, ids []record.ID) { out = describeMoveIn(v, w.out, ids) })
+func (s *Server) moveIn(ctx context.Context, q MoveInRequest) (out MoveInResponse, err error) {
+	cmd := &moveInCommand{server: s, MoveIn: q.MoveIn}
+	err = s.doOrTry(ctx, cmd, q.DryRun, func(pr *Presenter, ids []record.ID) { out = describeMoveIn(pr, cmd.out, ids) })
 	return out, err
 }
 
 // doOrTry executes a command, or only checks it. If it is not refused, report gets the records that were signed.
-func (s *Server) doOrTry(ctx context.Context, w wish.Wish, dryRun bool, report func(*View, []record.ID)) (err error) {
+func (s *Server) doOrTry(
+	ctx context.Context, cmd wish.Command, dryRun bool, report func(*Presenter, []record.ID),
+) (err error) {
 	var refusal error
-	done := func(d *desk.Desk, ids []record.ID, refused error) {
-		v := s.viewOf(d)
+	done := func(v *desk.View, ids []record.ID, refused error) {
+		pr := s.presenterOf(v)
 		if refused != nil {
-			refusal = v.Error(refused)
+			refusal = pr.Error(refused)
 		} else {
-			report(v, ids)
+			report(pr, ids)
 		}
 	}
 	if dryRun {
-		refused := s.node.Try(ctx, w)
-		err = s.node.Read(ctx, func(d *desk.Desk) { done(d, nil, refused) })
+		refused := s.node.Try(ctx, cmd)
+		err = s.node.Read(ctx, func(v *desk.View) { done(v, nil, refused) })
 		return cmp.Or(refusal, refused, err)
 	}
-	_, err = s.node.Do(ctx, w, done)
+	_, err = s.node.Do(ctx, cmd, done)
 	return cmp.Or(refusal, err)
 }
 
 // PreviewMoveIn returns what w would do. If only an assignment is wrong, it returns the rows with the error.
-func (v *View) PreviewMoveIn(w wish.MoveIn) (MoveInA, error) {
-	_, plan, err := w.Plan(&wish.Author{Desk: v.Desk})
-	return describeMoveIn(v, plan, nil), err
+func (pr *Presenter) PreviewMoveIn(cmd wish.MoveIn) (MoveInResponse, error) {
+	_, plan, err := cmd.Plan(&wish.Author{View: pr.View})
+	return describeMoveIn(pr, plan, nil), err
 }
 
-func describeMoveIn(v *View, m wish.Move, ids []record.ID) MoveInA {
-	out := MoveInA{
+func describeMoveIn(pr *Presenter, m wish.Move, ids []record.ID) MoveInResponse {
+	out := MoveInResponse{
 		Kind: string(m.Kind), Rows: []MovedRow{}, Counts: map[string]int{}, Proposals: m.Proposals,
-		Documents: []MovedDocument{}, Catalogues: describeCatalogueImport(v, m.Stocking, nil).Catalogues,
-		LeftOut: []*Said{}, IDs: append([]record.ID{}, ids...), ShutOut: v.localize(v.ShutOut), Details: m.Details,
+		Documents: []MovedDocument{}, Catalogues: describeCatalogueImport(pr, m.Stocking, nil).Catalogues,
+		LeftOut: []*Localized{}, IDs: append([]record.ID{}, ids...), ShutOut: pr.localize(pr.ShutOut),
+		Details: m.Details,
 	}
 	if m.Kind == movein.KindBalances {
-		out.Unit, out.Treasury = m.Unit, v.amount(m.Treasury, m.Unit)
+		out.Unit, out.Treasury = m.Unit, pr.amount(m.Treasury, m.Unit)
 	}
-	labels := v.Labels()
+	labels := pr.Labels()
 	for _, r := range m.Rows {
 		row := MovedRow{Row: r.Row, Key: r.Key, Name: r.Name, Title: r.Title, Status: string(r.Status), Who: r.Who}
 		if m.Kind == movein.KindBalances {
-			row.Amount = v.amount(r.Amount, m.Unit)
+			row.Amount = pr.amount(r.Amount, m.Unit)
 		}
 		if r.Account != (record.ID{}) {
 			row.Account = &r.Account
@@ -141,7 +144,7 @@ func describeMoveIn(v *View, m wish.Move, ids []record.ID) MoveInA {
 		out.Counts[string(wish.MoveNew)] += len(c.Added) + len(c.Changed)
 		out.Counts[string(wish.MoveKnown)] += c.Same
 	}
-	out.Warnings = appendEach(nil, m.Warnings, v.localize)
-	out.LeftOut = appendEach(out.LeftOut, m.LeftOut, v.localize)
+	out.Warnings = appendEach(nil, m.Warnings, pr.localize)
+	out.LeftOut = appendEach(out.LeftOut, m.LeftOut, pr.localize)
 	return out
 }

@@ -1,5 +1,5 @@
 package api
 
-// MoveInR is the route for imports from other programs.
-var MoveInR = call((*Server).moveIn, Route[MoveInQ, MoveInA]{Path: "move-in", Acts: true,
+// MoveInRoute is the route for imports from other programs.
+var MoveInRoute = call((*Server).moveIn, Route[MoveInRequest, MoveInResponse]{Path: "move-in", Acts: true,
 	Does: "import a file from Komunitin, TimeOverflow, Foodsoft or Loomio, or preview the import"})

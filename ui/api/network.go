@@ -19,7 +19,7 @@ import (
 )
 
 // networkCommands lists the commands for networks of co-ops. The command "pay" takes an address as its payee.
-var networkCommands = []Wish{
+var networkCommands = []CommandSpec{
 	declareCommand[wish.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it"),
 	declareCommand[wish.ImportSale]("import-sale", "record another co-op's order file as one sale"),
 	declareCommand[wish.AskNetwork]("ask-network", "ask about a listing from another co-op"),
@@ -32,15 +32,16 @@ var networkCommands = []Wish{
 
 // The endpoints for networks of co-ops, other than commands.
 var (
-	NetworkR = query(getNetwork, Route[WhoQ, NetworkA]{Path: "network",
+	NetworkRoute = query(getNetwork, Route[WhoRequest, NetworkResponse]{Path: "network",
 		Does: "describe the co-op's network, with the address of the user or of another account"})
-	SyncNetworkR = call((*Server).syncNetwork, Route[Nothing, Nothing]{Path: "sync-network", Acts: true, Guarded: true,
-		Does: "carry payments, listings and questions between the co-op and its network, as a delegate"})
+	SyncNetworkRoute = call((*Server).syncNetwork,
+		Route[Nothing, Nothing]{Path: "sync-network", Acts: true, Guarded: true,
+			Does: "carry payments, listings and questions between the co-op and its network, as a delegate"})
 )
 
 type (
-	// NetworkA describes a co-op's part in its network, from either side.
-	NetworkA struct {
+	// NetworkResponse describes a co-op's part in its network, from either side.
+	NetworkResponse struct {
 		Name      string   `json:"name"`
 		Code      string   `json:"code,omitempty"`    // in the network itself, the membership code without the unit
 		Address   string   `json:"address,omitempty"` // where members of other co-ops can pay the account
@@ -52,7 +53,7 @@ type (
 		Coops     []string `json:"coops"`
 
 		Payments  []NetworkPayment  `json:"payments"` // those on their way, and the latest others
-		Warnings  []*Said           `json:"warnings,omitempty"`
+		Warnings  []*Localized      `json:"warnings,omitempty"`
 		Votes     []string          `json:"votes,omitempty"`     // for a delegate, the titles of the open votes
 		Questions []NetworkQuestion `json:"questions,omitempty"` // for a delegate, those to pass on
 
@@ -63,30 +64,30 @@ type (
 
 	// NetworkRequest is money from the network that a delegate could spend, and that someone else must approve.
 	NetworkRequest struct {
-		ID        record.ID `json:"id"`
-		Time      time.Time `json:"time"`
-		By        Who       `json:"by"`
-		To        Who       `json:"to"`
-		Amount    string    `json:"amount"`
-		Unit      string    `json:"unit"`
-		Refund    bool      `json:"refund,omitempty"` // whether it returns a payment; it cannot be declined then
-		What      *Said     `json:"what"`
-		Approvers []Who     `json:"approvers"`
-		MayAnswer bool      `json:"may_answer,omitempty"` // whether the user is one of them
+		ID        record.ID  `json:"id"`
+		Time      time.Time  `json:"time"`
+		By        Who        `json:"by"`
+		To        Who        `json:"to"`
+		Amount    string     `json:"amount"`
+		Unit      string     `json:"unit"`
+		Refund    bool       `json:"refund,omitempty"` // whether it returns a payment; it cannot be declined then
+		What      *Localized `json:"what"`
+		Approvers []Who      `json:"approvers"`
+		MayAnswer bool       `json:"may_answer,omitempty"` // whether the user is one of them
 	}
 
 	// NetworkPayment is one co-op's step of a payment between co-ops.
 	NetworkPayment struct {
-		ID      record.ID `json:"id"`
-		Time    time.Time `json:"time"`
-		From    Who       `json:"from"`
-		To      Who       `json:"to"`
-		Amount  string    `json:"amount"`
-		Unit    string    `json:"unit"`
-		Status  string    `json:"status"`            // on-its-way, paid or returned
-		Refusal string    `json:"refusal,omitempty"` // address, standing, amount, limit or closed
-		What    *Said     `json:"what"`
-		ByHand  bool      `json:"by_hand,omitempty"` // whether the user can finish it by hand
+		ID      record.ID  `json:"id"`
+		Time    time.Time  `json:"time"`
+		From    Who        `json:"from"`
+		To      Who        `json:"to"`
+		Amount  string     `json:"amount"`
+		Unit    string     `json:"unit"`
+		Status  string     `json:"status"`            // on-its-way, paid or returned
+		Refusal string     `json:"refusal,omitempty"` // address, standing, amount, limit or closed
+		What    *Localized `json:"what"`
+		ByHand  bool       `json:"by_hand,omitempty"` // whether the user can finish it by hand
 	}
 
 	// NetworkQuestion is a member's question about a listing from another co-op.
@@ -97,8 +98,8 @@ type (
 	}
 )
 
-func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
-	s, account := v.State, v.Me.ID
+func getNetwork(pr *Presenter, q WhoRequest) (out NetworkResponse, err error) {
+	s, account := pr.State, pr.Me.ID
 	if !outside.InUse(&s.Acts) {
 		return out, reason.New("outside/none")
 	}
@@ -108,15 +109,15 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 		}
 	}
 	link, linked := s.Network.Link()
-	out = NetworkA{
+	out = NetworkResponse{
 		Name: cmp.Or(link.Terms.Name, s.People.Name), Address: outside.AddressOf(&s.Acts, account), Closed: link.Closed,
-		Unit: cmp.Or(link.Terms.Unit, s.People.Units[0].Code), Delegates: v.whos(link.Terms.Delegates),
-		Coops: []string{}, Payments: networkPayments(v, link),
+		Unit: cmp.Or(link.Terms.Unit, s.People.Units[0].Code), Delegates: pr.whos(link.Terms.Delegates),
+		Coops: []string{}, Payments: networkPayments(pr, link),
 	}
 	balance, limit, report := -link.Balance(s.Ledger), link.Terms.Limit, outside.Latest(&s.Acts)
-	own := (ledger.AccountKey{Unit: out.Unit, Owner: v.Me.ID})
+	own := (ledger.AccountKey{Unit: out.Unit, Owner: pr.Me.ID})
 	if !linked {
-		seat := outside.Membership{Network: s.People.Name, ID: v.Me.ID}
+		seat := outside.Membership{Network: s.People.Name, ID: pr.Me.ID}
 		out.Code = seat.String()
 		seat.Unit = out.Unit
 		out.FullCode = seat.String()
@@ -124,8 +125,8 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 	} else if report.AsOf > 0 {
 		limit = min(limit, report.Limit)
 	}
-	if v.SeesAll() || !linked {
-		out.Balance, out.Limit = v.amount(balance, out.Unit), v.amount(limit, out.Unit)
+	if pr.SeesAll() || !linked {
+		out.Balance, out.Limit = pr.amount(balance, out.Unit), pr.amount(limit, out.Unit)
 	}
 	for _, p := range outside.Peers(&s.Acts) {
 		if !p.Gone {
@@ -133,28 +134,28 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 		}
 	}
 	slices.Sort(out.Coops)
-	out.Warnings = convertAll(v.NetworkWarnings(), v.localize)
-	out.Requests = networkRequests(v, link)
-	if v.OverseesNetwork() {
+	out.Warnings = convertAll(pr.NetworkWarnings(), pr.localize)
+	out.Requests = networkRequests(pr, link)
+	if pr.OverseesNetwork() {
 		out.Votes = report.Votes
 	}
-	for _, m := range v.NetworkQuestions() {
-		if text, err := v.Unseal(m.ID); err == nil {
-			out.Questions = append(out.Questions, NetworkQuestion{m.ID, v.who(m.From), text})
+	for _, m := range pr.NetworkQuestions() {
+		if text, err := pr.Unseal(m.ID); err == nil {
+			out.Questions = append(out.Questions, NetworkQuestion{m.ID, pr.who(m.From), text})
 		}
 	}
 	return out, nil
 }
 
-func networkRequests(v *View, link network.Link) (all []NetworkRequest) {
-	for _, r := range v.State.Network.Requests(v.State.People) {
-		approvers := r.Approvers(v.State.People)
-		mayAnswer := slices.Contains(approvers, v.Me.ID)
-		if mayAnswer || v.OverseesNetwork() || v.PaysFor(r.Body.To) {
+func networkRequests(pr *Presenter, link network.Link) (all []NetworkRequest) {
+	for _, r := range pr.State.Network.Requests(pr.State.People) {
+		approvers := r.Approvers(pr.State.People)
+		mayAnswer := slices.Contains(approvers, pr.Me.ID)
+		if mayAnswer || pr.OverseesNetwork() || pr.PaysFor(r.Body.To) {
 			all = append(all, NetworkRequest{
-				ID: r.ID, Time: time.UnixMilli(r.Time).UTC(), By: v.who(r.By), To: v.who(r.Body.To),
-				Amount: v.amount(r.Body.Amount, link.Terms.Unit), Unit: link.Terms.Unit, Refund: r.Body.IsRefund(),
-				What: v.localize(v.DescribeNetworkRequest(r)), Approvers: v.whos(approvers), MayAnswer: mayAnswer,
+				ID: r.ID, Time: time.UnixMilli(r.Time).UTC(), By: pr.who(r.By), To: pr.who(r.Body.To),
+				Amount: pr.amount(r.Body.Amount, link.Terms.Unit), Unit: link.Terms.Unit, Refund: r.Body.IsRefund(),
+				What: pr.localize(pr.DescribeNetworkRequest(r)), Approvers: pr.whos(approvers), MayAnswer: mayAnswer,
 			})
 		}
 	}
@@ -163,23 +164,23 @@ func networkRequests(v *View, link network.Link) (all []NetworkRequest) {
 }
 
 // networkPayments returns the open steps that concern the user, followed by the latest finished ones.
-func networkPayments(v *View, link network.Link) []NetworkPayment {
+func networkPayments(pr *Presenter, link network.Link) []NetworkPayment {
 	const maxOpen, maxFinished, maxScanned = 50, 10, 500
-	s := v.State
+	s := pr.State
 	all := []NetworkPayment{}
-	accounts := []record.ID{v.Me.ID}
-	if v.OverseesNetwork() {
+	accounts := []record.ID{pr.Me.ID}
+	if pr.OverseesNetwork() {
 		accounts[0] = link.Account
 	}
 	for _, peer := range outside.Peers(&s.Acts) {
-		if peer.Gone && s.People.IsNetwork() && s.People.IsOfficer(v.Me) {
+		if peer.Gone && s.People.IsNetwork() && s.People.IsOfficer(pr.Me) {
 			accounts = append(accounts, peer.ID)
 		}
 	}
 	for _, account := range accounts {
 		for p := range s.Network.Open(s.Ledger, account) {
 			if len(all) < maxOpen && !slices.ContainsFunc(all, func(o NetworkPayment) bool { return o.ID == p.ID }) {
-				all = append(all, networkPayment(v, p))
+				all = append(all, networkPayment(pr, p))
 			}
 		}
 	}
@@ -189,24 +190,24 @@ func networkPayments(v *View, link network.Link) []NetworkPayment {
 		if scanned > maxScanned || len(all) == open+maxFinished {
 			break
 		}
-		if step, _ := s.Network.Steps.Get(p.ID); step.Finished && v.seesStoredPayment(p.ID) {
-			all = append(all, networkPayment(v, p))
+		if step, _ := s.Network.Steps.Get(p.ID); step.Finished && pr.seesStoredPayment(p.ID) {
+			all = append(all, networkPayment(pr, p))
 		}
 	}
 	return all
 }
 
-func networkPayment(v *View, p ledger.Payment) NetworkPayment {
-	step, _ := v.State.Minuted.Network.Steps.Get(p.ID)
+func networkPayment(pr *Presenter, p ledger.Payment) NetworkPayment {
+	step, _ := pr.State.Committed.Network.Steps.Get(p.ID)
 	out := NetworkPayment{
-		ID: p.ID, Time: time.UnixMilli(p.Time).UTC(), From: v.who(p.From), To: v.who(p.To),
-		Amount: v.amount(p.Amount, p.Unit), Unit: p.Unit, Status: "paid", Refusal: string(step.Refusal),
-		What: v.localize(outside.Describe(v.State, p)),
+		ID: p.ID, Time: time.UnixMilli(p.Time).UTC(), From: pr.who(p.From), To: pr.who(p.To),
+		Amount: pr.amount(p.Amount, p.Unit), Unit: p.Unit, Status: "paid", Refusal: string(step.Refusal),
+		What: pr.localize(outside.Describe(pr.State, p)),
 	}
 	if step.Refusal != "" {
 		out.Status = "returned"
 	} else if !step.Finished {
-		out.Status, out.ByHand = "on-its-way", outside.NeedsHand(&v.State.Acts, v.Me, p, v.Now)
+		out.Status, out.ByHand = "on-its-way", outside.NeedsHand(&pr.State.Acts, pr.Me, p, pr.Now)
 	}
 	return out
 }
@@ -219,19 +220,19 @@ func (s *Server) syncNetwork(ctx context.Context, _ Nothing) (Nothing, error) {
 }
 
 // slipPayee returns the payee of a slip. One in another co-op is named by their address.
-func slipPayee(v *View, s wish.PlannedSlip) Who {
-	if v.State.Ledger.KindOf(s.To) == ledger.OwnerNetwork {
-		return Who{s.To, outside.Peers(&v.State.Acts).Format(outside.Address(s.For))}
+func slipPayee(pr *Presenter, s wish.PlannedSlip) Who {
+	if pr.State.Ledger.KindOf(s.To) == ledger.OwnerNetwork {
+		return Who{s.To, outside.Peers(&pr.State.Acts).Format(outside.Address(s.For))}
 	}
-	return v.who(s.To)
+	return pr.who(s.To)
 }
 
 // payeeAddress returns the address of the payee of a payment to another co-op, or "".
-func payeeAddress(v *View, p ledger.Payment) string {
-	if link, linked := v.State.Network.Link(); !linked || p.To != link.Account {
+func payeeAddress(pr *Presenter, p ledger.Payment) string {
+	if link, linked := pr.State.Network.Link(); !linked || p.To != link.Account {
 		return ""
 	}
-	peers := outside.Peers(&v.State.Acts)
+	peers := outside.Peers(&pr.State.Acts)
 	at := outside.Address(p.For)
 	if _, known := peers.Find(at); !known {
 		return ""
@@ -240,36 +241,36 @@ func payeeAddress(v *View, p ledger.Payment) string {
 }
 
 // addReturns adds what was sent back of the step p, and what still can be.
-func (out *Payment) addReturns(v *View, p ledger.Payment) {
-	acts := &v.State.Acts
+func (out *Payment) addReturns(pr *Presenter, p ledger.Payment) {
+	acts := &pr.State.Acts
 	returns := outside.FindReturns(acts)
 	if first, isReturn := returns.Of[p.ID]; isReturn {
 		out.SendsBack = &first
 		return
 	}
 	if n := returns.Undone[p.ID]; n > 0 {
-		out.SentBack = v.amount(n, p.Unit)
+		out.SentBack = pr.amount(n, p.Unit)
 	}
 	if at, ok := outside.ReturnAddress(acts, p); ok && returns.Left(acts, p) > 0 {
 		out.ReturnAddress = outside.Peers(acts).Format(at)
-		out.Left = v.amount(returns.Left(acts, p), p.Unit)
+		out.Left = pr.amount(returns.Left(acts, p), p.Unit)
 	}
 }
 
 // doubtSharedVote says that the vote just cast in a network has replaced another delegate's, or returns nil.
-func (v *View) doubtSharedVote(typed string) *reason.Reason {
-	if !v.State.People.IsNetwork() {
+func (pr *Presenter) doubtSharedVote(typed string) *reason.Reason {
+	if !pr.State.People.IsNetwork() {
 		return nil
 	}
-	p, _ := desk.FindProposal(v.State, typed)
-	return v.ReplacedVoteWarning(p.ID)
+	p, _ := desk.FindProposal(pr.State, typed)
+	return pr.ReplacedVoteWarning(p.ID)
 }
 
 // markShared says whether a listing is shared. One from another co-op gets that co-op's name, not the delegate's.
-func markShared(v *View, l *listing.Listing, out *Listing) {
+func markShared(pr *Presenter, l *listing.Listing, out *Listing) {
 	out.Shared = slices.Contains(l.Tags, outside.SharedTag)
-	if at, ok := outside.AddressIn(v.State, l); ok {
-		peers := outside.Peers(&v.State.Acts)
+	if at, ok := outside.AddressIn(pr.State, l); ok {
+		peers := outside.Peers(&pr.State.Acts)
 		out.Owner, out.For = Who{out.Party().ID, peers.Name(at)}, nil
 		out.Address = peers.Format(at)
 		out.Mine = false
@@ -282,10 +283,10 @@ func networkSubject() subject {
 		kinds: []string{"network/", network.KindOnce}, effects: []string{proposal.EffectNetwork},
 		tables: []subjectTable{{
 			name: "books/network", title: "Payments between co-ops", like: NetworkPayment{},
-			read: func(v *View, page *rowPage) error {
-				return eachInPage(page, v.State.Network.Steps, nil, func(id record.ID, _ network.Step) error {
-					p, _ := v.State.Ledger.Payments.Get(id)
-					page.add(networkPayment(v, p))
+			read: func(pr *Presenter, page *rowPage) error {
+				return eachInPage(page, pr.State.Network.Steps, nil, func(id record.ID, _ network.Step) error {
+					p, _ := pr.State.Ledger.Payments.Get(id)
+					page.add(networkPayment(pr, p))
 					return nil
 				})
 			},
@@ -299,7 +300,7 @@ func networkSubject() subject {
 func (p NetworkPayment) cells() []cell {
 	return []cell{
 		timeColumn.with(p.Time), personColumn.with(p.From), recipientColumn.with(p.To), amountColumn.with(p.Amount),
-		unitColumn.with(p.Unit), column{name: "what", title: "Status"}.with(cmp.Or(p.What, &Said{}).Text),
+		unitColumn.with(p.Unit), column{name: "what", title: "Status"}.with(cmp.Or(p.What, &Localized{}).Text),
 		forPrograms("status", p.Status), forPrograms("refusal", p.Refusal), idColumn.with(p.ID),
 	}
 }

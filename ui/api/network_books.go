@@ -12,18 +12,18 @@ import (
 
 // consultNetwork completes or checks a command with the network's books, if this computer has them. A node knows only
 // its own co-op, so the command cannot do that itself.
-func (s *Server) consultNetwork(ctx context.Context, w wish.Wish) (wish.Wish, error) {
+func (s *Server) consultNetwork(ctx context.Context, cmd wish.Command) (wish.Command, error) {
 	if s.process.ReadNetwork == nil {
-		return w, nil
+		return cmd, nil
 	}
-	switch w := w.(type) {
+	switch cmd := cmd.(type) {
 	case wish.ProposeNetwork:
-		w.Code = s.withNetworkUnit(ctx, w.Code)
-		return w, nil
+		cmd.Code = s.withNetworkUnit(ctx, cmd.Code)
+		return cmd, nil
 	case wish.FinishNetworkPayment:
-		return w, s.checkByHand(ctx, w)
+		return cmd, s.checkByHand(ctx, cmd)
 	}
-	return w, nil
+	return cmd, nil
 }
 
 // withNetworkUnit adds the network's unit to a membership code that lacks it.
@@ -33,22 +33,22 @@ func (s *Server) withNetworkUnit(ctx context.Context, code string) string {
 		return code
 	}
 	// Without the unit the vote states no rate, which is safe.
-	_ = s.process.ReadNetwork(ctx, m.Network, m.ID, func(hub *desk.Desk) { m.Unit = hub.State.People.Units[0].Code })
+	_ = s.process.ReadNetwork(ctx, m.Network, m.ID, func(hub *desk.View) { m.Unit = hub.State.People.Units[0].Code })
 	return m.String()
 }
 
 // checkByHand refuses to end a payment from this co-op in another way than the network's books say.
-func (s *Server) checkByHand(ctx context.Context, w wish.FinishNetworkPayment) error {
+func (s *Server) checkByHand(ctx context.Context, cmd wish.FinishNetworkPayment) error {
 	var link network.Link
 	var first record.ID
-	err := s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State == nil {
+	err := s.node.Read(ctx, func(v *desk.View) {
+		if v.State == nil {
 			return
 		}
-		link, _ = d.State.Network.Link()
-		p, _ := desk.FindPayment(d.State, w.Payment) // the command reports any other fault
-		step, isStep := d.State.Network.Steps.Get(p.ID)
-		if isStep && !step.Finished && p.To == link.Account && outside.NeedsHand(&d.State.Acts, d.Me, p, d.Now) {
+		link, _ = v.State.Network.Link()
+		p, _ := desk.FindPayment(v.State, cmd.Payment) // the command reports any other fault
+		step, isStep := v.State.Network.Steps.Get(p.ID)
+		if isStep && !step.Finished && p.To == link.Account && outside.NeedsHand(&v.State.Acts, v.Me, p, v.Now) {
 			first = p.ID
 		}
 	})
@@ -56,9 +56,9 @@ func (s *Server) checkByHand(ctx context.Context, w wish.FinishNetworkPayment) e
 		return err
 	}
 	var contradiction error
-	err = s.process.ReadNetwork(ctx, link.Terms.Name, link.Terms.ID, func(hub *desk.Desk) {
+	err = s.process.ReadNetwork(ctx, link.Terms.Name, link.Terms.ID, func(hub *desk.View) {
 		cutOff := hub.Me.ID == record.ID{} || hub.ShutOut != nil || hub.LockedOut
-		if err := outside.CheckByHand(&hub.State.Acts, link.Terms.ID, first, w.Return, cutOff); err != nil {
+		if err := outside.CheckByHand(&hub.State.Acts, link.Terms.ID, first, cmd.Return, cutOff); err != nil {
 			contradiction = err
 		}
 	})

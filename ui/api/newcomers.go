@@ -19,90 +19,90 @@ type (
 		Of     *Who       `json:"of,omitempty"` // for a recovery, the member who is said to have lost their keys
 		Seen   time.Time  `json:"seen"`
 		// the verification code, to compare by voice with the other computer's
-		Words  string  `json:"words"`
-		Asks   *Said   `json:"asks"`             // a description of the request, and how to answer it
-		Doubts []*Said `json:"doubts,omitempty"` // whom they could be mistaken for, or who they used to be
-		By     *Who    `json:"by,omitempty"`     // the member who verified the code and forwarded the request
+		Words  string       `json:"words"`
+		Asks   *Localized   `json:"asks"`             // a description of the request, and how to answer it
+		Doubts []*Localized `json:"doubts,omitempty"` // whom they could be mistaken for, or who they used to be
+		By     *Who         `json:"by,omitempty"`     // the member who verified the code and forwarded the request
 		// how the user can make them a member on approval: alone, endorse or vote; absent if that is not the next step
 		Membership string `json:"membership,omitempty"`
 	}
 
-	// NewcomersA lists the pending join and recovery requests.
-	NewcomersA struct {
+	// NewcomersResponse lists the pending join and recovery requests.
+	NewcomersResponse struct {
 		Newcomers []Newcomer `json:"newcomers"`         // requests made at this node
 		Hidden    int        `json:"hidden,omitempty"`  // number of recovery requests that are left out
 		Carried   []Newcomer `json:"carried,omitempty"` // requests that other members forwarded
 	}
 
-	// RefuseQ refuses a join request on this computer.
-	RefuseQ struct {
+	// RefuseRequest refuses a join request on this computer.
+	RefuseRequest struct {
 		Who string `json:"who"` // the request's verification code, the name in it, or a prefix of its ID
 	}
 
-	// RefuseA identifies the join request that was refused.
-	RefuseA struct {
+	// RefuseResponse identifies the join request that was refused.
+	RefuseResponse struct {
 		ID   record.Key `json:"id"`
 		Name string     `json:"name"`
 	}
 )
 
-func listNewcomers(v *View, _ Nothing) (NewcomersA, error) {
-	cards, hidden := desk.Shown(v.AtDoor())
-	out := NewcomersA{Newcomers: convertAll(cards, v.joinRequest), Hidden: hidden}
-	out.Carried = v.forwardedRequests()
+func listNewcomers(pr *Presenter, _ Nothing) (NewcomersResponse, error) {
+	requests, hidden := desk.Shown(pr.PendingJoins())
+	out := NewcomersResponse{Newcomers: convertAll(requests, pr.joinRequest), Hidden: hidden}
+	out.Carried = pr.forwardedRequests()
 	return out, nil
 }
 
-// forwardedRequests returns the join requests that other members forwarded. See [desk.Desk.Forwarded].
-func (v *View) forwardedRequests() []Newcomer {
-	return appendEach(nil, v.Forwarded(), v.forwardedRequest)
+// forwardedRequests returns the join requests that other members forwarded. See [desk.View.Forwarded].
+func (pr *Presenter) forwardedRequests() []Newcomer {
+	return appendEach(nil, pr.Forwarded(), pr.forwardedRequest)
 }
 
-func (v *View) forwardedRequest(w member.Carried) Newcomer {
-	by, card := v.who(w.By), desk.Card{Card: w.Card}
+func (pr *Presenter) forwardedRequest(w member.Carried) Newcomer {
+	by, request := pr.who(w.By), desk.PendingJoin{Request: w.Request}
 	out := Newcomer{
-		ID: w.Card.Device, Name: w.Card.Name, Device: w.Card.DeviceName,
-		Seen: time.UnixMilli(v.recordTime(w.Record)).UTC(),
-		Asks: v.localize(v.Wants(card)), By: &by, Membership: v.membershipStep(w.Card),
+		ID: w.Request.Device, Name: w.Request.Name, Device: w.Request.DeviceName,
+		Seen: time.UnixMilli(pr.recordTime(w.Record)).UTC(),
+		Asks: pr.localize(pr.Wants(request)), By: &by, Membership: pr.membershipStep(w.Request),
 	}
-	out.Doubts = appendEach(out.Doubts, desk.Doubts(v.State, w.Card), v.localize)
+	out.Doubts = appendEach(out.Doubts, desk.Doubts(pr.State, w.Request), pr.localize)
 	return out
 }
 
-func (v *View) joinRequest(c desk.Card) Newcomer {
+func (pr *Presenter) joinRequest(c desk.PendingJoin) Newcomer {
 	out := Newcomer{
-		ID: c.Card.Device, Name: c.Card.Name, Device: c.Card.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),
-		Asks: v.localize(v.Wants(c)),
+		ID: c.Request.Device, Name: c.Request.Name, Device: c.Request.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),
+		Asks: pr.localize(pr.Wants(c)),
 	}
 	if c.Recovers() {
-		of := v.who(c.Card.Recovers)
+		of := pr.who(c.Request.Recovers)
 		out.Of = &of
 		return out
 	}
-	out.Doubts = appendEach(out.Doubts, desk.Doubts(v.State, c.Card), v.localize)
-	out.Membership = v.membershipStep(c.Card)
+	out.Doubts = appendEach(out.Doubts, desk.Doubts(pr.State, c.Request), pr.localize)
+	out.Membership = pr.membershipStep(c.Request)
 	return out
 }
 
 // membershipStep returns [Newcomer.Membership] for a join request.
-func (v *View) membershipStep(card member.Card) string {
-	people := v.State.People
-	invitation, _ := people.Invites.Get(card.Invite)
-	_, claimsAccount := people.NamedWithoutDevice(card.Name)
+func (pr *Presenter) membershipStep(request member.JoinRequest) string {
+	people := pr.State.People
+	invitation, _ := people.Invites.Get(request.Invite)
+	_, claimsAccount := people.NamedWithoutDevice(request.Name)
 	switch {
-	case !v.Me.Holds(member.Sponsor) || !slices.Contains(people.Voters(), v.Me.ID),
-		people.ForHousehold(invitation) || claimsAccount || card.DeviceName == desk.HostDeviceName,
-		people.MustAgree(card.Member()) || people.Bylaws.Text(member.JoinQuestions) != "":
+	case !pr.Me.Holds(member.Sponsor) || !slices.Contains(people.Voters(), pr.Me.ID),
+		people.ForHousehold(invitation) || claimsAccount || request.DeviceName == desk.HostDeviceName,
+		people.MustAgree(request.Member()) || people.Bylaws.Text(member.JoinQuestions) != "":
 		return ""
 	case len(people.Voters()) == 1 || people.Bylaws.Number(member.EndorsementsNeeded) == 1:
 		return "alone"
-	case v.AdmitsByEndorsement():
+	case pr.AdmitsByEndorsement():
 		return "endorse"
 	}
 	return "vote"
 }
 
-func (s *Server) refuse(ctx context.Context, q RefuseQ) (RefuseA, error) {
-	card, err := s.node.Refuse(ctx, q.Who)
-	return RefuseA{ID: card.Device, Name: card.Name}, err
+func (s *Server) refuse(ctx context.Context, q RefuseRequest) (RefuseResponse, error) {
+	request, err := s.node.Refuse(ctx, q.Who)
+	return RefuseResponse{ID: request.Device, Name: request.Name}, err
 }

@@ -9,20 +9,20 @@ import (
 )
 
 type (
-	// NewsA holds the user's notifications: reminders first, then events from the latest back.
-	NewsA struct {
-		Seen  *time.Time `json:"seen,omitempty"` // when the user last marked them as read
-		New   int        `json:"new"`            // number of unread notifications
-		Place int        `json:"place"`          // the position to pass to the see endpoint
-		News  []News     `json:"news"`
+	// NotificationsResponse holds the user's notifications: reminders first, then events from the latest back.
+	NotificationsResponse struct {
+		Seen          *time.Time     `json:"seen,omitempty"` // when the user last marked them as read
+		New           int            `json:"new"`            // number of unread notifications
+		Place         int            `json:"place"`          // the position to pass to the see endpoint
+		Notifications []Notification `json:"news"`
 	}
 
-	// News is one notification.
-	News struct {
+	// Notification is one notification.
+	Notification struct {
 		ID record.ID `json:"id"` // the record that caused it; for a reminder, its subject
 		// why the user gets it: due, account, yours, commented, followed, treasurer or everybody
 		Why   string     `json:"why"`
-		What  *Said      `json:"what"`
+		What  *Localized `json:"what"`
 		About record.ID  `json:"about"` // the ID of its subject
 		Of    string     `json:"of"`    // the type of its subject: listing, proposal, payment or member
 		Time  *time.Time `json:"time,omitempty"`
@@ -34,24 +34,26 @@ type (
 		Pending bool `json:"pending,omitempty"` // whether the tellers have yet to confirm what it says
 	}
 
-	// SeeQ marks notifications as read.
-	SeeQ struct {
+	// SeeRequest marks notifications as read.
+	SeeRequest struct {
 		Place int `json:"place,omitempty"` // the place field of the notifications that were shown; 0 for all
 	}
 
-	// HearQ sets the notification level for a listing or a proposal.
-	HearQ struct {
+	// HearRequest sets the notification level for a listing or a proposal.
+	HearRequest struct {
 		ID  string `json:"id"`
 		How string `json:"how"` // loud for every comment, quiet for nothing, or normal
 	}
 )
 
-func listNotifications(v *View, _ Nothing) (NewsA, error) {
-	all, fresh := v.Desk.News()
-	out := NewsA{Seen: timeOf(v.Seen.Time), New: fresh, Place: v.Coop.History().Len(), News: []News{}}
+func listNotifications(pr *Presenter, _ Nothing) (NotificationsResponse, error) {
+	all, fresh := pr.View.Notifications()
+	out := NotificationsResponse{
+		Seen: timeOf(pr.Seen.Time), New: fresh, Place: pr.Coop.History().Len(), Notifications: []Notification{},
+	}
 	for _, n := range all {
-		shown := News{ID: n.ID, Why: string(n.Why), What: v.localizePending(n.What, n.Pending), About: n.About,
-			Of: desk.AboutWhat(v.State, n.About), More: n.More, New: n.New, Pending: n.Pending}
+		shown := Notification{ID: n.ID, Why: string(n.Why), What: pr.localizePending(n.What, n.Pending), About: n.About,
+			Of: desk.AboutWhat(pr.State, n.About), More: n.More, New: n.New, Pending: n.Pending}
 		if !n.Time.IsZero() {
 			shown.Time = timeOf(n.Time.UnixMilli())
 		}
@@ -59,18 +61,18 @@ func listNotifications(v *View, _ Nothing) (NewsA, error) {
 			shown.Until = timeOf(n.Until.UnixMilli())
 		}
 		if shown.Of == "listing" || shown.Of == "proposal" {
-			shown.Hears = v.Hears(n.About)
+			shown.Hears = pr.Hears(n.About)
 		}
-		out.News = append(out.News, shown)
+		out.Notifications = append(out.Notifications, shown)
 	}
 	return out, nil
 }
 
-// localizePending is like [View.localize], and notes in the text if it is pending. The code stays the same.
-func (v *View) localizePending(what *reason.Reason, pending bool) *Said {
-	said := v.localize(what)
+// localizePending is like [Presenter.localize], and notes in the text if it is pending. The code stays the same.
+func (pr *Presenter) localizePending(what *reason.Reason, pending bool) *Localized {
+	said := pr.localize(what)
 	if pending {
-		said.Text = v.localize(desk.MarkPending(what, pending)).Text
+		said.Text = pr.localize(desk.MarkPending(what, pending)).Text
 	}
 	return said
 }

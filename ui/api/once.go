@@ -65,8 +65,8 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 		}
 		r.Body = io.NopCloser(releaseAtEOF(bytes.NewReader(body)))
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
-		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
-		ctx := idempotency.With(r.Context(), call, wish)
+		cmd := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
+		ctx := idempotency.With(r.Context(), call, cmd)
 		idempotency.Salt(ctx, token)
 		idempotency.Redact(ctx, proposal.KindSecretBallot, hashWithoutMarks(body))
 		h.ServeHTTP(w, r.WithContext(ctx))

@@ -18,11 +18,11 @@ import (
 func TestRepeatedRequestRunsOnce(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour")
 	s := serve(t, h)
-	say := func(token string, w wish.Wish) (api.Made, error) {
-		return s.client.Do(api.WithOnce(t.Context(), token), w)
+	say := func(token string, cmd wish.Command) (api.CommandResult, error) {
+		return s.client.Do(api.WithOnce(t.Context(), token), cmd)
 	}
 	offer, eggs := "offer", "Eggs"
-	wishes := []wish.Wish{
+	commands := []wish.Command{
 		wish.Pay{Who: "treasury", Amount: "1"},
 		wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &eggs}},
 		wish.DraftProposal{Title: "Tea", Text: "At five"},
@@ -30,30 +30,30 @@ func TestRepeatedRequestRunsOnce(t *testing.T) {
 		wish.OpenProposal{Title: "Tea at six", Text: "Why not", Effects: []string{"bylaw:quorum=40"}},
 		wish.AcceptAlways{Max: "5"},
 	}
-	codes := []api.InviteQ{{Uses: 2}, {Device: true}}
-	made, keys := make([]api.Made, len(wishes)), make([]string, len(codes))
+	codes := []api.InviteRequest{{Uses: 2}, {Device: true}}
+	made, keys := make([]api.CommandResult, len(commands)), make([]string, len(codes))
 	for round := range 3 {
 		if round == 2 {
 			h.Reopen()
 			s = serve(t, h)
 		}
-		for i, w := range wishes {
-			got, err := say("word"+strconv.Itoa(i), w)
+		for i, cmd := range commands {
+			got, err := say("word"+strconv.Itoa(i), cmd)
 			if err != nil {
-				t.Fatalf("round %d: %T: %v", round, w, err)
+				t.Fatalf("round %d: %T: %v", round, cmd, err)
 			}
 			if round == 0 {
 				made[i] = got
 			} else if !slices.Equal(got.IDs, made[i].IDs) {
-				t.Errorf("round %d: %T answers %s, first %s", round, w, got.IDs, made[i].IDs)
+				t.Errorf("round %d: %T answers %s, first %s", round, cmd, got.IDs, made[i].IDs)
 			}
 		}
-		file := api.ImportQ{Import: wish.Import{File: []byte("title,kind\nBread,offer\nMilk,offer\n")}}
-		if _, err := api.Ask(api.WithOnce(t.Context(), "file"), s.client, api.ImportR, file); err != nil {
+		file := api.ImportRequest{Import: wish.Import{File: []byte("title,kind\nBread,offer\nMilk,offer\n")}}
+		if _, err := api.Call(api.WithOnce(t.Context(), "file"), s.client, api.ImportRoute, file); err != nil {
 			t.Fatal(err)
 		}
 		for i, q := range codes {
-			got, err := api.Ask(api.WithOnce(t.Context(), "code"+strconv.Itoa(i)), s.client, api.InviteR, q)
+			got, err := api.Call(api.WithOnce(t.Context(), "code"+strconv.Itoa(i)), s.client, api.InviteRoute, q)
 			if err != nil {
 				t.Fatalf("round %d: %+v: %v", round, q, err)
 			}
@@ -64,26 +64,26 @@ func TestRepeatedRequestRunsOnce(t *testing.T) {
 			}
 		}
 	}
-	if l := ask(t, s, api.PaymentsR, api.PaymentsQ{}); len(l.Payments) != 1 {
+	if l := ask(t, s, api.PaymentsRoute, api.PaymentsRequest{}); len(l.Payments) != 1 {
 		t.Errorf("%d payments were made of one", len(l.Payments))
 	}
-	if l := ask(t, s, api.ListingsR, api.ListingsQ{}); len(l.Listings) != 3 {
+	if l := ask(t, s, api.ListingsRoute, api.ListingsRequest{}); len(l.Listings) != 3 {
 		t.Errorf("%d listings were made of 3", len(l.Listings))
 	}
-	if p, d := ask(t, s, api.ProposalsR, api.ProposalsQ{}), ask(t, s, api.DraftsR, api.DraftsQ{}); len(p.Proposals) != 2 || len(d.Drafts) != 1 {
+	if p, d := ask(t, s, api.ProposalsRoute, api.ProposalsRequest{}), ask(t, s, api.DraftsRoute, api.DraftsRequest{}); len(p.Proposals) != 2 || len(d.Drafts) != 1 {
 		t.Errorf("%d proposals and %d drafts were made, want 2 and 1", len(p.Proposals), len(d.Drafts))
 	}
-	for word, w := range map[string]wish.Wish{
+	for word, cmd := range map[string]wish.Command{
 		"word0": wish.Pay{Who: "treasury", Amount: "2"}, strings.Repeat("x", api.MaxOnceLen+1): wish.Pay{}, "two\nlines": wish.Pay{},
 	} {
-		if _, err := say(word, w); statusOf(t, err) != words.Usage {
+		if _, err := say(word, cmd); statusOf(t, err) != words.Usage {
 			t.Errorf("%.9q: got %v", word, err)
 		}
 	}
 	if _, err := say("word0", wish.Request{Who: "treasury", Amount: "1"}); statusOf(t, err) != words.Refused {
 		t.Errorf("what was refused: got %v", err)
 	}
-	if first, second := s.do(t, wishes[0]), s.do(t, wishes[0]); first == second {
+	if first, second := s.do(t, commands[0]), s.do(t, commands[0]); first == second {
 		t.Error("two payments that nobody tied to each other were taken for one")
 	}
 }
@@ -108,7 +108,7 @@ func TestConcurrentRepeatsRunOnce(t *testing.T) {
 			t.Errorf("got %s and %s", first, id)
 		}
 	}
-	if l := ask(t, s, api.PaymentsR, api.PaymentsQ{}); len(l.Payments) != 1 {
+	if l := ask(t, s, api.PaymentsRoute, api.PaymentsRequest{}); len(l.Payments) != 1 {
 		t.Errorf("%d payments were made of one", len(l.Payments))
 	}
 }

@@ -7,20 +7,20 @@ import (
 )
 
 type (
-	// OpenQ requests a link to the web UI.
-	OpenQ struct {
+	// OpenRequest requests a link to the web UI.
+	OpenRequest struct {
 		Invite string `json:"invite,omitempty"` // an invitation code to show if there is no co-op yet
 	}
 
-	// OpenA holds a link to the web UI.
-	OpenA struct {
+	// OpenResponse holds a link to the web UI.
+	OpenResponse struct {
 		Address string `json:"address"` // valid once, for ten minutes
 	}
 )
 
-func (s *Server) open(_ context.Context, q OpenQ) (OpenA, error) {
+func (s *Server) open(_ context.Context, q OpenRequest) (OpenResponse, error) {
 	if s.process.Open == nil {
-		return OpenA{}, reason.New("window/none")
+		return OpenResponse{}, reason.New("window/none")
 	}
-	return OpenA{s.process.Open(q.Invite)}, nil
+	return OpenResponse{s.process.Open(q.Invite)}, nil
 }

@@ -22,20 +22,20 @@ type (
 		Title string    `json:"title"`
 		Note  string    `json:"note,omitempty"`
 		// incomplete, open, closed, delivered, settled, failed or cancelled
-		Status   string     `json:"status"`
-		Unit     string     `json:"unit"`
-		By       Who        `json:"by"`
-		Fund     Who        `json:"fund"` // the account that members pay
-		Supplier *Who       `json:"supplier,omitempty"`
-		Series   string     `json:"series,omitempty"` // the name that standing orders refer to
-		Minimum  string     `json:"minimum"`          // the least net value
-		Markup   string     `json:"markup"`           // in percent
-		Opened   time.Time  `json:"opened"`
-		Closes   *time.Time `json:"closes,omitempty"`
-		Baskets  int        `json:"baskets"`            // the number of people who take part
-		Reserved string     `json:"reserved,omitempty"` // what the user's basket has reserved, if they have one
-		Paid     string     `json:"paid,omitempty"`     // what the user was charged, if anything
-		Minuted  bool       `json:"minuted"`            // whether its status is committed
+		Status    string     `json:"status"`
+		Unit      string     `json:"unit"`
+		By        Who        `json:"by"`
+		Fund      Who        `json:"fund"` // the account that members pay
+		Supplier  *Who       `json:"supplier,omitempty"`
+		Series    string     `json:"series,omitempty"` // the name that standing orders refer to
+		Minimum   string     `json:"minimum"`          // the least net value
+		Markup    string     `json:"markup"`           // in percent
+		Opened    time.Time  `json:"opened"`
+		Closes    *time.Time `json:"closes,omitempty"`
+		Baskets   int        `json:"baskets"`            // the number of people who take part
+		Reserved  string     `json:"reserved,omitempty"` // what the user's basket has reserved, if they have one
+		Paid      string     `json:"paid,omitempty"`     // what the user was charged, if anything
+		Committed bool       `json:"minuted"`            // whether its status is committed
 
 		Pickup       *time.Time `json:"pickup,omitempty"`        // when the members collect their goods
 		Catalogue    bool       `json:"catalogue,omitempty"`     // whether it offers the supplier's catalogue
@@ -170,28 +170,28 @@ type (
 		Time   time.Time `json:"time"`
 	}
 
-	// OrdersQ requests orders, latest first.
-	OrdersQ struct {
+	// OrdersRequest requests orders, latest first.
+	OrdersRequest struct {
 		Active bool `json:"active,omitempty"` // only those in progress
 		Page
 	}
 
-	// OrdersA is a page of orders.
-	OrdersA struct {
+	// OrdersResponse is a page of orders.
+	OrdersResponse struct {
 		Orders []Order `json:"orders"`
 		Next   string  `json:"next,omitempty"`
 	}
 
-	// OrderQ requests one order. Unless it selects a page of articles, an order that offers a catalogue lists only
-	// those that somebody has ordered.
-	OrderQ struct {
+	// OrderRequest requests one order. Unless it selects a page of articles, an order that offers a catalogue lists
+	// only those that somebody has ordered.
+	OrderRequest struct {
 		ID      string `json:"id"`
 		Members bool   `json:"members,omitempty"` // include every member's part
-		ArticlesQ
+		ArticlesRequest
 	}
 
-	// OrderA is an order with its articles and totals.
-	OrderA struct {
+	// OrderResponse is an order with its articles and totals.
+	OrderResponse struct {
 		Order
 		Articles []OrderArticle `json:"articles"`
 		Value    string         `json:"value"`   // the ordered cases at the list's net prices, to compare with minimum
@@ -205,11 +205,12 @@ type (
 		Missed   []Who          `json:"missed,omitempty"`  // whose standing orders lacked the funds
 		Sales    []Sale         `json:"sales,omitempty"`   // with members, what to pack for customers
 
-		Standing  bool   `json:"standing"`          // whether the user has a standing order in its series
-		MayManage bool   `json:"may_manage"`        // whether the user is a buyer
-		Warning   *Said  `json:"warning,omitempty"` // why the user's basket has less than they asked for
-		Pending   bool   `json:"pending"`           // whether the user's latest change to their basket is uncommitted
-		Acted     *Acted `json:"acted,omitempty"`   // set if a helper has changed the basket
+		Standing  bool       `json:"standing"`          // whether the user has a standing order in its series
+		MayManage bool       `json:"may_manage"`        // whether the user is a buyer
+		Warning   *Localized `json:"warning,omitempty"` // why the user's basket has less than they asked for
+		// whether the user's latest change to their basket is uncommitted
+		Pending bool   `json:"pending"`
+		Acted   *Acted `json:"acted,omitempty"` // set if a helper has changed the basket
 
 		BasketDelivery Delivery `json:"basket_delivery,omitzero"` // of this device's latest change to the basket
 
@@ -217,19 +218,19 @@ type (
 		StandingLeft *uint32 `json:"standing_left,omitempty"`
 		// Held says that a cost of the order is waiting for a second signer, was declined, or would wait if the user
 		// settled the order now.
-		Held *Said `json:"held,omitempty"`
+		Held *Localized `json:"held,omitempty"`
 
-		Warnings    []*Said        `json:"warnings,omitempty"`     // warning, followed by any others
+		Warnings    []*Localized   `json:"warnings,omitempty"`     // warning, followed by any others
 		StandingMax string         `json:"standing_max,omitempty"` // the most that the standing order's baskets cost
 		Delivery    string         `json:"delivery"`               // the delivery charges that the members share
 		Invoiced    string         `json:"invoiced,omitempty"`     // the total of its invoices, if it has any
 		Found       *FoundArticles `json:"found,omitempty"`        // set if articles is one page
 
-		Requests    *Said      `json:"requests,omitempty"`     // says that customers' requests for it wait here
-		Outgrown    *Said      `json:"outgrown,omitempty"`     // for a buyer, names baskets above their maximum
+		Requests    *Localized `json:"requests,omitempty"`     // says that customers' requests for it wait here
+		Outgrown    *Localized `json:"outgrown,omitempty"`     // for a buyer, names baskets above their maximum
 		PausedUntil *time.Time `json:"paused_until,omitempty"` // when the user's standing order resumes
 
-		BuyerWarnings []*Said       `json:"buyer_warnings,omitempty"` // what a buyer may have overlooked in its terms
+		BuyerWarnings []*Localized  `json:"buyer_warnings,omitempty"` // what a buyer may have overlooked in its terms
 		Suspended     []Article     `json:"suspended,omitempty"`      // withdrawn from the user's basket for now
 		Portions      []SalePortion `json:"sale_portions,omitempty"`  // with members, what is recorded about the sales
 	}
@@ -250,136 +251,137 @@ func quantityOf(a order.Article, n int64) string {
 	return strconv.FormatInt(n, 10)
 }
 
-func describeArticle(v *View, a order.Article, unit string) Article {
+func describeArticle(pr *Presenter, a order.Article, unit string) Article {
 	out := Article{Code: a.Code, Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
-		Weighed: a.Weighed(), Net: v.amount(a.Net, unit), Deposit: v.amount(a.Deposit, unit), Tax: percentOf(a.Tax),
+		Weighed: a.Weighed(), Net: pr.amount(a.Net, unit), Deposit: pr.amount(a.Deposit, unit), Tax: percentOf(a.Tax),
 		Case: quantityOf(a, a.Case), Step: quantityOf(a, a.Step)}
 	if quote := a.Quote(); quote > 0 {
-		out.WithTax = v.amount(quote, unit)
+		out.WithTax = pr.amount(quote, unit)
 	}
 	return out
 }
 
 // addDetails adds what buyers have said about a supplier's article or, for the zero ID, about a shelf item.
-func (v *View) addDetails(out *Article, supplier record.ID, a order.Article) {
-	d := v.State.Orders.DetailsOf(supplier, a)
+func (pr *Presenter) addDetails(out *Article, supplier record.ID, a order.Article) {
+	d := pr.State.Orders.DetailsOf(supplier, a)
 	out.Description = d.Description
 	if d.Limit > 0 {
 		out.Limit = quantityOf(a, d.Limit)
 	}
-	for _, photo := range v.photos(d.Photos) {
+	for _, photo := range pr.photos(d.Photos) {
 		out.Photo = &photo
 	}
 }
 
 // ArticleDetails returns the name and the details of a supplier's article or, for the zero ID, of a shelf item.
-func (v *View) ArticleDetails(supplier record.ID, a order.Article) Article {
+func (pr *Presenter) ArticleDetails(supplier record.ID, a order.Article) Article {
 	out := Article{Code: a.Code, Name: a.Name, Weighed: a.Weighed()}
-	v.addDetails(&out, supplier, a)
+	pr.addDetails(&out, supplier, a)
 	return out
 }
 
-func (v *View) order(o order.Order) Order {
-	committed, _ := v.State.Minuted.Orders.Orders.Get(o.ID)
-	out := Order{ID: o.ID, Title: o.Title, Note: o.Note, Status: o.Status.String(), Unit: o.Unit, By: v.who(o.By),
-		Fund: v.who(o.Fund), Series: o.Series, Minimum: v.amount(o.Minimum, o.Unit), Markup: percentOf(o.Markup),
+func (pr *Presenter) order(o order.Order) Order {
+	committed, _ := pr.State.Committed.Orders.Orders.Get(o.ID)
+	out := Order{ID: o.ID, Title: o.Title, Note: o.Note, Status: o.Status.String(), Unit: o.Unit, By: pr.who(o.By),
+		Fund: pr.who(o.Fund), Series: o.Series, Minimum: pr.amount(o.Minimum, o.Unit), Markup: percentOf(o.Markup),
 		Opened: time.UnixMilli(o.Time).UTC(), Closes: timeOf(o.ClosesAt), Baskets: int(o.Baskets),
-		Minuted: committed.Status == o.Status}
-	out.Supplier = v.optionalWho(o.Supplier)
-	plan := v.State.Orders.PlanOf(o.ID)
+		Committed: committed.Status == o.Status}
+	out.Supplier = pr.optionalWho(o.Supplier)
+	plan := pr.State.Orders.PlanOf(o.ID)
 	out.Pickup, out.Catalogue, out.Categories = timeOf(plan.Pickup), plan.Catalogue, optionalList(plan.Categories)
-	current := v.State.Orders.KeepsSettled(o)
-	out.Own = current && v.State.Orders.SellsOwn(o)
+	current := pr.State.Orders.KeepsSettled(o)
+	out.Own = current && pr.State.Orders.SellsOwn(o)
 	if current && out.Pickup != nil {
 		out.DeliverBy = pickupDay(*out.Pickup)
 	}
-	addRepetition(v, &out, o)
-	out.BelowMinimum, out.Overdue = o.BelowMinimum(), v.State.Orders.Overdue(v.State.People, o)
-	if b, ok := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID}); ok {
-		out.Reserved = v.amount(b.Reserved, o.Unit)
+	addRepetition(pr, &out, o)
+	out.BelowMinimum, out.Overdue = o.BelowMinimum(), pr.State.Orders.Overdue(pr.State.People, o)
+	if b, ok := pr.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: pr.Me.ID}); ok {
+		out.Reserved = pr.amount(b.Reserved, o.Unit)
 	}
-	if paid := v.State.Orders.TabOf(o.ID, v.Me.ID).Paid; paid > 0 {
-		out.Paid = v.amount(paid, o.Unit)
+	if paid := pr.State.Orders.TabOf(o.ID, pr.Me.ID).Paid; paid > 0 {
+		out.Paid = pr.amount(paid, o.Unit)
 	}
 	return out
 }
 
-func listOrders(v *View, q OrdersQ) (out OrdersA, err error) {
+func listOrders(pr *Presenter, q OrdersRequest) (out OrdersResponse, err error) {
 	newestFirst := func(a, b order.Order) int { return cmp.Compare(b.Number, a.Number) }
-	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindOrder))
+	page, err := newPager(q.Page, newestFirst, findIn(pr, desk.FindOrder))
 	if err != nil {
 		return out, err
 	}
-	all := v.State.Orders.Latest()
+	all := pr.State.Orders.Latest()
 	if q.Active {
-		all = v.State.Orders.Active()
+		all = pr.State.Orders.Active()
 	}
 	page.offerSorted(all)
-	out.Orders, out.Next = convertPage(page, v.order, func(row Order) record.ID { return row.ID })
+	out.Orders, out.Next = convertPage(page, pr.order, func(row Order) record.ID { return row.ID })
 	return out, nil
 }
 
-func getOrder(v *View, q OrderQ) (OrderA, error) {
-	o, err := desk.FindOrder(v.State, q.ID)
+func getOrder(pr *Presenter, q OrderRequest) (OrderResponse, error) {
+	o, err := desk.FindOrder(pr.State, q.ID)
 	if err != nil {
-		return OrderA{}, err
+		return OrderResponse{}, err
 	}
-	orders, key := &v.State.Orders, order.Key{In: o.ID, Of: v.Me.ID}
+	orders, key := &pr.State.Orders, order.Key{In: o.ID, Of: pr.Me.ID}
 	basket, _ := orders.Baskets.Get(key)
-	committed, _ := v.State.Minuted.Orders.Baskets.Get(key)
-	standing := order.Key{In: order.SeriesID(v.State.People.Coop, o.Series, o.Unit), Of: v.Me.ID}
-	out := OrderA{Order: v.order(o), MayManage: v.State.People.MayBuy(v.Me), Standing: orders.Standing.Has(standing),
+	committed, _ := pr.State.Committed.Orders.Baskets.Get(key)
+	standing := order.Key{In: order.SeriesID(pr.State.People.Coop, o.Series, o.Unit), Of: pr.Me.ID}
+	out := OrderResponse{Order: pr.order(o), MayManage: pr.State.People.MayBuy(pr.Me),
+		Standing: orders.Standing.Has(standing),
 		Pending: !o.Status.Final() && (!slices.Equal(basket.Lines, committed.Lines) ||
 			basket.Reserved != committed.Reserved)}
 	if !o.Status.Final() {
-		if save := v.LastBasketSave(o.ID); save != (record.ID{}) {
-			out.BasketDelivery = v.actDelivery(save, v.State.InMinutes(save) && !out.Pending)
+		if save := pr.LastBasketSave(o.ID); save != (record.ID{}) {
+			out.BasketDelivery = pr.actDelivery(save, pr.State.InLog(save) && !out.Pending)
 		}
 	}
-	out.Acted = v.acted(coop.BasketID(o.ID, v.Me.ID), v.Me.ID)
-	if until := v.StandingPause(o); !until.IsZero() {
+	out.Acted = pr.acted(coop.BasketID(o.ID, pr.Me.ID), pr.Me.ID)
+	if until := pr.StandingPause(o); !until.IsZero() {
 		out.PausedUntil = new(until.UTC())
 	}
-	out.Requests = v.localize(v.WaitingRequests(o))
-	out.BuyerWarnings = appendEach(out.BuyerWarnings, v.BuyerWarnings(o), v.localize)
-	for _, why := range v.BasketWarnings(o) {
-		out.Warnings = append(out.Warnings, v.localize(why))
+	out.Requests = pr.localize(pr.WaitingRequests(o))
+	out.BuyerWarnings = appendEach(out.BuyerWarnings, pr.BuyerWarnings(o), pr.localize)
+	for _, why := range pr.BasketWarnings(o) {
+		out.Warnings = append(out.Warnings, pr.localize(why))
 		out.Warning = out.Warnings[0]
 	}
-	if left, limited := v.StandingOrdersLeft(o); limited {
-		out.StandingLeft, out.StandingMax = &left, v.amount(orders.TermsOf(standing).MaxTotal, o.Unit)
+	if left, limited := pr.StandingOrdersLeft(o); limited {
+		out.StandingLeft, out.StandingMax = &left, pr.amount(orders.TermsOf(standing).MaxTotal, o.Unit)
 	}
 	if bill, ok := orders.BillOf(o.ID); ok {
-		out.Invoiced = v.amount(bill.Total, o.Unit)
+		out.Invoiced = pr.amount(bill.Total, o.Unit)
 	}
 	for who, missed := range order.Within(orders.Missed, o.ID) {
 		if missed.Short {
-			out.Missed = append(out.Missed, v.who(who))
+			out.Missed = append(out.Missed, pr.who(who))
 		}
 	}
-	r := orderReport{v: v, o: o, out: &out, everyone: q.Members, members: map[record.ID]*OrderMember{},
+	r := orderReport{pr: pr, o: o, out: &out, everyone: q.Members, members: map[record.ID]*OrderMember{},
 		forCustomers: map[string]int64{}, claims: map[customerLine]order.Claim{}}
 	if o.Status == order.Settled {
 		r.addSettled()
-		out.Held = v.localize(v.UnpaidCost(o.ID))
+		out.Held = pr.localize(pr.UnpaidCost(o.ID))
 	} else {
 		allocation := orders.Allocate(o)
-		for _, n := range orders.Suspended(o.ID, v.Me.ID) {
+		for _, n := range orders.Suspended(o.ID, pr.Me.ID) {
 			if lot := allocation.Lots[n]; lot.Withdrawn {
-				out.Suspended = append(out.Suspended, describeArticle(v, lot.Article, o.Unit))
+				out.Suspended = append(out.Suspended, describeArticle(pr, lot.Article, o.Unit))
 			}
 		}
 		if out.MayManage && o.Status <= order.Closed {
-			out.Outgrown = v.localize(outgrownBaskets(o, allocation))
+			out.Outgrown = pr.localize(outgrownBaskets(o, allocation))
 		}
 		r.addAllocation(allocation)
 		if o.Status == order.Delivered && o.Supplier != (record.ID{}) && out.MayManage {
-			out.Held = v.WouldWait(o.Unit, allocation.Gross-allocation.Charged-v.PaidByCustomers(o.ID))
+			out.Held = pr.WouldWait(o.Unit, allocation.Gross-allocation.Charged-pr.PaidByCustomers(o.ID))
 		}
 	}
 	r.finish()
 	if q.isSet() {
-		err = v.SelectArticles(&out, q.ArticlesQ)
+		err = pr.SelectArticles(&out, q.ArticlesRequest)
 	}
 	return out, err
 }

@@ -16,16 +16,16 @@ import (
 // articlesPerPage keeps a page of articles small enough for a phone.
 const articlesPerPage = 40
 
-// The values of [ArticlesQ.Only].
+// The values of [ArticlesRequest.Only].
 const (
 	OnlyMine       = "mine"
 	OnlyAlmostFull = "almost-full"
 )
 
 type (
-	// ArticlesQ selects one page of the articles that an order in progress offers. They are sorted by category and
-	// name. Without a category, those that the user ordered last time come first.
-	ArticlesQ struct {
+	// ArticlesRequest selects one page of the articles that an order in progress offers. They are sorted by category
+	// and name. Without a category, those that the user ordered last time come first.
+	ArticlesRequest struct {
 		Page     int    `json:"page,omitempty"`   // from 1, with 40 articles each
 		Search   string `json:"search,omitempty"` // words that must all be in the code, name, category or note
 		Category string `json:"category,omitempty"`
@@ -34,7 +34,7 @@ type (
 		Also string `json:"also,omitempty"` // the codes of articles that only does not leave out, one on each line
 	}
 
-	// FoundArticles describes the result of an [ArticlesQ].
+	// FoundArticles describes the result of an [ArticlesRequest].
 	FoundArticles struct {
 		Total      int      `json:"total"` // the number of articles on all pages
 		Page       int      `json:"page"`
@@ -46,13 +46,13 @@ type (
 	// ArticleHit is an article that a search of the whole co-op found.
 	ArticleHit struct {
 		Article
-		In    Thing  // the open order that offers it, or else its supplier
+		In    Item   // the open order that offers it, or else its supplier
 		Price string // what members pay in that order, or empty
 		Unit  string
 	}
 )
 
-func (q ArticlesQ) isSet() bool { return q.Page != 0 || q.Search+q.Category+q.Only != "" }
+func (q ArticlesRequest) isSet() bool { return q.Page != 0 || q.Search+q.Category+q.Only != "" }
 
 func findsArticle(q listing.Query, a order.Article) bool {
 	return q.Finds(a.Code, a.Name, a.Category, a.Note)
@@ -66,12 +66,12 @@ type articleGroup struct {
 
 // SelectArticles replaces all articles of an order with one page of those that it offers. A catalogue can
 // be large, so it sorts only the groups on that page, and describes only the articles on it.
-func (v *View) SelectArticles(out *OrderA, q ArticlesQ) error {
+func (pr *Presenter) SelectArticles(out *OrderResponse, q ArticlesRequest) error {
 	if allowed := []string{OnlyMine, OnlyAlmostFull}; q.Only != "" && !slices.Contains(allowed, q.Only) {
 		return reason.New("order/only", q.Only, allowed)
 	}
-	o, _ := v.State.Orders.Orders.Get(out.ID)
-	r, found := orderReport{v: v, o: o}, &FoundArticles{}
+	o, _ := pr.State.Orders.Orders.Get(out.ID)
+	r, found := orderReport{pr: pr, o: o}, &FoundArticles{}
 	listed, wanted := map[string]OrderArticle{}, map[string]bool{}
 	for _, a := range out.Articles {
 		listed[a.Code] = a
@@ -85,11 +85,11 @@ func (v *View) SelectArticles(out *OrderA, q ArticlesQ) error {
 	}
 	var recent map[string]bool
 	if q.Only+q.Category == "" {
-		recent = v.OrderedLastTime(o)
+		recent = pr.OrderedLastTime(o)
 	}
 	search, categories := listing.NewQuery(q.Search, ""), map[string]bool{}
 	groups := map[articleGroup][]*order.Article{}
-	for offer := range v.State.Orders.Offered(o) {
+	for offer := range pr.State.Orders.Offered(o) {
 		a := offer.Article
 		categories[a.Category] = true
 		if (q.Category != "" && a.Category != q.Category) || (q.Only != "" && !wanted[a.Code]) ||
@@ -158,14 +158,14 @@ func pageOfGroups(groups map[articleGroup][]*order.Article, skip int) (page []*o
 
 // FindArticles returns up to limit articles that have all the words, and whether there are more. It looks in the open
 // orders, and then in the catalogues of the suppliers that have none.
-func (v *View) FindArticles(words string, limit int) (hits []ArticleHit, more bool) {
+func (pr *Presenter) FindArticles(words string, limit int) (hits []ArticleHit, more bool) {
 	search, ordering := listing.NewQuery(words, ""), map[record.ID]bool{}
-	for o := range v.State.Orders.Active() {
+	for o := range pr.State.Orders.Active() {
 		if o.Status != order.Open {
 			continue
 		}
 		ordering[o.Supplier] = true
-		for offer := range v.State.Orders.Offered(o) {
+		for offer := range pr.State.Orders.Offered(o) {
 			a := offer.Article
 			if !findsArticle(search, a) {
 				continue
@@ -173,22 +173,22 @@ func (v *View) FindArticles(words string, limit int) (hits []ArticleHit, more bo
 			if len(hits) == limit {
 				return hits, true
 			}
-			hits = append(hits, ArticleHit{describeArticle(v, a, o.Unit), *v.thing(o.ID),
-				v.amount(a.Price(o.Markup), o.Unit), o.Unit})
+			hits = append(hits, ArticleHit{describeArticle(pr, a, o.Unit), *pr.item(o.ID),
+				pr.amount(a.Price(o.Markup), o.Unit), o.Unit})
 		}
 	}
-	for id, s := range v.State.Orders.Suppliers.All() {
+	for id, s := range pr.State.Orders.Suppliers.All() {
 		if ordering[id] {
 			continue
 		}
-		for a := range v.State.Orders.Catalogue(id) {
+		for a := range pr.State.Orders.Catalogue(id) {
 			if !findsArticle(search, a) {
 				continue
 			}
 			if len(hits) == limit {
 				return hits, true
 			}
-			hits = append(hits, ArticleHit{Article: describeArticle(v, a, s.Unit), In: *v.thing(id), Unit: s.Unit})
+			hits = append(hits, ArticleHit{Article: describeArticle(pr, a, s.Unit), In: *pr.item(id), Unit: s.Unit})
 		}
 	}
 	return hits, false

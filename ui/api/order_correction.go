@@ -25,12 +25,12 @@ type (
 		By     Who       `json:"by"` // the buyer who asked for it
 		Time   time.Time `json:"time"`
 		// the buyer's reason; absent if the amount comes from the settlement, which total and charged then explain
-		Reason  string `json:"reason,omitempty"`
-		Total   string `json:"total"`            // what the member's goods and share of delivery charges cost
-		Charged string `json:"charged"`          // what the settlement took from their account
-		Status  string `json:"status"`           // open, disputed, paid or waived
-		Answer  string `json:"answer,omitempty"` // the note of the latest dispute or waiver
-		Minuted bool   `json:"minuted"`          // whether its status is committed
+		Reason    string `json:"reason,omitempty"`
+		Total     string `json:"total"`            // what the member's goods and share of delivery charges cost
+		Charged   string `json:"charged"`          // what the settlement took from their account
+		Status    string `json:"status"`           // open, disputed, paid or waived
+		Answer    string `json:"answer,omitempty"` // the note of the latest dispute or waiver
+		Committed bool   `json:"minuted"`          // whether its status is committed
 		// the refunds that have lowered an amount from the settlement
 		SetOff string `json:"set_off,omitempty"`
 
@@ -39,16 +39,16 @@ type (
 		MayCollect bool `json:"may_collect,omitempty"` // whether the user may accept it for a former member
 	}
 
-	// DebtsQ selects debts. By default they are the user's unpaid ones.
-	DebtsQ struct {
+	// DebtsRequest selects debts. By default they are the user's unpaid ones.
+	DebtsRequest struct {
 		Page
 		Order    string `json:"order,omitempty"`    // only those of this order
 		Everyone bool   `json:"everyone,omitempty"` // include other members' debts
 		Ended    bool   `json:"ended,omitempty"`    // include those that were paid or waived
 	}
 
-	// DebtsA is a page of debts, newest first.
-	DebtsA struct {
+	// DebtsResponse is a page of debts, newest first.
+	DebtsResponse struct {
 		Debts []OrderDebt `json:"debts"`
 		Next  string      `json:"next,omitempty"`
 	}
@@ -77,22 +77,22 @@ type (
 		Room       string `json:"room"`       // how much more a buyer can charge without asking them
 	}
 
-	// SettlementA has what an [OrderA] leaves out about the money of an order.
-	SettlementA struct {
+	// SettlementResponse has what an [OrderResponse] leaves out about the money of an order.
+	SettlementResponse struct {
 		Invoiced    string       `json:"invoiced"`    // the total of the supplier's invoices, or 0
 		Tabs        []OrderTab   `json:"tabs"`        // sorted by name
 		Adjustments []Adjustment `json:"adjustments"` // newest first
 		Seen        uint32       `json:"seen"`        // for the field of that name in adjust-order
 	}
 
-	// AdjustmentPreviewA says what an adjustment would do.
-	AdjustmentPreviewA struct {
+	// AdjustmentPreviewResponse says what an adjustment would do.
+	AdjustmentPreviewResponse struct {
 		Unit  string           `json:"unit"`
 		Lines []AdjustmentLine `json:"lines"`          // sorted by name
 		Seen  uint32           `json:"seen"`           // for the field of that name in adjust-order
-		Held  *Said            `json:"held,omitempty"` // says that refunds would wait for a second signer
+		Held  *Localized       `json:"held,omitempty"` // says that refunds would wait for a second signer
 
-		Doubt *Said `json:"doubt,omitempty"` // if a charge may be meant to undo a refund that was never paid
+		Doubt *Localized `json:"doubt,omitempty"` // if a charge may be meant to undo a refund that was never paid
 	}
 
 	// AdjustmentLine is the effect that an adjustment would have on one member.
@@ -107,79 +107,82 @@ type (
 	}
 )
 
-func (v *View) debt(d order.Debt) OrderDebt {
-	o, _ := v.State.Orders.Orders.Get(d.Order)
-	committed, _ := v.State.Minuted.Orders.Debts.Get(d.ID)
-	tab := v.State.Orders.TabOf(o.ID, d.Member)
+func (pr *Presenter) debt(d order.Debt) OrderDebt {
+	o, _ := pr.State.Orders.Orders.Get(d.Order)
+	committed, _ := pr.State.Committed.Orders.Debts.Get(d.ID)
+	tab := pr.State.Orders.TabOf(o.ID, d.Member)
 	var setOff int64
 	if d.Note == "" {
 		setOff = tab.Owed - d.Amount
 	}
-	return OrderDebt{ID: d.ID, Order: o.ID, Title: o.Title, Who: v.who(d.Member), Amount: v.amount(d.Amount, o.Unit),
-		Unit: o.Unit, By: v.who(d.By), Time: time.UnixMilli(d.Time).UTC(), Reason: d.Note,
-		Total: v.amount(tab.Goods+tab.Share, o.Unit), Charged: v.amount(tab.Charged, o.Unit), Status: string(d.Status),
-		Answer: d.Answer, Minuted: committed.Status == d.Status, MayAnswer: d.Status.Unpaid() && d.Member == v.Me.ID,
-		MayWaive: d.Status.Unpaid() && v.State.People.MayBuy(v.Me), SetOff: v.setOff(setOff, o.Unit),
-		MayCollect: d.MayCollect(v.State.People, v.Me)}
+	return OrderDebt{ID: d.ID, Order: o.ID, Title: o.Title, Who: pr.who(d.Member), Amount: pr.amount(d.Amount, o.Unit),
+		Unit: o.Unit, By: pr.who(d.By), Time: time.UnixMilli(d.Time).UTC(), Reason: d.Note,
+		Total: pr.amount(tab.Goods+tab.Share, o.Unit), Charged: pr.amount(tab.Charged, o.Unit),
+		Status: string(d.Status),
+		Answer: d.Answer, Committed: committed.Status == d.Status, MayAnswer: d.Status.Unpaid() && d.Member == pr.Me.ID,
+		MayWaive: d.Status.Unpaid() && pr.State.People.MayBuy(pr.Me), SetOff: pr.setOff(setOff, o.Unit),
+		MayCollect: d.MayCollect(pr.State.People, pr.Me)}
 }
 
 // OpenDebts returns the debts that the user has yet to accept or dispute, the oldest first.
-func (v *View) OpenDebts() (all []OrderDebt) {
-	for d := range v.State.Orders.UnpaidDebts(v.Me.ID) {
-		if d.Status == order.DebtOpen && d.Member == v.Me.ID {
-			all = append(all, v.debt(d))
+func (pr *Presenter) OpenDebts() (all []OrderDebt) {
+	for d := range pr.State.Orders.UnpaidDebts(pr.Me.ID) {
+		if d.Status == order.DebtOpen && d.Member == pr.Me.ID {
+			all = append(all, pr.debt(d))
 		}
 	}
 	return all
 }
 
-func listDebts(v *View, q DebtsQ) (out DebtsA, err error) {
+func listDebts(pr *Presenter, q DebtsRequest) (out DebtsResponse, err error) {
 	newestFirst := func(a, b order.Debt) int { return cmp.Compare(b.Rank, a.Rank) }
-	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindDebt))
+	page, err := newPager(q.Page, newestFirst, findIn(pr, desk.FindDebt))
 	var o order.Order
 	if err == nil && q.Order != "" {
-		o, err = desk.FindOrder(v.State, q.Order)
+		o, err = desk.FindOrder(pr.State, q.Order)
 	}
 	if err != nil {
 		return out, err
 	}
-	for _, d := range v.State.Orders.Debts.All() {
-		if (q.Order == "" || d.Order == o.ID) && (q.Everyone || d.Member == v.Me.ID) && (q.Ended || d.Status.Unpaid()) {
+	for _, d := range pr.State.Orders.Debts.All() {
+		if (q.Order == "" || d.Order == o.ID) && (q.Everyone || d.Member == pr.Me.ID) &&
+			(q.Ended || d.Status.Unpaid()) {
 			page.offer(d)
 		}
 	}
-	out.Debts, out.Next = convertPage(page, v.debt, func(row OrderDebt) record.ID { return row.ID })
+	out.Debts, out.Next = convertPage(page, pr.debt, func(row OrderDebt) record.ID { return row.ID })
 	return out, nil
 }
 
-func getSettlement(v *View, q IDQ) (out SettlementA, err error) {
-	o, err := desk.FindOrder(v.State, q.ID)
+func getSettlement(pr *Presenter, q IDRequest) (out SettlementResponse, err error) {
+	o, err := desk.FindOrder(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
-	bill, _ := v.State.Orders.BillOf(o.ID)
-	out = SettlementA{Invoiced: v.amount(bill.Total, o.Unit), Tabs: []OrderTab{}, Adjustments: nonNil(v.adjustments(o)),
-		Seen: v.State.Orders.PlanOf(o.ID).Adjustments}
-	for t := range v.State.Orders.Tabs(o.ID) {
-		out.Tabs = append(out.Tabs, OrderTab{Who: v.who(t.Member), Paid: v.amount(t.Paid, o.Unit),
-			Refundable: v.amount(t.Paid-t.Refunded, o.Unit), Room: v.amount(t.Room, o.Unit)})
+	bill, _ := pr.State.Orders.BillOf(o.ID)
+	out = SettlementResponse{Invoiced: pr.amount(bill.Total, o.Unit), Tabs: []OrderTab{},
+		Adjustments: nonNil(pr.adjustments(o)),
+		Seen:        pr.State.Orders.PlanOf(o.ID).Adjustments}
+	for t := range pr.State.Orders.Tabs(o.ID) {
+		out.Tabs = append(out.Tabs, OrderTab{Who: pr.who(t.Member), Paid: pr.amount(t.Paid, o.Unit),
+			Refundable: pr.amount(t.Paid-t.Refunded, o.Unit), Room: pr.amount(t.Room, o.Unit)})
 	}
 	slices.SortStableFunc(out.Tabs, func(a, b OrderTab) int { return compareNames(a.Who, b.Who) })
 	return out, nil
 }
 
 // adjustments returns those of an order, newest first.
-func (v *View) adjustments(o order.Order) (all []Adjustment) {
-	if v.State.Orders.PlanOf(o.ID).Adjustments == 0 {
+func (pr *Presenter) adjustments(o order.Order) (all []Adjustment) {
+	if pr.State.Orders.PlanOf(o.ID).Adjustments == 0 {
 		return nil
 	}
-	for t := range v.State.Orders.Tabs(o.ID) {
+	for t := range pr.State.Orders.Tabs(o.ID) {
 		for _, a := range slices.Backward(t.Adjustments) {
-			_, held := v.HeldRefund(o.ID, t.Member, a)
-			all = append(all, Adjustment{Order: o.ID, Title: o.Title, Who: v.who(t.Member),
-				Amount: v.amount(a.Amount, o.Unit), Owed: v.amount(max(0, a.Owed), o.Unit), Unit: o.Unit,
-				Reason: a.Note, By: v.who(a.By), Time: time.UnixMilli(a.Time).UTC(), Held: held,
-				SetOff: v.setOff(-a.Owed, o.Unit)})
+			_, held := pr.HeldRefund(o.ID, t.Member, a)
+			all = append(all, Adjustment{Order: o.ID, Title: o.Title, Who: pr.who(t.Member),
+				Amount: pr.amount(a.Amount, o.Unit), Owed: pr.amount(max(0, a.Owed), o.Unit), Unit: o.Unit,
+				Reason: a.Note, By: pr.who(a.By), Time: time.UnixMilli(a.Time).UTC(), Held: held,
+				SetOff: pr.setOff(-a.Owed, o.Unit)})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Adjustment) int {
@@ -189,9 +192,9 @@ func (v *View) adjustments(o order.Order) (all []Adjustment) {
 }
 
 // heldRefunds sums, by member, the refunds for an order that await approval.
-func heldRefunds(v *View, id record.ID) map[record.ID]int64 {
+func heldRefunds(pr *Presenter, id record.ID) map[record.ID]int64 {
 	sums := map[record.ID]int64{}
-	for c := range v.State.Allowances.Of(id) {
+	for c := range pr.State.Allowances.Of(id) {
 		if c.Status == allowance.Waiting && c.Label == order.LabelRefund {
 			sums[c.To] += c.Amount
 		}
@@ -200,49 +203,49 @@ func heldRefunds(v *View, id record.ID) map[record.ID]int64 {
 }
 
 // setOff formats the part of a refund that reduces debts. It returns "" if there is none.
-func (v *View) setOff(amount int64, unit string) string {
+func (pr *Presenter) setOff(amount int64, unit string) string {
 	if amount <= 0 {
 		return ""
 	}
-	return v.amount(amount, unit)
+	return pr.amount(amount, unit)
 }
 
-func previewAdjustment(v *View, w wish.AdjustOrder) (out AdjustmentPreviewA, err error) {
-	o, body, err := w.Resolve(v.Desk)
+func previewAdjustment(pr *Presenter, cmd wish.AdjustOrder) (out AdjustmentPreviewResponse, err error) {
+	o, body, err := cmd.Resolve(pr.View)
 	if err != nil {
 		return out, err
 	}
-	env := order.Env{People: v.State.People, Ledger: v.State.Ledger}
+	env := order.Env{People: pr.State.People, Ledger: pr.State.Ledger}
 	var collected, toOthers, toSelf int64
 	for _, c := range body.Changes {
-		setOff := v.State.Orders.SetOff(env, body, c)
-		charged, refunded := v.State.Orders.Chargeable(env, o, c.Member, c.Amount), max(0, -c.Amount)-setOff
+		setOff := pr.State.Orders.SetOff(env, body, c)
+		charged, refunded := pr.State.Orders.Chargeable(env, o, c.Member, c.Amount), max(0, -c.Amount)-setOff
 		collected += charged
-		if c.Member == v.Me.ID {
+		if c.Member == pr.Me.ID {
 			toSelf += refunded
 		} else {
 			toOthers += refunded
 		}
-		out.Lines = append(out.Lines, AdjustmentLine{Who: v.who(c.Member), Amount: v.amount(c.Amount, o.Unit),
-			Refunded: v.amount(refunded, o.Unit), Charged: v.amount(charged, o.Unit),
-			Owed: v.amount(max(0, c.Amount)-charged, o.Unit), SetOff: v.setOff(setOff, o.Unit)})
+		out.Lines = append(out.Lines, AdjustmentLine{Who: pr.who(c.Member), Amount: pr.amount(c.Amount, o.Unit),
+			Refunded: pr.amount(refunded, o.Unit), Charged: pr.amount(charged, o.Unit),
+			Owed: pr.amount(max(0, c.Amount)-charged, o.Unit), SetOff: pr.setOff(setOff, o.Unit)})
 	}
 	slices.SortStableFunc(out.Lines, func(a, b AdjustmentLine) int { return compareNames(a.Who, b.Who) })
-	out.Unit, out.Seen, out.Held = o.Unit, body.Seen, v.WouldWait(o.Unit, toSelf+max(0, toOthers-collected))
-	held := heldRefunds(v, o.ID)
+	out.Unit, out.Seen, out.Held = o.Unit, body.Seen, pr.WouldWait(o.Unit, toSelf+max(0, toOthers-collected))
+	held := heldRefunds(pr, o.ID)
 	for _, c := range body.Changes {
 		if n := held[c.Member]; n > 0 && c.Amount > 0 {
-			out.Doubt = v.localize(reason.New("order/doubt-held", reason.Amount{N: n, Unit: o.Unit}, c.Member))
+			out.Doubt = pr.localize(reason.New("order/doubt-held", reason.Amount{N: n, Unit: o.Unit}, c.Member))
 		}
 	}
 	return out, nil
 }
 
 // Customers returns the people who can take part in orders, by name.
-func (v *View) Customers() (all []Who) {
-	for id, m := range v.State.People.Members.All() {
+func (pr *Presenter) Customers() (all []Who) {
+	for id, m := range pr.State.People.Members.All() {
 		if !m.Gone() && m.MayWrite(order.KindLines) == nil {
-			all = append(all, v.who(id))
+			all = append(all, pr.who(id))
 		}
 	}
 	slices.SortStableFunc(all, compareNames)

@@ -17,32 +17,32 @@ type CorrectableArticle struct {
 }
 
 // ArticleToCorrect returns the article with a code.
-func (v *View) ArticleToCorrect(id record.ID, code string) (CorrectableArticle, error) {
-	o, _ := v.State.Orders.Orders.Get(id)
-	offer, offered := v.State.Orders.FindOffer(o, code)
+func (pr *Presenter) ArticleToCorrect(id record.ID, code string) (CorrectableArticle, error) {
+	o, _ := pr.State.Orders.Orders.Get(id)
+	offer, offered := pr.State.Orders.FindOffer(o, code)
 	if offer.Listed {
-		offer.Article = v.State.Orders.Demand(o).Lots[offer.Number].Article
+		offer.Article = pr.State.Orders.Demand(o).Lots[offer.Number].Article
 	} else if !offered {
 		return CorrectableArticle{}, reason.New("order/no-article", code)
 	}
-	return CorrectableArticle{describeArticle(v, offer.Article, o.Unit), !offered}, nil
+	return CorrectableArticle{describeArticle(pr, offer.Article, o.Unit), !offered}, nil
 }
 
 // ArticlesToCorrect returns up to limit articles whose code or name contains search, and whether there are more.
-func (v *View) ArticlesToCorrect(id record.ID, search string, limit int) (found []CorrectableArticle, more bool) {
-	o, _ := v.State.Orders.Orders.Get(id)
+func (pr *Presenter) ArticlesToCorrect(id record.ID, search string, limit int) (found []CorrectableArticle, more bool) {
+	o, _ := pr.State.Orders.Orders.Get(id)
 	search = text.Fold(strings.TrimSpace(search))
 	add := func(a order.Article, withdrawn bool) {
 		if !more && strings.Contains(text.Fold(a.Code+" "+a.Name), search) {
 			if more = len(found) == limit; !more {
-				found = append(found, CorrectableArticle{describeArticle(v, a, o.Unit), withdrawn})
+				found = append(found, CorrectableArticle{describeArticle(pr, a, o.Unit), withdrawn})
 			}
 		}
 	}
-	for _, lot := range v.State.Orders.Demand(o).Lots {
+	for _, lot := range pr.State.Orders.Demand(o).Lots {
 		add(lot.Article, lot.Withdrawn)
 	}
-	for offer := range v.State.Orders.Offered(o) {
+	for offer := range pr.State.Orders.Offered(o) {
 		if more {
 			break
 		}

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // correctionCommands lists the commands for correcting orders.
-var correctionCommands = []Wish{
+var correctionCommands = []CommandSpec{
 	declareCommand[wish.AmendOrder]("amend-order", "add, correct or withdraw articles of an order, as a buyer"),
 	declareCommand[wish.SetOrderCases]("set-order-cases", "set the number of cases in a closed order, as a buyer"),
 	declareCommand[wish.EnterBasket]("enter-basket", "add or change a member's basket in a closed order, as a buyer"),
@@ -18,11 +18,11 @@ var correctionCommands = []Wish{
 
 // The endpoints for corrections to orders, other than commands.
 var (
-	DebtsR = query(listDebts, Route[DebtsQ, DebtsA]{Path: "order-debts",
+	DebtsRoute = query(listDebts, Route[DebtsRequest, DebtsResponse]{Path: "order-debts",
 		Does: "list the amounts that members are asked to accept beyond their baskets' maximums"})
-	SettlementR = query(getSettlement, Route[IDQ, SettlementA]{Path: "order-settlement",
+	SettlementRoute = query(getSettlement, Route[IDRequest, SettlementResponse]{Path: "order-settlement",
 		Does: "get an order's invoiced total and, once it is settled, each member's payments and later adjustments"})
-	AdjustmentPreviewR = query(previewAdjustment, Route[wish.AdjustOrder, AdjustmentPreviewA]{
+	AdjustmentPreviewRoute = query(previewAdjustment, Route[wish.AdjustOrder, AdjustmentPreviewResponse]{
 		Path: "order-adjustment-preview", Acts: true,
 		Does: "show what the command adjust-order would refund, charge and ask for"})
 )

@@ -19,9 +19,9 @@ func correctionSubject() subject {
 	}
 }
 
-func debtRows(v *View, p *rowPage) error {
+func debtRows(pr *Presenter, p *rowPage) error {
 	rank := func(d order.Debt) int64 { return d.Rank }
-	return addRows(p, v.State.Orders.Debts, rank, v.debt)
+	return addRows(p, pr.State.Orders.Debts, rank, pr.debt)
 }
 
 func (d OrderDebt) cells() []cell {
@@ -33,14 +33,15 @@ func (d OrderDebt) cells() []cell {
 	}
 }
 
-func adjustmentRows(v *View, p *rowPage) error {
+func adjustmentRows(pr *Presenter, p *rowPage) error {
 	number := func(o order.Order) int64 { return o.Number }
-	return eachInPage(p.limitSize(maxLongItems), v.State.Orders.Orders, number, func(_ record.ID, o order.Order) error {
-		for _, a := range v.adjustments(o) {
-			p.add(a)
-		}
-		return nil
-	})
+	return eachInPage(p.limitSize(maxLongItems), pr.State.Orders.Orders, number,
+		func(_ record.ID, o order.Order) error {
+			for _, a := range pr.adjustments(o) {
+				p.add(a)
+			}
+			return nil
+		})
 }
 
 func (a Adjustment) cells() []cell {

@@ -13,8 +13,8 @@ import (
 )
 
 type (
-	// OrderFileQ requests a list of an order as a spreadsheet.
-	OrderFileQ struct {
+	// OrderFileRequest requests a list of an order as a spreadsheet.
+	OrderFileRequest struct {
 		ID string `json:"id"`
 		// supplier (what to order, without names), members or articles (packing lists), or amounts (what each member
 		// pays); empty means the first for csv, and all four for xlsx
@@ -23,17 +23,17 @@ type (
 		DecimalComma bool   `json:"decimal_comma,omitempty"` // write CSV with decimal commas and semicolons
 	}
 
-	// OrderFileA is a spreadsheet. Its column headings are the same in every language.
-	OrderFileA struct {
+	// OrderFileResponse is a spreadsheet. Its column headings are the same in every language.
+	OrderFileResponse struct {
 		Name string `json:"name"` // a suggested file name
 		File []byte `json:"file"`
 	}
 )
 
-// OrderLists returns the names of the lists that an order has. See [OrderFileQ].
+// OrderLists returns the names of the lists that an order has. See [OrderFileRequest].
 func OrderLists() []string { return []string{"supplier", "members", "articles", "amounts"} }
 
-func getOrderFile(v *View, q OrderFileQ) (out OrderFileA, err error) {
+func getOrderFile(pr *Presenter, q OrderFileRequest) (out OrderFileResponse, err error) {
 	lists := OrderLists()
 	switch {
 	case q.List != "" && !slices.Contains(lists, q.List):
@@ -41,12 +41,12 @@ func getOrderFile(v *View, q OrderFileQ) (out OrderFileA, err error) {
 	case q.List != "":
 		lists = []string{q.List}
 	}
-	o, err := getOrder(v, OrderQ{ID: q.ID, Members: true})
+	o, err := getOrder(pr, OrderRequest{ID: q.ID, Members: true})
 	if err != nil {
 		return out, err
 	}
 	tabs := convertAll(lists, o.Tab)
-	if _, note := desk.SupplierNote(v.State, cmp.Or(o.Supplier, &Who{}).ID); note != "" && lists[0] == "supplier" {
+	if _, note := desk.SupplierNote(pr.State, cmp.Or(o.Supplier, &Who{}).ID); note != "" && lists[0] == "supplier" {
 		tabs[0].Header = append(tabs[0].Header, "note")
 		for i, row := range tabs[0].Rows {
 			tabs[0].Rows[i], note = append(row, sheet.Text(note)), "" // once is enough
@@ -60,7 +60,7 @@ func getOrderFile(v *View, q OrderFileQ) (out OrderFileA, err error) {
 }
 
 // writeOrderFile encodes tabs in a format, by default CSV. A CSV file holds only the first.
-func writeOrderFile(name, format string, decimalComma bool, tabs ...sheet.Tab) (out OrderFileA, err error) {
+func writeOrderFile(name, format string, decimalComma bool, tabs ...sheet.Tab) (out OrderFileResponse, err error) {
 	var file bytes.Buffer
 	switch format = cmp.Or(format, string(sheet.CSV)); format {
 	case string(sheet.XLSX):
@@ -71,11 +71,11 @@ func writeOrderFile(name, format string, decimalComma bool, tabs ...sheet.Tab) (
 	default:
 		return out, reason.New("order/format", format)
 	}
-	return OrderFileA{name + "." + format, file.Bytes()}, err
+	return OrderFileResponse{name + "." + format, file.Bytes()}, err
 }
 
-// Tab returns one of the [OrderLists] as a table. All but the supplier's need [OrderA.Members].
-func (o OrderA) Tab(list string) sheet.Tab {
+// Tab returns one of the [OrderLists] as a table. All but the supplier's need [OrderResponse.Members].
+func (o OrderResponse) Tab(list string) sheet.Tab {
 	text, number := sheet.Text, sheet.Number
 	tab := sheet.Tab{Name: list, Header: []string{"member", "code", "article", "ordered", "quantity", "measure",
 		"charge", "refunded", "currency"}}
@@ -121,7 +121,7 @@ func (o OrderA) Tab(list string) sheet.Tab {
 }
 
 // ToOrder returns the articles of which at least one case is ordered.
-func (o OrderA) ToOrder() []OrderArticle {
+func (o OrderResponse) ToOrder() []OrderArticle {
 	return slices.DeleteFunc(slices.Clone(o.Articles), func(a OrderArticle) bool { return a.Cases == 0 })
 }
 

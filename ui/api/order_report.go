@@ -14,11 +14,11 @@ import (
 	"coop/ui/words"
 )
 
-// orderReport fills in the articles, shares and totals of an [OrderA].
+// orderReport fills in the articles, shares and totals of an [OrderResponse].
 type orderReport struct {
-	v        *View
+	pr       *Presenter
 	o        order.Order
-	out      *OrderA
+	out      *OrderResponse
 	everyone bool // whether to report other members' shares too
 	members  map[record.ID]*OrderMember
 
@@ -28,9 +28,9 @@ type orderReport struct {
 	claims       map[customerLine]order.Claim
 }
 
-func (r *orderReport) amount(n int64) string { return r.v.amount(n, r.o.Unit) }
+func (r *orderReport) amount(n int64) string { return r.pr.amount(n, r.o.Unit) }
 
-func (r *orderReport) reports(who record.ID) bool { return r.everyone || who == r.v.Me.ID }
+func (r *orderReport) reports(who record.ID) bool { return r.everyone || who == r.pr.Me.ID }
 
 func (r *orderReport) addAllocation(a order.Allocation) {
 	r.net = a.Net
@@ -41,11 +41,11 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 	signed, expected := map[record.ID]order.Consents{}, map[record.ID]int64{}
 	for _, t := range a.Tabs {
 		if r.reports(t.Member) {
-			signed[t.Member] = r.v.State.Orders.ConsentsOf(r.o, t.Member)
+			signed[t.Member] = r.pr.State.Orders.ConsentsOf(r.o, t.Member)
 			r.addTab(t).Estimate = r.amount(signed[t.Member].Estimate())
 		}
 	}
-	wasOverdue := len(r.v.State.Orders.PlanOf(r.o.ID).Overdue) > 0 // a member who releases a basket signs none of it
+	wasOverdue := len(r.pr.State.Orders.PlanOf(r.o.ID).Overdue) > 0 // a member who releases a basket signs none of it
 	for _, lot := range a.Lots {
 		at := r.addArticle(lot)
 		add := func(c order.Claim, dropped bool) {
@@ -82,7 +82,7 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 }
 
 func (r *orderReport) addSettled() {
-	orders := &r.v.State.Orders
+	orders := &r.pr.State.Orders
 	r.gross, r.charged = r.o.Gross, r.o.Charged
 	sold, index := orders.Sold(r.o.ID), map[uint32]int{}
 	for _, s := range sold {
@@ -98,7 +98,7 @@ func (r *orderReport) addSettled() {
 			unpaid[d.Member] += d.Amount
 		}
 	}
-	held := heldRefunds(r.v, r.o.ID)
+	held := heldRefunds(r.pr, r.o.ID)
 	for t := range orders.Tabs(r.o.ID) {
 		r.owed, r.shared = r.owed+t.Owed, r.shared+t.Share
 		if !r.reports(t.Member) {
@@ -128,14 +128,14 @@ func (r *orderReport) addSettled() {
 
 // addTab adds a member with their totals.
 func (r *orderReport) addTab(t order.Tab) *OrderMember {
-	m := &OrderMember{Who: r.v.who(t.Member), Shares: []Share{}, Charge: r.amount(t.Charged),
+	m := &OrderMember{Who: r.pr.who(t.Member), Shares: []Share{}, Charge: r.amount(t.Charged),
 		Refunded: r.amount(t.Refunded), Maximum: r.amount(t.Maximum), Goods: r.amount(t.Goods),
 		Delivery: r.amount(t.Share), Total: r.amount(t.Goods + t.Share), Owed: r.amount(t.Owed)}
 	for _, a := range t.Adjustments {
 		m.Corrections = append(m.Corrections,
-			LateCorrection{r.amount(a.Amount), a.Note, r.v.who(a.By), time.UnixMilli(a.Time).UTC()})
+			LateCorrection{r.amount(a.Amount), a.Note, r.pr.who(a.By), time.UnixMilli(a.Time).UTC()})
 	}
-	m.Collected = r.v.State.Orders.IsCollected(r.o.ID, t.Member)
+	m.Collected = r.pr.State.Orders.IsCollected(r.o.ID, t.Member)
 	r.members[t.Member] = m
 	return m
 }
@@ -160,7 +160,7 @@ func missingFromCase(lot order.Lot) int64 {
 
 // measured returns what a portion of pieces measured in its [scale.Unit], or "".
 func (r *orderReport) measured(who record.ID, article uint32, unit string) string {
-	if n := r.v.State.Orders.Measured(r.o.ID, who, article); n > 0 {
+	if n := r.pr.State.Orders.Measured(r.o.ID, who, article); n > 0 {
 		return scale.Format(n, unit)
 	}
 	return ""
@@ -168,18 +168,18 @@ func (r *orderReport) measured(who record.ID, article uint32, unit string) strin
 
 func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 	a := lot.Article
-	row := OrderArticle{Article: describeArticle(r.v, a, r.o.Unit), Price: r.amount(lot.Price),
+	row := OrderArticle{Article: describeArticle(r.pr, a, r.o.Unit), Price: r.amount(lot.Price),
 		ListNet: r.amount(lot.ListNet), CasesSet: lot.CasesSet, Withdrawn: lot.Withdrawn,
 		Count: quantityOf(a, lot.Count), Tolerance: quantityOf(a, lot.Tolerance), Cases: lot.Ordered / a.Case,
 		Ordered: quantityOf(a, lot.Ordered), Delivered: quantityOf(a, lot.Delivered),
 		Value: r.amount(lot.Cost(lot.Ordered, lot.ListNet)), Surplus: quantityOf(a, lot.Surplus)}
 	// Under older rules, the supplier's file stays as their releases wrote it.
-	row.Loose = r.v.State.People.Has(member.CustomerBaskets) && order.Article{Per: a.Per, Step: a.Case}.AnyWeight()
+	row.Loose = r.pr.State.People.Has(member.CustomerBaskets) && order.Article{Per: a.Per, Step: a.Case}.AnyWeight()
 	if r.o.Supplier != (record.ID{}) {
-		r.v.addDetails(&row.Article, r.o.Supplier, a)
+		r.pr.addDetails(&row.Article, r.o.Supplier, a)
 	}
 	if r.o.Status != order.Open {
-		if r.v.State.Orders.MeasuredSize(r.o, a).N > 0 {
+		if r.pr.State.Orders.MeasuredSize(r.o, a).N > 0 {
 			row.MeasuredIn = scale.Unit(a.Measure)
 		}
 		row.Limit = "" // the lot has the one that it closed with
@@ -208,7 +208,7 @@ func (r *orderReport) addShare(at int, a order.Article, who record.ID, item orde
 		s.MeasuredIn = r.out.Articles[at].MeasuredIn
 	}
 	m.Shares, m.Entered = append(m.Shares, s), m.Entered || s.Entered
-	if who == r.v.Me.ID {
+	if who == r.pr.Me.ID {
 		r.out.Articles[at].Mine = new(s)
 	}
 }
@@ -220,7 +220,7 @@ func (r *orderReport) finish() {
 	}
 	out.Articles, out.Value, out.Net = nonNil(out.Articles), r.amount(r.value), r.amount(r.net)
 	out.Gross, out.Charged, out.Margin = r.amount(r.gross), r.amount(r.charged), r.amount(r.charged-r.gross)
-	out.Owed, out.Delivery, out.Mine = r.amount(r.owed), r.amount(r.shared), r.members[r.v.Me.ID]
+	out.Owed, out.Delivery, out.Mine = r.amount(r.owed), r.amount(r.shared), r.members[r.pr.Me.ID]
 	if !r.everyone {
 		return
 	}
@@ -240,8 +240,9 @@ type Packing struct {
 	Shares []Share
 }
 
-// ByArticle regroups [OrderA.Members] by article. It leaves out articles that nobody wants and that did not arrive.
-func (o OrderA) ByArticle() (all []Packing) {
+// ByArticle regroups [OrderResponse.Members] by article. It leaves out articles that nobody wants and that did not
+// arrive.
+func (o OrderResponse) ByArticle() (all []Packing) {
 	shares := map[string][]Share{}
 	for _, m := range o.Members {
 		for _, s := range m.Shares {

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // orderCommands lists the commands for collective orders.
-var orderCommands = []Wish{
+var orderCommands = []CommandSpec{
 	declareCommand[wish.AddSupplier]("add-supplier", "add a supplier with an empty catalogue, as a buyer"),
 	declareCommand[wish.ImportCatalogue]("import-catalogue", "update catalogues from a price list, without a report"),
 	declareCommand[wish.OpenOrder]("open-order", "open orders from a catalogue or a price list, without a report"),
@@ -29,24 +29,26 @@ var orderCommands = []Wish{
 
 // The endpoints for suppliers and collective orders.
 var (
-	OrdersR = query(listOrders, Route[OrdersQ, OrdersA]{Path: "orders", Does: "list collective orders"})
-	OrderR  = query(getOrder, Route[OrderQ, OrderA]{Path: "order",
+	OrdersRoute = query(listOrders,
+		Route[OrdersRequest, OrdersResponse]{Path: "orders", Does: "list collective orders"})
+	OrderRoute = query(getOrder, Route[OrderRequest, OrderResponse]{Path: "order",
 		Does: "get one order with its articles and who gets what"})
-	OrderFileR = query(getOrderFile, Route[OrderFileQ, OrderFileA]{Path: "order-file",
+	OrderFileRoute = query(getOrderFile, Route[OrderFileRequest, OrderFileResponse]{Path: "order-file",
 		Does: "export the supplier's order, the packing lists or the amounts as CSV or xlsx"})
-	OrderDatesR = query(listOrderDates, Route[Nothing, OrderDatesA]{Path: "order-dates",
+	OrderDatesRoute = query(listOrderDates, Route[Nothing, OrderDatesResponse]{Path: "order-dates",
 		Does: "list the coming deadlines and pickups of orders"})
-	PickupR = query(getPickup, Route[PickupQ, PickupA]{Path: "pickup",
+	PickupRoute = query(getPickup, Route[PickupRequest, PickupResponse]{Path: "pickup",
 		Does: "get one packing list for all orders of a pickup day"})
-	PickupFileR = query(getPickupFile, Route[PickupFileQ, OrderFileA]{Path: "pickup-file",
+	PickupFileRoute = query(getPickupFile, Route[PickupFileRequest, OrderFileResponse]{Path: "pickup-file",
 		Does: "export the packing list of a pickup day as CSV or xlsx"})
-	OpenOrderR = call((*Server).openOrder, Route[OpenOrderQ, StockedA]{Path: "open-order", Acts: true,
+	OpenOrderRoute = call((*Server).openOrder, Route[OpenOrderRequest, StockedResponse]{Path: "open-order", Acts: true,
 		Does: "open orders from a catalogue or a price list, as a buyer"})
 
-	SuppliersR = query(listSuppliers, Route[Nothing, SuppliersA]{Path: "suppliers",
+	SuppliersRoute = query(listSuppliers, Route[Nothing, SuppliersResponse]{Path: "suppliers",
 		Does: "list the suppliers"})
-	CatalogueR = query(getCatalogue, Route[CatalogueQ, CatalogueA]{Path: "catalogue",
+	CatalogueRoute = query(getCatalogue, Route[CatalogueRequest, CatalogueResponse]{Path: "catalogue",
 		Does: "get a supplier's catalogue"})
-	ImportCatalogueR = call((*Server).importCatalogue, Route[ImportCatalogueQ, StockedA]{Path: "import-catalogue",
-		Acts: true, Does: "update suppliers' catalogues from a price list, as a buyer"})
+	ImportCatalogueRoute = call((*Server).importCatalogue,
+		Route[ImportCatalogueRequest, StockedResponse]{Path: "import-catalogue",
+			Acts: true, Does: "update suppliers' catalogues from a price list, as a buyer"})
 )

@@ -19,7 +19,7 @@ func orderSubject() subject {
 					}
 					return l
 				}},
-			{name: "orders", title: "Orders", like: OrderA{}, read: orderRows,
+			{name: "orders", title: "Orders", like: OrderResponse{}, read: orderRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Orders.Orders.All(), func(o order.Order) bool { return !o.Status.Final() })
 				}},
@@ -39,8 +39,8 @@ var (
 	maxPriceColumn  = column{name: "max_price", kind: ColumnNumber}
 )
 
-func supplierRows(v *View, p *rowPage) error {
-	out, err := listSuppliers(v, Nothing{})
+func supplierRows(pr *Presenter, p *rowPage) error {
+	out, err := listSuppliers(pr, Nothing{})
 	return addPage(p, out.Suppliers, "", err)
 }
 
@@ -57,12 +57,12 @@ type catalogueRow struct {
 	Unit string `json:"unit"`
 }
 
-func catalogueRows(v *View, p *rowPage) error {
+func catalogueRows(pr *Presenter, p *rowPage) error {
 	p.limitSize(maxLongItems)
-	return eachInPage(p, v.State.Orders.Suppliers, nil, func(id record.ID, s order.Supplier) error {
-		for a := range v.State.Orders.Catalogue(id) {
-			row := catalogueRow{Who{id, s.Name}, describeArticle(v, a, s.Unit), s.Unit}
-			v.addDetails(&row.Article, id, a)
+	return eachInPage(p, pr.State.Orders.Suppliers, nil, func(id record.ID, s order.Supplier) error {
+		for a := range pr.State.Orders.Catalogue(id) {
+			row := catalogueRow{Who{id, s.Name}, describeArticle(pr, a, s.Unit), s.Unit}
+			pr.addDetails(&row.Article, id, a)
 			p.add(row)
 		}
 		return nil
@@ -80,19 +80,21 @@ func (a catalogueRow) cells() []cell {
 }
 
 // eachOrder calls add for one page of orders, latest first.
-func eachOrder(v *View, p *rowPage, withBaskets bool, add func(OrderA)) error {
+func eachOrder(pr *Presenter, p *rowPage, withBaskets bool, add func(OrderResponse)) error {
 	number := func(o order.Order) int64 { return o.Number }
 	p.limitSize(maxLongItems)
-	return eachInPage(p, v.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
-		o, err := getOrder(v, OrderQ{ID: id.String(), Members: withBaskets})
+	return eachInPage(p, pr.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
+		o, err := getOrder(pr, OrderRequest{ID: id.String(), Members: withBaskets})
 		add(o)
 		return err
 	})
 }
 
-func orderRows(v *View, p *rowPage) error { return eachOrder(v, p, false, func(o OrderA) { p.add(o) }) }
+func orderRows(pr *Presenter, p *rowPage) error {
+	return eachOrder(pr, p, false, func(o OrderResponse) { p.add(o) })
+}
 
-func (o OrderA) cells() []cell {
+func (o OrderResponse) cells() []cell {
 	return []cell{
 		titleColumn.with(o.Title), supplierColumn.with(o.Supplier), statusColumn.with(o.Status),
 		timeColumn.with(o.Opened), forPrograms("closes", o.Closes), byColumn.with(o.By), amountColumn.with(o.Charged),
@@ -112,8 +114,8 @@ type basketRow struct {
 	Unit string `json:"unit"`
 }
 
-func basketRows(v *View, p *rowPage) error {
-	return eachOrder(v, p, true, func(o OrderA) {
+func basketRows(pr *Presenter, p *rowPage) error {
+	return eachOrder(pr, p, true, func(o OrderResponse) {
 		for _, m := range o.Members {
 			for _, s := range m.Shares {
 				p.add(basketRow{o.ID, o.Title, s, o.Unit})
@@ -155,15 +157,15 @@ type standingLine struct {
 	Measure   string `json:"measure,omitempty"` // what one piece must be, such as "500 ml"
 }
 
-func standingRows(v *View, p *rowPage) error {
-	for key, s := range v.State.Orders.Standing.All() {
-		r := standingRow{Who: v.who(key.Of), Series: s.Series, Unit: s.Unit}
+func standingRows(pr *Presenter, p *rowPage) error {
+	for key, s := range pr.State.Orders.Standing.All() {
+		r := standingRow{Who: pr.who(key.Of), Series: s.Series, Unit: s.Unit}
 		for _, l := range s.Lines {
-			r.Lines = append(r.Lines, standingLine{l.Code, l.Count, l.Tolerance, v.amount(l.MaxPrice, s.Unit), ""})
+			r.Lines = append(r.Lines, standingLine{l.Code, l.Count, l.Tolerance, pr.amount(l.MaxPrice, s.Unit), ""})
 		}
-		if terms := v.State.Orders.TermsOf(key); len(terms.Packs) == len(s.Lines) {
-			r.MaxTotal, r.OrdersLeft = v.amount(terms.MaxTotal, s.Unit), &terms.Orders
-			r.Supplier = v.optionalWho(terms.Supplier)
+		if terms := pr.State.Orders.TermsOf(key); len(terms.Packs) == len(s.Lines) {
+			r.MaxTotal, r.OrdersLeft = pr.amount(terms.MaxTotal, s.Unit), &terms.Orders
+			r.Supplier = pr.optionalWho(terms.Supplier)
 			for i, pack := range terms.Packs {
 				r.Lines[i].Measure = pack.Measure
 			}

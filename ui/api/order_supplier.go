@@ -29,13 +29,13 @@ type (
 		Email    string     `json:"email,omitempty"`   // where orders are sent
 	}
 
-	// SuppliersA lists all suppliers by name.
-	SuppliersA struct {
+	// SuppliersResponse lists all suppliers by name.
+	SuppliersResponse struct {
 		Suppliers []Supplier `json:"suppliers"`
 	}
 
-	// CatalogueQ requests a supplier's catalogue.
-	CatalogueQ struct {
+	// CatalogueRequest requests a supplier's catalogue.
+	CatalogueRequest struct {
 		Supplier string `json:"supplier"`           // a name or an ID prefix
 		Search   string `json:"search,omitempty"`   // only articles that have all these words
 		Category string `json:"category,omitempty"` // only articles of this category
@@ -44,22 +44,22 @@ type (
 		Limit    int    `json:"limit,omitempty"`    // the most articles to return; 0 returns all
 	}
 
-	// CatalogueA is a supplier with its articles.
-	CatalogueA struct {
+	// CatalogueResponse is a supplier with its articles.
+	CatalogueResponse struct {
 		Supplier   Supplier  `json:"supplier"`
 		Articles   []Article `json:"articles"`
 		Matching   int       `json:"matching"`   // the number of articles before the offset and the limit apply
 		Categories []string  `json:"categories"` // of the whole catalogue
 	}
 
-	// ImportCatalogueQ updates catalogues from a price list.
-	ImportCatalogueQ struct {
+	// ImportCatalogueRequest updates catalogues from a price list.
+	ImportCatalogueRequest struct {
 		wish.ImportCatalogue
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
-	// OpenOrderQ opens an order from a catalogue, or one for each supplier in a price list.
-	OpenOrderQ struct {
+	// OpenOrderRequest opens an order from a catalogue, or one for each supplier in a price list.
+	OpenOrderRequest struct {
 		wish.OpenOrder
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
@@ -79,7 +79,7 @@ type (
 		Changed  []ArticleChange `json:"changed"`
 		Removed  []Article       `json:"removed"`
 		Same     int             `json:"same"`
-		Examples []*Said         `json:"examples,omitempty"` // a few articles in words, before markup
+		Examples []*Localized    `json:"examples,omitempty"` // a few articles in words, before markup
 
 		Orders    []OrderUpdate   `json:"orders,omitempty"`    // the open orders that follow the list
 		Renamed   []ArticleChange `json:"renamed,omitempty"`   // the articles in use that have a new name; see same
@@ -102,88 +102,92 @@ type (
 		Articles int        `json:"articles"`
 	}
 
-	// StockedA reports what importing a price list or opening orders did or would do.
-	StockedA struct {
+	// StockedResponse reports what importing a price list or opening orders did or would do.
+	StockedResponse struct {
 		ID         *record.ID        `json:"id,omitempty"` // the first order that was opened
 		Orders     []NewOrder        `json:"orders"`
 		Catalogues []CatalogueChange `json:"catalogues"`
-		Notes      []*Said           `json:"notes,omitempty"`   // guesses and skipped rows
+		Notes      []*Localized      `json:"notes,omitempty"`   // guesses and skipped rows
 		Columns    []listing.Column  `json:"columns,omitempty"` // how each column of an imported table was read
-		ShutOut    *Said             `json:"shut_out,omitempty"`
+		ShutOut    *Localized        `json:"shut_out,omitempty"`
 	}
 )
 
-func describeSupplier(v *View, s order.Supplier) Supplier {
-	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
-	_, note := desk.SupplierNote(v.State, s.ID)
-	_, email := desk.SupplierEmail(v.State, s.ID)
-	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), v.amount(owed, s.Unit),
-		v.State.Orders.IsOwn(s.ID), note, email}
+func describeSupplier(pr *Presenter, s order.Supplier) Supplier {
+	owed := pr.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
+	_, note := desk.SupplierNote(pr.State, s.ID)
+	_, email := desk.SupplierEmail(pr.State, s.ID)
+	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), pr.amount(owed, s.Unit),
+		pr.State.Orders.IsOwn(s.ID), note, email}
 }
 
-func listSuppliers(v *View, _ Nothing) (SuppliersA, error) {
-	out, byName := SuppliersA{[]Supplier{}}, words.Order()
-	for _, s := range v.State.Orders.Suppliers.All() {
-		out.Suppliers = append(out.Suppliers, describeSupplier(v, s))
+func listSuppliers(pr *Presenter, _ Nothing) (SuppliersResponse, error) {
+	out, byName := SuppliersResponse{[]Supplier{}}, words.Order()
+	for _, s := range pr.State.Orders.Suppliers.All() {
+		out.Suppliers = append(out.Suppliers, describeSupplier(pr, s))
 	}
 	slices.SortStableFunc(out.Suppliers, func(a, b Supplier) int { return byName(a.Name, b.Name) })
 	return out, nil
 }
 
-func describeArticles(v *View, all []order.Article, unit string) []Article {
+func describeArticles(pr *Presenter, all []order.Article, unit string) []Article {
 	out := make([]Article, len(all))
 	for i, a := range all {
-		out[i] = describeArticle(v, a, unit)
+		out[i] = describeArticle(pr, a, unit)
 	}
 	return out
 }
 
-func describeArticleChanges(v *View, pairs [][2]order.Article, unit string) []ArticleChange {
+func describeArticleChanges(pr *Presenter, pairs [][2]order.Article, unit string) []ArticleChange {
 	out := make([]ArticleChange, len(pairs))
 	for i, pair := range pairs {
-		out[i] = ArticleChange{describeArticle(v, pair[0], unit), describeArticle(v, pair[1], unit)}
+		out[i] = ArticleChange{describeArticle(pr, pair[0], unit), describeArticle(pr, pair[1], unit)}
 	}
 	return out
 }
 
 // catalogueCommand is a command that keeps its report.
 type catalogueCommand struct {
-	plan func(*wish.Author) ([]wish.Statement, wish.Stocking, error)
+	plan func(*wish.Author) ([]wish.Unsigned, wish.Stocking, error)
 	out  wish.Stocking
 }
 
-func (w *catalogueCommand) Statements(a *wish.Author) (all []wish.Statement, err error) {
-	all, w.out, err = w.plan(a)
+func (cmd *catalogueCommand) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+	all, cmd.out, err = cmd.plan(a)
 	return all, err
 }
 
-func (s *Server) importCatalogue(ctx context.Context, q ImportCatalogueQ) (StockedA, error) {
+func (s *Server) importCatalogue(ctx context.Context, q ImportCatalogueRequest) (StockedResponse, error) {
 	return s.runCatalogueCommand(ctx, &catalogueCommand{plan: q.Plan}, q.Look)
 }
 
-func (s *Server) openOrder(ctx context.Context, q OpenOrderQ) (StockedA, error) {
+func (s *Server) openOrder(ctx context.Context, q OpenOrderRequest) (StockedResponse, error) {
 	return s.runCatalogueCommand(ctx, &catalogueCommand{plan: q.Plan}, q.Look)
 }
 
 // runCatalogueCommand executes or previews a command, and reports its result.
-func (s *Server) runCatalogueCommand(ctx context.Context, w *catalogueCommand, look bool) (out StockedA, err error) {
-	err = s.doOrTry(ctx, w, look, func(v *View, ids []record.ID) { out = describeCatalogueImport(v, w.out, ids) })
+func (s *Server) runCatalogueCommand(
+	ctx context.Context, cmd *catalogueCommand, look bool,
+) (out StockedResponse, err error) {
+	err = s.doOrTry(ctx, cmd, look, func(pr *Presenter, ids []record.ID) {
+		out = describeCatalogueImport(pr, cmd.out, ids)
+	})
 	return out, err
 }
 
-func describeCatalogueImport(v *View, plan wish.Stocking, ids []record.ID) StockedA {
-	out := StockedA{Orders: []NewOrder{}, Catalogues: []CatalogueChange{}, ShutOut: v.localize(v.ShutOut),
+func describeCatalogueImport(pr *Presenter, plan wish.Stocking, ids []record.ID) StockedResponse {
+	out := StockedResponse{Orders: []NewOrder{}, Catalogues: []CatalogueChange{}, ShutOut: pr.localize(pr.ShutOut),
 		Columns: plan.File.Columns}
 	for _, o := range plan.Orders {
 		out.Orders = append(out.Orders, NewOrder{Title: o.Title, Articles: len(o.Articles)})
 	}
-	h, n := v.Coop.History(), 0
+	h, n := pr.Coop.History(), 0
 	for _, id := range ids {
 		if ref, held := h.Find(id); !held || h.At(ref).Kind != order.KindOpen {
 			continue
 		}
 		if n == len(out.Orders) { // a repeated command has no plan
-			o, _ := v.State.Orders.Orders.Get(id)
+			o, _ := pr.State.Orders.Orders.Get(id)
 			out.Orders = append(out.Orders, NewOrder{Title: o.Title, Articles: int(o.Articles)})
 		}
 		out.Orders[n].ID, out.ID = new(id), cmp.Or(out.ID, new(id))
@@ -192,29 +196,29 @@ func describeCatalogueImport(v *View, plan wish.Stocking, ids []record.ID) Stock
 	for _, c := range plan.Catalogues {
 		unit := c.Supplier.Unit
 		change := CatalogueChange{Supplier: Who{c.Supplier.ID, c.Supplier.Name}, New: c.New, Unit: unit, Same: c.Same,
-			Added: describeArticles(v, c.Added, unit), Removed: describeArticles(v, c.Removed, unit),
-			Changed: describeArticleChanges(v, c.Changed, unit), Renamed: describeArticleChanges(v, c.Renamed, unit),
+			Added: describeArticles(pr, c.Added, unit), Removed: describeArticles(pr, c.Removed, unit),
+			Changed: describeArticleChanges(pr, c.Changed, unit), Renamed: describeArticleChanges(pr, c.Renamed, unit),
 			Respelled: c.Respelled}
 		for _, u := range c.Orders {
 			change.Orders = append(change.Orders, OrderUpdate{u.Order.ID, u.Order.Title, u.Skipped,
-				describeArticleChanges(v, u.Changed, unit), describeArticles(v, u.Removed, unit)})
+				describeArticleChanges(pr, u.Changed, unit), describeArticles(pr, u.Removed, unit)})
 		}
 		for _, a := range c.Examples {
-			change.Examples = append(change.Examples, v.ArticleInWords(a, unit))
+			change.Examples = append(change.Examples, pr.ArticleInWords(a, unit))
 		}
 		out.Catalogues = append(out.Catalogues, change)
 	}
-	out.Notes = appendEach(out.Notes, plan.Notes, v.localize)
+	out.Notes = appendEach(out.Notes, plan.Notes, pr.localize)
 	return out
 }
 
 // Alters reports whether any existing article is changed or removed.
-func (s StockedA) Alters() bool {
+func (s StockedResponse) Alters() bool {
 	return slices.ContainsFunc(s.Catalogues, func(c CatalogueChange) bool { return len(c.Changed)+len(c.Removed) > 0 })
 }
 
 // ReviewCatalogue reports what importing a price list would change. The plan has the file even if there is an error.
-func (v *View) ReviewCatalogue(w wish.ImportCatalogue) (StockedA, wish.Stocking, error) {
-	_, plan, err := w.Plan(&wish.Author{Desk: v.Desk})
-	return describeCatalogueImport(v, plan, nil), plan, err
+func (pr *Presenter) ReviewCatalogue(cmd wish.ImportCatalogue) (StockedResponse, wish.Stocking, error) {
+	_, plan, err := cmd.Plan(&wish.Author{View: pr.View})
+	return describeCatalogueImport(pr, plan, nil), plan, err
 }

@@ -14,14 +14,14 @@ import (
 	"coop/ui/words"
 )
 
-func getCatalogue(v *View, q CatalogueQ) (out CatalogueA, err error) {
-	s, err := v.FindSupplier(q.Supplier)
+func getCatalogue(pr *Presenter, q CatalogueRequest) (out CatalogueResponse, err error) {
+	s, err := pr.FindSupplier(q.Supplier)
 	if err != nil {
 		return out, err
 	}
 	search, chosen := listing.NewQuery(q.Search, ""), map[string]bool{} // by category
 	matching := make([]order.Article, 0, s.Articles)
-	for a := range v.State.Orders.Catalogue(s.ID) {
+	for a := range pr.State.Orders.Catalogue(s.ID) {
 		if _, seen := chosen[a.Category]; !seen {
 			chosen[a.Category] = q.Category == "" || text.Same(a.Category, q.Category)
 		}
@@ -30,7 +30,7 @@ func getCatalogue(v *View, q CatalogueQ) (out CatalogueA, err error) {
 		}
 	}
 	byName, ranks := words.Order(), map[string]int{}
-	out = CatalogueA{Supplier: describeSupplier(v, s), Matching: len(matching), Categories: []string{}}
+	out = CatalogueResponse{Supplier: describeSupplier(pr, s), Matching: len(matching), Categories: []string{}}
 	for rank, category := range slices.SortedFunc(maps.Keys(chosen), byName) {
 		ranks[category] = rank
 		if category != "" {
@@ -53,9 +53,9 @@ func getCatalogue(v *View, q CatalogueQ) (out CatalogueA, err error) {
 		}
 		return cmp.Or(byName(a.Name, b.Name), strings.Compare(a.Code, b.Code))
 	})
-	out.Articles = describeArticles(v, matching[from:to], s.Unit)
+	out.Articles = describeArticles(pr, matching[from:to], s.Unit)
 	for i := range out.Articles {
-		v.addDetails(&out.Articles[i], s.ID, matching[from+i])
+		pr.addDetails(&out.Articles[i], s.ID, matching[from+i])
 	}
 	return out, nil
 }
@@ -80,7 +80,7 @@ func sortRange[T any](all []T, from, to int, compare func(a, b *T) int) {
 }
 
 // ArticleInWords says how the supplier sells an article, and what a member pays for it before any markup.
-func (v *View) ArticleInWords(a order.Article, unit string) *Said {
+func (pr *Presenter) ArticleInWords(a order.Article, unit string) *Localized {
 	money := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: unit} }
 	pack, quantity := reason.New("supplier/pack-piece"), a.Case
 	switch {
@@ -108,10 +108,10 @@ func (v *View) ArticleInWords(a order.Article, unit string) *Said {
 	if a.Deposit > 0 {
 		pays = reason.New("supplier/pays-deposit", pays, money(a.GrossDeposit()))
 	}
-	return v.localize(reason.New("supplier/example", a.Name, pack, cost, pays))
+	return pr.localize(reason.New("supplier/example", a.Name, pack, cost, pays))
 }
 
 // CatalogueArticle describes an article whose prices are in unit.
-func (v *View) CatalogueArticle(a order.Article, unit string) Article {
-	return describeArticle(v, a, unit)
+func (pr *Presenter) CatalogueArticle(a order.Article, unit string) Article {
+	return describeArticle(pr, a, unit)
 }

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // supplierCommands lists the commands for suppliers and their catalogues.
-var supplierCommands = []Wish{
+var supplierCommands = []CommandSpec{
 	declareCommand[wish.AddCatalogueArticle]("add-catalogue-article", "add an article to a catalogue, as a buyer"),
 	declareCommand[wish.EditCatalogueArticle]("edit-catalogue-article", "change an article of a catalogue, as a buyer"),
 	declareCommand[wish.RemoveCatalogueArticles]("remove-catalogue-articles",

@@ -34,34 +34,34 @@ type (
 		At    time.Time `json:"at"`
 	}
 
-	// OrderDatesA lists the deadlines of open orders and the user's pickups from today on, earliest first.
-	OrderDatesA struct {
+	// OrderDatesResponse lists the deadlines of open orders and the user's pickups from today on, earliest first.
+	OrderDatesResponse struct {
 		Dates []OrderDate `json:"dates"`
 	}
 )
 
 // OrderTerms returns an order without its articles and baskets.
-func (v *View) OrderTerms(typed string) (Order, error) {
-	o, err := desk.FindOrder(v.State, typed)
+func (pr *Presenter) OrderTerms(typed string) (Order, error) {
+	o, err := desk.FindOrder(pr.State, typed)
 	if err != nil {
 		return Order{}, err
 	}
-	return v.order(o), nil
+	return pr.order(o), nil
 }
 
 // RepeatingOrders returns the repeating orders that have no successor yet, latest first.
-func (v *View) RepeatingOrders() (all []Order) {
-	for o := range v.State.NextOrders(v.SeriesNow()) {
-		all = append(all, v.order(o))
+func (pr *Presenter) RepeatingOrders() (all []Order) {
+	for o := range pr.State.NextOrders(pr.SeriesNow()) {
+		all = append(all, pr.order(o))
 	}
 	return all
 }
 
 // addRepetition says how an order continues an earlier one, and how it is continued.
-func addRepetition(v *View, out *Order, o order.Order) {
-	plan := v.State.Orders.PlanOf(o.ID)
+func addRepetition(pr *Presenter, out *Order, o order.Order) {
+	plan := pr.State.Orders.PlanOf(o.ID)
 	out.Follows, out.FollowedBy = idOf(plan.Follows), idOf(plan.Next)
-	switch s := v.State.Orders.ScheduleOf(o.ID); {
+	switch s := pr.State.Orders.ScheduleOf(o.ID); {
 	case s.InMonth == order.LastInMonth:
 		out.Every = "month-end"
 	case s.InMonth > 0:
@@ -69,18 +69,18 @@ func addRepetition(v *View, out *Order, o order.Order) {
 	case s.Weeks > 1:
 		out.Every = strconv.Itoa(int(s.Weeks))
 	}
-	out.Breaks = optionalList(convertAll(v.ComingBreaks(o), func(b order.Break) OrderBreak {
+	out.Breaks = optionalList(convertAll(pr.ComingBreaks(o), func(b order.Break) OrderBreak {
 		return OrderBreak{b.First, b.Last}
 	}))
-	if next, ok := v.State.NextOrder(o, v.SeriesNow()); ok {
+	if next, ok := pr.State.NextOrder(o, pr.SeriesNow()); ok {
 		out.Repeat = &OrderRepeat{next.Body.Title, next.Opens.UTC(), *timeOf(next.Body.ClosesAt),
 			timeOf(next.Body.Pickup)}
 	}
 }
 
-func listOrderDates(v *View, _ Nothing) (OrderDatesA, error) {
-	out := OrderDatesA{[]OrderDate{}}
-	for _, d := range v.OrderDates() {
+func listOrderDates(pr *Presenter, _ Nothing) (OrderDatesResponse, error) {
+	out := OrderDatesResponse{[]OrderDate{}}
+	for _, d := range pr.OrderDates() {
 		what := "closes"
 		if d.Pickup {
 			what = "pickup"
@@ -92,18 +92,18 @@ func listOrderDates(v *View, _ Nothing) (OrderDatesA, error) {
 
 // writeOrderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such,
 // so that importing the file again removes them.
-func writeOrderEvents(w *ical.Writer, v *View) {
-	for o := range v.RecentOrders() {
+func writeOrderEvents(w *ical.Writer, pr *Presenter) {
+	for o := range pr.RecentOrders() {
 		more := []string{"DESCRIPTION:" + ical.Text(o.Note)}
 		if o.Status == order.Cancelled || o.Status == order.Failed {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 		}
 		add := func(kind string, millis int64, label *reason.Reason) {
 			if at := time.UnixMilli(millis).UTC(); at.After(w.Oldest()) {
-				w.Event(kind, o.ID, "DTSTART:"+at.Format(ical.TimeFormat), v.label(label)+": "+o.Title, more...)
+				w.Event(kind, o.ID, "DTSTART:"+at.Format(ical.TimeFormat), pr.label(label)+": "+o.Title, more...)
 			}
 		}
 		add("order", o.ClosesAt, reason.New("order/event-closes"))
-		add("pickup", v.State.Orders.PlanOf(o.ID).Pickup, reason.New("order/event-pickup"))
+		add("pickup", pr.State.Orders.PlanOf(o.ID).Pickup, reason.New("order/event-pickup"))
 	}
 }

@@ -17,14 +17,14 @@ import (
 )
 
 type (
-	// PickupQ requests the packing list of a pickup day.
-	PickupQ struct {
+	// PickupRequest requests the packing list of a pickup day.
+	PickupRequest struct {
 		// a local day such as 2030-05-17; by default the next pickup day from today on, or else the latest
 		Day string `json:"day,omitempty"`
 	}
 
-	// PickupA is one packing list for all orders that are collected on a day.
-	PickupA struct {
+	// PickupResponse is one packing list for all orders that are collected on a day.
+	PickupResponse struct {
 		Day      string         `json:"day"`
 		Previous string         `json:"previous,omitempty"` // the pickup day before it
 		Next     string         `json:"next,omitempty"`     // the pickup day after it
@@ -48,9 +48,9 @@ type (
 		Shelf bool   `json:"shelf,omitempty"` // whether a customer gets it from the shelf; order is then zero
 	}
 
-	// PickupFileQ requests the packing list of a pickup day as a spreadsheet.
-	PickupFileQ struct {
-		PickupQ
+	// PickupFileRequest requests the packing list of a pickup day as a spreadsheet.
+	PickupFileRequest struct {
+		PickupRequest
 		Format       string `json:"format,omitempty"`        // csv, which is the default, or xlsx
 		DecimalComma bool   `json:"decimal_comma,omitempty"` // write CSV with decimal commas and semicolons
 	}
@@ -59,10 +59,10 @@ type (
 func pickupDay(at time.Time) string { return at.Local().Format(time.DateOnly) }
 
 // pickupDays returns the orders by their local pickup day.
-func pickupDays(v *View) map[string][]order.Order {
+func pickupDays(pr *Presenter) map[string][]order.Order {
 	days := map[string][]order.Order{}
-	for o := range v.State.Orders.Latest() {
-		if at, ok := v.PickupOf(o); ok {
+	for o := range pr.State.Orders.Latest() {
+		if at, ok := pr.PickupOf(o); ok {
 			day := pickupDay(at)
 			days[day] = append(days[day], o)
 		}
@@ -70,14 +70,14 @@ func pickupDays(v *View) map[string][]order.Order {
 	return days
 }
 
-func getPickup(v *View, q PickupQ) (out PickupA, err error) {
-	byDay := pickupDays(v)
+func getPickup(pr *Presenter, q PickupRequest) (out PickupResponse, err error) {
+	byDay := pickupDays(pr)
 	days := slices.Sorted(maps.Keys(byDay))
 	if out.Day = strings.TrimSpace(q.Day); out.Day == "" {
 		if len(days) == 0 {
 			return out, reason.New("order/no-pickups")
 		}
-		at, _ := slices.BinarySearch(days, v.Today().String())
+		at, _ := slices.BinarySearch(days, pr.Today().String())
 		out.Day = days[min(at, len(days)-1)]
 	}
 	chosen, err := parse.Day(out.Day)
@@ -94,21 +94,21 @@ func getPickup(v *View, q PickupQ) (out PickupA, err error) {
 	}
 	orders := byDay[out.Day]
 	slices.SortFunc(orders, func(a, b order.Order) int {
-		first, _ := v.PickupOf(a)
-		second, _ := v.PickupOf(b)
+		first, _ := pr.PickupOf(a)
+		second, _ := pr.PickupOf(b)
 		return cmp.Or(first.Compare(second), cmp.Compare(a.Number, b.Number))
 	})
-	err = out.addOrders(v, orders)
+	err = out.addOrders(pr, orders)
 	return out, err
 }
 
 // addOrders merges the orders' shares by member, and adds what their customers get from the shelf.
-func (p *PickupA) addOrders(v *View, orders []order.Order) error {
+func (p *PickupResponse) addOrders(pr *Presenter, orders []order.Order) error {
 	p.Orders, p.Members = []Order{}, []PickupMember{}
 	lines, notes := map[Who][]PickupLine{}, map[Who]string{}
 	var sales []Sale
 	for _, o := range orders {
-		full, err := getOrder(v, OrderQ{ID: o.ID.String(), Members: true})
+		full, err := getOrder(pr, OrderRequest{ID: o.ID.String(), Members: true})
 		if err != nil {
 			return err
 		}
@@ -120,17 +120,17 @@ func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 			}
 		}
 	}
-	for _, x := range v.shelfSales(p.Day, sales) {
+	for _, x := range pr.shelfSales(p.Day, sales) {
 		m := x.Packed()
-		sold, _ := v.State.Sales.Sales.Get(x.ID)
+		sold, _ := pr.State.Sales.Sales.Get(x.ID)
 		for i, l := range x.Lines {
 			if l.Order == nil {
 				g, value := sold.Lines[i].Goods, sold.Lines[i].Value
 				price, _ := arith.MulDiv(value, g.Per, g.Quantity, arith.HalfUp)
 				s := Share{Who: m.Who, Code: l.Code, Name: l.Title, Weighed: l.Weighed, Count: l.Quantity,
-					Tolerance: "0", Quantity: l.Quantity, Price: v.amount(price, x.Unit),
-					Charge: v.amount(value, x.Unit), Refunded: "0", Reference: x.Reference}
-				line := PickupLine{Title: v.label(reason.New("order/from-shelf")), Share: s, Unit: x.Unit, Shelf: true}
+					Tolerance: "0", Quantity: l.Quantity, Price: pr.amount(price, x.Unit),
+					Charge: pr.amount(value, x.Unit), Refunded: "0", Reference: x.Reference}
+				line := PickupLine{Title: pr.label(reason.New("order/from-shelf")), Share: s, Unit: x.Unit, Shelf: true}
 				lines[m.Who], notes[m.Who] = append(lines[m.Who], line), m.Note
 			}
 		}
@@ -145,10 +145,10 @@ func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 	return nil
 }
 
-func getPickupFile(v *View, q PickupFileQ) (OrderFileA, error) {
-	p, err := getPickup(v, q.PickupQ)
+func getPickupFile(pr *Presenter, q PickupFileRequest) (OrderFileResponse, error) {
+	p, err := getPickup(pr, q.PickupRequest)
 	if err != nil {
-		return OrderFileA{}, err
+		return OrderFileResponse{}, err
 	}
 	text, number := sheet.Text, sheet.Number
 	tab := sheet.Tab{Name: p.Day, Header: []string{"member", "order", "code", "article", "ordered", "quantity",

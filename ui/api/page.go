@@ -60,8 +60,8 @@ func newPager[T any](q Page, order func(a, b T) int, find func(typed string) (T,
 }
 
 // findIn binds a lookup to the state of a view, for [newPager].
-func findIn[T any](v *View, find func(*coop.State, string) (T, error)) func(string) (T, error) {
-	return func(typed string) (T, error) { return find(v.State, typed) }
+func findIn[T any](pr *Presenter, find func(*coop.State, string) (T, error)) func(string) (T, error) {
+	return func(typed string) (T, error) { return find(pr.State, typed) }
 }
 
 func (p *pager[T]) offer(row T) {
@@ -111,14 +111,14 @@ func convertPage[T, A any](p *pager[T], show func(T) A, id func(A) record.ID) (a
 
 // pageByRank converts one page of rows that come newest first, and returns the cursor of the next page or "".
 func pageByRank[T, A any](
-	v *View, q Page, all iter.Seq[T], find func(*coop.State, string) (T, error), key func(T) (int64, record.ID),
+	pr *Presenter, q Page, all iter.Seq[T], find func(*coop.State, string) (T, error), key func(T) (int64, record.ID),
 	show func(T) A,
 ) (shown []A, next string, err error) {
 	page, err := newPager(q, func(a, b T) int {
 		rankA, idA := key(a)
 		rankB, idB := key(b)
 		return cmp.Or(cmp.Compare(rankB, rankA), idB.Compare(idA))
-	}, findIn(v, find))
+	}, findIn(pr, find))
 	if err != nil {
 		return []A{}, "", err
 	}

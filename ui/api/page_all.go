@@ -32,8 +32,8 @@ func mergePages(q, all any, ask func() (any, error)) error {
 // compiled again for every route.
 //
 //go:noinline
-func (r Route[Q, A]) Whole(v *View, q Q) (all A, err error) {
-	err = mergePages(&q, &all, func() (any, error) { return r.Answer(v, q) })
+func (r Route[Q, A]) Whole(pr *Presenter, q Q) (all A, err error) {
+	err = mergePages(&q, &all, func() (any, error) { return r.Answer(pr, q) })
 	return all, err
 }
 

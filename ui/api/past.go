@@ -15,12 +15,12 @@ import (
 )
 
 type (
-	// PastsA lists the other co-ops whose history was imported on this computer.
-	PastsA struct {
+	// PastsResponse lists the other co-ops whose history was imported on this computer.
+	PastsResponse struct {
 		Coops []archive.Label `json:"coops"`
 	}
-	// PastA is one imported history, recomputed from its signed records: its listings and its committed state.
-	PastA struct {
+	// PastResponse is one imported history, recomputed from its signed records: its listings and its committed state.
+	PastResponse struct {
 		Books     Audited     `json:"books"`
 		People    []Member    `json:"people"`
 		Proposals []Proposal  `json:"proposals"`
@@ -33,7 +33,7 @@ type (
 // maxPastMiB limits the size of an imported history file, because it is verified in memory.
 const maxPastMiB = 256
 
-// CheckPastSize returns an error if a file of size bytes is too large for [ImportPastR].
+// CheckPastSize returns an error if a file of size bytes is too large for [ImportPastRoute].
 func CheckPastSize(size int64) error {
 	if size > maxPastMiB<<20 {
 		return reason.New("past/large", maxPastMiB)
@@ -70,7 +70,7 @@ func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l a
 	if err != nil {
 		return l, err
 	}
-	switch own, _, err := s.node.Courier().Have(ctx); {
+	switch own, _, err := s.node.FileSyncer().Have(ctx); {
 	case err != nil:
 		return l, err
 	case own == p.Books.Coop:
@@ -84,7 +84,7 @@ func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l a
 }
 
 // readImportedHistory verifies an export, whatever its subject, and returns its full contents.
-func (s *Server) readImportedHistory(file []byte) (out PastA, err error) {
+func (s *Server) readImportedHistory(file []byte) (out PastResponse, err error) {
 	if format0.IsEvidence(file) {
 		_, v, err := examineFormat0(file, s.plainSpeaker)
 		if err != nil {
@@ -99,46 +99,46 @@ func (s *Server) readImportedHistory(file []byte) (out PastA, err error) {
 	case err != nil:
 		return out, reason.New("past/unsound", err)
 	}
-	v := committedView(report.Coop, s.plainSpeaker)
-	people, _ := Whole(MembersQ{Gone: true}, v.members) // these queries name nothing, so they cannot fail
-	proposals, _ := Whole(ProposalsQ{}, v.proposals)
-	listings, _ := Whole(ListingsQ{All: true}, v.listings)
-	out = PastA{People: people.Members, Proposals: proposals.Proposals, Listings: listings.Listings}
+	pr := committedView(report.Coop, s.plainSpeaker)
+	people, _ := Whole(MembersRequest{Gone: true}, pr.members) // these queries name nothing, so they cannot fail
+	proposals, _ := Whole(ProposalsRequest{}, pr.proposals)
+	listings, _ := Whole(ListingsRequest{All: true}, pr.listings)
+	out = PastResponse{People: people.Members, Proposals: proposals.Proposals, Listings: listings.Listings}
 	for i, p := range out.Proposals {
-		out.Proposals[i], _ = getProposal(v, IDQ{ID: p.ID.String()})
+		out.Proposals[i], _ = getProposal(pr, IDRequest{ID: p.ID.String()})
 	}
 	for i, l := range out.Listings {
-		out.Listings[i].Comments, out.Listings[i].MoreComments = v.comments(l.ID)
+		out.Listings[i].Comments, out.Listings[i].MoreComments = pr.comments(l.ID)
 	}
-	out.Drafts = v.pastDrafts()
-	if out.Books, err = v.auditReport(report, aboutLedger); err != nil {
+	out.Drafts = pr.pastDrafts()
+	if out.Books, err = pr.auditReport(report, aboutLedger); err != nil {
 		return out, err
 	}
-	v.Now = out.Books.Latest // whether a shift or a meeting had begun depends on it
-	v.Lately = new(desk.Lately)
-	out.Tables, err = v.pastTables()
+	pr.Now = out.Books.Latest // whether a shift or a meeting had begun depends on it
+	pr.Cache = new(desk.NotificationCache)
+	out.Tables, err = pr.pastTables()
 	return out, err
 }
 
 // pastDrafts returns the texts that no proposal names, in full.
-func (v *View) pastDrafts() []Draft {
+func (pr *Presenter) pastDrafts() []Draft {
 	drafts, proposed := []Draft{}, map[record.ID]bool{}
-	for _, p := range v.State.Proposals.Proposals.All() {
+	for _, p := range pr.State.Proposals.Proposals.All() {
 		proposed[p.Doc] = true
 	}
-	for id, t := range v.State.Texts.All() {
+	for id, t := range pr.State.Texts.All() {
 		if !proposed[id] {
-			drafts = append(drafts, Draft{ID: id, Title: t.Title, Text: t.Text, Owner: v.who(t.Owner)})
+			drafts = append(drafts, Draft{ID: id, Title: t.Title, Text: t.Text, Owner: pr.who(t.Owner)})
 		}
 	}
 	return drafts
 }
 
-func (s *Server) pasts(context.Context, Nothing) (PastsA, error) {
-	return PastsA{s.node.Past.All()}, nil
+func (s *Server) pasts(context.Context, Nothing) (PastsResponse, error) {
+	return PastsResponse{s.node.Past.All()}, nil
 }
 
-func (s *Server) past(_ context.Context, q IDQ) (out PastA, err error) {
+func (s *Server) past(_ context.Context, q IDRequest) (out PastResponse, err error) {
 	l, err := s.node.Past.Find(q.ID)
 	if err != nil {
 		return out, err
@@ -150,7 +150,7 @@ func (s *Server) past(_ context.Context, q IDQ) (out PastA, err error) {
 	return s.readImportedHistory(file)
 }
 
-func (s *Server) removePast(_ context.Context, q IDQ) (archive.Label, error) {
+func (s *Server) removePast(_ context.Context, q IDRequest) (archive.Label, error) {
 	l, err := s.node.Past.Find(q.ID)
 	if err != nil {
 		return l, err

@@ -34,8 +34,8 @@ type (
 		Time       time.Time   `json:"time"`
 		Status     string      `json:"status"`
 		Answer     string      `json:"answer,omitempty"`  // the note given when it was accepted, declined or cancelled
-		Minuted    bool        `json:"minuted"`           // whether its status is committed
-		Waits      *Said       `json:"waits,omitempty"`   // what it waits for, if it is not committed
+		Committed  bool        `json:"minuted"`           // whether its status is committed
+		Waits      *Localized  `json:"waits,omitempty"`   // what it waits for, if it is not committed
 		Purpose    string      `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 		Cause      *Cause      `json:"cause,omitempty"`   // set if the rules made it, as for an order
 
@@ -49,7 +49,7 @@ type (
 		// the decided payment that corrects it, or that paid it after it was declined or cancelled
 		Decided *record.ID `json:"decided,omitempty"`
 		// set if it is a waiting slip that may have been paid in another way
-		Doubt *Said `json:"doubt,omitempty"`
+		Doubt *Localized `json:"doubt,omitempty"`
 		// the recipient's address if they are in another co-op; To is then the account with the network
 		Address string `json:"address,omitempty"`
 		// Only a single payment between co-ops has these: where its recipient can send it back, how much of it was sent
@@ -68,8 +68,8 @@ type (
 		From []Who  `json:"from"` // the payers whom it covers; empty for everyone
 	}
 
-	// PaymentsQ requests payments and payment requests, latest first.
-	PaymentsQ struct {
+	// PaymentsRequest requests payments and payment requests, latest first.
+	PaymentsRequest struct {
 		Who    string `json:"who,omitempty"`
 		Unit   string `json:"unit,omitempty"`
 		Status string `json:"status,omitempty"` // such as pending or accepted
@@ -79,14 +79,14 @@ type (
 		Page
 	}
 
-	// PaymentsA is a page of payments and payment requests.
-	PaymentsA struct {
+	// PaymentsResponse is a page of payments and payment requests.
+	PaymentsResponse struct {
 		Payments []Payment `json:"payments"`
 		Next     string    `json:"next,omitempty"`
 	}
 
-	// RulesA holds the user's auto-accept rule.
-	RulesA struct {
+	// RulesResponse holds the user's auto-accept rule.
+	RulesResponse struct {
 		Rules []Rule `json:"rules"`
 	}
 )
@@ -96,12 +96,12 @@ func newestPaymentFirst(a, b ledger.Payment) int {
 	return cmp.Or(cmp.Compare(b.Number, a.Number), a.ID.Compare(b.ID))
 }
 
-func listPayments(v *View, q PaymentsQ) (out PaymentsA, err error) {
-	who, fits, err := v.paymentFilter(q)
+func listPayments(pr *Presenter, q PaymentsRequest) (out PaymentsResponse, err error) {
+	who, fits, err := pr.paymentFilter(q)
 	if err != nil {
 		return out, err
 	}
-	page, err := newPager(q.Page, newestPaymentFirst, findIn(v, desk.FindPayment))
+	page, err := newPager(q.Page, newestPaymentFirst, findIn(pr, desk.FindPayment))
 	if err != nil {
 		return out, err
 	}
@@ -109,24 +109,24 @@ func listPayments(v *View, q PaymentsQ) (out PaymentsA, err error) {
 	if page.after != nil {
 		from = page.after.Number
 	}
-	all := v.State.Ledger.Latest(from)
+	all := pr.State.Ledger.Latest(from)
 	if q.Status == ledger.StatusPending.String() {
-		all = slices.Values(v.pendingPayments(who))
+		all = slices.Values(pr.pendingPayments(who))
 	} else if who != (record.ID{}) {
-		all = v.State.Ledger.LatestOf(who, from)
+		all = pr.State.Ledger.LatestOf(who, from)
 	}
 	page.offerSorted(filter(all, fits))
-	out.Payments, out.Next = convertPage(page, v.payment, func(row Payment) record.ID { return row.ID })
+	out.Payments, out.Next = convertPage(page, pr.payment, func(row Payment) record.ID { return row.ID })
 	return out, nil
 }
 
 // pendingPayments returns the unanswered payments and requests of an account, or of all if it is zero, latest first.
-func (v *View) pendingPayments(who record.ID) (all []ledger.Payment) {
-	for k := range v.State.Ledger.PendingOf.From(ledger.PendingKey{Member: who}) {
+func (pr *Presenter) pendingPayments(who record.ID) (all []ledger.Payment) {
+	for k := range pr.State.Ledger.PendingOf.From(ledger.PendingKey{Member: who}) {
 		if who != (record.ID{}) && k.Member != who {
 			break
 		}
-		p, _ := v.State.Ledger.Payments.Get(k.ID)
+		p, _ := pr.State.Ledger.Payments.Get(k.ID)
 		all = append(all, p)
 	}
 	slices.SortFunc(all, newestPaymentFirst)
@@ -134,15 +134,15 @@ func (v *View) pendingPayments(who record.ID) (all []ledger.Payment) {
 }
 
 // paymentFilter parses the filters of q. It returns an account that q names, or zero, and a predicate.
-func (v *View) paymentFilter(q PaymentsQ) (party record.ID, fits func(ledger.Payment) bool, err error) {
+func (pr *Presenter) paymentFilter(q PaymentsRequest) (party record.ID, fits func(ledger.Payment) bool, err error) {
 	var who, with record.ID
 	if q.Who != "" {
-		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
+		if who, err = desk.FindAccount(pr.State, q.Who); err != nil {
 			return who, nil, err
 		}
 	}
 	if q.With != "" {
-		if with, err = desk.FindAccount(v.State, q.With); err != nil {
+		if with, err = desk.FindAccount(pr.State, q.With); err != nil {
 			return who, nil, err
 		}
 	}
@@ -150,63 +150,63 @@ func (v *View) paymentFilter(q PaymentsQ) (party record.ID, fits func(ledger.Pay
 	return cmp.Or(who, with), func(p ledger.Payment) bool {
 		return (q.With == "" || p.From == with || p.To == with) &&
 			(q.Who == "" || p.From == who || p.To == who) && (q.Unit == "" || q.Unit == p.Unit) &&
-			(q.Status == "" || q.Status == p.Status.String()) && during.contains(listedAt(v, p))
+			(q.Status == "" || q.Status == p.Status.String()) && during.contains(listedAt(pr, p))
 	}, err
 }
 
-func getPayment(v *View, q IDQ) (Payment, error) {
-	p, err := desk.FindPayment(v.State, q.ID)
+func getPayment(pr *Presenter, q IDRequest) (Payment, error) {
+	p, err := desk.FindPayment(pr.State, q.ID)
 	if err != nil {
 		return Payment{}, err
 	}
-	out := v.payment(p)
-	out.ReversedBy, out.Counts = v.State.Ledger.Reversals(p), acceptedLater(v, p)
-	if v.State.Network.Steps.Has(p.ID) {
-		out.addReturns(v, p)
+	out := pr.payment(p)
+	out.ReversedBy, out.Counts = pr.State.Ledger.Reversals(p), acceptedLater(pr, p)
+	if pr.State.Network.Steps.Has(p.ID) {
+		out.addReturns(pr, p)
 	}
 	return out, nil
 }
 
-func (v *View) payment(p ledger.Payment) Payment {
+func (pr *Presenter) payment(p ledger.Payment) Payment {
 	out := Payment{
-		ID: p.ID, Asked: p.Asked, From: v.who(p.From), To: v.who(p.To), Amount: v.amount(p.Amount, p.Unit),
-		Unit: p.Unit, Sum: v.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
+		ID: p.ID, Asked: p.Asked, From: pr.who(p.From), To: pr.who(p.To), Amount: pr.amount(p.Amount, p.Unit),
+		Unit: p.Unit, Sum: pr.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
 		Status: p.Status.String(), For: idOf(p.For),
-		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: v.PaymentPurpose(p),
-		Cause: v.cause(p), Levies: paymentLevies(v, p), Acted: v.acted(p.ID, p.From), Day: statedDay(v, p),
-		Doubt: v.localize(v.SlipDoubt(p)),
+		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: pr.PaymentPurpose(p),
+		Cause: pr.cause(p), Levies: paymentLevies(pr, p), Acted: pr.acted(p.ID, p.From), Day: statedDay(pr, p),
+		Doubt: pr.localize(pr.SlipDoubt(p)),
 	}
-	out.Address = payeeAddress(v, p)
-	final := p.Reverses != record.ID{} && v.State.People.Has(member.FinalRefunds)
-	if left := v.State.Ledger.Unreturned(p); left > 0 && !final && desk.TakesRefunds(v.State, p.From) {
-		out.Left = v.amount(left, p.Unit)
+	out.Address = payeeAddress(pr, p)
+	final := p.Reverses != record.ID{} && pr.State.People.Has(member.FinalRefunds)
+	if left := pr.State.Ledger.Unreturned(p); left > 0 && !final && desk.TakesRefunds(pr.State, p.From) {
+		out.Left = pr.amount(left, p.Unit)
 	}
 	if p.Asked {
-		out.Pays, out.PaidBy, out.Acted = nil, out.Pays, v.acted(p.ID, p.To)
-		out.PayerAbsent = payerAbsence(v, p)
+		out.Pays, out.PaidBy, out.Acted = nil, out.Pays, pr.acted(p.ID, p.To)
+		out.PayerAbsent = payerAbsence(pr, p)
 	}
-	if v.State.Ledger.IsGift(p) {
+	if pr.State.Ledger.IsGift(p) {
 		out.For, out.Cause.About = nil, nil
 	}
-	out.Decided = idOf(facts.CorrectionOf(v.Desk, p))
-	if back, ok := v.State.Ledger.Returned.Get(p.ID); ok {
-		out.Returned = v.amount(back, p.Unit)
+	out.Decided = idOf(facts.CorrectionOf(pr.View, p))
+	if back, ok := pr.State.Ledger.Returned.Get(p.ID); ok {
+		out.Returned = pr.amount(back, p.Unit)
 	}
-	minuted, ok := v.State.Minuted.Ledger.Payments.Get(p.ID)
-	out.Minuted = ok && minuted.Status == p.Status
-	out.Delivery = v.actDelivery(p.ID, out.Minuted)
-	if !out.Minuted {
-		out.Waits = v.pendingReason(p.ID)
+	committed, ok := pr.State.Committed.Ledger.Payments.Get(p.ID)
+	out.Committed = ok && committed.Status == p.Status
+	out.Delivery = pr.actDelivery(p.ID, out.Committed)
+	if !out.Committed {
+		out.Waits = pr.pendingReason(p.ID)
 	}
 	return out
 }
 
 // getAutoAcceptRules returns the user's auto-accept rule.
-func getAutoAcceptRules(v *View, _ Nothing) (RulesA, error) {
-	out := RulesA{[]Rule{}}
-	clauses, _ := v.State.Ledger.Rules.Get(v.Me.ID)
+func getAutoAcceptRules(pr *Presenter, _ Nothing) (RulesResponse, error) {
+	out := RulesResponse{[]Rule{}}
+	clauses, _ := pr.State.Ledger.Rules.Get(pr.Me.ID)
 	for _, c := range clauses {
-		out.Rules = append(out.Rules, Rule{v.amount(c.Max, c.Unit), c.Unit, v.whos(c.From)})
+		out.Rules = append(out.Rules, Rule{pr.amount(c.Max, c.Unit), c.Unit, pr.whos(c.From)})
 	}
 	return out, nil
 }

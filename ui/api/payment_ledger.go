@@ -20,7 +20,7 @@ type (
 		Unit      string     `json:"unit"`
 		Balance   string     `json:"balance"`
 		Sum       string     `json:"sum"`               // the balance with its unit, for display
-		Minuted   string     `json:"minuted"`           // the balance by committed operations only
+		Committed string     `json:"minuted"`           // the balance by committed operations only
 		Reserved  string     `json:"reserved"`          // the total of outgoing payments that await acceptance
 		Limit     string     `json:"limit"`             // the credit limit
 		Available string     `json:"available"`         // how much can be paid now
@@ -50,24 +50,24 @@ type (
 )
 
 type (
-	// AccountQ requests balances.
-	AccountQ struct {
+	// AccountRequest requests balances.
+	AccountRequest struct {
 		Who string `json:"who,omitempty"` // a name, an ID prefix, or "treasury"; empty for all accounts
 		Page
 	}
-	// AccountsA is a page of balances. The page limit counts owners, each with one balance per unit.
-	AccountsA struct {
+	// AccountsResponse is a page of balances. The page limit counts owners, each with one balance per unit.
+	AccountsResponse struct {
 		Balances []Balance `json:"balances"`
 		Totals   []Total   `json:"totals,omitempty"` // one per unit, on the first page of all accounts
 		Next     string    `json:"next,omitempty"`
 	}
-	// BudgetsQ requests budget lines.
-	BudgetsQ struct {
+	// BudgetsRequest requests budget lines.
+	BudgetsRequest struct {
 		Who string `json:"who,omitempty"` // the payee; empty or "treasury" for all
 		Page
 	}
-	// BudgetsA is a page of budget lines. The page limit counts proposals, each with all its lines.
-	BudgetsA struct {
+	// BudgetsResponse is a page of budget lines. The page limit counts proposals, each with all its lines.
+	BudgetsResponse struct {
 		Budgets []Budget `json:"budgets"`
 		Next    string   `json:"next,omitempty"`
 	}
@@ -80,67 +80,67 @@ type (
 )
 
 // accounts returns the balances of one owner or a page of all.
-func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
+func (pr *Presenter) accounts(q AccountRequest) (out AccountsResponse, err error) {
 	out.Balances = []Balance{}
 	if q.Who != "" {
-		who, err := desk.FindAccount(v.State, q.Who)
+		who, err := desk.FindAccount(pr.State, q.Who)
 		if err == nil {
-			out.Balances = v.balances(who)
+			out.Balances = pr.balances(who)
 		}
 		return out, err
 	}
-	compare := func(a, b record.ID) int { return facts.CompareAccounts(v.Desk, a, b) }
-	page, err := newPager(q.Page, compare, findIn(v, desk.FindAccount))
+	compare := func(a, b record.ID) int { return facts.CompareAccounts(pr.View, a, b) }
+	page, err := newPager(q.Page, compare, findIn(pr, desk.FindAccount))
 	if err != nil {
 		return out, err
 	}
-	for id := range v.State.People.Members.All() {
-		if !facts.IsUnusedLink(v.Desk, id) {
+	for id := range pr.State.People.Members.All() {
+		if !facts.IsUnusedLink(pr.View, id) {
 			page.offer(id)
 		}
 	}
-	for id := range v.State.People.Awaited.All() {
+	for id := range pr.State.People.Awaited.All() {
 		page.offer(id)
 	}
-	page.offer(v.State.People.Coop)
+	page.offer(pr.State.People.Coop)
 	rows, more := page.result()
 	for _, id := range rows {
-		out.Balances = append(out.Balances, v.balances(id)...)
+		out.Balances = append(out.Balances, pr.balances(id)...)
 	}
 	if more {
 		out.Next = rows[len(rows)-1].String()
 	}
 	if q.After == "" {
-		out.Totals = v.totals()
+		out.Totals = pr.totals()
 	}
 	return out, nil
 }
 
 // budgets returns a page of budget lines, grouped by proposal.
-func (v *View) budgets(q BudgetsQ) (out BudgetsA, err error) {
+func (pr *Presenter) budgets(q BudgetsRequest) (out BudgetsResponse, err error) {
 	out.Budgets = []Budget{}
-	who := v.State.People.Coop
+	who := pr.State.People.Coop
 	if q.Who != "" {
-		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
+		if who, err = desk.FindAccount(pr.State, q.Who); err != nil {
 			return out, err
 		}
 	}
 	page, err := newPager(q.Page, record.ID.Compare, func(typed string) (record.ID, error) {
-		p, err := desk.FindProposal(v.State, typed)
+		p, err := desk.FindProposal(pr.State, typed)
 		return p.ID, err
 	})
 	if err != nil {
 		return out, err
 	}
 	lines := map[record.ID][]Budget{}
-	for key, b := range v.State.Ledger.Budgets.All() {
-		if who != b.Line.Payee && who != v.State.People.Coop {
+	for key, b := range pr.State.Ledger.Budgets.All() {
+		if who != b.Line.Payee && who != pr.State.People.Coop {
 			continue
 		}
 		if lines[key.Proposal] == nil {
 			page.offer(key.Proposal)
 		}
-		lines[key.Proposal] = append(lines[key.Proposal], v.budget(key, b))
+		lines[key.Proposal] = append(lines[key.Proposal], pr.budget(key, b))
 	}
 	rows, more := page.result()
 	for _, id := range rows {
@@ -153,10 +153,10 @@ func (v *View) budgets(q BudgetsQ) (out BudgetsA, err error) {
 }
 
 // totals sums the accounts of each unit.
-func (v *View) totals() (all []Total) {
-	for _, u := range v.State.People.Units {
+func (pr *Presenter) totals() (all []Total) {
+	for _, u := range pr.State.People.Units {
 		sum, around := int64(0), int64(0)
-		for key, a := range v.State.Ledger.Accounts.All() {
+		for key, a := range pr.State.Ledger.Accounts.All() {
 			if key.Unit == u.Code {
 				sum += a.Balance
 				around += max(a.Balance, 0)
@@ -167,41 +167,41 @@ func (v *View) totals() (all []Total) {
 	return all
 }
 
-func (v *View) balances(who record.ID) []Balance {
+func (pr *Presenter) balances(who record.ID) []Balance {
 	out := []Balance{}
-	for _, u := range v.State.People.Units {
-		out = append(out, v.balance(ledger.AccountKey{Unit: u.Code, Owner: who}, u))
+	for _, u := range pr.State.People.Units {
+		out = append(out, pr.balance(ledger.AccountKey{Unit: u.Code, Owner: who}, u))
 	}
 	return out
 }
 
-func (v *View) balance(key ledger.AccountKey, u member.Unit) Balance {
-	a := v.State.Ledger.Account(key)
+func (pr *Presenter) balance(key ledger.AccountKey, u member.Unit) Balance {
+	a := pr.State.Ledger.Account(key)
 	return Balance{
-		Who: v.who(key.Owner), Standing: v.membershipStatus(key.Owner), Unit: u.Code,
-		Balance: ledger.FormatAmount(a.Balance, u), Sum: v.sum(a.Balance, u.Code),
+		Who: pr.who(key.Owner), Standing: pr.membershipStatus(key.Owner), Unit: u.Code,
+		Balance: ledger.FormatAmount(a.Balance, u), Sum: pr.sum(a.Balance, u.Code),
 		Reserved:  ledger.FormatAmount(a.Reserved, u),
-		Minuted:   ledger.FormatAmount(v.State.Minuted.Ledger.Account(key).Balance, u),
-		Limit:     ledger.FormatAmount(v.State.Ledger.Limit(v.State.People, key), u),
-		Available: ledger.FormatAmount(v.CanPay(key), u),
-		Awaited:   v.State.People.Awaited.Has(key.Owner),
-		Moved:     v.lastMovement(key),
+		Committed: ledger.FormatAmount(pr.State.Committed.Ledger.Account(key).Balance, u),
+		Limit:     ledger.FormatAmount(pr.State.Ledger.Limit(pr.State.People, key), u),
+		Available: ledger.FormatAmount(pr.CanPay(key), u),
+		Awaited:   pr.State.People.Awaited.Has(key.Owner),
+		Moved:     pr.lastMovement(key),
 	}
 }
 
 // lastMovement returns the time of an account's last entry, or nil.
-func (v *View) lastMovement(k ledger.AccountKey) *time.Time {
-	last, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: v.State.Ledger.Account(k).Entries - 1})
+func (pr *Presenter) lastMovement(k ledger.AccountKey) *time.Time {
+	last, _ := pr.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: pr.State.Ledger.Account(k).Entries - 1})
 	return timeOf(last.Time)
 }
 
-func (v *View) budget(key ledger.BudgetKey, b ledger.Budget) Budget {
-	amount := func(n int64) string { return v.amount(n, b.Line.Unit) }
-	p, _ := v.State.Proposals.Proposals.Get(key.Proposal)
+func (pr *Presenter) budget(key ledger.BudgetKey, b ledger.Budget) Budget {
+	amount := func(n int64) string { return pr.amount(n, b.Line.Unit) }
+	p, _ := pr.State.Proposals.Proposals.Get(key.Proposal)
 	return Budget{
-		Proposal: key.Proposal, Line: key.Line, For: p.Title, To: v.who(b.Line.Payee), Unit: b.Line.Unit,
+		Proposal: key.Proposal, Line: key.Line, For: p.Title, To: pr.who(b.Line.Payee), Unit: b.Line.Unit,
 		Total: amount(b.Line.Total), Paid: amount(b.Paid), Left: amount(b.Left()), Next: amount(b.Next()),
 		Part: b.Part(), Parts: b.Line.Instalments, Days: b.Line.PeriodDays, Ended: b.Ended,
-		Purpose: v.BudgetPurpose(key), Anyone: b.Line.Payee == v.State.People.Coop,
+		Purpose: pr.BudgetPurpose(key), Anyone: b.Line.Payee == pr.State.People.Coop,
 	}
 }

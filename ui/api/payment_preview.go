@@ -10,17 +10,17 @@ import (
 )
 
 type (
-	// PreviewQ asks what a payment or a payment request would do to the user's account. It does not check whether
+	// PreviewRequest asks what a payment or a payment request would do to the user's account. It does not check whether
 	// the rules allow it: for that, send the command with the try parameter.
-	PreviewQ struct {
+	PreviewRequest struct {
 		Who    string `json:"who,omitempty"` // the other party: a name, an ID prefix, or "treasury"
 		Amount string `json:"amount,omitempty"`
 		Unit   string `json:"unit,omitempty"`  // default: the unit that the amount names, or the co-op's first
 		Asked  bool   `json:"asked,omitempty"` // whether it is a request instead of a payment
 		Day    string `json:"day,omitempty"`   // the day on which it happened, such as 2027-01-31
 	}
-	// PreviewA shows the user's account before and after a payment or a request.
-	PreviewA struct {
+	// PreviewResponse shows the user's account before and after a payment or a request.
+	PreviewResponse struct {
 		Who    Who     `json:"who"`
 		Amount string  `json:"amount"`
 		Unit   string  `json:"unit"`
@@ -31,61 +31,63 @@ type (
 		Projected string   `json:"projected"`           // the balance after this and the user's pending payments
 		Duplicate *Payment `json:"duplicate,omitempty"` // an identical one that is unanswered or less than a day old
 
-		// Levies is a pointer so that PreviewA stays comparable.
+		// Levies is a pointer so that PreviewResponse stays comparable.
 		Levies  *[]LevyCharge `json:"levies,omitempty"`  // what the payer pays on top
 		Total   string        `json:"total"`             // the amount with those levies
-		Warning *Said         `json:"warning,omitempty"` // set if the user's account would be near a limit
-		Rounded *Said         `json:"rounded,omitempty"` // set if the amount is a time that had to be rounded
+		Warning *Localized    `json:"warning,omitempty"` // set if the user's account would be near a limit
+		Rounded *Localized    `json:"rounded,omitempty"` // set if the amount is a time that had to be rounded
 
-		DayWarning *Said `json:"day_warning,omitempty"` // set if the day is long ago or in an audited year
+		DayWarning *Localized `json:"day_warning,omitempty"` // set if the day is long ago or in an audited year
 	}
 )
 
-func previewPayment(v *View, q PreviewQ) (out PreviewA, err error) {
-	who, err := desk.FindRecipient(v.State, q.Who)
+func previewPayment(pr *Presenter, q PreviewRequest) (out PreviewResponse, err error) {
+	who, err := desk.FindRecipient(pr.State, q.Who)
 	if err != nil {
 		return out, err
 	}
-	unit, n, err := wish.ReadPaymentAmount(v.State, q.Amount, q.Unit)
+	unit, n, err := wish.ReadPaymentAmount(pr.State, q.Amount, q.Unit)
 	if err != nil {
 		return out, err
 	}
-	mine := ledger.AccountKey{Unit: unit.Code, Owner: v.Me.ID}
-	out = PreviewA{Who: v.who(who), Amount: ledger.FormatAmount(n, unit), Unit: unit.Code, Now: v.balance(mine, unit)}
-	p, change := ledger.Payment{From: v.Me.ID, To: who, Unit: unit.Code, Amount: n}, -n
+	mine := ledger.AccountKey{Unit: unit.Code, Owner: pr.Me.ID}
+	out = PreviewResponse{
+		Who: pr.who(who), Amount: ledger.FormatAmount(n, unit), Unit: unit.Code, Now: pr.balance(mine, unit),
+	}
+	p, change := ledger.Payment{From: pr.Me.ID, To: who, Unit: unit.Code, Amount: n}, -n
 	if q.Asked {
 		p.Asked = true
 		p.From = who
-		p.To = v.Me.ID
+		p.To = pr.Me.ID
 		change = n
 	} else {
-		out.Agreed = v.State.Ledger.Agreed(v.State.People, p)
+		out.Agreed = pr.State.Ledger.Agreed(pr.State.People, p)
 	}
-	charges := v.State.Ledger.TradeCharges(v.State.People, p)
+	charges := pr.State.Ledger.TradeCharges(pr.State.People, p)
 	out.Total = ledger.FormatAmount(n+charges.Total(), unit)
-	if levies := levyCharges(v, charges, unit.Code); levies != nil {
+	if levies := levyCharges(pr, charges, unit.Code); levies != nil {
 		out.Levies = &levies
 	}
 	if !q.Asked {
 		change -= charges.Total()
 	}
-	out.Warning = v.localize(v.LimitWarning(mine, change))
-	out.Rounded = v.describeRounding(q.Amount, unit.Code)
-	account := v.State.Ledger.Account(mine)
+	out.Warning = pr.localize(pr.LimitWarning(mine, change))
+	out.Rounded = pr.describeRounding(q.Amount, unit.Code)
+	account := pr.State.Ledger.Account(mine)
 	out.Then = out.Now
 	out.Then.Balance = ledger.FormatAmount(account.Balance+change, unit)
 	out.Projected = ledger.FormatAmount(account.Balance-account.Reserved+change, unit)
-	day := v.Today()
+	day := pr.Today()
 	if q.Day != "" {
 		stated, err := parse.Day(q.Day)
 		if err != nil {
 			return out, parse.Or(err, reason.New("request/day", q.Day))
 		}
 		day = bank.DayOf(stated)
-		out.DayWarning = v.localize(v.DayWarning(day))
+		out.DayWarning = pr.localize(pr.DayWarning(day))
 	}
-	if earlier, ok := v.DuplicatePaymentOn(p, day); ok {
-		out.Duplicate = new(v.payment(earlier))
+	if earlier, ok := pr.DuplicatePaymentOn(p, day); ok {
+		out.Duplicate = new(pr.payment(earlier))
 	}
 	return out, nil
 }

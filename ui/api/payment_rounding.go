@@ -9,47 +9,47 @@ import (
 )
 
 // warnOfRounding says which amount was signed if the command w named a time that had to be rounded.
-func (v *View) warnOfRounding(w wish.Wish, out *Made) {
+func (pr *Presenter) warnOfRounding(cmd wish.Command, out *CommandResult) {
 	var typed, deal, code string
-	switch w := w.(type) {
+	switch cmd := cmd.(type) {
 	case wish.Pay:
-		typed = w.Amount
+		typed = cmd.Amount
 	case wish.Request:
-		typed = w.Amount
+		typed = cmd.Amount
 	case wish.Reverse:
-		typed = w.Amount
+		typed = cmd.Amount
 	case wish.PayInstalment:
-		typed = w.Amount
+		typed = cmd.Amount
 	case wish.RequestDeal:
-		typed, deal = w.Amount, out.ID.String()
+		typed, deal = cmd.Amount, out.ID.String()
 	case wish.DeliverDeal:
-		typed, deal = w.Amount, w.Deal
+		typed, deal = cmd.Amount, cmd.Deal
 	case wish.ReceiveDeal:
-		typed, deal = w.Amount, w.Deal
+		typed, deal = cmd.Amount, cmd.Deal
 	case wish.SettleDeal:
-		typed, deal = w.Amount, w.Deal
+		typed, deal = cmd.Amount, cmd.Deal
 	}
 	switch {
 	case typed == "":
 		return
 	case deal != "":
-		d, _ := desk.FindDeal(v.State, deal) // there is none if a repeated command has since been rejected
+		d, _ := desk.FindDeal(pr.State, deal) // there is none if a repeated command has since been rejected
 		code = d.Unit
 	case out.Payment != nil:
 		code = out.Payment.Unit
 	}
-	if rounded := v.describeRounding(typed, code); rounded != nil {
+	if rounded := pr.describeRounding(typed, code); rounded != nil {
 		out.Warnings = append(out.Warnings, rounded)
 	}
 }
 
 // describeRounding says to what a typed time is rounded in a unit. It returns nil if nothing is rounded.
-func (v *View) describeRounding(typed, code string) *Said {
-	unit, _ := v.State.People.Unit(code)
+func (pr *Presenter) describeRounding(typed, code string) *Localized {
+	unit, _ := pr.State.People.Unit(code)
 	nearest, ok := parse.NearestTime(typed, unit.Code, int(unit.Scale))
 	n, err := ledger.ParseAmount(nearest, unit)
 	if !ok || err != nil {
 		return nil
 	}
-	return v.localize(reason.New("amount/rounded", typed, ledger.FormatAmount(n, unit)))
+	return pr.localize(reason.New("amount/rounded", typed, ledger.FormatAmount(n, unit)))
 }

@@ -12,8 +12,8 @@ import (
 )
 
 type (
-	// StatementQ requests the statement of an account.
-	StatementQ struct {
+	// StatementRequest requests the statement of an account.
+	StatementRequest struct {
 		// a name, an ID prefix, or "treasury"; empty for the user, even after leaving
 		Who    string `json:"who,omitempty"`
 		Unit   string `json:"unit,omitempty"`   // default: the co-op's first unit
@@ -28,8 +28,8 @@ type (
 		// sort by accounting day, if the period has at most 1,000 movements; with, latest and daily override it
 		ByDay bool `json:"by_day,omitempty"`
 	}
-	// StatementA is a page of an account's statement for a period.
-	StatementA struct {
+	// StatementResponse is a page of an account's statement for a period.
+	StatementResponse struct {
 		Who       Who        `json:"who"`
 		Unit      string     `json:"unit"`
 		Before    string     `json:"before"`    // the committed opening balance
@@ -41,21 +41,21 @@ type (
 		Pending   []Payment  `json:"pending"`   // all unanswered payments and requests; first page only
 		Next      int        `json:"next,omitempty"`
 		// how many other people were heard from lately; their newer records may be missing
-		Heard *Said `json:"heard,omitempty"`
+		Heard *Localized `json:"heard,omitempty"`
 	}
 
 	// Movement is the effect of one payment on an account.
 	Movement struct {
-		Number  int       `json:"number"` // its position among the account's movements, starting at 1
-		ID      record.ID `json:"id"`     // the payment
-		Time    time.Time `json:"time"`   // when it was paid or accepted, by the signer's clock
-		Other   Who       `json:"other"`  // the other party
-		Change  string    `json:"change"`
-		Balance string    `json:"balance"` // the balance afterwards
-		Note    string    `json:"note,omitempty"`
-		Minuted bool      `json:"minuted"`           // whether it is committed
-		Purpose string    `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
-		Cause   *Cause    `json:"cause,omitempty"`   // set if the rules made it, as for an order
+		Number    int       `json:"number"` // its position among the account's movements, starting at 1
+		ID        record.ID `json:"id"`     // the payment
+		Time      time.Time `json:"time"`   // when it was paid or accepted, by the signer's clock
+		Other     Who       `json:"other"`  // the other party
+		Change    string    `json:"change"`
+		Balance   string    `json:"balance"` // the balance afterwards
+		Note      string    `json:"note,omitempty"`
+		Committed bool      `json:"minuted"`           // whether it is committed
+		Purpose   string    `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
+		Cause     *Cause    `json:"cause,omitempty"`   // set if the rules made it, as for an order
 		// its accounting day, if the statement goes by that and not by its time, as for a bank entry
 		Day   string `json:"day,omitempty"`
 		Acted *Acted `json:"acted,omitempty"` // set if a helper made it
@@ -78,7 +78,7 @@ func (m Movement) Date() time.Time {
 
 // spans is [ledger.State.Spans] by accounting day. A daily statement goes by time instead, because it traces the
 // balance as it was known on each day.
-func (q StatementQ) spans(
+func (q StatementRequest) spans(
 	l *ledger.State, k ledger.AccountKey, backward bool, split func(ledger.Span) bool,
 ) iter.Seq[ledger.Span] {
 	if q.Daily {
@@ -93,17 +93,17 @@ func (q StatementQ) spans(
 	}
 }
 
-func getStatement(v *View, q StatementQ) (out StatementA, err error) {
-	who := v.Me.ID
-	if former, ok := v.FormerMember(); ok {
+func getStatement(pr *Presenter, q StatementRequest) (out StatementResponse, err error) {
+	who := pr.Me.ID
+	if former, ok := pr.FormerMember(); ok {
 		who = former.ID
 	}
 	if q.Who != "" || who == (record.ID{}) { // this computer may have no user
-		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
+		if who, err = desk.FindAccount(pr.State, q.Who); err != nil {
 			return out, err
 		}
 	}
-	unit, err := desk.FindUnit(v.State, q.Unit)
+	unit, err := desk.FindUnit(pr.State, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -112,30 +112,30 @@ func getStatement(v *View, q StatementQ) (out StatementA, err error) {
 		return out, err
 	}
 	account := ledger.AccountKey{Unit: unit.Code, Owner: who}
-	sums := v.periodTotals(account, during, q)
+	sums := pr.periodTotals(account, during, q)
 	amount := func(n int64) string { return ledger.FormatAmount(n, unit) }
-	out = StatementA{
-		Who: v.who(who), Unit: unit.Code, Before: amount(sums.before), After: amount(sums.after), In: amount(sums.in),
+	out = StatementResponse{
+		Who: pr.who(who), Unit: unit.Code, Before: amount(sums.before), After: amount(sums.after), In: amount(sums.in),
 		Out: amount(sums.out), Final: amount(sums.before + sums.in - sums.out),
-		Movements: []Movement{}, Pending: []Payment{}, Heard: v.localize(v.HeardOf()),
+		Movements: []Movement{}, Pending: []Payment{}, Heard: pr.localize(pr.HeardOf()),
 	}
 	if q.After == 0 {
-		for _, p := range v.State.Ledger.Pending(who) {
+		for _, p := range pr.State.Ledger.Pending(who) {
 			if p.Unit == unit.Code {
-				out.Pending = append(out.Pending, v.payment(p))
+				out.Pending = append(out.Pending, pr.payment(p))
 			}
 		}
 	}
 	with := record.ID{}
 	if q.With != "" {
-		if with, err = desk.FindAccount(v.State, q.With); err != nil {
+		if with, err = desk.FindAccount(pr.State, q.With); err != nil {
 			return out, err
 		}
 	}
 	sortable := q.With == "" && !q.Latest && !q.Daily
 	if q.ByDay && sortable {
-		if all, more := v.movements(account, during, sums, with, StatementQ{Limit: PageMost}); more == 0 {
-			sortByDay(v, account, sums.before, all)
+		if all, more := pr.movements(account, during, sums, with, StatementRequest{Limit: PageMost}); more == 0 {
+			sortByDay(pr, account, sums.before, all)
 			all = all[slices.IndexFunc(all, func(m Movement) bool { return m.Number == q.After })+1:]
 			if out.Movements = all[:min(len(all), pageSize(q.Limit))]; len(out.Movements) < len(all) {
 				out.Next = all[len(out.Movements)-1].Number
@@ -143,21 +143,21 @@ func getStatement(v *View, q StatementQ) (out StatementA, err error) {
 			return out, nil
 		}
 	}
-	out.Movements, out.Next = v.movements(account, during, sums, with, q)
+	out.Movements, out.Next = pr.movements(account, during, sums, with, q)
 	isSlip := func(m Movement) bool {
-		l := v.State.Ledger
-		return m.Minuted && m.Day != "" && l.StatedDay(l.PaymentAt(account, uint64(m.Number-1))) != 0
+		l := pr.State.Ledger
+		return m.Committed && m.Day != "" && l.StatedDay(l.PaymentAt(account, uint64(m.Number-1))) != 0
 	}
 	if q.After == 0 && out.Next == 0 && sortable && slices.ContainsFunc(out.Movements, isSlip) {
-		sortByDay(v, account, sums.before, out.Movements)
+		sortByDay(pr, account, sums.before, out.Movements)
 	}
 	return out, nil
 }
 
 // sortByDay puts the committed movements of a whole statement in the order of their days.
-func sortByDay(v *View, k ledger.AccountKey, balance int64, all []Movement) {
-	l := v.State.Ledger
-	if pending := slices.IndexFunc(all, func(m Movement) bool { return !m.Minuted }); pending >= 0 {
+func sortByDay(pr *Presenter, k ledger.AccountKey, balance int64, all []Movement) {
+	l := pr.State.Ledger
+	if pending := slices.IndexFunc(all, func(m Movement) bool { return !m.Committed }); pending >= 0 {
 		all = all[:pending]
 	}
 	slices.SortStableFunc(all, func(a, b Movement) int {
@@ -166,7 +166,7 @@ func sortByDay(v *View, k ledger.AccountKey, balance int64, all []Movement) {
 	for i, m := range all {
 		e, _ := l.Entries.Get(ledger.EntryKey{Account: k, Number: uint64(m.Number - 1)})
 		balance += e.Change
-		all[i].Balance = v.amount(balance, k.Unit)
+		all[i].Balance = pr.amount(balance, k.Unit)
 	}
 }
 
@@ -175,12 +175,14 @@ func sortByDay(v *View, k ledger.AccountKey, balance int64, all []Movement) {
 type statementTotals struct{ before, after, in, out int64 }
 
 // periodTotals totals a period. Entries can be dated in the past, so its entries need not be contiguous.
-func (v *View) periodTotals(k ledger.AccountKey, during timeRange, q StatementQ) (s statementTotals) {
-	now := v.State.Ledger.Account(k).Balance
+func (pr *Presenter) periodTotals(k ledger.AccountKey, during timeRange, q StatementRequest) (s statementTotals) {
+	now := pr.State.Ledger.Account(k).Balance
 	s.before, s.after = now, now
-	minuted := v.State.Minuted.Ledger.Account(k).Entries
-	for e := range q.spans(v.State.Ledger, k, false, func(e ledger.Span) bool { return during.divides(e, minuted) }) {
-		switch final := e.First < minuted; {
+	committed := pr.State.Committed.Ledger.Account(k).Entries
+	for e := range q.spans(pr.State.Ledger, k, false, func(e ledger.Span) bool {
+		return during.divides(e, committed)
+	}) {
+		switch final := e.First < committed; {
 		case e.Earliest >= during.to:
 			s.before -= e.In - e.Out
 			s.after -= e.In - e.Out
@@ -197,9 +199,9 @@ func (v *View) periodTotals(k ledger.AccountKey, during timeRange, q StatementQ)
 
 // divides reports whether the statement of p may treat the entries of a span differently, because they lie on both
 // sides of an end of p, or because only some of them are among the first minuted entries, which are committed.
-func (p timeRange) divides(e ledger.Span, minuted uint64) bool {
+func (p timeRange) divides(e ledger.Span, committed uint64) bool {
 	crosses := func(at int64) bool { return e.Earliest < at && at <= e.Latest }
-	return crosses(p.from) || crosses(p.to) || (e.First < minuted && minuted < e.End)
+	return crosses(p.from) || crosses(p.to) || (e.First < committed && committed < e.End)
 }
 
 // shows reports whether a span that p does not divide belongs in its statement. An uncommitted entry also appears in
@@ -209,7 +211,7 @@ func (p timeRange) shows(e ledger.Span, final bool) bool {
 }
 
 // isBehind reports whether all entries of a span were on earlier pages.
-func (q StatementQ) isBehind(e ledger.Span) bool {
+func (q StatementRequest) isBehind(e ledger.Span) bool {
 	if q.Latest || q.Daily {
 		return q.After != 0 && int(e.First)+1 >= q.After
 	}
@@ -218,12 +220,12 @@ func (q StatementQ) isBehind(e ledger.Span) bool {
 
 // movements returns a page of an account's movements in a period, and the cursor of the next page or 0. If with is not
 // zero, only movements with that account are listed. Entries that are not candidates for the page are skipped in spans.
-func (v *View) movements(
-	k ledger.AccountKey, during timeRange, s statementTotals, with record.ID, q StatementQ,
+func (pr *Presenter) movements(
+	k ledger.AccountKey, during timeRange, s statementTotals, with record.ID, q StatementRequest,
 ) (all []Movement, next int) {
 	back := q.Latest || q.Daily
 	balance := s.before
-	minuted := v.State.Minuted.Ledger.Account(k).Entries
+	committed := pr.State.Committed.Ledger.Account(k).Entries
 	if back {
 		balance = s.after
 	}
@@ -232,10 +234,10 @@ func (v *View) movements(
 		return q.isBehind(e) || (q.Daily && last.contains(e.Earliest) && last.contains(e.Latest))
 	}
 	split := func(e ledger.Span) bool {
-		return during.divides(e, minuted) || (during.shows(e, e.First < minuted) && !skips(e))
+		return during.divides(e, committed) || (during.shows(e, e.First < committed) && !skips(e))
 	}
-	for e := range q.spans(v.State.Ledger, k, back, split) {
-		if !during.shows(e, e.First < minuted) {
+	for e := range q.spans(pr.State.Ledger, k, back, split) {
+		if !during.shows(e, e.First < committed) {
 			continue
 		}
 		after, change := balance, e.In-e.Out
@@ -248,8 +250,8 @@ func (v *View) movements(
 		if skips(e) {
 			continue
 		}
-		entry, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: e.First})
-		p, _ := v.State.Ledger.Payments.Get(entry.Payment)
+		entry, _ := pr.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: e.First})
+		p, _ := pr.State.Ledger.Payments.Get(entry.Payment)
 		other := p.From
 		if other == k.Owner {
 			other = p.To
@@ -263,13 +265,14 @@ func (v *View) movements(
 		at := time.UnixMilli(entry.Time)
 		last = dayRange(at)
 		all = append(all, Movement{
-			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(change, k.Unit),
-			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: e.First < minuted, Purpose: v.PaymentPurpose(p),
-			Cause: v.cause(p), Acted: v.acted(p.ID, p.From), Reverses: idOf(p.Reverses),
-			Delivery: v.actDelivery(p.ID, e.First < minuted),
+			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: pr.who(other), Change: pr.amount(change, k.Unit),
+			Balance: pr.amount(after, k.Unit), Note: p.Note, Committed: e.First < committed,
+			Purpose: pr.PaymentPurpose(p),
+			Cause:   pr.cause(p), Acted: pr.acted(p.ID, p.From), Reverses: idOf(p.Reverses),
+			Delivery: pr.actDelivery(p.ID, e.First < committed),
 		})
-		if day := v.State.Ledger.DayOf(p.ID); day != 0 {
-			m, date := &all[len(all)-1], v.State.YearEnv().DateOf(p)
+		if day := pr.State.Ledger.DayOf(p.ID); day != 0 {
+			m, date := &all[len(all)-1], pr.State.YearEnv().DateOf(p)
 			m.Day = bank.Day(day).String()
 			if date.Late() {
 				m.Day, m.Counts = date.Day.String(), m.Day

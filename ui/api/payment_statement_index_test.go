@@ -24,15 +24,15 @@ func ledgerDay(n int) string { return ledgerStart.AddDate(0, 0, n).Format(time.D
 
 // longLedger returns a view of a member with n payments to and from the treasury, of which the last pending are
 // uncommitted. The function at gives the time of each.
-func longLedger(t testing.TB, n, pending int, at func(i int) time.Time) *api.View {
-	v := floods.NewVillage(2, 0)
-	state, committed := *v.State(), *v.State().Minuted
-	state.Ledger, state.Minuted = state.Ledger.Clone(), &committed
-	d := &desk.Desk{Coop: v.Coop, State: &state, Device: v.Pens[0].Key.Public(), Now: ledgerStart}
-	d.Me, _ = state.People.Author(d.Device)
-	d.Known = true
+func longLedger(t testing.TB, n, pending int, at func(i int) time.Time) *api.Presenter {
+	village := floods.NewVillage(2, 0)
+	state, committed := *village.State(), *village.State().Committed
+	state.Ledger, state.Committed = state.Ledger.Clone(), &committed
+	v := &desk.View{Coop: village.Coop, State: &state, Device: village.Pens[0].Key.Public(), Now: ledgerStart}
+	v.Me, _ = state.People.Author(v.Device)
+	v.Known = true
 	for i := range n {
-		p := ledger.Payment{ID: record.ID{byte(i >> 16), byte(i >> 8), byte(i), 1}, From: d.Me.ID,
+		p := ledger.Payment{ID: record.ID{byte(i >> 16), byte(i >> 8), byte(i), 1}, From: v.Me.ID,
 			To: state.People.Coop, Unit: state.People.Units[0].Code, Amount: int64(1 + i%97)}
 		if i%3 == 0 {
 			p.From, p.To = p.To, p.From
@@ -45,18 +45,18 @@ func longLedger(t testing.TB, n, pending int, at func(i int) time.Time) *api.Vie
 			committed.Ledger = state.Ledger.Clone()
 		}
 	}
-	return api.ViewOf(d, words.Speaker{Language: words.English})
+	return api.NewPresenter(v, words.Speaker{Language: words.English})
 }
 
 // reloadLedger replaces the view's ledger with one that is read from a cache, as after a start.
-func reloadLedger(t testing.TB, v *api.View, withIndex bool) {
+func reloadLedger(t testing.TB, pr *api.Presenter, withIndex bool) {
 	var b bytes.Buffer
-	v.State.Ledger.WriteTo(table.Cache{Writer: &b})
-	v.State.Ledger.Index().WriteTo(table.Cache{Writer: &b})
-	v.State.Ledger = ledger.New()
-	rest, err := v.State.Ledger.Read(b.Bytes(), nil)
+	pr.State.Ledger.WriteTo(table.Cache{Writer: &b})
+	pr.State.Ledger.Index().WriteTo(table.Cache{Writer: &b})
+	pr.State.Ledger = ledger.New()
+	rest, err := pr.State.Ledger.Read(b.Bytes(), nil)
 	if err == nil && withIndex {
-		_, err = v.State.Ledger.Index().Read(rest, nil)
+		_, err = pr.State.Ledger.Index().Read(rest, nil)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -80,10 +80,10 @@ func TestIndexChangesNoStatement(t *testing.T) {
 	reloadLedger(t, plain, false)
 	for range 60 {
 		first := r.IntN(n/40 + 2)
-		q := api.StatementQ{From: ledgerDay(first), To: ledgerDay(first + r.IntN(12)), Latest: r.IntN(2) == 0,
+		q := api.StatementRequest{From: ledgerDay(first), To: ledgerDay(first + r.IntN(12)), Latest: r.IntN(2) == 0,
 			Daily: r.IntN(3) == 0, After: r.IntN(2) * r.IntN(n), Limit: 20}
-		describe := func(v *api.View) string {
-			s, err := api.StatementR.Answer(v, q)
+		describe := func(pr *api.Presenter) string {
+			s, err := api.StatementRoute.Answer(pr, q)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -98,12 +98,12 @@ func TestIndexChangesNoStatement(t *testing.T) {
 // TestStatementReadsFewRows counts allocations, since each row that is read causes one.
 func TestStatementReadsFewRows(t *testing.T) {
 	const n = 10_000
-	v := longLedger(t, n, 0, func(i int) time.Time { return ledgerStart.AddDate(0, 0, i/100) })
-	for _, q := range []api.StatementQ{
+	pr := longLedger(t, n, 0, func(i int) time.Time { return ledgerStart.AddDate(0, 0, i/100) })
+	for _, q := range []api.StatementRequest{
 		{}, {Latest: true}, {After: n / 2}, {Daily: true}, {From: ledgerDay(30), To: ledgerDay(60)},
 	} {
 		q.Limit = 5
-		if got := testing.AllocsPerRun(1, func() { _, _ = api.StatementR.Answer(v, q) }); got > n/5 {
+		if got := testing.AllocsPerRun(1, func() { _, _ = api.StatementRoute.Answer(pr, q) }); got > n/5 {
 			t.Errorf("%+v allocates %v times", q, got)
 		}
 	}
@@ -113,14 +113,14 @@ func TestStatementReadsFewRows(t *testing.T) {
 // payments, read from a cache. Each query asks for another month. The target is 10 ms.
 func BenchmarkTargetLedgerStatement(b *testing.B) {
 	const payments, perDay = 1_000_000, 1000
-	v := longLedger(b, payments, 0, func(i int) time.Time { return ledgerStart.AddDate(0, 0, i/perDay) })
-	reloadLedger(b, v, true)
-	v.State.Minuted.Ledger = v.State.Ledger
+	pr := longLedger(b, payments, 0, func(i int) time.Time { return ledgerStart.AddDate(0, 0, i/perDay) })
+	reloadLedger(b, pr, true)
+	pr.State.Committed.Ledger = pr.State.Ledger
 	for b.Loop() {
 		var took []float64
 		for day := 0; day < payments/perDay; day += 31 {
 			began := time.Now()
-			s, err := api.StatementR.Answer(v, api.StatementQ{From: ledgerDay(day), To: ledgerDay(day + 30)})
+			s, err := api.StatementRoute.Answer(pr, api.StatementRequest{From: ledgerDay(day), To: ledgerDay(day + 30)})
 			if err != nil || len(s.Movements) != 100 {
 				b.Fatal(len(s.Movements), err)
 			}

@@ -13,7 +13,7 @@ import (
 )
 
 // summarizeStatement summarizes a statement: the opening balance, each movement with its balance, and the closing balance.
-func summarizeStatement(s api.StatementA) string {
+func summarizeStatement(s api.StatementResponse) string {
 	all := []string{s.Before}
 	for _, m := range s.Movements {
 		all = append(all, fmt.Sprintf("%d %s %s=%s", m.Number, m.Other.Name, m.Change, m.Balance))
@@ -47,27 +47,27 @@ func TestStatementPeriodsJoinUp(t *testing.T) {
 
 	date := func(after int) string { return noon.AddDate(0, 0, after).Format(time.DateOnly) }
 	for _, c := range []struct {
-		q    api.StatementQ
+		q    api.StatementRequest
 		want string
 	}{
-		{api.StatementQ{}, "0.00, 1 treasury -1.00=-1.00, 2 Bo -5.00=-6.00, 3 treasury -2.00=-8.00, -8.00"},
-		{api.StatementQ{To: date(0)}, "0.00, 1 treasury -1.00=-1.00, -1.00"},
-		{api.StatementQ{From: date(1), To: date(1)}, "-1.00, 3 treasury -2.00=-3.00, -3.00"},
-		{api.StatementQ{From: date(2)}, "-3.00, 2 Bo -5.00=-8.00, -8.00"},
-		{api.StatementQ{From: noon.AddDate(0, 0, 2).Format("2.1.2006")}, "-3.00, 2 Bo -5.00=-8.00, -8.00"},
-		{api.StatementQ{From: date(3)}, "-8.00, -8.00"},
-		{api.StatementQ{Limit: 2}, "0.00, 1 treasury -1.00=-1.00, 2 Bo -5.00=-6.00, -8.00"},
-		{api.StatementQ{Limit: 2, After: 2}, "0.00, 3 treasury -2.00=-8.00, -8.00"},
-		{api.StatementQ{Latest: true, Limit: 2, After: 3}, "0.00, 2 Bo -5.00=-6.00, 1 treasury -1.00=-1.00, -8.00"},
-		{api.StatementQ{With: "Bo"}, "0.00, 2 Bo -5.00=-6.00, -8.00"},
-		{api.StatementQ{Unit: "EUR"}, "0.00, 1 treasury -4.00=-4.00, 2 treasury -1.00=-5.00, -5.00"},
-		{api.StatementQ{Unit: "EUR", Daily: true}, "0.00, 2 treasury -1.00=-5.00, -5.00"},
-		{api.StatementQ{Daily: true}, "0.00, 3 treasury -2.00=-8.00, 2 Bo -5.00=-6.00, 1 treasury -1.00=-1.00, -8.00"},
-		{api.StatementQ{With: "treasury", Latest: true}, "0.00, 3 treasury -2.00=-8.00, 1 treasury -1.00=-1.00, -8.00"},
-		{api.StatementQ{Who: "treasury"}, "0.00, 1 Ana 1.00=1.00, 2 Ana 2.00=3.00, 3.00"},
-		{api.StatementQ{Who: "bo"}, "0.00, 1 Ana 5.00=5.00, 5.00"},
+		{api.StatementRequest{}, "0.00, 1 treasury -1.00=-1.00, 2 Bo -5.00=-6.00, 3 treasury -2.00=-8.00, -8.00"},
+		{api.StatementRequest{To: date(0)}, "0.00, 1 treasury -1.00=-1.00, -1.00"},
+		{api.StatementRequest{From: date(1), To: date(1)}, "-1.00, 3 treasury -2.00=-3.00, -3.00"},
+		{api.StatementRequest{From: date(2)}, "-3.00, 2 Bo -5.00=-8.00, -8.00"},
+		{api.StatementRequest{From: noon.AddDate(0, 0, 2).Format("2.1.2006")}, "-3.00, 2 Bo -5.00=-8.00, -8.00"},
+		{api.StatementRequest{From: date(3)}, "-8.00, -8.00"},
+		{api.StatementRequest{Limit: 2}, "0.00, 1 treasury -1.00=-1.00, 2 Bo -5.00=-6.00, -8.00"},
+		{api.StatementRequest{Limit: 2, After: 2}, "0.00, 3 treasury -2.00=-8.00, -8.00"},
+		{api.StatementRequest{Latest: true, Limit: 2, After: 3}, "0.00, 2 Bo -5.00=-6.00, 1 treasury -1.00=-1.00, -8.00"},
+		{api.StatementRequest{With: "Bo"}, "0.00, 2 Bo -5.00=-6.00, -8.00"},
+		{api.StatementRequest{Unit: "EUR"}, "0.00, 1 treasury -4.00=-4.00, 2 treasury -1.00=-5.00, -5.00"},
+		{api.StatementRequest{Unit: "EUR", Daily: true}, "0.00, 2 treasury -1.00=-5.00, -5.00"},
+		{api.StatementRequest{Daily: true}, "0.00, 3 treasury -2.00=-8.00, 2 Bo -5.00=-6.00, 1 treasury -1.00=-1.00, -8.00"},
+		{api.StatementRequest{With: "treasury", Latest: true}, "0.00, 3 treasury -2.00=-8.00, 1 treasury -1.00=-1.00, -8.00"},
+		{api.StatementRequest{Who: "treasury"}, "0.00, 1 Ana 1.00=1.00, 2 Ana 2.00=3.00, 3.00"},
+		{api.StatementRequest{Who: "bo"}, "0.00, 1 Ana 5.00=5.00, 5.00"},
 	} {
-		out := ask(t, ana, api.StatementR, c.q)
+		out := ask(t, ana, api.StatementRoute, c.q)
 		if got := summarizeStatement(out); got != c.want {
 			t.Errorf("%+v: got %s, want %s", c.q, got, c.want)
 		}
@@ -75,24 +75,24 @@ func TestStatementPeriodsJoinUp(t *testing.T) {
 			t.Errorf("%+v: goes on after %d, want %d", c.q, out.Next, next)
 		}
 	}
-	all := ask(t, ana, api.StatementR, api.StatementQ{})
+	all := ask(t, ana, api.StatementRoute, api.StatementRequest{})
 	if len(all.Pending) != 1 || all.Pending[0].ID.String() != waits {
 		t.Errorf("got %+v, want the 7 hours that wait for Bo", all.Pending)
 	}
 	for who, want := range map[string]int{"": 2, "Bo": 2, "treasury": 0} {
-		got := ask(t, ana, api.PaymentsR, api.PaymentsQ{Who: who, Status: "pending"}).Payments
+		got := ask(t, ana, api.PaymentsRoute, api.PaymentsRequest{Who: who, Status: "pending"}).Payments
 		if len(got) != want || want > 0 && (got[0].Unit != "euro" || got[1].ID.String() != waits) {
 			t.Errorf("of %q wait %+v, want 8 euro, then 7 hours", who, got)
 		}
 	}
-	if first := all.Movements[0]; first.Note != "dues" || !first.Minuted || all.Who.Name != "Ana" || all.Unit != "hour" {
+	if first := all.Movements[0]; first.Note != "dues" || !first.Committed || all.Who.Name != "Ana" || all.Unit != "hour" {
 		t.Errorf("got %+v of %+v", first, all)
 	}
-	if more := ask(t, ana, api.StatementR, api.StatementQ{After: 2}); len(more.Pending) != 0 {
+	if more := ask(t, ana, api.StatementRoute, api.StatementRequest{After: 2}); len(more.Pending) != 0 {
 		t.Errorf("a further page has again what waits: %+v", more.Pending)
 	}
-	for _, q := range []api.StatementQ{{Who: "Zoe"}, {Unit: "gold"}, {From: "yesterday"}, {To: "31.1."}} {
-		if _, err := api.Ask(t.Context(), ana.client, api.StatementR, q); statusOf(t, err) != words.Usage && statusOf(t, err) != words.NotFound {
+	for _, q := range []api.StatementRequest{{Who: "Zoe"}, {Unit: "gold"}, {From: "yesterday"}, {To: "31.1."}} {
+		if _, err := api.Call(t.Context(), ana.client, api.StatementRoute, q); statusOf(t, err) != words.Usage && statusOf(t, err) != words.NotFound {
 			t.Errorf("%+v: got %v", q, err)
 		}
 	}
@@ -103,7 +103,7 @@ func TestBylawsShowValueAndDecision(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro"))
 	id := ana.do(t, wish.OpenProposal{Title: "More credit", Effects: []string{"bylaw:credit-limit/euro=80", "bylaw:purpose=to share"}})
 	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
-	out := ask(t, ana, api.BylawsR, none)
+	out := ask(t, ana, api.BylawsRoute, none)
 	var got []string
 	for _, c := range out.Clauses {
 		if c.Described != nil { // a clause of rules version 2, which nobody has changed
@@ -148,15 +148,15 @@ func TestPreviewShowsResultingBalance(t *testing.T) {
 	bo.do(t, wish.AcceptAlways{Max: "2", Unit: "hour"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	for _, c := range []struct {
-		q    api.PreviewQ
+		q    api.PreviewRequest
 		want string
 	}{
-		{api.PreviewQ{Who: "Bo", Amount: "2,5"}, "Bo 2.50 0.00 -2.50 false"},
-		{api.PreviewQ{Who: "Bo", Amount: "2"}, "Bo 2.00 0.00 -2.00 true"},
-		{api.PreviewQ{Who: "Bo", Amount: "2", Asked: true}, "Bo 2.00 0.00 2.00 false"},
-		{api.PreviewQ{Who: "treasury", Amount: "7", Unit: "euro"}, "treasury 7.00 0.00 -7.00 true"},
+		{api.PreviewRequest{Who: "Bo", Amount: "2,5"}, "Bo 2.50 0.00 -2.50 false"},
+		{api.PreviewRequest{Who: "Bo", Amount: "2"}, "Bo 2.00 0.00 -2.00 true"},
+		{api.PreviewRequest{Who: "Bo", Amount: "2", Asked: true}, "Bo 2.00 0.00 2.00 false"},
+		{api.PreviewRequest{Who: "treasury", Amount: "7", Unit: "euro"}, "treasury 7.00 0.00 -7.00 true"},
 	} {
-		p := ask(t, ana, api.PreviewR, c.q)
+		p := ask(t, ana, api.PreviewRoute, c.q)
 		if got := fmt.Sprintln(p.Who.Name, p.Amount, p.Now.Balance, p.Then.Balance, p.Agreed); got != c.want+"\n" {
 			t.Errorf("%+v: got %s, want %s", c.q, got, c.want)
 		}
@@ -173,13 +173,13 @@ func TestPendingPaymentStaysOutOfCommittedTotals(t *testing.T) {
 	street.Part(bo.House)
 	bo.do(t, wish.Pay{Who: "treasury", Amount: "2"})
 	bo.Sleep(48 * time.Hour)
-	q := api.StatementQ{From: bo.Now().Local().Format(time.DateOnly)}
-	out := ask(t, bo, api.StatementR, q)
+	q := api.StatementRequest{From: bo.Now().Local().Format(time.DateOnly)}
+	out := ask(t, bo, api.StatementRoute, q)
 	if got, want := summarizeStatement(out)+" final "+out.Final, "-1.00, 2 treasury -2.00=-3.00, -3.00 final -1.00"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	q.Latest = true
-	if out := ask(t, bo, api.StatementR, q); summarizeStatement(out) != "-1.00, 2 treasury -2.00=-3.00, -3.00" {
+	if out := ask(t, bo, api.StatementRoute, q); summarizeStatement(out) != "-1.00, 2 treasury -2.00=-3.00, -3.00" {
 		t.Errorf("the latest first: %s", summarizeStatement(out))
 	}
 }

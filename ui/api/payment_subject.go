@@ -43,8 +43,8 @@ func ledgerSubject() subject {
 
 var accountColumn = column{name: "account", title: "Account"}
 
-func balanceRows(v *View, p *rowPage) error {
-	out, err := v.accounts(AccountQ{Page: p.Page})
+func balanceRows(pr *Presenter, p *rowPage) error {
+	out, err := pr.accounts(AccountRequest{Page: p.Page})
 	return addPage(p, out.Balances, out.Next, err)
 }
 
@@ -55,8 +55,8 @@ func (b Balance) cells() []cell {
 	}
 }
 
-func paymentRows(v *View, p *rowPage) error {
-	out, err := listPayments(v, PaymentsQ{Page: p.Page})
+func paymentRows(pr *Presenter, p *rowPage) error {
+	out, err := listPayments(pr, PaymentsRequest{Page: p.Page})
 	return addPage(p, out.Payments, out.Next, err)
 }
 
@@ -67,14 +67,14 @@ func (p Payment) cells() []cell {
 	return []cell{
 		timeColumn.with(p.Time), forPrograms("from", p.From), forPrograms("to", p.To), amountColumn.with(p.Amount),
 		unitColumn.with(p.Unit), noteColumn.with(p.Note), forPrograms("status", p.Status),
-		forPrograms("final", p.Minuted), idColumn.with(p.ID), forPrograms("from_id", p.From.ID),
+		forPrograms("final", p.Committed), idColumn.with(p.ID), forPrograms("from_id", p.From.ID),
 		forPrograms("to_id", p.To.ID), forPrograms("day", p.Date().Format(time.DateOnly)),
 		forPrograms("helper", p.Acted.HelperName()),
 	}
 }
 
-func budgetRows(v *View, p *rowPage) error {
-	out, err := v.budgets(BudgetsQ{Page: p.Page})
+func budgetRows(pr *Presenter, p *rowPage) error {
+	out, err := pr.budgets(BudgetsRequest{Page: p.Page})
 	return addPage(p, out.Budgets, out.Next, err)
 }
 
@@ -91,10 +91,10 @@ type autoAcceptRow struct {
 	Rule
 }
 
-func autoAcceptRows(v *View, p *rowPage) error {
-	for person, clauses := range v.State.Ledger.Rules.All() {
+func autoAcceptRows(pr *Presenter, p *rowPage) error {
+	for person, clauses := range pr.State.Ledger.Rules.All() {
 		for _, c := range clauses {
-			p.add(autoAcceptRow{v.who(person), Rule{v.amount(c.Max, c.Unit), c.Unit, v.whos(c.From)}})
+			p.add(autoAcceptRow{pr.who(person), Rule{pr.amount(c.Max, c.Unit), c.Unit, pr.whos(c.From)}})
 		}
 	}
 	return nil

@@ -15,15 +15,15 @@ import (
 type (
 	// Peer is a node that is connected to this one.
 	Peer struct {
-		Member    *Who      `json:"member,omitempty"` // its owner, if it belongs to the co-op
-		Device    string    `json:"device"`
-		Addr      string    `json:"addr"`
-		Live      bool      `json:"live"`      // whether both sides have accepted the session
-		Heard     time.Time `json:"heard"`     // when it last sent anything
-		Equal     bool      `json:"equal"`     // whether it last reported the same records as this node
-		Receiving uint64    `json:"receiving"` // number of records that it is still sending
-		Waits     *Said     `json:"waits,omitempty"`
-		Agent     string    `json:"agent"`
+		Member    *Who       `json:"member,omitempty"` // its owner, if it belongs to the co-op
+		Device    string     `json:"device"`
+		Addr      string     `json:"addr"`
+		Live      bool       `json:"live"`      // whether both sides have accepted the session
+		Heard     time.Time  `json:"heard"`     // when it last sent anything
+		Equal     bool       `json:"equal"`     // whether it last reported the same records as this node
+		Receiving uint64     `json:"receiving"` // number of records that it is still sending
+		Waits     *Localized `json:"waits,omitempty"`
+		Agent     string     `json:"agent"`
 
 		Received   int   `json:"received,omitempty"`      // while it is sending records, how many have arrived
 		RoundTrip  int64 `json:"round_trip_ms,omitempty"` // in milliseconds, if it is known
@@ -37,16 +37,16 @@ type (
 		Device string `json:"device"`
 	}
 
-	// PeersA describes this node's connections and how far other computers have synced.
-	PeersA struct {
-		Peers  []Peer   `json:"peers"`
-		Addrs  []string `json:"addrs"`            // this node's addresses
-		Relays []string `json:"relays,omitempty"` // addresses of relays that serve this node
-		Heard  *Said    `json:"heard,omitempty"`  // how many other people were heard from lately
-		Kept   []Kept   `json:"kept"`             // own records that no other computer is known to hold, latest first
+	// PeersResponse describes this node's connections and how far other computers have synced.
+	PeersResponse struct {
+		Peers  []Peer     `json:"peers"`
+		Addrs  []string   `json:"addrs"`            // this node's addresses
+		Relays []string   `json:"relays,omitempty"` // addresses of relays that serve this node
+		Heard  *Localized `json:"heard,omitempty"`  // how many other people were heard from lately
+		Kept   []Kept     `json:"kept"`             // own records that no other computer is known to hold, latest first
 
-		Behind       []Behind `json:"behind"`                  // at most 100 computers, most recently heard first
-		OtherVersion *Said    `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+		Behind       []Behind   `json:"behind"`                  // at most 100 computers, most recently heard first
+		OtherVersion *Localized `json:"other_version,omitempty"` // set if a peer runs an incompatible version
 
 		Connecting []Connecting `json:"connecting,omitempty"`
 		Carried    []Carried    `json:"carried,omitempty"`
@@ -68,29 +68,29 @@ type (
 
 	// Kept is a record that no other computer is known to hold.
 	Kept struct {
-		ID   record.ID `json:"id"`
-		Time time.Time `json:"time"`
-		Says *Said     `json:"says"`
+		ID   record.ID  `json:"id"`
+		Time time.Time  `json:"time"`
+		Says *Localized `json:"says"`
 	}
 
-	// AllowQ accepts a person's rate-limited records now.
-	AllowQ struct {
+	// AllowRequest accepts a person's rate-limited records now.
+	AllowRequest struct {
 		Who string `json:"who"` // a name or an ID prefix
 	}
 
-	// SyncQ asks peers for changes.
-	SyncQ struct {
+	// SyncRequest asks peers for changes.
+	SyncRequest struct {
 		Peer string `json:"peer"` // a member's name or an address; empty for all peers
 		// an invitation code of this co-op, whose addresses are dialled first; it is not used up
 		Code string `json:"code,omitempty"`
 	}
 
-	// SyncA counts the peers after a sync.
-	SyncA struct {
+	// SyncResponse counts the peers after a sync.
+	SyncResponse struct {
 		Peers int `json:"peers"`
 		Equal int `json:"equal"` // how many of them hold the same records
 
-		OtherVersion *Said `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+		OtherVersion *Localized `json:"other_version,omitempty"` // set if a peer runs an incompatible version
 	}
 )
 
@@ -100,21 +100,21 @@ func (p Peer) Backlog() int { return backlogSize(p.Received, p.Receiving) }
 // backlogSize bounds left, which is only the peer's claim.
 func backlogSize(received int, left uint64) int { return received + int(min(left, math.MaxInt32)) }
 
-func (v *View) peers() []Peer {
+func (pr *Presenter) peers() []Peer {
 	out := []Peer{}
-	for _, p := range v.Peers {
-		link := linksOf(v.Desk).Sessions[p.Session]
+	for _, p := range pr.Peers {
+		link := linksOf(pr.View).Sessions[p.Session]
 		shown := Peer{
-			Addr: v.Where[p.Session], Live: p.Live, Heard: p.Heard.UTC(), Equal: p.Equal, Receiving: p.Left,
+			Addr: pr.Where[p.Session], Live: p.Live, Heard: p.Heard.UTC(), Equal: p.Equal, Receiving: p.Left,
 			Agent: p.Agent, RoundTrip: link.RoundTrip.Milliseconds(), Slow: link.Slow(),
 			Connecting: link.Connecting && !p.Live,
 		}
 		if p.Left > 0 {
 			shown.Received = p.Accepted
 		}
-		if v.State != nil {
-			if d, ok := v.State.People.Devices.Get(p.Device); ok {
-				who := v.who(d.Member)
+		if pr.State != nil {
+			if d, ok := pr.State.People.Devices.Get(p.Device); ok {
+				who := pr.who(d.Member)
 				shown.Member, shown.Device = &who, d.Name
 			}
 		}
@@ -123,56 +123,58 @@ func (v *View) peers() []Peer {
 	return out
 }
 
-func linksOf(d *desk.Desk) desk.Links {
-	if d.Links == nil || d.State == nil {
+func linksOf(v *desk.View) desk.Links {
+	if v.Links == nil || v.State == nil {
 		return desk.Links{}
 	}
-	return d.Links()
+	return v.Links()
 }
 
-func (v *View) connecting() (out []Connecting) {
-	for _, key := range linksOf(v.Desk).Connecting {
-		if d, ok := v.State.People.Devices.Get(key); ok {
-			out = append(out, Connecting{v.who(d.Member), d.Name})
+func (pr *Presenter) connecting() (out []Connecting) {
+	for _, key := range linksOf(pr.View).Connecting {
+		if d, ok := pr.State.People.Devices.Get(key); ok {
+			out = append(out, Connecting{pr.who(d.Member), d.Name})
 		}
 	}
 	return out
 }
 
-func listPeers(v *View, _ Nothing) (PeersA, error) {
-	out := PeersA{Peers: v.peers(), Addrs: nonNil(v.Addrs()), Relays: v.Relays(), Kept: []Kept{}, Behind: []Behind{}}
-	out.OtherVersion, out.Connecting = v.versionWarning(), v.connecting()
-	if v.State == nil || !v.Known {
+func listPeers(pr *Presenter, _ Nothing) (PeersResponse, error) {
+	out := PeersResponse{
+		Peers: pr.peers(), Addrs: nonNil(pr.Addrs()), Relays: pr.Relays(), Kept: []Kept{}, Behind: []Behind{},
+	}
+	out.OtherVersion, out.Connecting = pr.versionWarning(), pr.connecting()
+	if pr.State == nil || !pr.Known {
 		return out, nil
 	}
-	for _, key := range linksOf(v.Desk).Carried {
-		if d, ok := v.State.People.Devices.Get(key); ok {
-			out.Carried = append(out.Carried, Carried{v.who(d.Member), d.Name})
+	for _, key := range linksOf(pr.View).Carried {
+		if d, ok := pr.State.People.Devices.Get(key); ok {
+			out.Carried = append(out.Carried, Carried{pr.who(d.Member), d.Name})
 		}
 	}
-	out.Heard, out.Behind = v.localize(v.HeardOf()), v.devicesBehind()
-	for _, s := range v.Signed(v.Desk.Kept()) {
-		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), v.localize(v.Says(s.Record))})
+	out.Heard, out.Behind = pr.localize(pr.HeardOf()), pr.devicesBehind()
+	for _, s := range pr.Signed(pr.View.Kept()) {
+		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), pr.localize(pr.Says(s.Record))})
 	}
 	return out, nil
 }
 
 const maxBehind = 100
 
-func (v *View) devicesBehind() []Behind {
+func (pr *Presenter) devicesBehind() []Behind {
 	var others []member.Device
 	heard := map[record.Key]time.Time{}
-	for key, d := range v.State.People.Devices.All() {
-		if key != v.Device && v.State.People.Stands(key) {
-			others, heard[key] = append(others, d), v.HeardFrom(key)
+	for key, d := range pr.State.People.Devices.All() {
+		if key != pr.Device && pr.State.People.Stands(key) {
+			others, heard[key] = append(others, d), pr.HeardFrom(key)
 		}
 	}
 	slices.SortStableFunc(others, func(a, b member.Device) int { return heard[b.Key].Compare(heard[a.Key]) })
 	out := []Behind{}
 	for i := 0; i < len(others) && len(out) < maxBehind; i++ {
 		d := others[i]
-		if lacks := v.Lacks(d.Key); lacks > 0 {
-			out = append(out, Behind{v.who(d.Member), d.Name, timeOf(max(0, heard[d.Key].UnixMilli())), lacks})
+		if lacks := pr.Lacks(d.Key); lacks > 0 {
+			out = append(out, Behind{pr.who(d.Member), d.Name, timeOf(max(0, heard[d.Key].UnixMilli())), lacks})
 		}
 	}
 	return out
@@ -183,19 +185,19 @@ func (v *View) devicesBehind() []Behind {
 const versionWarningDuration = 15 * time.Minute
 
 // versionWarning returns the latest recent warning about a peer with an incompatible version, or nil.
-func (v *View) versionWarning() *Said {
+func (pr *Presenter) versionWarning() *Localized {
 	var latest desk.Event
-	for _, e := range v.Events {
+	for _, e := range pr.Events {
 		why := replica.VersionMismatch(e.What)
-		if why != nil && v.Now.Sub(e.Time) <= versionWarningDuration && !e.Time.Before(latest.Time) {
+		if why != nil && pr.Now.Sub(e.Time) <= versionWarningDuration && !e.Time.Before(latest.Time) {
 			latest = desk.Event{Time: e.Time, What: why}
 		}
 	}
-	return v.localize(latest.What)
+	return pr.localize(latest.What)
 }
 
 // sync pulls from peers and then counts them.
-func (s *Server) sync(ctx context.Context, q SyncQ) (out SyncA, err error) {
+func (s *Server) sync(ctx context.Context, q SyncRequest) (out SyncResponse, err error) {
 	if q.Code != "" {
 		if err = s.node.SyncByCode(ctx, q.Code); err != nil {
 			return out, err
@@ -204,9 +206,9 @@ func (s *Server) sync(ctx context.Context, q SyncQ) (out SyncA, err error) {
 	if err = s.node.Sync(ctx, q.Peer); err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(d *desk.Desk) {
-		out.OtherVersion = s.viewOf(d).versionWarning()
-		for _, p := range d.Peers {
+	err = s.node.Read(ctx, func(v *desk.View) {
+		out.OtherVersion = s.presenterOf(v).versionWarning()
+		for _, p := range v.Peers {
 			if p.Live {
 				out.Peers++
 			}

@@ -21,39 +21,39 @@ type (
 		LargeHere bool      `json:"large_here"` // whether the large size is on this computer yet
 	}
 
-	// AddPhotoQ uploads a picture that a listing can then use as a photo.
-	AddPhotoQ struct {
+	// AddPhotoRequest uploads a picture that a listing can then use as a photo.
+	AddPhotoRequest struct {
 		Picture []byte `json:"picture"` // a JPEG of up to 64 MB, or a PNG, GIF or WebP of up to 15 MB
 	}
 
-	// PhotoA holds one size of a photo.
-	PhotoA struct {
+	// PhotoResponse holds one size of a photo.
+	PhotoResponse struct {
 		JPEG []byte `json:"jpeg"`
 	}
 )
 
-func (v *View) photos(all []listing.Photo) []Photo {
-	return appendEach(nil, all, v.Photo)
+func (pr *Presenter) photos(all []listing.Photo) []Photo {
+	return appendEach(nil, all, pr.Photo)
 }
 
 // Photo converts a photo for a response.
-func (v *View) Photo(p listing.Photo) Photo {
+func (pr *Presenter) Photo(p listing.Photo) Photo {
 	return Photo{Name: p.String(), Small: p.Small, Large: p.Large, Width: p.Width, Height: p.Height,
-		SmallHere: v.HasPhoto(p.Small), LargeHere: v.HasPhoto(p.Large)}
+		SmallHere: pr.HasPhoto(p.Small), LargeHere: pr.HasPhoto(p.Large)}
 }
 
 // addPhoto stores a picture as a photo.
-func (s *Server) addPhoto(ctx context.Context, q AddPhotoQ) (out Photo, err error) {
+func (s *Server) addPhoto(ctx context.Context, q AddPhotoRequest) (out Photo, err error) {
 	p, err := s.node.AddPhoto(q.Picture)
 	if err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).Photo(p) })
+	err = s.node.Read(ctx, func(v *desk.View) { out = s.presenterOf(v).Photo(p) })
 	return out, err
 }
 
 // photo returns one size of a photo by the ID of that size.
-func (s *Server) photo(_ context.Context, q IDQ) (out PhotoA, err error) {
+func (s *Server) photo(_ context.Context, q IDRequest) (out PhotoResponse, err error) {
 	id, err := record.ParseID(q.ID)
 	if err != nil {
 		return out, reason.New("photo/no-name", q.ID)

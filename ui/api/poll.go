@@ -22,10 +22,10 @@ import (
 type (
 	// Poll holds the terms of a proposal that is not a yes/no vote. Its count is the proposal's result.
 	Poll struct {
-		Name    *Said    `json:"name"`              // the name of its type; the hint says what that type is for
-		Motion  bool     `json:"motion"`            // whether it passes or fails one question, and can be amended
-		Answers []Answer `json:"answers,omitempty"` // the fixed answers; in a time poll they apply to each option
-		Seats   int      `json:"seats"`             // how many options or people win; 0 if there is no limit
+		Name    *Localized `json:"name"`              // the name of its type; the hint says what that type is for
+		Motion  bool       `json:"motion"`            // whether it passes or fails one question, and can be amended
+		Answers []Answer   `json:"answers,omitempty"` // the fixed answers; in a time poll they apply to each option
+		Seats   int        `json:"seats"`             // how many options or people win; 0 if there is no limit
 		// the most options to approve, the highest score or the number of dots. In a draw, 1 enters every member
 		Top     int          `json:"top,omitempty"`
 		Options []PollOption `json:"options,omitempty"`
@@ -59,9 +59,9 @@ type (
 
 	// Answer is one of the fixed answers of a type of poll.
 	Answer struct {
-		Name   string `json:"name"` // the value to vote with, such as "stand-aside"
-		Label  *Said  `json:"label"`
-		Stance string `json:"stance"` // in-favour, neutral, against, or blocking, which needs a reason
+		Name   string     `json:"name"` // the value to vote with, such as "stand-aside"
+		Label  *Localized `json:"label"`
+		Stance string     `json:"stance"` // in-favour, neutral, against, or blocking, which needs a reason
 	}
 
 	// PollOption is one option of a poll.
@@ -103,29 +103,29 @@ type (
 
 	// PollType describes a type of poll.
 	PollType struct {
-		Type       string   `json:"type"`
-		Name       *Said    `json:"name"`  // the hint says what it is for
-		Shape      string   `json:"shape"` // as in a result
-		Motion     bool     `json:"motion"`
-		Answers    []Answer `json:"answers,omitempty"`
-		MaxOptions int      `json:"max_options"`           // 0 if it has no options
-		DefaultTop int      `json:"default_top,omitempty"` // the highest score or the number of dots, unless set
+		Type       string     `json:"type"`
+		Name       *Localized `json:"name"`  // the hint says what it is for
+		Shape      string     `json:"shape"` // as in a result
+		Motion     bool       `json:"motion"`
+		Answers    []Answer   `json:"answers,omitempty"`
+		MaxOptions int        `json:"max_options"`           // 0 if it has no options
+		DefaultTop int        `json:"default_top,omitempty"` // the highest score or the number of dots, unless set
 	}
-	// PollTypesA lists the types of poll that the co-op's rules have.
-	PollTypesA struct {
+	// PollTypesResponse lists the types of poll that the co-op's rules have.
+	PollTypesResponse struct {
 		Types []PollType `json:"types"`
 	}
-	// BallotFileA is a BLT file, which other programs can recount.
-	BallotFileA struct {
+	// BallotFileResponse is a BLT file, which other programs can recount.
+	BallotFileResponse struct {
 		BLT string `json:"blt"`
 	}
 )
 
-func listPollTypes(v *View, _ Nothing) (out PollTypesA, err error) {
+func listPollTypes(pr *Presenter, _ Nothing) (out PollTypesResponse, err error) {
 	for _, t := range tally.Types() {
 		shown := PollType{
-			Type: string(t), Name: v.localize(member.PollTypeName(t)), Shape: string(t.Shape()), Motion: t.Motion(),
-			Answers: pollAnswers(v, t), MaxOptions: t.MaxOptions(),
+			Type: string(t), Name: pr.localize(member.PollTypeName(t)), Shape: string(t.Shape()), Motion: t.Motion(),
+			Answers: pollAnswers(pr, t), MaxOptions: t.MaxOptions(),
 		}
 		if t == tally.TypeScore || t == tally.TypeDot {
 			shown.DefaultTop = wish.DefaultTop
@@ -135,64 +135,65 @@ func listPollTypes(v *View, _ Nothing) (out PollTypesA, err error) {
 	return out, nil
 }
 
-func pollAnswers(v *View, t tally.Type) (all []Answer) {
+func pollAnswers(pr *Presenter, t tally.Type) (all []Answer) {
 	for _, a := range t.Answers() {
-		all = append(all, Answer{Name: a.Name, Label: v.localize(desk.AnswerName(a)), Stance: string(a.Stance)})
+		all = append(all, Answer{Name: a.Name, Label: pr.localize(desk.AnswerName(a)), Stance: string(a.Stance)})
 	}
 	return all
 }
 
 // optionLabels returns the names of a poll's options in the reader's language.
-func optionLabels(v *View, poll proposal.Poll) []string {
-	day := func(t time.Time) string { return v.speaker.Language.Time("Monday 2 January 2006", t) }
+func optionLabels(pr *Presenter, poll proposal.Poll) []string {
+	day := func(t time.Time) string { return pr.speaker.Language.Time("Monday 2 January 2006", t) }
 	when := func(from, until int64) string {
 		label := desk.FormatSlotWith(from, until, day)
-		if timed := strings.Contains(label, ":"); timed && v.ZonesDiffer(poll) {
+		if timed := strings.Contains(label, ":"); timed && pr.ZonesDiffer(poll) {
 			label += time.UnixMilli(from).Format(" MST")
 		}
 		return label
 	}
-	labels := desk.ChoiceNames(v.labels, poll.Choices, when)
+	labels := desk.ChoiceNames(pr.labels, poll.Choices, when)
 	for _, option := range poll.Procedure.StoodDown { // someone else's withdrawal leaves them on the ballot
 		if state := poll.Declared; state.Applies && !state.Fixed && !slices.Contains(state.Declined, option) {
-			labels[option] = v.localize(reason.New("room/nomination-withdrawn", labels[option])).Text
+			labels[option] = pr.localize(reason.New("room/nomination-withdrawn", labels[option])).Text
 		}
 	}
 	return labels
 }
 
-func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
+func describePoll(pr *Presenter, p proposal.Proposal, poll proposal.Poll) *Poll {
 	fill, _ := proposal.FillOf(p.Effects)
 	out := &Poll{
-		Name: v.localize(member.PollTypeName(poll.Type)), Motion: poll.Type.Motion(),
-		Answers: pollAnswers(v, poll.Type),
-		Seats:   poll.Seats, Top: poll.Top, Role: poll.Role + fill.Role, Follows: v.decision(poll.Follows),
-		Next: v.decision(poll.Next), Meeting: idOf(poll.Meeting), Revision: int(poll.Revision), Extended: poll.Extended,
+		Name: pr.localize(member.PollTypeName(poll.Type)), Motion: poll.Type.Motion(),
+		Answers: pollAnswers(pr, poll.Type),
+		Seats:   poll.Seats, Top: poll.Top, Role: poll.Role + fill.Role, Follows: pr.decision(poll.Follows),
+		Next: pr.decision(poll.Next), Meeting: idOf(poll.Meeting), Revision: int(poll.Revision),
+		Extended: poll.Extended,
 		MaxProxy: poll.Clauses.ProxyMax, AwaitsLot: p.Status == proposal.StatusOpen && len(poll.Lot) > 0,
 		End: string(poll.End), ClosesEarly: poll.Procedure.WhenAllVoted, Secret: poll.Procedure.Secret,
 		Opposable: poll.Conduct.Opposable,
 	}
-	people := v.State.People
+	people := pr.State.People
 	if p.Status == proposal.StatusOpen && !poll.Procedure.InRoom && !poll.BoardItem(p) {
 		out.WithoutDevice = len(proposal.Entitled(people, p.Effects, people.VotersWithoutDevice()))
 	}
 	if poll.Type != tally.TypeOptIn {
 		out.Seats = max(1, poll.Seats)
 	}
-	for i, label := range optionLabels(v, poll) {
+	for i, label := range optionLabels(pr, poll) {
 		c := poll.Choices[i]
 		o := PollOption{Number: i + 1, Label: label, Text: c.Text, From: timeOf(c.From), Until: timeOf(c.Until)}
 		if day, whole := c.Day(); whole {
 			o.Day, o.From, o.Until = day.Format(time.DateOnly), new(desk.LocalDay(day).UTC()), nil
 		}
-		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < v.Today().String()
-		o.Person = v.optionalWho(c.Person)
-		o.Effects = appendEach(o.Effects, c.Effects, v.effect)
+		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < pr.Today().String()
+		o.Person = pr.optionalWho(c.Person)
+		o.Effects = appendEach(o.Effects, c.Effects, pr.effect)
 		out.Options = append(out.Options, o)
 	}
 	for _, c := range poll.Lot {
 		out.Nonces = append(out.Nonces, Nonce{
-			Teller: v.seat(c.Device), Commitment: hex.EncodeToString(c.Commitment[:]),
+			Teller: pr.seat(c.Device), Commitment: hex.EncodeToString(c.Commitment[:]),
 			Nonce: hex.EncodeToString(c.Nonce),
 		})
 	}
@@ -209,11 +210,11 @@ type ballotWriter struct {
 	none    string // that of a vote for none of the candidates
 }
 
-func newBallotWriter(v *View, id record.ID) ballotWriter {
-	poll := v.State.Proposals.PollOf(id)
-	sealed := v.localize(reason.New("secrecy/ballot")).Text
-	none := v.label(reason.New("count/none"))
-	return ballotWriter{v.State.Proposals, poll, optionLabels(v, poll), pollAnswers(v, poll.Type), sealed, none}
+func newBallotWriter(pr *Presenter, id record.ID) ballotWriter {
+	poll := pr.State.Proposals.PollOf(id)
+	sealed := pr.localize(reason.New("secrecy/ballot")).Text
+	none := pr.label(reason.New("count/none"))
+	return ballotWriter{pr.State.Proposals, poll, optionLabels(pr, poll), pollAnswers(pr, poll.Type), sealed, none}
 }
 
 // ballot returns the content of a vote, or nil if its option says everything.
@@ -274,21 +275,21 @@ func (w ballotWriter) numbers(marks []int) (choices, parts []string) {
 }
 
 // getBallotFile exports the ballots that count in a ranked poll or an election.
-func getBallotFile(v *View, q IDQ) (BallotFileA, error) {
-	p, err := desk.FindProposal(v.State, q.ID)
+func getBallotFile(pr *Presenter, q IDRequest) (BallotFileResponse, error) {
+	p, err := desk.FindProposal(pr.State, q.ID)
 	if err != nil {
-		return BallotFileA{}, err
+		return BallotFileResponse{}, err
 	}
-	poll := v.State.Proposals.PollOf(p.ID)
+	poll := pr.State.Proposals.PollOf(p.ID)
 	if poll.Type.Shape() != tally.Ranks {
-		return BallotFileA{}, reason.New("poll/not-ranked", p.ID)
+		return BallotFileResponse{}, reason.New("poll/not-ranked", p.ID)
 	}
-	count := v.State.Proposals.Recount(v.State.People, p).First
-	named := withNames(count.Contest, desk.ChoiceNames(v.labels, poll.Choices, desk.FormatSlot))
+	count := pr.State.Proposals.Recount(pr.State.People, p).First
+	named := withNames(count.Contest, desk.ChoiceNames(pr.labels, poll.Choices, desk.FormatSlot))
 	for _, option := range count.Rejected { // other programs know no vote for none
 		named.Options[option].Withdrawn = true
 	}
-	return BallotFileA{string(blt.Write(p.Title, named, count.Votes))}, nil
+	return BallotFileResponse{string(blt.Write(p.Title, named, count.Votes))}, nil
 }
 
 // withNames returns a copy of c whose options have the given names.

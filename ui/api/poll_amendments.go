@@ -44,39 +44,39 @@ type (
 // and the others can be requested one by one.
 const maxComparedAmendments = 20
 
-func getAmendment(v *View, q IDQ) (Amendment, error) {
-	a, p, err := v.FindAmendment(q.ID)
+func getAmendment(pr *Presenter, q IDRequest) (Amendment, error) {
+	a, p, err := pr.FindAmendment(q.ID)
 	if err != nil {
 		return Amendment{}, err
 	}
-	return describeAmendment(v, p, a, true), nil
+	return describeAmendment(pr, p, a, true), nil
 }
 
-func describeAmendments(v *View, p proposal.Proposal) (shown []Amendment, more int) {
-	all, more := v.Amendments(p)
+func describeAmendments(pr *Presenter, p proposal.Proposal) (shown []Amendment, more int) {
+	all, more := pr.Amendments(p)
 	for i, a := range all {
-		shown = append(shown, describeAmendment(v, p, a, i < maxComparedAmendments))
+		shown = append(shown, describeAmendment(pr, p, a, i < maxComparedAmendments))
 	}
 	return shown, more
 }
 
-func describeAmendment(v *View, p proposal.Proposal, a desk.Amendment, compare bool) Amendment {
+func describeAmendment(pr *Presenter, p proposal.Proposal, a desk.Amendment, compare bool) Amendment {
 	out := Amendment{
-		ID: a.ID, Proposal: Decision{ID: p.ID, Title: p.Title}, Author: v.who(a.Author), Time: a.Created.UTC(),
+		ID: a.ID, Proposal: Decision{ID: p.ID, Title: p.Title}, Author: pr.who(a.Author), Time: a.Created.UTC(),
 		Status: string(a.Status), Base: int(a.Base), Reason: a.Reason, Note: a.Ruling.Note, Text: a.Text,
-		Version: v.Coop.Library().Version(a.ID), AtMeeting: v.AmendmentAtMeeting(p, a),
+		Version: pr.Coop.Library().Version(a.ID), AtMeeting: pr.AmendmentAtMeeting(p, a),
 	}
-	out.ForMeeting = a.Status != desk.AmendmentAccepted && v.State.Proposals.AwaitsMeeting(p.ID) &&
-		v.State.Proposals.PollOf(p.ID).Declared.Applies && out.AtMeeting == ""
-	votes := slices.Contains(p.Voters, v.Me.ID)
-	out.MayRule = a.Status == desk.AmendmentOpen && votes && (p.Author == v.Me.ID || p.AuthorGone(v.State.People))
-	for _, s := range v.State.Proposals.PollOf(p.ID).Seconds {
+	out.ForMeeting = a.Status != desk.AmendmentAccepted && pr.State.Proposals.AwaitsMeeting(p.ID) &&
+		pr.State.Proposals.PollOf(p.ID).Declared.Applies && out.AtMeeting == ""
+	votes := slices.Contains(p.Voters, pr.Me.ID)
+	out.MayRule = a.Status == desk.AmendmentOpen && votes && (p.Author == pr.Me.ID || p.AuthorGone(pr.State.People))
+	for _, s := range pr.State.Proposals.PollOf(p.ID).Seconds {
 		if s.Amendment == a.ID {
-			out.Seconded = append(out.Seconded, v.who(s.By))
+			out.Seconded = append(out.Seconded, pr.who(s.By))
 		}
 	}
 	if compare {
-		base, _ := v.TextOfRevision(p, a.Base) // a text that cannot be read is compared as empty
+		base, _ := pr.TextOfRevision(p, a.Base) // a text that cannot be read is compared as empty
 		out.Changes = compareTexts(base, a.Text)
 	}
 	return out

@@ -22,22 +22,22 @@ import (
 // 5 ms, and the time to answer the query for the result of an election with 30 candidates.
 func BenchmarkTargetVoting(b *testing.B) {
 	const members, candidates = 1000, 30
-	v, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
-	var lately desk.Lately // as a node keeps it
-	deskOf := func(who int) *desk.Desk {
-		d := &desk.Desk{Coop: v.Coop, State: v.State(), Device: v.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
-		d.Load = func(ref history.Ref) *record.Record { return v.Held[ref] }
-		d.Me, _ = d.State.People.Author(d.Device)
-		d.Known, d.Lately = true, &lately
-		return d
+	village, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
+	var lately desk.NotificationCache // as a node keeps it
+	viewOf := func(who int) *desk.View {
+		v := &desk.View{Coop: village.Coop, State: village.State(), Device: village.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
+		v.Load = func(ref history.Ref) *record.Record { return village.Held[ref] }
+		v.Me, _ = v.State.People.Author(v.Device)
+		v.Known, v.Cache = true, &lately
+		return v
 	}
-	do := func(who int, w wish.Wish) string {
-		statements, err := (&wish.Author{Desk: deskOf(who)}).Permitted(w)
+	do := func(who int, cmd wish.Command) string {
+		statements, err := (&wish.Author{View: viewOf(who)}).Permitted(cmd)
 		if err != nil {
 			b.Fatal(err)
 		}
-		id := v.Write(who, statements[0].Kind, statements[0].Body).ID
-		v.State()
+		id := village.Write(who, statements[0].Kind, statements[0].Body).ID
+		village.State()
 		return id.String()
 	}
 	everyone := func(id string, choices func() []string) float64 {
@@ -46,20 +46,20 @@ func BenchmarkTargetVoting(b *testing.B) {
 			start := time.Now()
 			do(who, wish.CastBallot{Proposal: id, Choices: choices()})
 			if took = append(took, time.Since(start)); who%50 == 49 {
-				v.Minute()
+				village.Minute()
 			}
 		}
 		slices.Sort(took)
 		return took[members/2].Seconds() * 1000
 	}
-	upgrade, err := proposal.Open(v.People(), record.ID{}, proposal.OpenBody{
+	upgrade, err := proposal.Open(village.People(), record.ID{}, proposal.OpenBody{
 		Title: "Upgrade", Rule: proposal.Constitutional, ClosesAt: 1,
 		Effects: []proposal.Effect{{Kind: proposal.EffectRules, Amount: 2}},
 	})
 	if err != nil {
 		b.Fatal(err)
 	}
-	everyone(v.Write(0, proposal.KindOpen, upgrade).ID.String(), func() []string { return []string{"yes"} })
+	everyone(village.Write(0, proposal.KindOpen, upgrade).ID.String(), func() []string { return []string{"yes"} })
 	election := wish.OpenProposal{Title: "Board", Type: "elect", Seats: 5}
 	var names []string
 	for i := range candidates {
@@ -74,7 +74,7 @@ func BenchmarkTargetVoting(b *testing.B) {
 			return names
 		}), "ms/ranking")
 		start := time.Now()
-		p, err := api.ProposalR.Answer(api.ViewOf(deskOf(0), words.Speaker{Language: words.English}), api.IDQ{ID: id})
+		p, err := api.ProposalRoute.Answer(api.NewPresenter(viewOf(0), words.Speaker{Language: words.English}), api.IDRequest{ID: id})
 		if err != nil || p.Result.Cast != members {
 			b.Fatalf("%d ballots, %v", p.Result.Cast, err)
 		}

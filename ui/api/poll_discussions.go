@@ -21,49 +21,49 @@ type (
 		Comments     []Comment `json:"comments,omitempty"`      // only when one discussion is requested
 		MoreComments int       `json:"more_comments,omitempty"` // how many are left out
 	}
-	// DiscussionsQ requests a page of discussions, newest first.
-	DiscussionsQ struct{ Page }
-	// DiscussionsA is a page of discussions.
-	DiscussionsA struct {
+	// DiscussionsRequest requests a page of discussions, newest first.
+	DiscussionsRequest struct{ Page }
+	// DiscussionsResponse is a page of discussions.
+	DiscussionsResponse struct {
 		Discussions []Discussion `json:"discussions"`
 		Next        string       `json:"next,omitempty"`
 	}
 )
 
-func describeDiscussion(v *View, c listing.Comment) Discussion {
-	ref, _ := v.Coop.History().Find(c.ID)
-	out := Discussion{ID: c.ID, Title: desk.DiscussionTitle(v.State, c), Opening: v.commentInThread(ref)}
+func describeDiscussion(pr *Presenter, c listing.Comment) Discussion {
+	ref, _ := pr.Coop.History().Find(c.ID)
+	out := Discussion{ID: c.ID, Title: desk.DiscussionTitle(pr.State, c), Opening: pr.commentInThread(ref)}
 	out.Text = strings.TrimSpace(strings.TrimPrefix(out.Opening.Text, out.Title))
 	return out
 }
 
-func listDiscussions(v *View, q DiscussionsQ) (out DiscussionsA, err error) {
+func listDiscussions(pr *Presenter, q DiscussionsRequest) (out DiscussionsResponse, err error) {
 	refOf := func(c listing.Comment) history.Ref {
-		ref, _ := v.Coop.History().Find(c.ID)
+		ref, _ := pr.Coop.History().Find(c.ID)
 		return ref
 	}
-	page, err := newPager(q.Page, func(a, b listing.Comment) int { return v.causalOrder(refOf(b), refOf(a)) },
-		findIn(v, desk.FindDiscussion))
+	page, err := newPager(q.Page, func(a, b listing.Comment) int { return pr.causalOrder(refOf(b), refOf(a)) },
+		findIn(pr, desk.FindDiscussion))
 	if err != nil {
 		return out, err
 	}
-	for c := range v.State.CommentsAbout(v.State.People.Coop) {
-		if !c.Withdrawn && !v.isHidden(c.ID, c.Owner) {
+	for c := range pr.State.CommentsAbout(pr.State.People.Coop) {
+		if !c.Withdrawn && !pr.isHidden(c.ID, c.Owner) {
 			page.offer(c)
 		}
 	}
-	show := func(c listing.Comment) Discussion { return describeDiscussion(v, c) }
+	show := func(c listing.Comment) Discussion { return describeDiscussion(pr, c) }
 	out.Discussions, out.Next = convertPage(page, show, func(row Discussion) record.ID { return row.ID })
 	return out, nil
 }
 
-func getDiscussion(v *View, q IDQ) (Discussion, error) {
-	c, err := desk.FindDiscussion(v.State, q.ID)
+func getDiscussion(pr *Presenter, q IDRequest) (Discussion, error) {
+	c, err := desk.FindDiscussion(pr.State, q.ID)
 	if err != nil {
 		return Discussion{}, err
 	}
-	out := describeDiscussion(v, c)
-	out.Comments, out.MoreComments = v.comments(c.ID)
+	out := describeDiscussion(pr, c)
+	out.Comments, out.MoreComments = pr.comments(c.ID)
 	out.Comments = slices.DeleteFunc(out.Comments, func(other Comment) bool { return other.ID == c.ID })
 	return out, nil
 }

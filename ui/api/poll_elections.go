@@ -10,8 +10,8 @@ import (
 )
 
 type (
-	// RolesA lists the built-in roles, and the co-op's own roles that are held or being filled.
-	RolesA struct {
+	// RolesResponse lists the built-in roles, and the co-op's own roles that are held or being filled.
+	RolesResponse struct {
 		Roles []Role `json:"roles"`
 	}
 
@@ -50,37 +50,38 @@ type (
 )
 
 // differingTerms returns the terms of a role's holders, or nil if they all end with the role's.
-func (v *View) differingTerms(role string, holders []record.ID) []HolderTerm {
-	s := v.State.Proposals
+func (pr *Presenter) differingTerms(role string, holders []record.ID) []HolderTerm {
+	s := pr.State.Proposals
 	term, _ := s.Terms.Get(proposal.RoleName(role))
 	if !slices.ContainsFunc(holders, func(id record.ID) bool { return s.TermOf(role, id).Until != term.Until }) {
 		return nil
 	}
 	return convertAll(holders, func(id record.ID) HolderTerm {
-		return HolderTerm{v.who(id), timeOf(s.TermOf(role, id).Until)}
+		return HolderTerm{pr.who(id), timeOf(s.TermOf(role, id).Until)}
 	})
 }
 
-func listElectedRoles(v *View, _ Nothing) (out RolesA, err error) {
-	people, proposals := v.State.People, v.State.Proposals
-	for _, name := range v.Roles() {
+func listElectedRoles(pr *Presenter, _ Nothing) (out RolesResponse, err error) {
+	people, proposals := pr.State.People, pr.State.Proposals
+	for _, name := range pr.Roles() {
 		term, _ := proposals.Terms.Get(proposal.RoleName(name))
 		role := Role{
 			Name: name, BuiltIn: slices.Contains(member.OfficesIn(people.Rules), name),
-			Holders: v.whos(people.Holders(name)), Election: v.decision(term.Election), Until: timeOf(term.Until),
-			Expired: term.Until != 0 && term.Until < v.Now.UnixMilli(),
+			Holders: pr.whos(people.Holders(name)), Election: pr.decision(term.Election), Until: timeOf(term.Until),
+			Expired: term.Until != 0 && term.Until < pr.Now.UnixMilli(),
 		}
-		role.Terms = v.differingTerms(name, people.Holders(name))
-		if p := v.UnderElection(name); p != nil {
+		role.Terms = pr.differingTerms(name, people.Holders(name))
+		if p := pr.UnderElection(name); p != nil {
 			role.Open = &Decision{ID: p.ID, Title: p.Title}
 		}
-		if p := v.Nominations(name); p != nil {
+		if p := pr.Nominations(name); p != nil {
 			nominees, _ := proposals.Nominees(people, p.ID, name)
-			role.Nominations, role.Nominees = v.decision(p.ID), v.whos(nominees)
+			role.Nominations, role.Nominees = pr.decision(p.ID), pr.whos(nominees)
 		}
-		if decision, m, ok := v.Mandate(name); ok {
+		if decision, m, ok := pr.Mandate(name); ok {
 			role.Mandate = &Mandate{
-				Decision: v.decision(decision), Convener: v.who(m.Convener), Seats: int(m.Seats), Type: string(m.Type),
+				Decision: pr.decision(decision), Convener: pr.who(m.Convener), Seats: int(m.Seats),
+				Type: string(m.Type),
 			}
 		}
 		if _, seats, ok := people.SeatsOf(name); ok {

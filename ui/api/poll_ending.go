@@ -15,35 +15,35 @@ var endReasons = map[proposal.End]*reason.Reason{
 }
 
 // explainEnding adds what closing an open poll now would bring, or why a closed one has no result.
-func explainEnding(v *View, out *Result, p proposal.Proposal, poll proposal.Poll) {
-	proposals := v.State.Proposals
+func explainEnding(pr *Presenter, out *Result, p proposal.Proposal, poll proposal.Poll) {
+	proposals := pr.State.Proposals
 	switch {
 	case p.Status == proposal.StatusRejected:
-		out.Cause = v.localize(causeOfRejection(*out, p, poll))
+		out.Cause = pr.localize(causeOfRejection(*out, p, poll))
 	case !proposals.AcceptsVotes(p.ID) || out.Cast == 0 || out.Sealed:
 	case out.Current != nil || (poll.Clauses.ProxyMax > 0 && proposals.Grants.Len() > 0):
-		forecastAnew(v, out, p, poll)
+		forecastAnew(pr, out, p, poll)
 	}
 }
 
 // currentCount returns the count of p. While votes are taken, it includes the ballots that proxies would add.
-func (v *View) currentCount(p proposal.Proposal) proposal.Recount {
-	if !v.State.Proposals.Unclosed(p.ID) {
-		return v.State.Proposals.Recount(v.State.People, p)
+func (pr *Presenter) currentCount(p proposal.Proposal) proposal.Recount {
+	if !pr.State.Proposals.Unclosed(p.ID) {
+		return pr.State.Proposals.Recount(pr.State.People, p)
 	}
-	r, _ := v.State.Proposals.Forecast(v.State.People, p)
+	r, _ := pr.State.Proposals.Forecast(pr.State.People, p)
 	return r
 }
 
 // forecastAnew replaces the forecast of the first count by one that includes proxies and the second count.
-func forecastAnew(v *View, out *Result, p proposal.Proposal, poll proposal.Poll) {
-	r, proxies := v.State.Proposals.Forecast(v.State.People, p)
-	what := forecast(r.First, optionLabels(v, poll))
+func forecastAnew(pr *Presenter, out *Result, p proposal.Proposal, poll proposal.Poll) {
+	r, proxies := pr.State.Proposals.Forecast(pr.State.People, p)
+	what := forecast(r.First, optionLabels(pr, poll))
 	switch out.ByProxy = len(proxies); {
 	case r.Void(p, poll):
-		there := v.State.Proposals.Membership(v.State.People, p)
+		there := pr.State.Proposals.Membership(pr.State.People, p)
 		why := secondCountFails(thresholdOf(r.Second.Turnout))
-		out.Warning = v.localize(reason.New("ending/would-be-void", changeOfMembers(p, there), why))
+		out.Warning = pr.localize(reason.New("ending/would-be-void", changeOfMembers(p, there), why))
 		what = reason.New("forecast/void")
 	case out.ByProxy == 0 || what == nil:
 		return
@@ -51,7 +51,7 @@ func forecastAnew(v *View, out *Result, p proposal.Proposal, poll proposal.Poll)
 	if out.ByProxy > 0 {
 		what = reason.New("forecast/with-proxies", what, out.ByProxy)
 	}
-	out.Forecast, out.Leading = v.localize(what), numberOptions(r.First.Winners)
+	out.Forecast, out.Leading = pr.localize(what), numberOptions(r.First.Winners)
 }
 
 // causeOfRejection returns nil if the poll was simply voted down.

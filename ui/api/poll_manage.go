@@ -14,7 +14,7 @@ type (
 	PollChange struct {
 		ID       record.ID  `json:"id"`   // the record that made the change or the request
 		Kind     string     `json:"kind"` // poll/extend, poll/withdraw, poll/option or poll/remind
-		What     *Said      `json:"what"`
+		What     *Localized `json:"what"`
 		Time     time.Time  `json:"time"`
 		Note     string     `json:"note,omitempty"`
 		ClosesAt *time.Time `json:"closes_at,omitempty"` // the new deadline
@@ -25,33 +25,33 @@ type (
 	ChosenDate struct {
 		Start     time.Time `json:"start"`
 		WholeDay  bool      `json:"whole_day,omitempty"`
-		Meeting   *Thing    `json:"meeting,omitempty"`   // the meeting that was called for it
+		Meeting   *Item     `json:"meeting,omitempty"`   // the meeting that was called for it
 		Secretary *Who      `json:"secretary,omitempty"` // whom meet-as-polled would name
 	}
 )
 
 // fillManagement adds the author's changes to a poll, and the date that it chose.
-func fillManagement(v *View, out *Poll, p proposal.Proposal) {
+func fillManagement(pr *Presenter, out *Poll, p proposal.Proposal) {
 	describe := func(c proposal.Change, requested bool) PollChange {
 		shown := PollChange{
 			ID: c.Record, Kind: c.Kind, Time: time.UnixMilli(c.Time).UTC(), Note: c.Note, ClosesAt: timeOf(c.ClosesAt),
 		}
 		what := wordChange(p.Author, c, out.Options, requested)
 		if c.Seconder != (record.ID{}) {
-			shown.Seconder, what = new(v.who(c.Seconder)), reason.New("managed/seconded", what, c.Seconder)
+			shown.Seconder, what = new(pr.who(c.Seconder)), reason.New("managed/seconded", what, c.Seconder)
 		}
-		shown.What = v.localize(what)
+		shown.What = pr.localize(what)
 		return shown
 	}
-	for _, c := range v.State.Proposals.PollOf(p.ID).Procedure.Changes {
+	for _, c := range pr.State.Proposals.PollOf(p.ID).Procedure.Changes {
 		out.Changes = append(out.Changes, describe(c, false))
 	}
-	if c, _ := v.PendingChange(p); c.Kind != "" {
+	if c, _ := pr.PendingChange(p); c.Kind != "" {
 		out.Request = new(describe(c, true))
 	}
-	if date, ok := v.ChosenDate(p); ok {
-		out.Date = &ChosenDate{Start: date.Start.UTC(), WholeDay: date.WholeDay, Meeting: v.thing(date.Meeting)}
-		out.Date.Secretary = v.optionalWho(date.Secretary)
+	if date, ok := pr.ChosenDate(p); ok {
+		out.Date = &ChosenDate{Start: date.Start.UTC(), WholeDay: date.WholeDay, Meeting: pr.item(date.Meeting)}
+		out.Date.Secretary = pr.optionalWho(date.Secretary)
 	}
 }
 
@@ -72,12 +72,12 @@ func wordChange(author record.ID, c proposal.Change, options []PollOption, reque
 }
 
 // fillOwnManagement sets how the user can manage an open proposal.
-func fillOwnManagement(v *View, out *Mine, p proposal.Proposal) {
-	people, proposals := v.State.People, v.State.Proposals
-	may := func(kind string) bool { return proposals.Manageable(people, p, v.Me.ID, kind) == nil }
+func fillOwnManagement(pr *Presenter, out *Mine, p proposal.Proposal) {
+	people, proposals := pr.State.People, pr.State.Proposals
+	may := func(kind string) bool { return proposals.Manageable(people, p, pr.Me.ID, kind) == nil }
 	out.Extend, out.AddOption = may(proposal.KindExtend), may(proposal.KindAddOption)
 	out.Remind = may(proposal.KindRemind)
 	out.Withdraw = out.Withdraw || (people.Has(member.ManagedPolls) && may(proposal.KindWithdrawPoll))
 	out.NeedsSecond = out.Withdraw && proposals.NeedsSecond(p)
-	_, out.Second = v.PendingChange(p)
+	_, out.Second = pr.PendingChange(p)
 }

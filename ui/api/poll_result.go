@@ -18,11 +18,11 @@ type Ticket struct {
 }
 
 // pollResult returns both counts of a poll that is not simple.
-func pollResult(v *View, p proposal.Proposal, poll proposal.Poll) Result {
-	r := v.State.Proposals.Recount(v.State.People, p)
-	out, labels := describePollCount(v, p, poll, r.First), optionLabels(v, poll)
+func pollResult(pr *Presenter, p proposal.Proposal, poll proposal.Poll) Result {
+	r := pr.State.Proposals.Recount(pr.State.People, p)
+	out, labels := describePollCount(pr, p, poll, r.First), optionLabels(pr, poll)
 	explain := func(c proposal.Counting) *reason.Reason { return withNames(c.Contest, labels).Explain(c.Outcome) }
-	markPending(v, &out, p)
+	markPending(pr, &out, p)
 	if p.Status == proposal.StatusWithdrawn {
 		return out
 	}
@@ -30,7 +30,7 @@ func pollResult(v *View, p proposal.Proposal, poll proposal.Poll) Result {
 		out.Leading = out.Winners
 	}
 	sentence := cmp.Or(endReasons[poll.End], explain(r.First))
-	if rounds := v.explainRounds(p, poll, r.First); rounds != nil && endReasons[poll.End] == nil {
+	if rounds := pr.explainRounds(p, poll, r.First); rounds != nil && endReasons[poll.End] == nil {
 		sentence = rounds
 	}
 	switch poll.End {
@@ -38,21 +38,21 @@ func pollResult(v *View, p proposal.Proposal, poll proposal.Poll) Result {
 		sentence = reason.New("result/spoiled", poll.Unrevealed())
 	case proposal.EndDisagreed:
 		sentence = reason.New("result/counts-differ")
-		out.FirstCount = v.localize(explain(r.First))
+		out.FirstCount = pr.localize(explain(r.First))
 	}
-	out.Sentence = v.localize(sentence)
-	if v.State.Proposals.AcceptsVotes(p.ID) && out.Cast > 0 {
-		out.Forecast = v.localize(cmp.Or(forecast(r.First, labels), sentence))
+	out.Sentence = pr.localize(sentence)
+	if pr.State.Proposals.AcceptsVotes(p.ID) && out.Cast > 0 {
+		out.Forecast = pr.localize(cmp.Or(forecast(r.First, labels), sentence))
 	}
 	if r.Late != nil {
-		out.WithLate = v.localize(explain(*r.Late))
+		out.WithLate = pr.localize(explain(*r.Late))
 	}
 	second := r.Second
 	changed := second.Electorate != r.First.Electorate || second.Cast != r.First.Cast
 	if changed || out.FirstCount != nil || r.Void(p, poll) {
 		out.Current = &MemberCount{
 			Members: second.Electorate, Support: thresholdOf(second.Support), Turnout: thresholdOf(second.Turnout),
-			Carried: second.Carried, Sentence: v.localize(explain(second)),
+			Carried: second.Carried, Sentence: pr.localize(explain(second)),
 		}
 	}
 	return out
@@ -87,15 +87,15 @@ func forecast(c proposal.Counting, labels []string) *reason.Reason {
 }
 
 // markPending sets how much of each total is not confirmed yet.
-func markPending(v *View, out *Result, p proposal.Proposal) {
-	minuted := v.State.Minuted
-	committed, known := minuted.Proposals.Proposals.Get(p.ID)
-	if known && (len(v.State.Pending) == 0 || committed.Status != proposal.StatusOpen) {
+func markPending(pr *Presenter, out *Result, p proposal.Proposal) {
+	committed := pr.State.Committed
+	final, known := committed.Proposals.Proposals.Get(p.ID)
+	if known && (len(pr.State.Pending) == 0 || final.Status != proposal.StatusOpen) {
 		return
 	}
 	totals := make([]int64, len(out.Options))
 	if known {
-		copy(totals, minuted.Proposals.Recount(minuted.People, committed).First.Totals)
+		copy(totals, committed.Proposals.Recount(committed.People, final).First.Totals)
 	}
 	for i := range out.Options {
 		out.Options[i].Pending = max(0, out.Options[i].Votes-int(totals[i]))
@@ -103,28 +103,28 @@ func markPending(v *View, out *Result, p proposal.Proposal) {
 }
 
 // describePollCount converts one count of a poll that is not simple.
-func describePollCount(v *View, p proposal.Proposal, poll proposal.Poll, c proposal.Counting) Result {
+func describePollCount(pr *Presenter, p proposal.Proposal, poll proposal.Poll, c proposal.Counting) Result {
 	out := Result{
-		Method: string(poll.Type), Shape: string(poll.Type.Shape()), Summary: v.localize(summaryOf(c.Contest)),
-		Share: v.localize(poll.Method(p.Rule).Share), Options: optionTotals(v, p, poll, c),
+		Method: string(poll.Type), Shape: string(poll.Type.Shape()), Summary: pr.localize(summaryOf(c.Contest)),
+		Share: pr.localize(poll.Method(p.Rule).Share), Options: optionTotals(pr, p, poll, c),
 		Electorate: c.Electorate, Cast: c.Cast, Outstanding: c.Outstanding,
 		Ineligible: c.Electorate - c.Cast - c.Outstanding,
 		Support:    thresholdOf(c.Support), Turnout: thresholdOf(c.Turnout), Carried: c.Carried, Blocks: c.Blocks,
 	}
 	if len(c.Chosen)+len(c.Waiting) > 0 {
-		out.Chosen, out.Waiting = v.whos(c.Chosen), v.whos(c.Waiting)
+		out.Chosen, out.Waiting = pr.whos(c.Chosen), pr.whos(c.Waiting)
 	}
 	if c.Contest.Opposable {
-		out.None, out.Summary = new(c.None), v.localize(opposedSummary(c.Contest))
+		out.None, out.Summary = new(c.None), pr.localize(opposedSummary(c.Contest))
 	} else if c.Contest.Type == tally.TypeApprove && c.Contest.Least > 1 {
-		out.Summary = v.localize(reason.New("summary/least", summaryOf(c.Contest), c.Contest.Least))
+		out.Summary = pr.localize(reason.New("summary/least", summaryOf(c.Contest), c.Contest.Least))
 	}
 	if len(poll.Choices) > 0 {
 		out.Winners, out.Tied = numberOptions(c.Winners), numberOptions(c.Tied)
 	}
 	if poll.Type == tally.TypeDraw && len(c.Lots) > 0 {
 		for _, t := range c.Lots[0].Tickets {
-			out.Tickets = append(out.Tickets, Ticket{Person: v.who(t.Person), Hash: hex.EncodeToString(t.Hash[:])})
+			out.Tickets = append(out.Tickets, Ticket{Person: pr.who(t.Person), Hash: hex.EncodeToString(t.Hash[:])})
 		}
 		c.Lots = nil // the details describe only lots among options
 	}
@@ -135,15 +135,15 @@ func describePollCount(v *View, p proposal.Proposal, poll proposal.Poll, c propo
 }
 
 // optionTotals returns one row for each option, or for each fixed answer if the poll has no options.
-func optionTotals(v *View, p proposal.Proposal, poll proposal.Poll, c proposal.Counting) []OptionTotal {
+func optionTotals(pr *Presenter, p proposal.Proposal, poll proposal.Poll, c proposal.Counting) []OptionTotal {
 	var rows []OptionTotal
 	if len(poll.Choices) == 0 {
-		for _, a := range pollAnswers(v, poll.Type) {
+		for _, a := range pollAnswers(pr, poll.Type) {
 			rows = append(rows, OptionTotal{Name: a.Name, Label: a.Label.Text, Stance: a.Stance})
 		}
 	}
-	names := desk.ChoiceNames(v.labels, poll.Choices, desk.FormatSlot)
-	for i, label := range optionLabels(v, poll) {
+	names := desk.ChoiceNames(pr.labels, poll.Choices, desk.FormatSlot)
+	for i, label := range optionLabels(pr, poll) {
 		rows = append(rows, OptionTotal{
 			Name: names[i], Label: label, Number: i + 1, Withdrawn: c.Contest.Options[i].Withdrawn,
 			Won:      p.Status == proposal.StatusPassed && slices.Contains(poll.Winners, i),

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // pollCommands lists the commands for polls.
-var pollCommands = []Wish{
+var pollCommands = []CommandSpec{
 	declareCommand[wish.CastBallot]("cast-ballot", "cast or change a ballot in a poll of any type"),
 	declareCommand[wish.ProposeAmendment]("propose-amendment", "propose another text for an open motion"),
 	declareCommand[wish.AcceptAmendment]("accept-amendment", "accept an amendment to the user's motion"),
@@ -27,30 +27,30 @@ var pollCommands = []Wish{
 
 // The endpoints for polls.
 var (
-	PollTypesR = query(listPollTypes, Route[Nothing, PollTypesA]{Path: "poll-types",
+	PollTypesRoute = query(listPollTypes, Route[Nothing, PollTypesResponse]{Path: "poll-types",
 		Does: "list the types of poll"})
-	PollTemplatesR = query(listPollTemplates, Route[Nothing, PollTemplatesA]{Path: "poll-templates",
+	PollTemplatesRoute = query(listPollTemplates, Route[Nothing, PollTemplatesResponse]{Path: "poll-templates",
 		Does: "list the templates for polls"})
-	PollTemplateR = query(getPollTemplate, Route[IDQ, PollTemplate]{Path: "poll-template",
+	PollTemplateRoute = query(getPollTemplate, Route[IDRequest, PollTemplate]{Path: "poll-template",
 		Does: "get one template by its id or name"})
-	DiscussionsR = query(listDiscussions, Route[DiscussionsQ, DiscussionsA]{Path: "discussions",
+	DiscussionsRoute = query(listDiscussions, Route[DiscussionsRequest, DiscussionsResponse]{Path: "discussions",
 		Does: "list the discussions that have no proposal"})
-	DiscussionR = query(getDiscussion, Route[IDQ, Discussion]{Path: "discussion",
+	DiscussionRoute = query(getDiscussion, Route[IDRequest, Discussion]{Path: "discussion",
 		Does: "get one discussion with its comments"})
-	AmendmentR = query(getAmendment, Route[IDQ, Amendment]{Path: "amendment",
+	AmendmentRoute = query(getAmendment, Route[IDRequest, Amendment]{Path: "amendment",
 		Does: "get one amendment with its changes"})
-	BallotFileR = query(getBallotFile, Route[IDQ, BallotFileA]{Path: "ballot-file",
+	BallotFileRoute = query(getBallotFile, Route[IDRequest, BallotFileResponse]{Path: "ballot-file",
 		Does: "export ranked ballots as a BLT file"})
-	BallotPaperR = query(getBallotPaper, Route[IDQ, PaperForm]{Path: "ballot-paper",
+	BallotPaperRoute = query(getBallotPaper, Route[IDRequest, PaperForm]{Path: "ballot-paper",
 		Does: "get a blank ballot paper for a vote at a meeting"})
-	ProxyFormR = query(getProxyForm, Route[IDQ, PaperForm]{Path: "proxy-form",
+	ProxyFormRoute = query(getProxyForm, Route[IDRequest, PaperForm]{Path: "proxy-form",
 		Does: "get a blank proxy form for a meeting"})
-	BeleniosR = query(getBelenios, Route[IDQ, BeleniosA]{Path: "belenios",
+	BeleniosRoute = query(getBelenios, Route[IDRequest, BeleniosResponse]{Path: "belenios",
 		Does: "export a counted secret poll for belenios-tool"})
-	TrusteesR = query(getTrustees, Route[Nothing, TrusteesA]{Path: "trustees",
+	TrusteesRoute = query(getTrustees, Route[Nothing, TrusteesResponse]{Path: "trustees",
 		Does: "get the trustees of secret ballots and their stock of keys"})
-	ProxiesR = query(listProxies, Route[Nothing, ProxiesA]{Path: "proxies",
+	ProxiesRoute = query(listProxies, Route[Nothing, ProxiesResponse]{Path: "proxies",
 		Does: "list the proxies in force"})
-	RolesR = query(listElectedRoles, Route[Nothing, RolesA]{Path: "roles",
+	RolesRoute = query(listElectedRoles, Route[Nothing, RolesResponse]{Path: "roles",
 		Does: "list roles with their holders, terms and elections"})
 )

@@ -60,21 +60,21 @@ func pollSubject() subject {
 }
 
 // eachProposal calls add for one page of proposals, latest first.
-func eachProposal(v *View, p *rowPage, add func(proposal.Proposal) error) error {
+func eachProposal(pr *Presenter, p *rowPage, add func(proposal.Proposal) error) error {
 	const maxProposals = 100 // each may have a ballot from every member
-	opened := func(x proposal.Proposal) int64 { return v.sortableTime(x.Opened) }
-	return eachInPage(p.limitSize(maxProposals), v.State.Proposals.Proposals, opened,
+	opened := func(x proposal.Proposal) int64 { return pr.sortableTime(x.Opened) }
+	return eachInPage(p.limitSize(maxProposals), pr.State.Proposals.Proposals, opened,
 		func(_ record.ID, x proposal.Proposal) error {
-			if desk.PartOfFounding(v.State, x) {
+			if desk.PartOfFounding(pr.State, x) {
 				return nil
 			}
 			return add(x)
 		})
 }
 
-func proposalRows(v *View, p *rowPage) error {
-	return eachProposal(v, p, func(x proposal.Proposal) error {
-		whole, err := getProposal(v, IDQ{ID: x.ID.String()})
+func proposalRows(pr *Presenter, p *rowPage) error {
+	return eachProposal(pr, p, func(x proposal.Proposal) error {
+		whole, err := getProposal(pr, IDRequest{ID: x.ID.String()})
 		p.add(whole)
 		return err
 	})
@@ -105,9 +105,9 @@ type voteRow struct {
 	Proposal Decision `json:"proposal"`
 }
 
-func voteRows(v *View, p *rowPage) error {
-	return eachProposal(v, p, func(x proposal.Proposal) error {
-		for _, vote := range v.fullProposal(x).Votes {
+func voteRows(pr *Presenter, p *rowPage) error {
+	return eachProposal(pr, p, func(x proposal.Proposal) error {
+		for _, vote := range pr.fullProposal(x).Votes {
 			p.add(voteRow{vote, Decision{ID: x.ID, Title: x.Title}})
 		}
 		return nil
@@ -134,9 +134,9 @@ type pollRow struct {
 	Result   Result   `json:"result"`
 }
 
-func pollRows(v *View, p *rowPage) error {
-	return eachProposal(v, p, func(x proposal.Proposal) error {
-		if poll := v.proposal(x); poll.Poll != nil && poll.Type != string(tally.TypeSimple) {
+func pollRows(pr *Presenter, p *rowPage) error {
+	return eachProposal(pr, p, func(x proposal.Proposal) error {
+		if poll := pr.proposal(x); poll.Poll != nil && poll.Type != string(tally.TypeSimple) {
 			p.add(pollRow{Decision{ID: x.ID, Title: x.Title}, poll.Type, poll.Status, poll.Result})
 		}
 		return nil
@@ -157,11 +157,11 @@ func (r pollRow) cells() []cell {
 	}
 }
 
-func amendmentRows(v *View, p *rowPage) error {
-	return eachProposal(v, p, func(x proposal.Proposal) error {
-		for doc := range v.State.DocumentsAbout(proposal.AmendmentSchemaName, x.ID) {
-			if a, _, err := v.FindAmendment(doc.ID.String()); err == nil { // it fails for a hidden one
-				p.add(describeAmendment(v, x, a, false))
+func amendmentRows(pr *Presenter, p *rowPage) error {
+	return eachProposal(pr, p, func(x proposal.Proposal) error {
+		for doc := range pr.State.DocumentsAbout(proposal.AmendmentSchemaName, x.ID) {
+			if a, _, err := pr.FindAmendment(doc.ID.String()); err == nil { // it fails for a hidden one
+				p.add(describeAmendment(pr, x, a, false))
 			}
 		}
 		return nil
@@ -176,10 +176,10 @@ func (a Amendment) cells() []cell {
 	}
 }
 
-func draftRows(v *View, p *rowPage) error {
-	out, err := listDrafts(v, DraftsQ{Page: p.Page})
+func draftRows(pr *Presenter, p *rowPage) error {
+	out, err := listDrafts(pr, DraftsRequest{Page: p.Page})
 	for i := 0; i < len(out.Drafts) && err == nil; i++ {
-		out.Drafts[i], err = getDraft(v, IDQ{ID: out.Drafts[i].ID.String()})
+		out.Drafts[i], err = getDraft(pr, IDRequest{ID: out.Drafts[i].ID.String()})
 	}
 	return addPage(p, out.Drafts, out.Next, err)
 }
@@ -190,8 +190,8 @@ func (d Draft) cells() []cell {
 
 func (d Draft) attachments() Attachments { return Attachments{Documents: []record.ID{d.ID}} }
 
-func templateRows(v *View, p *rowPage) error {
-	out, err := listPollTemplates(v, Nothing{})
+func templateRows(pr *Presenter, p *rowPage) error {
+	out, err := listPollTemplates(pr, Nothing{})
 	return addPage(p, out.Templates, "", err)
 }
 
@@ -203,8 +203,8 @@ func (t PollTemplate) cells() []cell {
 	}
 }
 
-func proxyRows(v *View, p *rowPage) error {
-	out, err := listProxies(v, Nothing{})
+func proxyRows(pr *Presenter, p *rowPage) error {
+	out, err := listProxies(pr, Nothing{})
 	return addPage(p, out.Proxies, "", err)
 }
 
@@ -215,8 +215,8 @@ func (p Proxy) cells() []cell {
 	}
 }
 
-func roleRows(v *View, p *rowPage) error {
-	out, err := listElectedRoles(v, Nothing{})
+func roleRows(pr *Presenter, p *rowPage) error {
+	out, err := listElectedRoles(pr, Nothing{})
 	return addPage(p, out.Roles, "", err)
 }
 

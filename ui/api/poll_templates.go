@@ -17,13 +17,13 @@ type (
 	// PollTemplate is a poll that members can start again and again.
 	PollTemplate struct {
 		desk.PollOutline
-		ID       record.ID `json:"id"`
-		TypeName *Said     `json:"type_name"`
-		Author   Who       `json:"author"`
-		Mine     bool      `json:"mine"`
+		ID       record.ID  `json:"id"`
+		TypeName *Localized `json:"type_name"`
+		Author   Who        `json:"author"`
+		Mine     bool       `json:"mine"`
 	}
-	// PollTemplatesA lists the templates by name.
-	PollTemplatesA struct {
+	// PollTemplatesResponse lists the templates by name.
+	PollTemplatesResponse struct {
 		Templates []PollTemplate `json:"templates"`
 	}
 )
@@ -38,41 +38,41 @@ func (t PollTemplate) File() []byte {
 }
 
 // ReadPollTemplate returns the command that saves a [PollTemplate.File]. The encoding is for a file that is not UTF-8.
-func ReadPollTemplate(file []byte, encoding string) (w wish.SavePollTemplate, err error) {
+func ReadPollTemplate(file []byte, encoding string) (cmd wish.SavePollTemplate, err error) {
 	if len(file) > MaxTemplateBytes {
-		return w, reason.New("template/file")
+		return cmd, reason.New("template/file")
 	}
 	text, err := charset.Text(file, encoding)
 	if err != nil && !reason.Is(err, "charset/binary") {
-		return w, err
+		return cmd, err
 	}
 	d := json.NewDecoder(strings.NewReader(text))
 	d.DisallowUnknownFields()
-	if d.Decode(&w.PollOutline) != nil || d.More() {
-		return w, reason.New("template/file")
+	if d.Decode(&cmd.PollOutline) != nil || d.More() {
+		return cmd, reason.New("template/file")
 	}
-	return w, nil
+	return cmd, nil
 }
 
-func describeTemplate(v *View, t desk.PollTemplate) PollTemplate {
+func describeTemplate(pr *Presenter, t desk.PollTemplate) PollTemplate {
 	return PollTemplate{
-		PollOutline: t.PollOutline, ID: t.ID, TypeName: v.localize(member.PollTypeName(tally.Type(t.Type))),
-		Author: v.who(t.Author), Mine: t.Author == v.Me.ID,
+		PollOutline: t.PollOutline, ID: t.ID, TypeName: pr.localize(member.PollTypeName(tally.Type(t.Type))),
+		Author: pr.who(t.Author), Mine: t.Author == pr.Me.ID,
 	}
 }
 
-func listPollTemplates(v *View, _ Nothing) (PollTemplatesA, error) {
-	out := PollTemplatesA{[]PollTemplate{}}
-	for _, t := range v.PollTemplates() {
-		out.Templates = append(out.Templates, describeTemplate(v, t))
+func listPollTemplates(pr *Presenter, _ Nothing) (PollTemplatesResponse, error) {
+	out := PollTemplatesResponse{[]PollTemplate{}}
+	for _, t := range pr.PollTemplates() {
+		out.Templates = append(out.Templates, describeTemplate(pr, t))
 	}
 	return out, nil
 }
 
-func getPollTemplate(v *View, q IDQ) (PollTemplate, error) {
-	t, err := v.FindPollTemplate(q.ID)
+func getPollTemplate(pr *Presenter, q IDRequest) (PollTemplate, error) {
+	t, err := pr.FindPollTemplate(q.ID)
 	if err != nil {
 		return PollTemplate{}, err
 	}
-	return describeTemplate(v, t), nil
+	return describeTemplate(pr, t), nil
 }

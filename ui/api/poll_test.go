@@ -35,7 +35,7 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	amendment := bo.do(t, wish.ProposeAmendment{Proposal: motion, Text: "Build a kleine shed soon.", Reason: "Cheaper"})
 	nodetest.AwaitSame(ana.House, bo.House)
 
-	a := ask(t, ana, api.AmendmentR, api.IDQ{ID: amendment})
+	a := ask(t, ana, api.AmendmentRoute, api.IDRequest{ID: amendment})
 	var marked strings.Builder
 	for _, part := range a.Changes {
 		marked.WriteString(map[string]string{"removed": "-", "added": "+"}[part.Kind] + part.Text)
@@ -44,26 +44,26 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 		t.Errorf("amendment: %q, %+v", got, a)
 	}
 	ana.do(t, wish.AcceptAmendment{Amendment: amendment, Version: a.Version})
-	p := ask(t, ana, api.ProposalR, api.IDQ{ID: motion})
+	p := ask(t, ana, api.ProposalRoute, api.IDRequest{ID: motion})
 	if !p.Mine.Asked || !p.Mine.Ballot.Lapsed || p.Mine.Vote != "" || p.Mine.NoVote != nil || len(p.Silent) != 2 ||
 		p.Poll.Revision != 2 || p.Poll.Amendments[0].Status != "accepted" {
 		t.Errorf("after the amendment: %+v, %+v", p.Mine, p.Poll)
 	}
-	if drafts := ask(t, ana, api.DraftsR, api.DraftsQ{}).Drafts; len(drafts) != 0 {
+	if drafts := ask(t, ana, api.DraftsRoute, api.DraftsRequest{}).Drafts; len(drafts) != 0 {
 		t.Errorf("the replaced text is listed as a draft: %+v", drafts)
 	}
 	ana.do(t, wish.Vote{Proposal: motion, Option: "consent"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	if mine := ask(t, bo, api.ProposalR, api.IDQ{ID: motion}).Mine; mine.Proxy == nil || mine.Proxy.Name != "Ana" {
+	if mine := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: motion}).Mine; mine.Proxy == nil || mine.Proxy.Name != "Ana" {
 		t.Errorf("Bo's proxy: %+v", mine)
 	}
 
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	bo.Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 1 })
+	bo.Await("the results", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 1 })
 
-	next := ask(t, bo, api.ProposalR, api.IDQ{ID: again}).Poll.Next.ID.String()
-	if due := ask(t, bo, api.StatusR, api.StatusQ{}).TasksOf(desk.TaskVote); len(due) != 1 || due[0].Proposal.ID.String() != next || !due[0].Proposal.Minuted {
+	next := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: again}).Poll.Next.ID.String()
+	if due := ask(t, bo, api.StatusRoute, api.StatusRequest{}).TasksOf(desk.TaskVote); len(due) != 1 || due[0].Proposal.ID.String() != next || !due[0].Proposal.Committed {
 		t.Errorf("Bo is not asked to vote in the run-off: %+v", due)
 	}
 	bo.do(t, wish.Comment{About: next, Text: "Red, surely"})
@@ -71,25 +71,25 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	nodetest.AwaitSame(ana.House, bo.House)
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	bo.Await("the run-off", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
-	if p = ask(t, bo, api.ProposalR, api.IDQ{ID: next}); !p.Result.Option("Red").Won || len(p.Comments) != 1 {
+	bo.Await("the run-off", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	if p = ask(t, bo, api.ProposalRoute, api.IDRequest{ID: next}); !p.Result.Option("Red").Won || len(p.Comments) != 1 {
 		t.Errorf("run-off: %+v", p)
 	}
 
-	p = ask(t, bo, api.ProposalR, api.IDQ{ID: motion})
+	p = ask(t, bo, api.ProposalRoute, api.IDRequest{ID: motion})
 	if p.Status != "passed" || p.Result.Option("consent").Votes != 2 || len(p.Poll.Proxies) != 1 || p.Silent != nil {
 		t.Errorf("motion: %+v", p)
 	}
-	p = ask(t, bo, api.ProposalR, api.IDQ{ID: draw})
+	p = ask(t, bo, api.ProposalRoute, api.IDRequest{ID: draw})
 	if r := p.Result; len(r.Tickets) != 2 || r.Chosen[0] != r.Tickets[0].Person || r.Tickets[0].Hash > r.Tickets[1].Hash {
 		t.Errorf("draw: %+v", r)
 	}
-	p = ask(t, bo, api.ProposalR, api.IDQ{ID: tied})
+	p = ask(t, bo, api.ProposalRoute, api.IDRequest{ID: tied})
 	if r := p.Result; len(r.Details.Lots) != 1 || !r.Options[r.Winners[0]-1].Won || p.Poll.Nonces[0].Nonce == "" ||
 		!slices.Equal(p.Mine.Ballot.Choices, []string{"#2"}) || p.Mine.Ballot.Text != "1. Bo" {
 		t.Errorf("election: %+v, %+v", r, p.Mine.Ballot)
 	}
-	audited, err := api.Audit(ask(t, bo, api.EvidenceR, api.EvidenceQ{Decision: tied}).Evidence)
+	audited, err := api.Audit(ask(t, bo, api.EvidenceRoute, api.EvidenceRequest{Decision: tied}).Evidence)
 	if err != nil || audited.Proposal.Result.Details.Seed != p.Result.Details.Seed || audited.Leader == (record.ID{}) {
 		t.Errorf("audit: %+v, %v", audited.Proposal, err)
 	}

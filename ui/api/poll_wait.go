@@ -20,21 +20,21 @@ type VoterWait struct {
 }
 
 // describeVoterWait returns nil unless a sole teller waits for the voters of p.
-func describeVoterWait(v *View, p proposal.Proposal) *VoterWait {
-	w, waits := v.VoterWait(p)
+func describeVoterWait(pr *Presenter, p proposal.Proposal) *VoterWait {
+	w, waits := pr.VoterWait(p)
 	if !waits {
 		return nil
 	}
-	people := v.State.People
+	people := pr.State.People
 	teller, _ := people.Author(people.Tellers[0])
 	out := &VoterWait{
-		Teller: v.who(teller.ID), Here: v.IsSoleTeller(), Missing: v.whosByName(w.Missing), AnyOne: w.AnyOne,
+		Teller: pr.who(teller.ID), Here: pr.IsSoleTeller(), Missing: pr.whosByName(w.Missing), AnyOne: w.AnyOne,
 	}
-	switch _, closing, _ := v.ItemTimes(p); {
+	switch _, closing, _ := pr.ItemTimes(p); {
 	case !w.Until.IsZero():
 		out.Until = w.Until.UTC()
 	case out.Here: // no node has run since the deadline
-		out.Until = v.Now.Add(replica.MaxVoterWait).UTC()
+		out.Until = pr.Now.Add(replica.MaxVoterWait).UTC()
 	default:
 		out.Until = closing.Add(replica.MaxVoterWait).UTC()
 	}

@@ -27,7 +27,7 @@ func (c *Client) CheckProgram(ctx context.Context, program string) error {
 	}
 	ctx, end := c.watchProcess(ctx)
 	defer end()
-	resp, err := c.send(ctx, http.MethodHead, Base+AliveR.Path, nil)
+	resp, err := c.send(ctx, http.MethodHead, Base+AliveRoute.Path, nil)
 	if err != nil {
 		return err
 	}

@@ -12,12 +12,12 @@ import (
 
 // ProposeMembers opens a proposal to make the given people full members. Each
 // is given by name or ID prefix.
-func (c *Client) ProposeMembers(ctx context.Context, people []string) (Made, error) {
+func (c *Client) ProposeMembers(ctx context.Context, people []string) (CommandResult, error) {
 	var names, ids []string
 	for _, who := range people {
-		m, err := Ask(ctx, c, MemberR, WhoQ{Who: who})
+		m, err := Call(ctx, c, MemberRoute, WhoRequest{Who: who})
 		if err != nil {
-			return Made{}, err
+			return CommandResult{}, err
 		}
 		names, ids = append(names, m.Name), append(ids, m.ID.String())
 	}

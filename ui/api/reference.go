@@ -24,9 +24,9 @@ func Reference() (all []Asked) {
 		all = append(all, Asked{r.path, r.summary, r.method == "POST", r.streamed, r.file, fieldsOf(q), q,
 			reflect.TypeOf(r.response)})
 	}
-	for _, w := range Wanted {
+	for _, w := range Commands {
 		all = append(all, Asked{"do/" + w.Name, w.Does, true, false, false, fieldsOf(w.Type), w.Type,
-			reflect.TypeFor[Made]()})
+			reflect.TypeFor[CommandResult]()})
 	}
 	return all
 }

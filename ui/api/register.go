@@ -9,14 +9,14 @@ import (
 )
 
 type (
-	// RegisterQ requests the register of members.
-	RegisterQ struct {
+	// RegisterRequest requests the register of members.
+	RegisterRequest struct {
 		// an ID prefix of a decision or a record, to get the register just after it; empty for now
 		AsOf string `json:"as_of,omitempty"`
 		Page
 	}
-	// RegisterA is a page of the register of members.
-	RegisterA struct {
+	// RegisterResponse is a page of the register of members.
+	RegisterResponse struct {
 		People []Registered `json:"people"`
 		AsOf   *record.ID   `json:"as_of,omitempty"` // the record; for a proposal, the one that decided it
 		Time   time.Time    `json:"time"`            // the time of that record by its author's clock, or now
@@ -39,32 +39,32 @@ type (
 	}
 )
 
-func getRegister(v *View, q RegisterQ) (out RegisterA, err error) {
+func getRegister(pr *Presenter, q RegisterRequest) (out RegisterResponse, err error) {
 	asOf := record.ID{}
-	out.Time = v.Now.UTC()
+	out.Time = pr.Now.UTC()
 	if q.AsOf != "" {
-		if asOf, err = v.FindAct(q.AsOf); err != nil {
+		if asOf, err = pr.FindAct(q.AsOf); err != nil {
 			return out, err
 		}
-		ref, _ := v.Coop.History().Find(asOf)
-		out.AsOf, out.Time = &asOf, time.UnixMilli(v.Coop.History().At(ref).Time).UTC()
+		ref, _ := pr.Coop.History().Find(asOf)
+		out.AsOf, out.Time = &asOf, time.UnixMilli(pr.Coop.History().At(ref).Time).UTC()
 	}
-	page, err := v.newPeoplePager(q.Page)
+	page, err := pr.newPeoplePager(q.Page)
 	if err != nil {
 		return out, err
 	}
 	var people map[record.ID]desk.Standing
-	people, out.Final = v.Register(asOf)
+	people, out.Final = pr.Register(asOf)
 	for id := range people {
-		m, _ := v.State.People.Members.Get(id)
+		m, _ := pr.State.People.Members.Get(id)
 		page.offer(m)
 	}
 	show := func(m member.Member) Registered {
 		s := people[m.ID]
 		return Registered{
 			ID: m.ID, Name: m.Name, Standing: s.Status.String(), Joined: s.Joined.UTC(), Since: s.Since.UTC(),
-			Act: s.Act, Decision: v.decision(s.Decision), Suspended: suspendedAt(v, s, out.AsOf == nil),
-			Cause: v.CauseOf(s.Change),
+			Act: s.Act, Decision: pr.decision(s.Decision), Suspended: suspendedAt(pr, s, out.AsOf == nil),
+			Cause: pr.CauseOf(s.Change),
 		}
 	}
 	out.People, out.Next = convertPage(page, show, func(row Registered) record.ID { return row.ID })

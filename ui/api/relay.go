@@ -6,12 +6,12 @@ import (
 	"coop/crdt/reason"
 )
 
-// RelayQ turns relaying on or off, now and for later starts.
-type RelayQ struct {
+// RelayRequest turns relaying on or off, now and for later starts.
+type RelayRequest struct {
 	On bool `json:"on"`
 }
 
-func (s *Server) relay(_ context.Context, q RelayQ) (Nothing, error) {
+func (s *Server) relay(_ context.Context, q RelayRequest) (Nothing, error) {
 	if s.process.SetRelay == nil {
 		return Nothing{}, reason.New("node/no-network")
 	}

@@ -12,15 +12,16 @@ import (
 
 // The endpoints for reminders outside the app.
 var (
-	RemindersR = call((*Server).reminders, Route[Nothing, RemindersA]{Path: "reminders",
+	RemindersRoute = call((*Server).reminders, Route[Nothing, RemindersResponse]{Path: "reminders",
 		Does: "get the user's settings for reminders outside the app"})
-	SetRemindersR = call((*Server).setReminders, Route[SetRemindersQ, RemindersA]{Path: "set-reminders",
-		Acts: true, Guarded: true, Does: "change the user's settings for reminders outside the app"})
+	SetRemindersRoute = call((*Server).setReminders,
+		Route[SetRemindersRequest, RemindersResponse]{Path: "set-reminders",
+			Acts: true, Guarded: true, Does: "change the user's settings for reminders outside the app"})
 )
 
 type (
-	// RemindersA holds the user's settings for reminders outside the app.
-	RemindersA struct {
+	// RemindersResponse holds the user's settings for reminders outside the app.
+	RemindersResponse struct {
 		Host    string   `json:"host,omitempty"` // the name of the always-on node, which email and push need
 		Topics  []string `json:"topics"`         // those that are on
 		Quiet   string   `json:"quiet"`          // the quiet hours as in 21:00-08:00, or empty
@@ -35,13 +36,13 @@ type (
 
 	// ReminderChannel says how far email or push works.
 	ReminderChannel struct {
-		State string `json:"state"`          // off, pending, no-account, limited, unconfirmed, on, failing or ended
-		What  *Said  `json:"what,omitempty"` // the same in words, unless it is off
+		State string     `json:"state"`          // off, pending, no-account, limited, unconfirmed, on, failing or ended
+		What  *Localized `json:"what,omitempty"` // the same in words, unless it is off
 	}
 
-	// SetRemindersQ changes the settings. An absent field stays as it is, and an empty one turns something off.
+	// SetRemindersRequest changes the settings. An absent field stays as it is, and an empty one turns something off.
 	// Reminders are sent in the language of the latest change.
-	SetRemindersQ struct {
+	SetRemindersRequest struct {
 		Topics  *[]string         `json:"topics,omitempty"` // orders, decisions, money, shifts, deals, listings, other
 		Quiet   *string           `json:"quiet,omitempty"`  // as in 21:00-08:00
 		Email   *string           `json:"email,omitempty"`  // the address, which gets a link to confirm it
@@ -58,20 +59,20 @@ type (
 )
 
 // ReminderItems returns what the user can be reminded of outside the app.
-func (v *View) ReminderItems() []reminder.Item { return v.Reminders(v.speaker.Text) }
+func (pr *Presenter) ReminderItems() []reminder.Item { return pr.Reminders(pr.speaker.Text) }
 
 // ReminderSettings describes a device's settings.
-func (v *View) ReminderSettings(s reminder.Settings) RemindersA {
-	host := v.State.People.Bylaws.Text(member.HostName)
+func (pr *Presenter) ReminderSettings(s reminder.Settings) RemindersResponse {
+	host := pr.State.People.Bylaws.Text(member.HostName)
 	email, push := s.Delivery.EmailState, s.Delivery.PushState
 	if host == "" {
 		email, push = reminder.Off, reminder.Off
 	}
-	return RemindersA{
+	return RemindersResponse{
 		Host: host, Quiet: s.Choices.Quiet.String(), Pending: s.ChoicesChanged && host != "", Desktop: s.Desktop,
 		Topics:  slices.DeleteFunc(slices.Clone(reminder.Topics), func(t string) bool { return !s.Choices.Wants(t) }),
 		Address: s.Email, PushKey: s.Delivery.PushKey,
-		Email: ReminderChannel{string(email), v.localize(map[reminder.State]*reason.Reason{
+		Email: ReminderChannel{string(email), pr.localize(map[reminder.State]*reason.Reason{
 			reminder.Pending:     reason.New("reminder/pending", host),
 			reminder.NoAccount:   reason.New("reminder/no-account", host),
 			reminder.Limited:     reason.New("reminder/email-limited"),
@@ -80,7 +81,7 @@ func (v *View) ReminderSettings(s reminder.Settings) RemindersA {
 			reminder.Failing:     reason.New("reminder/email-failing", s.Email, host),
 			reminder.Ended:       reason.New("reminder/email-ended"),
 		}[email])},
-		Push: ReminderChannel{string(push), v.localize(map[reminder.State]*reason.Reason{
+		Push: ReminderChannel{string(push), pr.localize(map[reminder.State]*reason.Reason{
 			reminder.Pending: reason.New("reminder/pending", host),
 			reminder.On:      reason.New("reminder/push-on"),
 			reminder.Failing: reason.New("reminder/push-failing"),
@@ -89,20 +90,20 @@ func (v *View) ReminderSettings(s reminder.Settings) RemindersA {
 	}
 }
 
-func (s *Server) reminders(ctx context.Context, _ Nothing) (RemindersA, error) {
+func (s *Server) reminders(ctx context.Context, _ Nothing) (RemindersResponse, error) {
 	s.node.Reminders.Refresh(ctx)
 	return s.storedReminders(ctx)
 }
 
-func (s *Server) storedReminders(ctx context.Context) (out RemindersA, err error) {
-	err = s.readKnown(ctx, func(d *desk.Desk) error {
-		out = s.viewOf(d).ReminderSettings(s.node.Reminders.Settings())
+func (s *Server) storedReminders(ctx context.Context) (out RemindersResponse, err error) {
+	err = s.readKnown(ctx, func(v *desk.View) error {
+		out = s.presenterOf(v).ReminderSettings(s.node.Reminders.Settings())
 		return nil
 	})
 	return out, err
 }
 
-func (s *Server) setReminders(ctx context.Context, q SetRemindersQ) (RemindersA, error) {
+func (s *Server) setReminders(ctx context.Context, q SetRemindersRequest) (RemindersResponse, error) {
 	before, err := s.storedReminders(ctx)
 	if err != nil {
 		return before, err

@@ -18,8 +18,8 @@ import (
 	"coop/ui/words"
 )
 
-func reminderItems(d *desk.Desk, zone *time.Location) []reminder.Item {
-	return api.ViewOf(d, words.Speaker{Language: words.Window.In(zone)}).ReminderItems()
+func reminderItems(v *desk.View, zone *time.Location) []reminder.Item {
+	return api.NewPresenter(v, words.Speaker{Language: words.Window.In(zone)}).ReminderItems()
 }
 
 // TestAnotherNodeDerivesSameReminders checks that another node works out the same reminders as a member's own.
@@ -38,11 +38,11 @@ func TestAnotherNodeDerivesSameReminders(t *testing.T) {
 	list := func(now time.Time) (text string) {
 		t.Helper()
 		nodetest.AwaitSame(ana, bo)
-		own := nodetest.Ask(bo, func(d *desk.Desk) []reminder.Item { d.Now = now; return reminderItems(d, zone) })
+		own := nodetest.Ask(bo, func(v *desk.View) []reminder.Item { v.Now = now; return reminderItems(v, zone) })
 		device, ignored := bo.See().Device, bo.See().Ignored()
-		derived := nodetest.Ask(ana, func(d *desk.Desk) []reminder.Item {
-			d.Now = now
-			return reminderItems(d.OfDevice(device, ignored), zone)
+		derived := nodetest.Ask(ana, func(v *desk.View) []reminder.Item {
+			v.Now = now
+			return reminderItems(v.OfDevice(device, ignored), zone)
 		})
 		for _, item := range derived {
 			if text += fmt.Sprintln(item.Topic, item.Text); item.Topic == reminder.Orders {
@@ -82,10 +82,10 @@ func TestVoteIsRemindedOnLastDay(t *testing.T) {
 	ana.Votes(ana.Does(wish.OpenProposal{Title: "Slower", Effects: []string{"bylaw:shortest-days=7"}}), proposal.Yes)
 	fridge := ana.Does(wish.OpenProposal{Title: "Fridge"})
 	key := func(left time.Duration) string {
-		return nodetest.Ask(ana, func(d *desk.Desk) string {
-			p, _ := d.State.Proposals.Proposals.Get(fridge)
-			d.Now = time.UnixMilli(p.Over(d.State.People, p.Opened)).Add(-left)
-			for _, item := range reminderItems(d, time.UTC) {
+		return nodetest.Ask(ana, func(v *desk.View) string {
+			p, _ := v.State.Proposals.Proposals.Get(fridge)
+			v.Now = time.UnixMilli(p.Over(v.State.People, p.Opened)).Add(-left)
+			for _, item := range reminderItems(v, time.UTC) {
 				if item.Kind == reminder.Deadline && item.About == fridge {
 					return item.Key
 				}
@@ -105,10 +105,10 @@ func TestRemindersNeedNoOwnersDevice(t *testing.T) {
 	tier.Race(t)
 	_, ana, _ := nodetest.Willow(t, true)
 	ana.Busy(1, 300, "Jam")
-	topics := nodetest.Ask(ana, func(d *desk.Desk) map[string]int {
+	topics := nodetest.Ask(ana, func(v *desk.View) map[string]int {
 		topics := map[string]int{}
-		for device := range d.State.People.Devices.All() {
-			other := d.OfDevice(device, nil)
+		for device := range v.State.People.Devices.All() {
+			other := v.OfDevice(device, nil)
 			for _, item := range reminderItems(other, time.UTC) {
 				topics[item.Topic]++
 			}

@@ -18,8 +18,8 @@ import (
 )
 
 type (
-	// ReportQ requests the financial report for one currency.
-	ReportQ struct {
+	// ReportRequest requests the financial report for one currency.
+	ReportRequest struct {
 		Unit  string `json:"unit,omitempty"`  // default: the co-op's first unit
 		From  string `json:"from,omitempty"`  // the number of the first period; default: since the founding
 		To    string `json:"to,omitempty"`    // the number of the last period; default: to date
@@ -29,8 +29,8 @@ type (
 		LastDay  string `json:"last_day,omitempty"`  // the last day
 	}
 
-	// ReportA is a financial report. It counts only confirmed payments.
-	ReportA struct {
+	// ReportResponse is a financial report. It counts only confirmed payments.
+	ReportResponse struct {
 		Unit        string  `json:"unit"`
 		From        *Period `json:"from,omitempty"` // absent if the report begins at the founding
 		To          *Period `json:"to,omitempty"`   // absent if the report runs to date
@@ -60,9 +60,9 @@ type (
 		Circulation Circulation   `json:"circulation"`
 		History     []Circulation `json:"history"` // by period, for at most the last 12
 		// how many paper slips are left out because they await an answer
-		Unaccepted *Said `json:"unaccepted,omitempty"`
+		Unaccepted *Localized `json:"unaccepted,omitempty"`
 		// how many other people were heard from lately; their newer records may be missing
-		Heard *Said `json:"heard,omitempty"`
+		Heard *Localized `json:"heard,omitempty"`
 	}
 
 	// BalanceSide is one part of the balance sheet, with its totals.
@@ -137,26 +137,26 @@ type (
 	}
 )
 
-func getReport(v *View, q ReportQ) (out ReportA, err error) {
-	unit, err := desk.FindUnit(v.State, q.Unit)
+func getReport(pr *Presenter, q ReportRequest) (out ReportResponse, err error) {
+	unit, err := desk.FindUnit(pr.State, q.Unit)
 	if err != nil {
 		return out, err
 	}
-	r, err := buildReport(v, unit.Code, q, &out)
+	r, err := buildReport(pr, unit.Code, q, &out)
 	if err != nil {
 		return out, err
 	}
-	w := reportWriter{v: v, unit: unit.Code}
-	out.Unit, out.Heard, out.Circulation = unit.Code, v.localize(v.HeardOf()), w.circulation(r.Circulation)
+	w := reportWriter{pr: pr, unit: unit.Code}
+	out.Unit, out.Heard, out.Circulation = unit.Code, pr.localize(pr.HeardOf()), w.circulation(r.Circulation)
 	assetNames := maps.Clone(debtNames)
-	if !v.State.People.Has(member.ClientWork) {
+	if !pr.State.People.Has(member.ClientWork) {
 		assetNames[report.Suppliers] = reason.New("report/supplier-advances")
 	}
-	out.Assets, out.Liabilities = w.side(r.Assets, assetNames), w.side(r.Liabilities, w.v.liabilityNames())
+	out.Assets, out.Liabilities = w.side(r.Assets, assetNames), w.side(r.Liabilities, w.pr.liabilityNames())
 	out.Equity = w.side(r.Equity, nil)
 	out.Debtors, out.Creditors = w.debts(r.Debtors, q.Limit), w.debts(r.Creditors, q.Limit)
 	if out.ByDay = r.ByDay; out.To != nil && !r.ByDay {
-		period, _ := getPeriod(v, IDQ{ID: q.To}) // reportSpan has found it
+		period, _ := getPeriod(pr, IDRequest{ID: q.To}) // reportSpan has found it
 		out.Signatures = period.Signatures
 	}
 	w.addFunds(&out, r.Funds)
@@ -167,18 +167,18 @@ func getReport(v *View, q ReportQ) (out ReportA, err error) {
 }
 
 // buildReport builds the report for the periods or the days of a request, and notes them in out.
-func buildReport(v *View, unit string, q ReportQ, out *ReportA) (r report.Report, err error) {
+func buildReport(pr *Presenter, unit string, q ReportRequest, out *ReportResponse) (r report.Report, err error) {
 	if q.FirstDay == "" && q.LastDay == "" {
-		span, err := reportSpan(v, q, out)
+		span, err := reportSpan(pr, q, out)
 		if err != nil {
 			return r, err
 		}
-		if span.Last > v.State.Minuted.Books.Closed() {
-			out.Unconfirmed = unconfirmedPayments(v, unit)
-			out.Unaccepted = unacceptedSlips(v, unit, report.Days{From: math.MinInt64, Until: math.MaxInt64})
-			out.AfterDues = debtsAfterDues(v, unit, q.Limit)
+		if span.Last > pr.State.Committed.Books.Closed() {
+			out.Unconfirmed = unconfirmedPayments(pr, unit)
+			out.Unaccepted = unacceptedSlips(pr, unit, report.Days{From: math.MinInt64, Until: math.MaxInt64})
+			out.AfterDues = debtsAfterDues(pr, unit, q.Limit)
 		}
-		return report.Build(v.State.Minuted, unit, span), nil
+		return report.Build(pr.State.Committed, unit, span), nil
 	}
 	if q.From != "" || q.To != "" {
 		return r, reason.New("report/days-and-periods")
@@ -188,31 +188,31 @@ func buildReport(v *View, unit string, q ReportQ, out *ReportA) (r report.Report
 		return r, err
 	}
 	out.FirstDay, out.LastDay = formatReportDays(days)
-	out.Unaccepted = unacceptedSlips(v, unit, days)
-	out.History, out.Unconfirmed = []Circulation{}, unconfirmedPayments(v, unit)
+	out.Unaccepted = unacceptedSlips(pr, unit, days)
+	out.History, out.Unconfirmed = []Circulation{}, unconfirmedPayments(pr, unit)
 	if q.LastDay == "" {
-		out.AfterDues = debtsAfterDues(v, unit, q.Limit)
+		out.AfterDues = debtsAfterDues(pr, unit, q.Limit)
 	}
-	return report.BuildDays(v.State.Minuted, unit, days), nil
+	return report.BuildDays(pr.State.Committed, unit, days), nil
 }
 
-func debtsAfterDues(v *View, unit string, limit int) DebtList {
-	if after := facts.DebtsAfterDues(v.Desk, unit); after != nil {
-		return reportWriter{v: v, unit: unit}.debts(after, limit)
+func debtsAfterDues(pr *Presenter, unit string, limit int) DebtList {
+	if after := facts.DebtsAfterDues(pr.View, unit); after != nil {
+		return reportWriter{pr: pr, unit: unit}.debts(after, limit)
 	}
 	return DebtList{}
 }
 
 // reportSpan resolves the periods of a request and notes them in out. A period whose closing is not confirmed yet
 // counts as open.
-func reportSpan(v *View, q ReportQ, out *ReportA) (report.Span, error) {
-	whole := report.ToDate(v.State.Minuted)
+func reportSpan(pr *Presenter, q ReportRequest, out *ReportResponse) (report.Span, error) {
+	whole := report.ToDate(pr.State.Committed)
 	resolve := func(typed string, otherwise period.PeriodNumber) (period.PeriodNumber, *Period, error) {
 		if typed == "" {
 			return otherwise, nil, nil
 		}
-		p, err := desk.FindPeriod(v.State, typed)
-		return p.Number, new(describePeriod(v, p)), err
+		p, err := desk.FindPeriod(pr.State, typed)
+		return p.Number, new(describePeriod(pr, p)), err
 	}
 	first, from, err := resolve(q.From, whole.First)
 	if err != nil {
@@ -227,11 +227,11 @@ func reportSpan(v *View, q ReportQ, out *ReportA) (report.Span, error) {
 }
 
 // unconfirmedPayments counts the payments in a unit that have moved money only provisionally.
-func unconfirmedPayments(v *View, unit string) int {
+func unconfirmedPayments(pr *Presenter, unit string) int {
 	entries := 0
-	for k, a := range v.State.Ledger.Accounts.All() {
+	for k, a := range pr.State.Ledger.Accounts.All() {
 		if k.Unit == unit {
-			entries += int(a.Entries - v.State.Minuted.Ledger.Account(k).Entries)
+			entries += int(a.Entries - pr.State.Committed.Ledger.Account(k).Entries)
 		}
 	}
 	return entries / 2
@@ -239,13 +239,13 @@ func unconfirmedPayments(v *View, unit string) int {
 
 // reportWriter converts the parts of a [report.Report] for a response.
 type reportWriter struct {
-	v    *View
+	pr   *Presenter
 	unit string
 
 	chart []category.Category // see [year.Env.Chart]
 }
 
-func (w reportWriter) amount(n int64) string { return w.v.amount(n, w.unit) }
+func (w reportWriter) amount(n int64) string { return w.pr.amount(n, w.unit) }
 
 // side converts one part of the balance sheet. Sums are named by their class.
 func (w reportWriter) side(all []report.Position, names map[report.Class]*reason.Reason) BalanceSide {
@@ -263,16 +263,16 @@ func (w reportWriter) side(all []report.Position, names map[report.Class]*reason
 	return out
 }
 
-// who is like [View.who], but capitalizes the names that are not users' text.
+// who is like [Presenter.who], but capitalizes the names that are not users' text.
 func (w reportWriter) who(owner record.ID) Who {
-	who := w.v.who(owner)
-	if class := report.ClassOf(&w.v.State.Acts, owner); class == report.Treasury || class == report.Capital {
+	who := w.pr.who(owner)
+	if class := report.ClassOf(&w.pr.State.Acts, owner); class == report.Treasury || class == report.Capital {
 		who.Name = words.Capitalize(who.Name)
 	}
 	return who
 }
 
-func (w reportWriter) addFunds(out *ReportA, all []report.Fund) {
+func (w reportWriter) addFunds(out *ReportResponse, all []report.Fund) {
 	income, spending := report.Flows{}, report.Flows{}
 	out.Funds = []FundReport{}
 	for _, f := range all {
@@ -310,8 +310,8 @@ func (w reportWriter) debts(all []report.Debt, limit int) DebtList {
 			out.More++
 			continue
 		}
-		class := report.ClassOf(w.v.State.Minuted, d.Owner)
-		out.Lines = append(out.Lines, DebtLine{w.v.who(d.Owner), string(class), w.amount(d.Amount)})
+		class := report.ClassOf(w.pr.State.Committed, d.Owner)
+		out.Lines = append(out.Lines, DebtLine{w.pr.who(d.Owner), string(class), w.amount(d.Amount)})
 	}
 	out.Total = w.amount(total)
 	return out

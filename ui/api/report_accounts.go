@@ -17,15 +17,15 @@ import (
 	"coop/node/report"
 )
 
-// AccountsFileQ requests the co-op's own books as a file.
-type AccountsFileQ struct {
+// AccountsFileRequest requests the co-op's own books as a file.
+type AccountsFileRequest struct {
 	// hledger, which is the default, or csv for the entries; xlsx for a year's reports; zip for both, with the receipts
 	Format string `json:"format,omitempty"`
 	Year   string `json:"year,omitempty"` // default: all years for hledger and csv, and otherwise the current one
 	Unit   string `json:"unit,omitempty"` // default: as for a year's report
 }
 
-// accountsFormat is a value of [AccountsFileQ.Format].
+// accountsFormat is a value of [AccountsFileRequest.Format].
 type accountsFormat struct {
 	extension string
 	needsYear bool
@@ -39,10 +39,12 @@ var accountsFormats = map[string]accountsFormat{
 	"zip":     {".zip", true, accountsFile.writeZip},
 }
 
-func (q AccountsFileQ) format() accountsFormat { return accountsFormats[cmp.Or(q.Format, "hledger")] }
+func (q AccountsFileRequest) format() accountsFormat {
+	return accountsFormats[cmp.Or(q.Format, "hledger")]
+}
 
 // FileName returns the usual name for the file.
-func (q AccountsFileQ) FileName() string {
+func (q AccountsFileRequest) FileName() string {
 	parts := strings.Fields("accounts " + strings.ReplaceAll(q.Year, "/", "-") + " " + q.Unit)
 	return strings.Join(parts, "-") + q.format().extension
 }
@@ -54,18 +56,18 @@ type accountsFile struct {
 	node   *node.Node
 }
 
-func (s *Server) writeAccountsFile(ctx context.Context, q AccountsFileQ, to io.Writer, begin func(int)) error {
+func (s *Server) writeAccountsFile(ctx context.Context, q AccountsFileRequest, to io.Writer, begin func(int)) error {
 	if q.format().write == nil {
 		return reason.New("report/accounts-format", q.Format)
 	}
 	var file accountsFile
-	err := s.readKnown(ctx, func(d *desk.Desk) error {
-		w, err := newYearWriter(s.viewOf(d), YearReportQ{q.Year, q.Unit})
+	err := s.readKnown(ctx, func(v *desk.View) error {
+		w, err := newYearWriter(s.presenterOf(v), YearReportRequest{q.Year, q.Unit})
 		if err != nil {
 			return err
 		}
-		export := s.exportOf(d)
-		w.v, w.describe = s.detachedView(d), export.Describe
+		export := s.exportOf(v)
+		w.pr, w.describe = s.detachedView(v), export.Describe
 		file = accountsFile{report.Accounts{Export: export, Unit: w.unit, During: w.year, Title: w.title}, w, s.node}
 		return nil
 	})
@@ -125,8 +127,8 @@ func (f accountsFile) writeCSV(to io.Writer) error {
 
 // tables returns one table for each of the [YearReportParts] and, in a co-op with tax, one for its quarters.
 func (f accountsFile) tables() []sheet.Tab {
-	w, l := f.writer, f.writer.v.speaker.Language
-	var unusual UnusualA
+	w, l := f.writer, f.writer.pr.speaker.Language
+	var unusual UnusualResponse
 	for _, found := range report.Unusual(f.State, f.Unit, f.During) {
 		unusual.Entries = append(unusual.Entries, w.finding(found))
 	}
@@ -139,12 +141,12 @@ func (f accountsFile) tables() []sheet.Tab {
 
 // about returns the lines that say what the reports cover.
 func (f accountsFile) about() []string {
-	lines := append([]string{f.State.People.Name}, f.writer.scope.Notes(f.writer.v.speaker.Language)...)
-	return append(lines, heading(f.writer.v.speaker, reason.New("tax/by-accounting-day")))
+	lines := append([]string{f.State.People.Name}, f.writer.scope.Notes(f.writer.pr.speaker.Language)...)
+	return append(lines, heading(f.writer.pr.speaker, reason.New("tax/by-accounting-day")))
 }
 
 func (f accountsFile) writeWorkbook(to io.Writer) error {
-	about := sheet.Tab{Name: heading(f.writer.v.speaker, reason.New("report/about"))}
+	about := sheet.Tab{Name: heading(f.writer.pr.speaker, reason.New("report/about"))}
 	for _, line := range f.about() {
 		about.Rows = append(about.Rows, sheet.Texts(line))
 	}

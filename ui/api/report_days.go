@@ -13,23 +13,23 @@ import (
 )
 
 type (
-	// TradingQ asks who has traded in a range of days.
-	TradingQ struct {
+	// TradingRequest asks who has traded in a range of days.
+	TradingRequest struct {
 		Unit     string `json:"unit,omitempty"`      // default: the co-op's first unit
 		FirstDay string `json:"first_day,omitempty"` // such as 2027-01-01; default: since the founding
 		LastDay  string `json:"last_day,omitempty"`  // default: to date
 	}
 
-	// TradingA has a row for each person, by name. It counts only confirmed payments.
-	TradingA struct {
-		TradingQ
+	// TradingResponse has a row for each person, by name. It counts only confirmed payments.
+	TradingResponse struct {
+		TradingRequest
 		Traded      []Trader `json:"traded"`
 		Idle        []Trader `json:"idle"`        // those with no payments, or only such as dues and refunded mistakes
 		Unconfirmed int      `json:"unconfirmed"` // number of payments that are left out, whatever their days
 		// how many paper slips are left out because they await an answer
-		Unaccepted *Said `json:"unaccepted,omitempty"`
+		Unaccepted *Localized `json:"unaccepted,omitempty"`
 		// how many other people were heard from lately; their newer records may be missing
-		Heard *Said `json:"heard,omitempty"`
+		Heard *Localized `json:"heard,omitempty"`
 	}
 
 	// Trader has the totals of one person's statement.
@@ -75,8 +75,8 @@ func daysTitle(unit, first, last string) *reason.Reason {
 	return reason.New("report/title", unit)
 }
 
-func getTrading(v *View, q TradingQ) (out TradingA, err error) {
-	unit, err := desk.FindUnit(v.State, q.Unit)
+func getTrading(pr *Presenter, q TradingRequest) (out TradingResponse, err error) {
+	unit, err := desk.FindUnit(pr.State, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -84,19 +84,19 @@ func getTrading(v *View, q TradingQ) (out TradingA, err error) {
 	if err != nil {
 		return out, err
 	}
-	out = TradingA{Traded: []Trader{}, Idle: []Trader{}, Heard: v.localize(v.HeardOf())}
-	out.Unit, out.Unconfirmed = unit.Code, unconfirmedPayments(v, unit.Code)
+	out = TradingResponse{Traded: []Trader{}, Idle: []Trader{}, Heard: pr.localize(pr.HeardOf())}
+	out.Unit, out.Unconfirmed = unit.Code, unconfirmedPayments(pr, unit.Code)
 	out.FirstDay, out.LastDay = formatReportDays(days)
-	out.Unaccepted = unacceptedSlips(v, unit.Code, days)
-	amount := func(n int64) string { return v.amount(n, unit.Code) }
-	for _, t := range report.Traders(v.State.Minuted, unit.Code, days) {
-		row := Trader{v.who(t.Person), amount(t.Opening), amount(t.In), amount(t.Out), amount(t.Closing), ""}
+	out.Unaccepted = unacceptedSlips(pr, unit.Code, days)
+	amount := func(n int64) string { return pr.amount(n, unit.Code) }
+	for _, t := range report.Traders(pr.State.Committed, unit.Code, days) {
+		row := Trader{pr.who(t.Person), amount(t.Opening), amount(t.In), amount(t.Out), amount(t.Closing), ""}
 		if t.LastTrade != 0 {
 			row.LastTrade = t.LastTrade.String()
 		}
 		if t.Traded {
 			out.Traded = append(out.Traded, row)
-		} else if m, _ := v.State.People.Members.Get(t.Person); !m.Gone() {
+		} else if m, _ := pr.State.People.Members.Get(t.Person); !m.Gone() {
 			out.Idle = append(out.Idle, row)
 		}
 	}
@@ -108,12 +108,12 @@ func getTrading(v *View, q TradingQ) (out TradingA, err error) {
 }
 
 // Title says which currency and days the report covers.
-func (r TradingA) Title(l *words.Language) string {
+func (r TradingResponse) Title(l *words.Language) string {
 	return heading(words.Speaker{Language: l}, daysTitle(l.Units(r.Unit), r.FirstDay, r.LastDay))
 }
 
 // Tables returns the people who traded and those who did not, with headings in a language.
-func (r TradingA) Tables(l *words.Language) (traded, idle sheet.Tab) {
+func (r TradingResponse) Tables(l *words.Language) (traded, idle sheet.Tab) {
 	t := reportTables{speaker: words.Speaker{Language: l}}
 	table := func(name *reason.Reason, rows []Trader) sheet.Tab {
 		tab := t.table(name, reason.New("report/name"), reason.New("report/last-trade"), reason.New("report/opening"),

@@ -12,15 +12,15 @@ import (
 )
 
 type (
-	// ReportEntriesQ requests what is behind a figure of a year's report.
-	ReportEntriesQ struct {
-		YearReportQ
+	// ReportEntriesRequest requests what is behind a figure of a year's report.
+	ReportEntriesRequest struct {
+		YearReportRequest
 		Figure string `json:"figure"` // its key, name or number
 		Page
 	}
 
-	// ReportEntriesA explains a figure. A total has lines, and any other figure has entries.
-	ReportEntriesA struct {
+	// ReportEntriesResponse explains a figure. A total has lines, and any other figure has entries.
+	ReportEntriesResponse struct {
 		ReportScope
 		Figure  ReportSection `json:"figure"`
 		Opening string        `json:"opening,omitempty"` // for an account of the balance sheet
@@ -30,34 +30,34 @@ type (
 
 	// ReportEntry is a payment, or an entry between categories.
 	ReportEntry struct {
-		ID          record.ID  `json:"id"`
-		Day         string     `json:"day"`            // its accounting day
-		Late        bool       `json:"late,omitempty"` // whether that day is in an earlier year, which was final
-		Booked      bool       `json:"booked"`         // whether treasurers or approvers booked it
-		Description string     `json:"description"`
-		Accounts    []string   `json:"accounts"` // the names of the accounts that it changes
-		Amount      string     `json:"amount"`   // what it adds to the figure, or else all of it
-		Attached    []Attached `json:"attached,omitempty"`
-		Photos      []Photo    `json:"photos,omitempty"`
-		Flags       []Said     `json:"flags,omitempty"` // why it is unusual
+		ID          record.ID   `json:"id"`
+		Day         string      `json:"day"`            // its accounting day
+		Late        bool        `json:"late,omitempty"` // whether that day is in an earlier year, which was final
+		Booked      bool        `json:"booked"`         // whether treasurers or approvers booked it
+		Description string      `json:"description"`
+		Accounts    []string    `json:"accounts"` // the names of the accounts that it changes
+		Amount      string      `json:"amount"`   // what it adds to the figure, or else all of it
+		Attached    []Attached  `json:"attached,omitempty"`
+		Photos      []Photo     `json:"photos,omitempty"`
+		Flags       []Localized `json:"flags,omitempty"` // why it is unusual
 	}
 
-	// UnusualQ requests a year's unusual payments.
-	UnusualQ struct {
-		YearReportQ
+	// UnusualRequest requests a year's unusual payments.
+	UnusualRequest struct {
+		YearReportRequest
 		Page
 	}
 
-	// UnusualA is a page of the entries that an auditor should look at, oldest first.
-	UnusualA struct {
+	// UnusualResponse is a page of the entries that an auditor should look at, oldest first.
+	UnusualResponse struct {
 		ReportScope
 		Entries []ReportEntry `json:"entries"`
 		Next    string        `json:"next,omitempty"`
 	}
 )
 
-func listReportEntries(v *View, q ReportEntriesQ) (out ReportEntriesA, err error) {
-	w, err := newYearWriter(v, q.YearReportQ)
+func listReportEntries(pr *Presenter, q ReportEntriesRequest) (out ReportEntriesResponse, err error) {
+	w, err := newYearWriter(pr, q.YearReportRequest)
 	if err != nil {
 		return out, err
 	}
@@ -95,13 +95,13 @@ func (w yearWriter) findFigure(typed string) (found report.Figure, err error) {
 	return found, reason.New("report/several-figures", typed, strings.Join(keys, ", "))
 }
 
-func listUnusual(v *View, q UnusualQ) (out UnusualA, err error) {
-	w, err := newYearWriter(v, q.YearReportQ)
+func listUnusual(pr *Presenter, q UnusualRequest) (out UnusualResponse, err error) {
+	w, err := newYearWriter(pr, q.YearReportRequest)
 	if err != nil {
 		return out, err
 	}
 	out.ReportScope = w.scope
-	out.Entries, out.Next, err = pageOfEntries(q.Page, slices.Values(report.Unusual(v.State, w.unit, w.year)),
+	out.Entries, out.Next, err = pageOfEntries(q.Page, slices.Values(report.Unusual(pr.State, w.unit, w.year)),
 		func(f report.Finding) record.ID { return f.ID },
 		func(f report.Finding) ReportEntry { return w.withReceipts(w.finding(f), f.Entry) })
 	return out, err
@@ -134,7 +134,7 @@ func pageOfEntries[T any](
 
 func (w yearWriter) entry(e report.Entry, amount int64) ReportEntry {
 	out := ReportEntry{
-		ID: e.ID, Day: e.Day.String(), Late: e.Late(), Booked: e.Payment == nil || w.v.State.Bank.Bookings.Has(e.ID),
+		ID: e.ID, Day: e.Day.String(), Late: e.Late(), Booked: e.Payment == nil || w.pr.State.Bank.Bookings.Has(e.ID),
 		Description: w.describe(e), Amount: w.amount(amount),
 	}
 	for _, p := range e.Postings {
@@ -153,16 +153,16 @@ func (w yearWriter) entry(e report.Entry, amount int64) ReportEntry {
 func (w yearWriter) finding(f report.Finding) ReportEntry {
 	out := w.entry(f.Entry, f.Amount)
 	for _, flag := range f.Flags {
-		out.Flags = append(out.Flags, *w.v.localize(flagNames[flag]))
+		out.Flags = append(out.Flags, *w.pr.localize(flagNames[flag]))
 	}
 	return out
 }
 
 func (w yearWriter) withReceipts(out ReportEntry, e report.Entry) ReportEntry {
-	documents, photos := e.Receipts(w.v.State.Minuted)
+	documents, photos := e.Receipts(w.pr.State.Committed)
 	for _, id := range documents {
-		out.Attached = append(out.Attached, *w.v.Attached(id))
+		out.Attached = append(out.Attached, *w.pr.Attached(id))
 	}
-	out.Photos = w.v.photos(photos)
+	out.Photos = w.pr.photos(photos)
 	return out
 }

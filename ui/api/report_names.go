@@ -31,9 +31,9 @@ var creditNames = map[report.Class]*reason.Reason{
 }
 
 // liabilityNames returns [creditNames] in the words of this co-op. Clients' deposits are among the suppliers' accounts.
-func (v *View) liabilityNames() map[report.Class]*reason.Reason {
+func (pr *Presenter) liabilityNames() map[report.Class]*reason.Reason {
 	names := maps.Clone(creditNames)
-	if v.UsesClients() {
+	if pr.UsesClients() {
 		names[report.Suppliers] = reason.New("report/client-credit")
 	}
 	return names
@@ -98,9 +98,9 @@ func (w reportWriter) title(x report.Account) (number, name string) {
 	case x.Class != "" && x.Section == report.Assets:
 		title = debtNames[x.Class]
 	case x.Class != "":
-		title = w.v.liabilityNames()[x.Class]
+		title = w.pr.liabilityNames()[x.Class]
 	}
-	return number, heading(w.v.speaker, title)
+	return number, heading(w.pr.speaker, title)
 }
 
 // category returns a category as it was when the report's year was signed, or else as it is now.
@@ -110,7 +110,7 @@ func (w reportWriter) category(code category.Code) category.Category {
 			return c
 		}
 	}
-	c, _ := w.v.State.Categories.Get(code)
+	c, _ := w.pr.State.Categories.Get(code)
 	return c
 }
 
@@ -120,7 +120,7 @@ func (w reportWriter) lineName(key report.Category, otherwise *reason.Reason) st
 		_, name := w.title(report.Account{Category: code})
 		return name
 	}
-	return heading(w.v.speaker, otherwise)
+	return heading(w.pr.speaker, otherwise)
 }
 
 // heading words the name of a row or a column.

@@ -32,13 +32,13 @@ type (
 )
 
 // Overview returns the key figures in a currency, or in that of the books if unit is empty.
-func (v *View) Overview(unit string) (Overview, error) {
-	w, err := newYearWriter(v, YearReportQ{Unit: unit})
+func (pr *Presenter) Overview(unit string) (Overview, error) {
+	w, err := newYearWriter(pr, YearReportRequest{Unit: unit})
 	if err != nil {
 		return Overview{}, err
 	}
 	out := Overview{ReportScope: w.scope, Months: make([]OverviewMonth, overviewMonths)}
-	until := year.MonthOf(v.Today()) + 1
+	until := year.MonthOf(pr.Today()) + 1
 	during := year.Year{First: until - overviewMonths, Until: until}
 	for i := range out.Months {
 		y, m, _ := (during.First + period.Month(i)).Start().Date()
@@ -71,6 +71,6 @@ func (v *View) Overview(unit string) (Overview, error) {
 		}
 	}
 	out.Held, out.Receivable, out.Payable = w.amount(held), w.amount(receivable), w.amount(payable)
-	out.Surplus, out.PreviousYear = w.figure(annual.Surplus), v.State.YearEnv().Before(w.year).Name()
+	out.Surplus, out.PreviousYear = w.figure(annual.Surplus), pr.State.YearEnv().Before(w.year).Name()
 	return out, nil
 }

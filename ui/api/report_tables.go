@@ -9,40 +9,40 @@ import (
 	"coop/ui/words"
 )
 
-// ReportFileA is a report as an Excel workbook.
-type ReportFileA struct {
+// ReportFileResponse is a report as an Excel workbook.
+type ReportFileResponse struct {
 	Name string `json:"name"` // a suggested file name
 	File []byte `json:"file"`
 }
 
-// ReportParts returns the names of a report's tables, in the order of [ReportA.Tables].
+// ReportParts returns the names of a report's tables, in the order of [ReportResponse.Tables].
 func ReportParts() []string { return []string{"balance", "funds", "debts", "circulation"} }
 
-func getReportFile(v *View, q ReportQ) (out ReportFileA, err error) {
-	r, err := getReport(v, q)
+func getReportFile(pr *Presenter, q ReportRequest) (out ReportFileResponse, err error) {
+	r, err := getReport(pr, q)
 	if err != nil {
 		return out, err
 	}
-	t := reportTables{r, v.speaker}
+	t := reportTables{r, pr.speaker}
 	about := sheet.Tab{Name: t.word(reason.New("report/about")), Rows: [][]sheet.Cell{
-		sheet.Texts(v.State.People.Name), sheet.Texts(r.Title(v.speaker.Language)), {sheet.Date(v.Now.Local())},
+		sheet.Texts(pr.State.People.Name), sheet.Texts(r.Title(pr.speaker.Language)), {sheet.Date(pr.Now.Local())},
 	}}
 	if r.Heard != nil {
 		about.Rows = append(about.Rows, sheet.Texts(words.Capitalize(r.Heard.Text)))
 	}
-	tabs := r.Tables(v.speaker.Language)
+	tabs := r.Tables(pr.speaker.Language)
 	if q.FirstDay != "" || q.LastDay != "" {
-		people, _ := getTrading(v, TradingQ{q.Unit, q.FirstDay, q.LastDay}) // getReport has checked the query
-		traded, idle := people.Tables(v.speaker.Language)
+		people, _ := getTrading(pr, TradingRequest{q.Unit, q.FirstDay, q.LastDay}) // getReport has checked the query
+		traded, idle := people.Tables(pr.speaker.Language)
 		tabs = append(tabs, traded, idle)
 	}
 	var file bytes.Buffer
 	err = sheet.WriteXLSX(&file, append(tabs, about)...)
-	return ReportFileA{"report-" + r.Unit + "-" + v.Today().String() + ".xlsx", file.Bytes()}, err
+	return ReportFileResponse{"report-" + r.Unit + "-" + pr.Today().String() + ".xlsx", file.Bytes()}, err
 }
 
 // Title says which currency and which periods or days a report covers.
-func (r ReportA) Title(l *words.Language) string {
+func (r ReportResponse) Title(l *words.Language) string {
 	first, unit := "1", l.Units(r.Unit)
 	if r.From != nil {
 		first = strconv.Itoa(r.From.Number)
@@ -60,14 +60,14 @@ func (r ReportA) Title(l *words.Language) string {
 }
 
 // Tables returns the report as one table for each of the [ReportParts], with headings in a language.
-func (r ReportA) Tables(l *words.Language) []sheet.Tab {
+func (r ReportResponse) Tables(l *words.Language) []sheet.Tab {
 	t := reportTables{r, words.Speaker{Language: l}}
 	return []sheet.Tab{t.balance(), t.funds(), t.debts(), t.circulation()}
 }
 
 // reportTables lays out a report.
 type reportTables struct {
-	ReportA
+	ReportResponse
 	speaker words.Speaker
 }
 

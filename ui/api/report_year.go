@@ -14,8 +14,8 @@ import (
 )
 
 type (
-	// YearReportQ selects a financial year and a currency.
-	YearReportQ struct {
+	// YearReportRequest selects a financial year and a currency.
+	YearReportRequest struct {
 		Year string `json:"year,omitempty"` // such as 2026 or 2026/27; default: the current one
 		Unit string `json:"unit,omitempty"` // default: that of a bank account or cash box, or else the first in use
 	}
@@ -28,13 +28,13 @@ type (
 		SecondView  bool `json:"second_view,omitempty"`
 		Unconfirmed int  `json:"unconfirmed"` // number of payments, of any year, that are not confirmed yet
 		// how many other people were heard from lately; their newer records may be missing
-		Heard *Said `json:"heard,omitempty"`
+		Heard *Localized `json:"heard,omitempty"`
 		// set in the annual accounts if the books do not cover all of this year and the one before
-		Partial *Said `json:"partial,omitempty"`
+		Partial *Localized `json:"partial,omitempty"`
 	}
 
-	// YearReportA is a year's balance sheet and income statement, by category and accounting day.
-	YearReportA struct {
+	// YearReportResponse is a year's balance sheet and income statement, by category and accounting day.
+	YearReportResponse struct {
 		ReportScope
 		PreviousYear string        `json:"previous_year"`
 		Assets       ReportSection `json:"assets"`
@@ -63,8 +63,8 @@ type (
 		Previous string `json:"previous"` // in the year before
 	}
 
-	// TaxSalesA divides a year's income by tax rate, as far as the rates are known. It goes by accounting day.
-	TaxSalesA struct {
+	// TaxSalesResponse divides a year's income by tax rate, as far as the rates are known. It goes by accounting day.
+	TaxSalesResponse struct {
 		ReportScope
 		Rates []TaxSales `json:"rates"` // the goods of orders, lowest rate first
 		// the rest of the income from orders: delivery charges, refunds, later charges and unpaid amounts
@@ -91,35 +91,35 @@ type yearWriter struct {
 	describe func(report.Entry) string
 }
 
-func newYearWriter(v *View, q YearReportQ) (yearWriter, error) {
-	unit, badUnit := desk.FindUnit(v.State, cmp.Or(q.Unit, v.accountingUnit()))
-	y, badYear := v.FindYear(q.Year)
+func newYearWriter(pr *Presenter, q YearReportRequest) (yearWriter, error) {
+	unit, badUnit := desk.FindUnit(pr.State, cmp.Or(q.Unit, pr.accountingUnit()))
+	y, badYear := pr.FindYear(q.Year)
 	if err := cmp.Or(badUnit, badYear); err != nil {
 		return yearWriter{}, err
 	}
 	scope := ReportScope{
-		Year: v.financialYear(y), Unit: unit.Code, SecondView: !v.State.People.Has(member.FinancialYears),
-		Unconfirmed: unconfirmedPayments(v, unit.Code), Heard: v.localize(v.HeardOf()),
+		Year: pr.financialYear(y), Unit: unit.Code, SecondView: !pr.State.People.Has(member.FinancialYears),
+		Unconfirmed: unconfirmedPayments(pr, unit.Code), Heard: pr.localize(pr.HeardOf()),
 	}
-	export := report.Export{State: v.State, Purpose: purposeOr(v, v.PaymentPurpose),
-		Name: func(owner record.ID) string { return desk.NameOf(v.State, owner) }}
-	names := reportWriter{v, unit.Code, v.State.Minuted.YearEnv().Chart(y)}
-	return yearWriter{names, y, report.BooksOf(v.State.Minuted, unit.Code), scope, export.Describe}, nil
+	export := report.Export{State: pr.State, Purpose: purposeOr(pr, pr.PaymentPurpose),
+		Name: func(owner record.ID) string { return desk.NameOf(pr.State, owner) }}
+	names := reportWriter{pr, unit.Code, pr.State.Committed.YearEnv().Chart(y)}
+	return yearWriter{names, y, report.BooksOf(pr.State.Committed, unit.Code), scope, export.Describe}, nil
 }
 
 // accountingUnit returns the unit of a bank account or cash box, or else the first one in use.
-func (v *View) accountingUnit() string {
-	for id := range v.State.Bank.Accounts.All() {
-		owner, _ := v.State.Ledger.Owners.Get(id)
+func (pr *Presenter) accountingUnit() string {
+	for id := range pr.State.Bank.Accounts.All() {
+		owner, _ := pr.State.Ledger.Owners.Get(id)
 		return owner.Unit
 	}
-	return v.FirstUnitInUse()
+	return pr.FirstUnitInUse()
 }
 
 // FirstUnitInUse returns the first of the co-op's currencies that has an account, or "".
-func (v *View) FirstUnitInUse() string {
-	for _, unit := range desk.Units(v.State) {
-		for k := range v.State.Minuted.Ledger.Accounts.All() {
+func (pr *Presenter) FirstUnitInUse() string {
+	for _, unit := range desk.Units(pr.State) {
+		for k := range pr.State.Committed.Ledger.Accounts.All() {
 			if k.Unit == unit {
 				return unit
 			}
@@ -129,9 +129,9 @@ func (v *View) FirstUnitInUse() string {
 }
 
 // yearQuery turns a method of [yearWriter] into the handler of a route.
-func yearQuery[A any](answer func(yearWriter) A) func(*View, YearReportQ) (A, error) {
-	return func(v *View, q YearReportQ) (out A, err error) {
-		w, err := newYearWriter(v, q)
+func yearQuery[A any](answer func(yearWriter) A) func(*Presenter, YearReportRequest) (A, error) {
+	return func(pr *Presenter, q YearReportRequest) (out A, err error) {
+		w, err := newYearWriter(pr, q)
 		if err != nil {
 			return out, err
 		}
@@ -139,16 +139,16 @@ func yearQuery[A any](answer func(yearWriter) A) func(*View, YearReportQ) (A, er
 	}
 }
 
-func (w yearWriter) annual() YearReportA {
+func (w yearWriter) annual() YearReportResponse {
 	r := w.books.Annual(w.year)
-	out := YearReportA{
-		ReportScope: w.scope, PreviousYear: w.v.State.YearEnv().Before(w.year).Name(),
+	out := YearReportResponse{
+		ReportScope: w.scope, PreviousYear: w.pr.State.YearEnv().Before(w.year).Name(),
 		Assets: w.section(r.Assets), Liabilities: w.section(r.Liabilities), Equity: w.section(r.Equity),
 		Income: w.section(r.Income), Spending: w.section(r.Spending), Moved: w.section(r.Moved),
 		Surplus: w.figure(r.Surplus),
 	}
-	if day := wish.StatedOpening(w.v.Desk, out.Unit).Day; day >= w.v.State.YearEnv().Before(w.year).FirstDay() {
-		out.Partial = w.v.localize(reason.New("report/partial", day.String()))
+	if day := wish.StatedOpening(w.pr.View, out.Unit).Day; day >= w.pr.State.YearEnv().Before(w.year).FirstDay() {
+		out.Partial = w.pr.localize(reason.New("report/partial", day.String()))
 	}
 	if r.Late.Amount != 0 || r.Late.Previous != 0 {
 		out.Late = new(w.figure(r.Late))
@@ -165,9 +165,9 @@ func (w yearWriter) figure(f report.Figure) ReportFigure {
 	return ReportFigure{f.Key(), name, number, w.amount(f.Amount), w.amount(f.Previous)}
 }
 
-func (w yearWriter) taxSales() TaxSalesA {
+func (w yearWriter) taxSales() TaxSalesResponse {
 	sales := w.books.Sales(w.year)
-	out := TaxSalesA{w.scope, []TaxSales{}, w.amount(sales.Adjustments), w.amount(sales.Other)}
+	out := TaxSalesResponse{w.scope, []TaxSales{}, w.amount(sales.Adjustments), w.amount(sales.Other)}
 	for _, s := range sales.Rates {
 		percent := ledger.Levy{Rate: s.Rate}.Percent()
 		out.Rates = append(out.Rates, TaxSales{percent, w.amount(s.Net), w.amount(s.Gross - s.Net), w.amount(s.Gross)})

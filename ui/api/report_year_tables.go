@@ -9,7 +9,8 @@ import (
 	"coop/ui/words"
 )
 
-// YearReportParts returns the names of the tables about a financial year. [YearReportA.Tables] has the first two.
+// YearReportParts returns the names of the tables about a financial year. [YearReportResponse.Tables] has the first
+// two.
 func YearReportParts() []string { return []string{"balance", "income", "tax", "unusual"} }
 
 func tablesIn(l *words.Language) reportTables {
@@ -52,7 +53,7 @@ func (s ReportScope) Notes(l *words.Language) (notes []string) {
 }
 
 // Tables returns the balance sheet and the income statement, with headings in a language.
-func (r YearReportA) Tables(l *words.Language) []sheet.Tab {
+func (r YearReportResponse) Tables(l *words.Language) []sheet.Tab {
 	t := tablesIn(l)
 	table := func(name *reason.Reason, sections ...ReportSection) sheet.Tab {
 		tab := t.table(name, reason.New("report/part"), reason.New("report/item"), reason.New("report/number"))
@@ -73,12 +74,12 @@ func (r YearReportA) Tables(l *words.Language) []sheet.Tab {
 }
 
 // BalanceSheet returns the sections of the balance sheet.
-func (r YearReportA) BalanceSheet() []ReportSection {
+func (r YearReportResponse) BalanceSheet() []ReportSection {
 	return []ReportSection{r.Assets, r.Liabilities, r.Equity}
 }
 
 // IncomeStatement returns the sections of the income statement, and the other changes if there are any.
-func (r YearReportA) IncomeStatement() []ReportSection {
+func (r YearReportResponse) IncomeStatement() []ReportSection {
 	all := []ReportSection{r.Income, r.Spending, {ReportFigure: r.Surplus}}
 	if r.Late != nil {
 		all = append(all, ReportSection{ReportFigure: *r.Late})
@@ -90,7 +91,7 @@ func (r YearReportA) IncomeStatement() []ReportSection {
 }
 
 // Table returns the sales by rate, followed by the income that has none.
-func (r TaxSalesA) Table(l *words.Language) sheet.Tab {
+func (r TaxSalesResponse) Table(l *words.Language) sheet.Tab {
 	t := tablesIn(l)
 	tab := t.table(reason.New("report/tax-sales"), reason.New("report/item"), reason.New("report/tax-rate"),
 		reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))
@@ -105,7 +106,7 @@ func (r TaxSalesA) Table(l *words.Language) sheet.Tab {
 }
 
 // Table returns the figure's lines or entries, followed by its amount.
-func (r ReportEntriesA) Table(l *words.Language) sheet.Tab {
+func (r ReportEntriesResponse) Table(l *words.Language) sheet.Tab {
 	t := tablesIn(l)
 	tab := t.entriesTable(reason.New("report/item"))
 	tab.Name = r.Figure.Name
@@ -124,7 +125,7 @@ func (r ReportEntriesA) Table(l *words.Language) sheet.Tab {
 }
 
 // Table returns the entries, each with the reasons why it is unusual.
-func (r UnusualA) Table(l *words.Language) sheet.Tab {
+func (r UnusualResponse) Table(l *words.Language) sheet.Tab {
 	t := tablesIn(l)
 	tab := t.entriesTable(reason.New("report/unusual"))
 	tab.Header = append(tab.Header, t.word(reason.New("report/why")))

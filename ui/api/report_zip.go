@@ -20,7 +20,7 @@ type receiptFile struct {
 
 // receiptsOf lists an entry's receipts. A document that was erased or has not arrived is one that cannot be read.
 func (f accountsFile) receiptsOf(e report.Entry) (all []receiptFile) {
-	documents, photos := e.Receipts(f.State.Minuted)
+	documents, photos := e.Receipts(f.State.Committed)
 	for _, id := range documents {
 		prefix := fmt.Sprintf("receipts/%s-%.20s", e.Day, id)
 		set, ok := f.State.Attached.Get(id)
@@ -45,7 +45,7 @@ func (f accountsFile) receiptsOf(e report.Entry) (all []receiptFile) {
 // writeZip writes a year's reports, entries and receipts. Its about.txt lists what the accounts still lack, and
 // the receipts that are not on this node.
 func (f accountsFile) writeZip(to io.Writer) error {
-	z := zipfile.NewWriter(to, f.writer.v.Now)
+	z := zipfile.NewWriter(to, f.writer.pr.Now)
 	names := append(YearReportParts(), "tax-by-quarter")
 	for i, tab := range f.tables() {
 		rows := append([][]sheet.Cell{sheet.Texts(tab.Header...)}, tab.Rows...)
@@ -53,7 +53,7 @@ func (f accountsFile) writeZip(to io.Writer) error {
 	}
 	z.Add("entries.csv", f.writeCSV)
 	z.Add("entries.journal", f.WriteHledger)
-	about, speaker := append(f.about(), f.gaps()...), f.writer.v.speaker
+	about, speaker := append(f.about(), f.gaps()...), f.writer.pr.speaker
 	about = append(about, "", heading(speaker, reason.New("report/zip-contents")))
 	if missing := f.addReceipts(z); missing != nil {
 		about = append(append(about, "", heading(speaker, reason.New("report/zip-missing"))), missing...)
@@ -67,12 +67,12 @@ func (f accountsFile) gaps() (lines []string) {
 	if f.writer.scope.SecondView {
 		return nil
 	}
-	v := f.writer.v
-	for i, g := range v.YearGaps(f.writer.year) {
+	pr := f.writer.pr
+	for i, g := range pr.YearGaps(f.writer.year) {
 		if i == 0 {
-			lines = []string{"", heading(v.speaker, reason.New("report/zip-gaps"))}
+			lines = []string{"", heading(pr.speaker, reason.New("report/zip-gaps"))}
 		}
-		lines = append(lines, "- "+heading(v.speaker, g.What))
+		lines = append(lines, "- "+heading(pr.speaker, g.What))
 	}
 	return lines
 }

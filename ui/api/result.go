@@ -11,10 +11,11 @@ type (
 	// Result is the count of a proposal's votes. Clients display it and need no counting rules of their own.
 	// The fields cast, outstanding and ineligible add up to electorate.
 	Result struct {
-		Method  string `json:"method"`          // a poll's type, or a majority such as two-thirds or votes-cast
-		Shape   string `json:"shape"`           // the input that a ballot takes: one, many, numbers or ranks
-		Summary *Said  `json:"summary"`         // what it takes to pass
-		Share   *Said  `json:"share,omitempty"` // the part of the electorate that must be in favour, if that is fixed
+		Method  string     `json:"method"`  // a poll's type, or a majority such as two-thirds or votes-cast
+		Shape   string     `json:"shape"`   // the input that a ballot takes: one, many, numbers or ranks
+		Summary *Localized `json:"summary"` // what it takes to pass
+		// the part of the electorate that must be in favour, if that is fixed
+		Share *Localized `json:"share,omitempty"`
 
 		Options []OptionTotal `json:"options"` // in the order of the ballot
 		// whether the totals of a secret poll are still encrypted. They are then zero, and sentence says why
@@ -35,22 +36,24 @@ type (
 		// decision. It is absent if it is the same as this count
 		Current *MemberCount `json:"current,omitempty"`
 
-		Warning *Said `json:"warning,omitempty"`  // while it is open, why the second count would void it
-		Cause   *Said `json:"cause,omitempty"`    // why it failed, unless it was voted down; the hint is the next step
-		ByProxy int   `json:"by_proxy,omitempty"` // while it is open, the votes that proxies would add
-		Leading []int `json:"leading,omitempty"`  // while it is open, the options that lead with those votes
+		Warning *Localized `json:"warning,omitempty"` // while it is open, why the second count would void it
+		// why it failed, unless it was voted down; the hint is the next step
+		Cause   *Localized `json:"cause,omitempty"`
+		ByProxy int        `json:"by_proxy,omitempty"` // while it is open, the votes that proxies would add
+		Leading []int      `json:"leading,omitempty"`  // while it is open, the options that lead with those votes
 
 		// Apart from a forecast, the remaining fields are absent in a simple poll. Options are numbered from 1.
-		Sentence   *Said `json:"sentence,omitempty"`    // who or what won and why; if it is open, as if it closed now
-		Forecast   *Said `json:"forecast,omitempty"`    // while it is open, what closing now would bring
-		FirstCount *Said `json:"first_count,omitempty"` // the result of this count, if the second count differs
-		WithLate   *Said `json:"with_late,omitempty"`   // the result with the late ballots, if it is another
-		None       *int  `json:"none,omitempty"`        // in an election, the votes for none of the candidates
-		Blocks     int   `json:"blocks,omitempty"`      // the objections, blocks or vetoes
-		Winners    []int `json:"winners,omitempty"`     // the leading options, best first or in order of election
-		Tied       []int `json:"tied,omitempty"`        // the options in a tie that is not broken
-		Chosen     []Who `json:"chosen,omitempty"`      // the people who have a place in an opt-in or a draw
-		Waiting    []Who `json:"waiting,omitempty"`     // the other entrants; all of them until a draw is made
+		// who or what won and why; if it is open, as if it closed now
+		Sentence   *Localized `json:"sentence,omitempty"`
+		Forecast   *Localized `json:"forecast,omitempty"`    // while it is open, what closing now would bring
+		FirstCount *Localized `json:"first_count,omitempty"` // the result of this count, if the second count differs
+		WithLate   *Localized `json:"with_late,omitempty"`   // the result with the late ballots, if it is another
+		None       *int       `json:"none,omitempty"`        // in an election, the votes for none of the candidates
+		Blocks     int        `json:"blocks,omitempty"`      // the objections, blocks or vetoes
+		Winners    []int      `json:"winners,omitempty"`     // the leading options, best first or in order of election
+		Tied       []int      `json:"tied,omitempty"`        // the options in a tie that is not broken
+		Chosen     []Who      `json:"chosen,omitempty"`      // the people who have a place in an opt-in or a draw
+		Waiting    []Who      `json:"waiting,omitempty"`     // the other entrants; all of them until a draw is made
 
 		Details *CountDetails `json:"details,omitempty"` // the stages, comparisons and lots among options
 		Tickets []Ticket      `json:"tickets,omitempty"` // the lots of a draw, winners first
@@ -88,7 +91,7 @@ type (
 		Turnout Threshold `json:"turnout"` // their votes of any kind
 		Carried bool      `json:"carried"` // whether this count passes if nobody else votes
 
-		Sentence *Said `json:"sentence,omitempty"` // its result, unless the poll is simple
+		Sentence *Localized `json:"sentence,omitempty"` // its result, unless the poll is simple
 	}
 )
 
@@ -111,10 +114,10 @@ func (o OptionTotal) Confirmed() int { return o.Votes - o.Pending }
 func thresholdOf(t tally.Threshold) Threshold { return Threshold{t.Needed, t.Reached, t.Missing()} }
 
 // result converts a count. Confirmed is the count of the committed votes alone.
-func (v *View) result(method tally.Method, r, confirmed tally.Result) Result {
+func (pr *Presenter) result(method tally.Method, r, confirmed tally.Result) Result {
 	out := Result{
-		Method: method.Name, Shape: string(method.Shape), Summary: v.localize(method.Summary),
-		Share: v.localize(method.Share), Options: []OptionTotal{},
+		Method: method.Name, Shape: string(method.Shape), Summary: pr.localize(method.Summary),
+		Share: pr.localize(method.Share), Options: []OptionTotal{},
 		Electorate: r.Electorate, Cast: r.Cast, Outstanding: r.Outstanding, Ineligible: r.Ineligible,
 		Support: thresholdOf(r.Support), Turnout: thresholdOf(r.Turnout), Carried: r.Carried,
 	}
@@ -129,12 +132,12 @@ func (v *View) result(method tally.Method, r, confirmed tally.Result) Result {
 }
 
 // proposalResult returns both counts of p. There is the membership for the second.
-func (v *View) proposalResult(p proposal.Proposal, there proposal.There) Result {
-	committed, _ := v.State.Minuted.Proposals.Proposals.Get(p.ID)
-	poll := v.State.Proposals.PollOf(p.ID)
+func (pr *Presenter) proposalResult(p proposal.Proposal, there proposal.There) Result {
+	committed, _ := pr.State.Committed.Proposals.Proposals.Get(p.ID)
+	poll := pr.State.Proposals.PollOf(p.ID)
 	first, second := poll.Result(p), poll.ResultAmong(p, there)
-	out := v.result(methodOf(p, poll), first, committed.Result())
-	v.nameElectorate(&out, p, poll)
+	out := pr.result(methodOf(p, poll), first, committed.Result())
+	pr.nameElectorate(&out, p, poll)
 	differs := second.Electorate != first.Electorate || second.Support != first.Support ||
 		second.Turnout != first.Turnout
 	if differs && p.Status != proposal.StatusWithdrawn {

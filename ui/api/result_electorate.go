@@ -7,14 +7,15 @@ import (
 
 // countLeftOut returns how many members cannot vote on p because it is decided in the app and they have no device.
 // An item that is concluded keeps the number of that moment. For any other proposal it comes from today's register.
-func (v *View) countLeftOut(p proposal.Proposal, poll proposal.Poll) int {
-	s, people := v.State.Proposals, v.State.People
+func (pr *Presenter) countLeftOut(p proposal.Proposal, poll proposal.Poll) int {
+	s, people := pr.State.Proposals, pr.State.People
 	item, isItem := s.Items.Get(p.ID)
 	_, byBoard := proposal.DelegationOf(p.Effects)
 	switch {
 	case byBoard || poll.Procedure.InRoom:
 		return 0
-	case v.State.Meetings.Meetings.Has(poll.Meeting) && !poll.Declared.Applies: // its signed minutes keep their wording
+	// its signed minutes keep their wording
+	case pr.State.Meetings.Meetings.Has(poll.Meeting) && !poll.Declared.Applies:
 		return 0
 	case poll.Declared.Applies && !item.Concluded() &&
 		proposal.MeetingMayDecide(people, proposal.AllEffects(p.Effects, poll.Choices)):
@@ -27,17 +28,17 @@ func (v *View) countLeftOut(p proposal.Proposal, poll proposal.Poll) int {
 
 // nameElectorate corrects a summary that speaks of all members, if some of them cannot vote. Programs rely on its
 // code and arguments, so only the text changes. They find the number in [Result.Electorate].
-func (v *View) nameElectorate(out *Result, p proposal.Proposal, poll proposal.Poll) {
-	if method := poll.Method(p.Rule); method.Summary.Code == "tally/share" && v.countLeftOut(p, poll) > 0 {
-		out.Summary.Text = v.localize(reason.New("room/share-in-app", method.Share, out.Electorate)).Text
+func (pr *Presenter) nameElectorate(out *Result, p proposal.Proposal, poll proposal.Poll) {
+	if method := poll.Method(p.Rule); method.Summary.Code == "tally/share" && pr.countLeftOut(p, poll) > 0 {
+		out.Summary.Text = pr.localize(reason.New("room/share-in-app", method.Share, out.Electorate)).Text
 	}
 }
 
 // describeLeftOut says who can vote on p, unless all members can. It also reports whether most of them cannot.
-func (v *View) describeLeftOut(p proposal.Proposal, poll proposal.Poll) (says *Said, most bool) {
-	n, voters := v.countLeftOut(p, poll), len(p.Voters)
+func (pr *Presenter) describeLeftOut(p proposal.Proposal, poll proposal.Poll) (says *Localized, most bool) {
+	n, voters := pr.countLeftOut(p, poll), len(p.Voters)
 	if n == 0 {
 		return nil, false
 	}
-	return v.localize(reason.New("room/left-out", voters, voters+n)), n > voters
+	return pr.localize(reason.New("room/left-out", voters, voters+n)), n > voters
 }

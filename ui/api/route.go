@@ -15,31 +15,31 @@ type Route[Q, A any] struct {
 	Outside bool   // whether it also works before the node is admitted to a co-op
 	Guarded bool   // whether it is refused while the keys are locked, like every command
 
-	read func(*View, Q) (A, error) // the handler, for a route that only reads a [View]
+	read func(*Presenter, Q) (A, error) // the handler, for a route that only reads a [Presenter]
 }
 
 type (
 	// Nothing is an empty request or response.
 	Nothing struct{}
 
-	// IDQ requests one item.
-	IDQ struct {
+	// IDRequest requests one item.
+	IDRequest struct {
 		ID string `json:"id"` // its ID or a prefix of it
 	}
 )
 
-// Answer runs a query against a view, without HTTP. It must be called only on routes that a [View] answers.
-func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
-	if !r.Outside && (v.State == nil || !v.Known) {
-		return out, v.NotIn
+// Answer runs a query against a view, without HTTP. It must be called only on routes that a [Presenter] answers.
+func (r Route[Q, A]) Answer(pr *Presenter, q Q) (out A, err error) {
+	if !r.Outside && (pr.State == nil || !pr.Known) {
+		return out, pr.NotIn
 	}
-	if r.Guarded && v.Locked {
+	if r.Guarded && pr.Locked {
 		return out, reason.New("keys/locked")
 	}
-	if out, err = r.read(v, q); err != nil || (v.SeesAll() && v.Discretion() == "") {
+	if out, err = r.read(pr, q); err != nil || (pr.SeesAll() && pr.Discretion() == "") {
 		return out, err
 	}
-	if err := v.screen(&out); err != nil {
+	if err := pr.screen(&out); err != nil {
 		return *new(A), err
 	}
 	return out, nil
@@ -51,15 +51,15 @@ type Stream[Q, A any] struct {
 	Does string // the summary in the API reference
 }
 
-// Given describes an endpoint whose response is a file. It has no time limit.
-type Given[Q any] struct {
+// Download describes an endpoint whose response is a file. It has no time limit.
+type Download[Q any] struct {
 	Path    string       // relative to [Base]
 	Does    string       // the summary in the API reference
 	Guarded func(Q) bool // reports whether a request is refused while the keys are locked
 }
 
-// Taken describes an endpoint whose request body is a file, with Q in the query string. It has no time limit.
-type Taken[Q, A any] struct {
+// Upload describes an endpoint whose request body is a file, with Q in the query string. It has no time limit.
+type Upload[Q, A any] struct {
 	Path string // relative to [Base]
 	Does string // the summary in the API reference
 }

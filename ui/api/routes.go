@@ -5,166 +5,176 @@ import (
 	"coop/node/wish"
 )
 
-// The endpoints other than commands. See [Wanted] for those.
+// The endpoints other than commands. See [Commands] for those.
 var (
-	StatusR = query(getStatus, Route[StatusQ, Status]{Path: "status", Outside: true,
+	StatusRoute = query(getStatus, Route[StatusRequest, Status]{Path: "status", Outside: true,
 		Does: "get the user, the node's condition and the user's tasks"})
-	PeersR = query(listPeers, Route[Nothing, PeersA]{Path: "peers", Outside: true,
+	PeersRoute = query(listPeers, Route[Nothing, PeersResponse]{Path: "peers", Outside: true,
 		Does: "list the connected peers and the computers that are behind"})
-	NewsR   = query(listNotifications, Route[Nothing, NewsA]{Path: "news", Does: "list the user's notifications"})
-	LogR    = query(listRecords, Route[LogQ, LogA]{Path: "log", Does: "list records in order of arrival"})
-	FollowR = stream((*Server).follow, Stream[FollowQ, LogEntry]{Path: "log/follow",
+	NotificationsRoute = query(listNotifications,
+		Route[Nothing, NotificationsResponse]{Path: "news", Does: "list the user's notifications"})
+	LogRoute = query(listRecords,
+		Route[LogRequest, LogResponse]{Path: "log", Does: "list records in order of arrival"})
+	FollowRoute = stream((*Server).follow, Stream[FollowRequest, LogEntry]{Path: "log/follow",
 		Does: "stream records as they arrive, and again when they are committed"})
-	RecordR = query(getRecord, Route[IDQ, RecordA]{Path: "record",
+	RecordRoute = query(getRecord, Route[IDRequest, RecordResponse]{Path: "record",
 		Does: "get one record, decoded and raw, and who holds it"})
-	TroubleR = query(getTrouble, Route[IDQ, Trouble]{Path: "trouble",
+	TroubleRoute = query(getTrouble, Route[IDRequest, Trouble]{Path: "trouble",
 		Does: "get one problem report with its signed evidence"})
-	TroubleL = query(listTroubles, Route[Nothing, TroublesA]{Path: "troubles",
+	TroublesRoute = query(listTroubles, Route[Nothing, TroublesResponse]{Path: "troubles",
 		Does: "list reports of conflicts and misbehaviour"})
 
-	MembersR = query((*View).members, Route[MembersQ, MembersA]{Path: "members",
+	MembersRoute = query((*Presenter).members, Route[MembersRequest, MembersResponse]{Path: "members",
 		Does: "list the people in the co-op"})
-	MemberR   = query(getMember, Route[WhoQ, Member]{Path: "member", Does: "get one person"})
-	RegisterR = query(getRegister, Route[RegisterQ, RegisterA]{Path: "register",
+	MemberRoute   = query(getMember, Route[WhoRequest, Member]{Path: "member", Does: "get one person"})
+	RegisterRoute = query(getRegister, Route[RegisterRequest, RegisterResponse]{Path: "register",
 		Does: "get the register of members, now or as of a decision"})
-	DevicesR = query(listDevices, Route[Nothing, DevicesA]{Path: "devices",
+	DevicesRoute = query(listDevices, Route[Nothing, DevicesResponse]{Path: "devices",
 		Does: "list the user's computers"})
-	NewcomersR = query(listNewcomers, Route[Nothing, NewcomersA]{Path: "newcomers",
+	NewcomersRoute = query(listNewcomers, Route[Nothing, NewcomersResponse]{Path: "newcomers",
 		Does: "list pending join and recovery requests"})
-	InvitesR = query(listInvites, Route[InvitesQ, InvitesA]{Path: "invites", Does: "list invitations"})
-	TellersR = query(listTellers, Route[Nothing, TellersA]{Path: "tellers",
+	InvitesRoute = query(listInvites, Route[InvitesRequest, InvitesResponse]{Path: "invites", Does: "list invitations"})
+	TellersRoute = query(listTellers, Route[Nothing, TellersResponse]{Path: "tellers",
 		Does: "list the tellers, which confirm payments and votes"})
 
-	ListingsR = query((*View).listings, Route[ListingsQ, ListingsA]{Path: "listings",
+	ListingsRoute = query((*Presenter).listings, Route[ListingsRequest, ListingsResponse]{Path: "listings",
 		Does: "list offers and needs"})
-	FacetsR = query(countFacets, Route[ListingsQ, FacetsA]{Path: "listing-facets",
+	FacetsRoute = query(countFacets, Route[ListingsRequest, FacetsResponse]{Path: "listing-facets",
 		Does: "count listings by category and by owner"})
-	ListingR = query(getListing, Route[IDQ, Listing]{Path: "listing",
+	ListingRoute = query(getListing, Route[IDRequest, Listing]{Path: "listing",
 		Does: "get one listing with its comments"})
-	CommentR = query(getComment, Route[IDQ, Comment]{Path: "comment",
+	CommentRoute = query(getComment, Route[IDRequest, Comment]{Path: "comment",
 		Does: "get one comment, even if it is hidden"})
-	ErasureR = query(getErasure, Route[IDQ, ErasureA]{Path: "erasure",
+	ErasureRoute = query(getErasure, Route[IDRequest, ErasureResponse]{Path: "erasure",
 		Does: "get the erasure status of a listing or a comment"})
-	CommentsR = query(listComments, Route[CommentsQ, CommentsA]{Path: "comments",
+	CommentsRoute = query(listComments, Route[CommentsRequest, CommentsResponse]{Path: "comments",
 		Does: "list the comments on a listing or a proposal"})
-	AddPhotoR = Route[AddPhotoQ, Photo]{Path: "add-photo", Acts: true,
+	AddPhotoRoute = Route[AddPhotoRequest, Photo]{Path: "add-photo", Acts: true,
 		Does: "store a picture as a photo for a listing, without its metadata"}
-	// A separate declaration avoids an initialization cycle: reading any request refers to AddPhotoR for its limit.
-	_        = call((*Server).addPhoto, AddPhotoR)
-	PhotoR   = call((*Server).photo, Route[IDQ, PhotoA]{Path: "photo", Does: "get one size of a photo"})
-	HistoryR = query(listEdits, Route[HistoryQ, HistoryA]{Path: "history",
+	// A separate declaration avoids an initialization cycle: reading any request refers to AddPhotoRoute for its limit.
+	_          = call((*Server).addPhoto, AddPhotoRoute)
+	PhotoRoute = call((*Server).photo,
+		Route[IDRequest, PhotoResponse]{Path: "photo", Does: "get one size of a photo"})
+	HistoryRoute = query(listEdits, Route[HistoryRequest, HistoryResponse]{Path: "history",
 		Does: "list the edits of a listing or a draft"})
-	TextR = query(getText, Route[TextQ, TextA]{Path: "text",
+	TextRoute = query(getText, Route[TextRequest, TextResponse]{Path: "text",
 		Does: "get a version of a listing or a draft, with the author of each part"})
-	DocumentR = call((*Server).document, Route[IDQ, DocumentA]{Path: "document",
+	DocumentRoute = call((*Server).document, Route[IDRequest, DocumentResponse]{Path: "document",
 		Does: "export a listing, a draft or (with the ID \"ledger\") the committed ledger to Automerge"})
 
-	ProposalsR = query((*View).proposals, Route[ProposalsQ, ProposalsA]{Path: "proposals",
+	ProposalsRoute = query((*Presenter).proposals, Route[ProposalsRequest, ProposalsResponse]{Path: "proposals",
 		Does: "list proposals"})
-	ProposalR = query(getProposal, Route[IDQ, Proposal]{Path: "proposal",
+	ProposalRoute = query(getProposal, Route[IDRequest, Proposal]{Path: "proposal",
 		Does: "get one proposal with its text, votes and comments"})
-	OpeningR = query(previewProposal, Route[OpeningQ, Opening]{Path: "opening",
+	OpeningRoute = query(previewProposal, Route[OpeningRequest, Opening]{Path: "opening",
 		Does: "preview a proposal: its effects, its voters and the votes that it needs"})
-	BylawsR = query(getBylaws, Route[Nothing, BylawsA]{Path: "bylaws",
+	BylawsRoute = query(getBylaws, Route[Nothing, BylawsResponse]{Path: "bylaws",
 		Does: "get the bylaws and the units"})
-	DraftsR = query(listDrafts, Route[DraftsQ, DraftsA]{Path: "drafts",
+	DraftsRoute = query(listDrafts, Route[DraftsRequest, DraftsResponse]{Path: "drafts",
 		Does: "list drafts that have not been proposed"})
-	DraftR = query(getDraft, Route[IDQ, Draft]{Path: "draft",
+	DraftRoute = query(getDraft, Route[IDRequest, Draft]{Path: "draft",
 		Does: "get the current version of a draft"})
 
-	AccountsR = query((*View).accounts, Route[AccountQ, AccountsA]{Path: "accounts", Does: "list balances"})
-	BudgetsR  = query((*View).budgets, Route[BudgetsQ, BudgetsA]{Path: "budgets",
+	AccountsRoute = query((*Presenter).accounts,
+		Route[AccountRequest, AccountsResponse]{Path: "accounts", Does: "list balances"})
+	BudgetsRoute = query((*Presenter).budgets, Route[BudgetsRequest, BudgetsResponse]{Path: "budgets",
 		Does: "list approved expenses and how much of each is paid"})
-	PaymentsR = query(listPayments, Route[PaymentsQ, PaymentsA]{Path: "payments",
+	PaymentsRoute = query(listPayments, Route[PaymentsRequest, PaymentsResponse]{Path: "payments",
 		Does: "list payments and payment requests"})
-	PaymentR = query(getPayment, Route[IDQ, Payment]{Path: "payment",
+	PaymentRoute = query(getPayment, Route[IDRequest, Payment]{Path: "payment",
 		Does: "get one payment or request"})
-	StatementR = query(getStatement, Route[StatementQ, StatementA]{Path: "statement",
+	StatementRoute = query(getStatement, Route[StatementRequest, StatementResponse]{Path: "statement",
 		Does: "get the statement of an account"})
-	PreviewR = query(previewPayment, Route[PreviewQ, PreviewA]{Path: "preview",
+	PreviewRoute = query(previewPayment, Route[PreviewRequest, PreviewResponse]{Path: "preview",
 		Does: "preview the effect of a payment or a request on the user's account"})
-	RulesR = query(getAutoAcceptRules, Route[Nothing, RulesA]{Path: "rules",
+	RulesRoute = query(getAutoAcceptRules, Route[Nothing, RulesResponse]{Path: "rules",
 		Does: "get the user's auto-accept rule"})
-	EvidenceR = query(getEvidence, Route[EvidenceQ, EvidenceA]{Path: "evidence", Guarded: true,
+	EvidenceRoute = query(getEvidence, Route[EvidenceRequest, EvidenceResponse]{Path: "evidence", Guarded: true,
 		Does: "export a file with which others can verify a decision, a record or the ledger"})
 
-	WordsR = call((*Server).recoveryPhrase, Route[Nothing, WordsA]{Path: "words",
+	WordsRoute = call((*Server).recoveryPhrase, Route[Nothing, WordsResponse]{Path: "words",
 		Does: "get the recovery phrase, if it is on this computer"})
-	InviteR = call((*Server).invite, Route[InviteQ, InviteA]{Path: "invite", Acts: true, Guarded: true,
+	InviteRoute = call((*Server).invite, Route[InviteRequest, InviteResponse]{Path: "invite", Acts: true, Guarded: true,
 		Does: "create an invitation code"})
-	HideR = call((*Server).hide, Route[HideQ, Nothing]{Path: "hide", Acts: true,
+	HideRoute = call((*Server).hide, Route[HideRequest, Nothing]{Path: "hide", Acts: true,
 		Does: "hide a listing or a comment on this computer"})
-	SeeR = call((*Server).markRead, Route[SeeQ, Nothing]{Path: "see", Acts: true,
+	SeeRoute = call((*Server).markRead, Route[SeeRequest, Nothing]{Path: "see", Acts: true,
 		Does: "mark notifications as read on this computer"})
-	HearR = call((*Server).setNotificationLevel, Route[HearQ, Nothing]{Path: "hear", Acts: true,
+	HearRoute = call((*Server).setNotificationLevel, Route[HearRequest, Nothing]{Path: "hear", Acts: true,
 		Does: "set the notification level for a listing or a proposal on this computer"})
-	DismissTaskR = call((*Server).dismissTask, Route[DismissQ, Nothing]{Path: "dismiss-task",
+	DismissTaskRoute = call((*Server).dismissTask, Route[DismissRequest, Nothing]{Path: "dismiss-task",
 		Acts: true, Guarded: true, Does: "dismiss a task or the checklist on this computer"})
-	RefuseR = call((*Server).refuse, Route[RefuseQ, RefuseA]{Path: "refuse", Acts: true, Guarded: true,
+	RefuseRoute = call((*Server).refuse, Route[RefuseRequest, RefuseResponse]{Path: "refuse", Acts: true, Guarded: true,
 		Does: "refuse a join request on this computer"})
-	ImportR = call((*Server).importListings, Route[ImportQ, ImportA]{Path: "import", Acts: true,
+	ImportRoute = call((*Server).importListings, Route[ImportRequest, ImportResponse]{Path: "import", Acts: true,
 		Does: "import listings from a price list"})
-	DoctorR = call((*Server).doctor, Route[Nothing, DoctorA]{Path: "doctor", Acts: true,
+	DoctorRoute = call((*Server).doctor, Route[Nothing, DoctorResponse]{Path: "doctor", Acts: true,
 		Does: "run the health checks"})
 
-	DoctorProgressR = call((*Server).doctorProgress, Route[Nothing, DoctorProgressA]{Path: "doctor-progress",
+	DoctorProgressRoute = call((*Server).doctorProgress, Route[Nothing, DoctorProgressResponse]{Path: "doctor-progress",
 		Does: "get the progress of the health checks"})
-	SyncR = call((*Server).sync, Route[SyncQ, SyncA]{Path: "sync", Acts: true,
+	SyncRoute = call((*Server).sync, Route[SyncRequest, SyncResponse]{Path: "sync", Acts: true,
 		Does: "ask peers for changes now"})
-	RelayR = call((*Server).relay, Route[RelayQ, Nothing]{Path: "relay", Acts: true, Guarded: true,
+	RelayRoute = call((*Server).relay, Route[RelayRequest, Nothing]{Path: "relay", Acts: true, Guarded: true,
 		Does: "turn relaying for members behind routers on or off"})
-	FolderR = call((*Server).folder, Route[Nothing, FolderA]{Path: "folder",
+	FolderRoute = call((*Server).folder, Route[Nothing, FolderResponse]{Path: "folder",
 		Does: "get the shared folder through which this computer syncs"})
-	SetFolderR = call((*Server).setFolder, Route[SetFolderQ, Nothing]{Path: "set-folder", Acts: true, Guarded: true,
-		Does: "choose the shared folder through which this computer syncs"})
+	SetFolderRoute = call((*Server).setFolder,
+		Route[SetFolderRequest, Nothing]{Path: "set-folder", Acts: true, Guarded: true,
+			Does: "choose the shared folder through which this computer syncs"})
 
-	HaveR = call((*Server).syncState, Route[Nothing, HaveA]{Path: "have",
+	HaveRoute = call((*Server).syncState, Route[Nothing, HaveResponse]{Path: "have",
 		Does: "get this computer's sync note, for the writer of a sync file"})
 	// Without a passphrase only the co-op's devices can open the file, so a scheduled job may write one while the keys
 	// are locked, as it may a backup.
-	BundleR = download((*Server).writeBundle, Given[BundleQ]{Path: "bundle",
-		Guarded: func(q BundleQ) bool { return q.Passphrase != "" }, Does: "write records to an encrypted sync file"})
-	ReadBundleR = upload((*Server).readBundle, Taken[ReadBundleQ, ReadBundleA]{Path: "read-bundle",
+	BundleRoute = download((*Server).writeBundle, Download[BundleRequest]{Path: "bundle",
+		Guarded: func(q BundleRequest) bool {
+			return q.Passphrase != ""
+		}, Does: "write records to an encrypted sync file"})
+	ReadBundleRoute = upload((*Server).readBundle, Upload[ReadBundleRequest, ReadBundleResponse]{Path: "read-bundle",
 		Does: "read a sync file"})
 
-	ImportPastR = upload((*Server).importPast, Taken[Nothing, archive.Label]{Path: "import-past",
+	ImportPastRoute = upload((*Server).importPast, Upload[Nothing, archive.Label]{Path: "import-past",
 		Does: "verify another co-op's evidence and keep it as imported history"})
-	PastsR = call((*Server).pasts, Route[Nothing, PastsA]{Path: "pasts", Does: "list the imported histories"})
-	PastR  = call((*Server).past, Route[IDQ, PastA]{Path: "past",
+	PastsRoute = call((*Server).pasts,
+		Route[Nothing, PastsResponse]{Path: "pasts", Does: "list the imported histories"})
+	PastRoute = call((*Server).past, Route[IDRequest, PastResponse]{Path: "past",
 		Does: "get and verify one imported history, by name or ID"})
-	RemovePastR = call((*Server).removePast, Route[IDQ, archive.Label]{Path: "remove-past",
+	RemovePastRoute = call((*Server).removePast, Route[IDRequest, archive.Label]{Path: "remove-past",
 		Acts: true, Guarded: true, Does: "delete an imported history"})
 
-	ReplaceTellersR = call((*Server).replaceTellers, Route[wish.ReplaceTellers, ReseatA]{Path: "replace-tellers",
-		Acts: true, Does: "start a forced change of lost tellers"})
-	SignReseatR = call((*Server).signReseat, Route[wish.SignReseat, ReseatA]{Path: "sign-reseat", Acts: true,
-		Does: "inspect or sign a forced change of tellers"})
+	ReplaceTellersRoute = call((*Server).replaceTellers,
+		Route[wish.ReplaceTellers, ReseatResponse]{Path: "replace-tellers",
+			Acts: true, Does: "start a forced change of lost tellers"})
+	SignReseatRoute = call((*Server).signForcedChange,
+		Route[wish.SignForcedChange, ReseatResponse]{Path: "sign-reseat", Acts: true,
+			Does: "inspect or sign a forced change of tellers"})
 
-	KeysR = query(getKeys, Route[Nothing, KeysA]{Path: "keys", Outside: true,
+	KeysRoute = query(getKeys, Route[Nothing, KeysResponse]{Path: "keys", Outside: true,
 		Does: "get how the keys are protected"})
-	ProtectR = call((*Server).protect, Route[ProtectQ, Nothing]{Path: "protect", Acts: true,
+	ProtectRoute = call((*Server).protect, Route[ProtectRequest, Nothing]{Path: "protect", Acts: true,
 		Does: "change how the keys are protected"})
-	LockR = call((*Server).lock, Route[Nothing, Nothing]{Path: "lock", Acts: true,
+	LockRoute = call((*Server).lock, Route[Nothing, Nothing]{Path: "lock", Acts: true,
 		Does: "refuse commands until the passphrase is entered"})
-	UnlockR = call((*Server).unlock, Route[UnlockQ, Nothing]{Path: "unlock", Acts: true,
+	UnlockRoute = call((*Server).unlock, Route[UnlockRequest, Nothing]{Path: "unlock", Acts: true,
 		Does: "unlock the keys with the passphrase"})
 
-	ForgetWordsR = call((*Server).forgetPhrase, Route[ForgetWordsQ, Nothing]{Path: "forget-words",
+	ForgetWordsRoute = call((*Server).forgetPhrase, Route[ForgetWordsRequest, Nothing]{Path: "forget-words",
 		Acts: true, Guarded: true, Does: "delete the recovery phrase from this computer"})
-	TrustHomeR = call((*Server).trustHome, Route[Nothing, Nothing]{Path: "trust-home", Acts: true, Guarded: true,
+	TrustHomeRoute = call((*Server).trustHome, Route[Nothing, Nothing]{Path: "trust-home", Acts: true, Guarded: true,
 		Does: "confirm that this is the only copy of the data directory"})
-	ClockOKR = call((*Server).confirmClock, Route[Nothing, Nothing]{Path: "clock-ok", Acts: true, Guarded: true,
+	ClockOKRoute = call((*Server).confirmClock, Route[Nothing, Nothing]{Path: "clock-ok", Acts: true, Guarded: true,
 		Does: "confirm that this computer's clock is right"})
-	AllowR = call((*Server).allow, Route[AllowQ, Nothing]{Path: "allow", Acts: true, Guarded: true,
+	AllowRoute = call((*Server).allow, Route[AllowRequest, Nothing]{Path: "allow", Acts: true, Guarded: true,
 		Does: "accept a person's rate-limited records now"})
-	BackupR = call((*Server).backup, Route[BackupQ, BackupA]{Path: "backup", Acts: true,
+	BackupRoute = call((*Server).backup, Route[BackupRequest, BackupResponse]{Path: "backup", Acts: true,
 		Does: "write a backup that only the recovery phrase opens"})
-	RemoveR = call((*Server).remove, Route[RemoveQ, Nothing]{Path: "remove", Acts: true, Guarded: true,
+	RemoveRoute = call((*Server).remove, Route[RemoveRequest, Nothing]{Path: "remove", Acts: true, Guarded: true,
 		Does: "stop the node and delete the co-op and the keys from this computer"})
-	OpenR = processCall((*Server).open, Route[OpenQ, OpenA]{Path: "open", Acts: true,
+	OpenRoute = processCall((*Server).open, Route[OpenRequest, OpenResponse]{Path: "open", Acts: true,
 		Does: "get a one-time link to the web UI"})
-	DownR = processCall((*Server).stop, Route[Nothing, Nothing]{Path: "down", Acts: true,
+	DownRoute = processCall((*Server).stop, Route[Nothing, Nothing]{Path: "down", Acts: true,
 		Does: "stop the node"})
-	AliveR = processCall((*Server).alive, Route[Nothing, Nothing]{Path: "alive",
+	AliveRoute = processCall((*Server).alive, Route[Nothing, Nothing]{Path: "alive",
 		Does: "check that the process is running"})
 )

@@ -29,7 +29,7 @@ type (
 		Due       string     `json:"due"`  // negative if a refund is due that nobody has entered yet
 		Lines     []SaleLine `json:"lines"`
 		Closed    *time.Time `json:"closed,omitempty"`
-		Minuted   bool       `json:"minuted"`             // whether its status is committed
+		Committed bool       `json:"minuted"`             // whether its status is committed
 		Estimated bool       `json:"estimated,omitempty"` // whether amount still depends on a delivery or a weight
 		Invoiced  bool       `json:"invoiced,omitempty"`  // whether it books work that is invoiced later
 		// on a packing list, its customer if this device knows them
@@ -47,7 +47,7 @@ type (
 		Recorded bool       `json:"recorded,omitempty"` // on a packing list, whether gets is a recorded weight
 		Weighed  bool       `json:"weighed"`
 		Listing  *record.ID `json:"listing,omitempty"`
-		Order    *Thing     `json:"order,omitempty"`
+		Order    *Item      `json:"order,omitempty"`
 		Code     string     `json:"code,omitempty"` // of an article, or an item on the shelf
 		From     *time.Time `json:"from,omitempty"` // for a booking
 		Until    *time.Time `json:"until,omitempty"`
@@ -64,11 +64,11 @@ type (
 		Waiting bool      `json:"waiting"` // whether it lacks its second signature, and so does not count yet
 	}
 
-	// SaleA is a sale in full.
-	SaleA struct {
+	// SaleResponse is a sale in full.
+	SaleResponse struct {
 		Sale
 		Payments  []SalePayment `json:"payments"`
-		Warnings  []*Said       `json:"warnings,omitempty"`
+		Warnings  []*Localized  `json:"warnings,omitempty"`
 		MayManage bool          `json:"may_manage"` // whether the user may complete, reprice and cancel it
 		MayPay    bool          `json:"may_pay"`    // whether the user may enter payments and refunds
 
@@ -83,16 +83,16 @@ type (
 		Adjustments []SaleAdjustment `json:"adjustments,omitempty"`
 	}
 
-	// SalesQ selects sales.
-	SalesQ struct {
+	// SalesRequest selects sales.
+	SalesRequest struct {
 		Unpaid bool `json:"unpaid,omitempty"` // only those with a payment or a refund due
 		Open   bool `json:"open,omitempty"`   // only those whose goods were not handed over
 		Mine   bool `json:"mine,omitempty"`   // only those that the user accepted
 		Page
 	}
 
-	// SalesA is a page of sales, newest first.
-	SalesA struct {
+	// SalesResponse is a page of sales, newest first.
+	SalesResponse struct {
 		Sales []Sale `json:"sales"`
 		Next  string `json:"next,omitempty"`
 	}
@@ -116,8 +116,8 @@ func (r CustomerRequest) Pickup() *time.Time { return Sale{Lines: r.Lines}.Picku
 
 // saleDue returns what is due on a sale, and the sum of its waiting entries. A debt lasts until its payment is
 // confirmed, but a refund counts from its first signature, so that nobody returns the money twice.
-func (v *View) saleDue(x sale.Sale) (due, waiting int64) {
-	left := desk.StillDue(v.State, x)
+func (pr *Presenter) saleDue(x sale.Sale) (due, waiting int64) {
+	left := desk.StillDue(pr.State, x)
 	if due = x.Due(); due < 0 || left < 0 {
 		due = min(0, left)
 	}
@@ -138,23 +138,23 @@ func salePayment(x sale.Sale, due int64) string {
 	return "unpaid"
 }
 
-func (v *View) sale(x sale.Sale) Sale {
-	committed, _ := v.State.Minuted.Sales.Sales.Get(x.ID)
-	due, waiting := v.saleDue(x)
+func (pr *Presenter) sale(x sale.Sale) Sale {
+	committed, _ := pr.State.Committed.Sales.Sales.Get(x.ID)
+	due, waiting := pr.saleDue(x)
 	out := Sale{
 		ID: x.ID, Reference: desk.SaleReference(x.Source), Source: x.Source, Time: time.UnixMilli(x.Time).UTC(),
-		Status: string(x.Status), Payment: salePayment(x, due), By: v.who(x.By), Payee: v.who(x.Payee), Unit: x.Unit,
-		Amount: v.amount(x.Amount, x.Unit), Paid: v.amount(x.Paid, x.Unit), Due: v.amount(due, x.Unit),
-		Closed: timeOf(x.Closed), Minuted: committed.Status == x.Status, Invoiced: x.Invoiced(),
+		Status: string(x.Status), Payment: salePayment(x, due), By: pr.who(x.By), Payee: pr.who(x.Payee), Unit: x.Unit,
+		Amount: pr.amount(x.Amount, x.Unit), Paid: pr.amount(x.Paid, x.Unit), Due: pr.amount(due, x.Unit),
+		Closed: timeOf(x.Closed), Committed: committed.Status == x.Status, Invoiced: x.Invoiced(),
 	}
 	if waiting != 0 {
-		out.Waiting = v.amount(waiting, x.Unit)
+		out.Waiting = pr.amount(waiting, x.Unit)
 	}
-	out.Lines, out.Estimated = appendEach(out.Lines, x.Lines, v.saleLine), !v.State.Sales.IsFinal(x)
-	bill, _ := v.State.Sales.BillOf(x.ID)
+	out.Lines, out.Estimated = appendEach(out.Lines, x.Lines, pr.saleLine), !pr.State.Sales.IsFinal(x)
+	bill, _ := pr.State.Sales.BillOf(x.ID)
 	for i, b := range bill.Lines {
 		if l := &out.Lines[i]; l.Order != nil {
-			l.Charge = v.amount(b.Charge, x.Unit)
+			l.Charge = pr.amount(b.Charge, x.Unit)
 			if b.Final || b.Quantity != x.Lines[i].Goods.Quantity {
 				l.Gets = quantityOf(order.Article{Per: x.Lines[i].Goods.Per}, b.Quantity)
 			}
@@ -163,12 +163,12 @@ func (v *View) sale(x sale.Sale) Sale {
 	return out
 }
 
-func (v *View) saleLine(l sale.Line) SaleLine {
+func (pr *Presenter) saleLine(l sale.Line) SaleLine {
 	g, a := l.Goods, order.Article{Per: l.Goods.Per}
 	out := SaleLine{
-		Title: desk.SaleLineTitle(v.State, l), Quantity: quantityOf(a, g.Quantity), Weighed: a.Weighed(),
-		Order: v.thing(g.Order), Code: g.Code, From: timeOf(g.From), Until: timeOf(g.Until),
-		Size: desk.SizeOf(v.State, g), Pickup: timeOf(v.State.Orders.PlanOf(g.Order).Pickup),
+		Title: desk.SaleLineTitle(pr.State, l), Quantity: quantityOf(a, g.Quantity), Weighed: a.Weighed(),
+		Order: pr.item(g.Order), Code: g.Code, From: timeOf(g.From), Until: timeOf(g.Until),
+		Size: desk.SizeOf(pr.State, g), Pickup: timeOf(pr.State.Orders.PlanOf(g.Order).Pickup),
 	}
 	if g.IsListing() {
 		out.Listing = &g.Listing
@@ -176,53 +176,53 @@ func (v *View) saleLine(l sale.Line) SaleLine {
 	return out
 }
 
-func listSales(v *View, q SalesQ) (out SalesA, err error) {
-	all := v.State.Sales.Of(record.ID{})
+func listSales(pr *Presenter, q SalesRequest) (out SalesResponse, err error) {
+	all := pr.State.Sales.Of(record.ID{})
 	if q.Unpaid || q.Open {
-		all = v.State.Sales.Unfinished()
+		all = pr.State.Sales.Unfinished()
 	}
-	unpaid := func(x sale.Sale) bool { due, _ := v.saleDue(x); return due != 0 }
+	unpaid := func(x sale.Sale) bool { due, _ := pr.saleDue(x); return due != 0 }
 	matching := filter(all, func(x sale.Sale) bool {
-		toHandOver := x.Status == sale.Open && !v.isPlanned(x)
-		return (!q.Unpaid || unpaid(x)) && (!q.Open || toHandOver) && (!q.Mine || x.By == v.Me.ID)
+		toHandOver := x.Status == sale.Open && !pr.isPlanned(x)
+		return (!q.Unpaid || unpaid(x)) && (!q.Open || toHandOver) && (!q.Mine || x.By == pr.Me.ID)
 	})
-	out.Sales, out.Next, err = pageByRank(v, q.Page, matching, desk.FindSale,
-		func(x sale.Sale) (int64, record.ID) { return x.Number, x.ID }, v.sale)
+	out.Sales, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindSale,
+		func(x sale.Sale) (int64, record.ID) { return x.Number, x.ID }, pr.sale)
 	return out, err
 }
 
-func getSale(v *View, q IDQ) (out SaleA, err error) {
-	s := v.State
+func getSale(pr *Presenter, q IDRequest) (out SaleResponse, err error) {
+	s := pr.State
 	x, err := desk.FindSale(s, q.ID)
 	if err != nil {
 		return out, err
 	}
-	out = SaleA{
-		Sale: v.sale(x), Payments: []SalePayment{}, MayPay: bank.SignersOf(s.People).IsTreasurer(v.Me.ID),
-		MayManage:  x.Status != sale.Cancelled && x.MayManage(s.People, v.Me),
+	out = SaleResponse{
+		Sale: pr.sale(x), Payments: []SalePayment{}, MayPay: bank.SignersOf(s.People).IsTreasurer(pr.Me.ID),
+		MayManage:  x.Status != sale.Cancelled && x.MayManage(s.People, pr.Me),
 		Advance:    desk.NewOutlook(&s.Acts).DueInAdvance(x),
-		MayPayCash: !x.Own && s.People.MayBuy(v.Me) && !v.Me.Holds(member.Auditor),
+		MayPayCash: !x.Own && s.People.MayBuy(pr.Me) && !pr.Me.Holds(member.Auditor),
 	}
 	for _, k := range append(slices.Collect(s.Sales.Payments(x.ID)), desk.WaitingForSale(s, x.ID)...) {
 		out.Payments = append(out.Payments, SalePayment{
-			s.Bank.PaymentOf(k), k.Day.String(), v.amount(k.Amount, x.Unit), v.who(k.Account), !s.Bank.Posted.Has(k),
+			s.Bank.PaymentOf(k), k.Day.String(), pr.amount(k.Amount, x.Unit), pr.who(k.Account), !s.Bank.Posted.Has(k),
 		})
 	}
 	var adjusted int64
-	out.Adjustments, adjusted = v.saleAdjustments(x)
+	out.Adjustments, adjusted = pr.saleAdjustments(x)
 	if bill, _ := s.Sales.BillOf(x.ID); bill.Listed > 0 {
 		other := x.Amount - adjusted - bill.Shelved
 		for _, l := range bill.Lines {
 			other -= l.Charge
 		}
 		if other != 0 {
-			out.Other = v.amount(other, x.Unit)
+			out.Other = pr.amount(other, x.Unit)
 		}
 	}
-	out.Receipt = v.taxReceipt(x)
+	out.Receipt = pr.taxReceipt(x)
 	if x.Due() != 0 {
-		out.MaybePaid = v.possiblePayments(desk.UnpaidSale(x))
+		out.MaybePaid = pr.possiblePayments(desk.UnpaidSale(x))
 	}
-	out.Warnings = appendEach(out.Warnings, v.SaleWarnings(x), v.localize)
+	out.Warnings = appendEach(out.Warnings, pr.SaleWarnings(x), pr.localize)
 	return out, nil
 }

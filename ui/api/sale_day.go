@@ -17,21 +17,21 @@ import (
 )
 
 type (
-	// SaleDayQ selects a pickup day of the co-op's own goods.
-	SaleDayQ struct {
+	// SaleDayRequest selects a pickup day of the co-op's own goods.
+	SaleDayRequest struct {
 		ID string `json:"id,omitempty"` // of its order; defaults to the earliest that is not finished
 	}
 
-	// SaleDayA is an order as those who make and sell its goods see it.
-	SaleDayA struct {
+	// SaleDayResponse is an order as those who make and sell its goods see it.
+	SaleDayResponse struct {
 		Order      Order             `json:"order"`
 		Requests   []CustomerRequest `json:"requests"`             // those for this day that wait
-		Unreadable *Said             `json:"unreadable,omitempty"` // see [RequestsA]
+		Unreadable *Localized        `json:"unreadable,omitempty"` // see [RequestsResponse]
 		Make       []DayProduct      `json:"make"`
 		Customers  []DayCustomer     `json:"customers"` // by name
 		Members    []OrderMember     `json:"members"`
 		Takings    Takings           `json:"takings"`
-		Unplaced   *Said             `json:"unplaced,omitempty"` // the members whose standing orders lacked funds
+		Unplaced   *Localized        `json:"unplaced,omitempty"` // the members whose standing orders lacked funds
 	}
 
 	// DayProduct is a line of the list of what to make. Quantities are pieces or kilograms.
@@ -44,8 +44,8 @@ type (
 		Spare      string `json:"spare"`
 		Measurable bool   `json:"measurable,omitempty"` // whether its pieces can be billed by weight or volume
 
-		Elsewhere string `json:"elsewhere,omitempty"` // what the other pickup places of that day want
-		Warning   *Said  `json:"warning,omitempty"`   // set if all places together exceed its limit
+		Elsewhere string     `json:"elsewhere,omitempty"` // what the other pickup places of that day want
+		Warning   *Localized `json:"warning,omitempty"`   // set if all places together exceed its limit
 	}
 
 	// DayCustomer is a sale with all its lines.
@@ -69,40 +69,42 @@ type (
 	}
 )
 
-func getSaleDay(v *View, q SaleDayQ) (out SaleDayA, err error) {
-	if days := v.SaleDays(); q.ID == "" && len(days) == 0 {
+func getSaleDay(pr *Presenter, q SaleDayRequest) (out SaleDayResponse, err error) {
+	if days := pr.SaleDays(); q.ID == "" && len(days) == 0 {
 		return out, reason.New("sale/no-day")
 	} else if q.ID == "" {
 		q.ID = days[0].ID.String()
 	}
-	o, err := getOrder(v, OrderQ{ID: q.ID, Members: true})
+	o, err := getOrder(pr, OrderRequest{ID: q.ID, Members: true})
 	if err != nil {
 		return out, err
 	}
-	out = SaleDayA{Order: o.Order, Requests: []CustomerRequest{}, Make: dayProducts(v, o), Members: nonNil(o.Members),
-		Customers: dayCustomers(v, o), Takings: takingsOf(v, o), Unreadable: v.localize(v.UnreadableRequests())}
-	addOtherPlaces(v, o.ID, out.Make)
-	out.Unplaced = v.localize(v.UnplacedStanding(o.ID))
-	for _, r := range v.RequestsFor(o.ID) {
-		out.Requests = append(out.Requests, describeRequest(v, r))
+	out = SaleDayResponse{Order: o.Order, Requests: []CustomerRequest{}, Make: dayProducts(pr, o),
+		Members:   nonNil(o.Members),
+		Customers: dayCustomers(pr, o), Takings: takingsOf(pr, o), Unreadable: pr.localize(pr.UnreadableRequests())}
+	addOtherPlaces(pr, o.ID, out.Make)
+	out.Unplaced = pr.localize(pr.UnplacedStanding(o.ID))
+	for _, r := range pr.RequestsFor(o.ID) {
+		out.Requests = append(out.Requests, describeRequest(pr, r))
 	}
 	return out, nil
 }
 
 // JoinOrders returns several orders of one unit as one day, on which each request, customer and member appears once.
-// The orders need their [OrderA.Members]. The result has the first as its order, and nothing to make.
-func (v *View) JoinOrders(orders []OrderA) SaleDayA {
-	out := SaleDayA{Order: orders[0].Order, Customers: dayCustomers(v, orders...), Takings: takingsOf(v, orders...),
-		Members: dayMembers(orders), Unreadable: v.localize(v.UnreadableRequests())}
+// The orders need their [OrderResponse.Members]. The result has the first as its order, and nothing to make.
+func (pr *Presenter) JoinOrders(orders []OrderResponse) SaleDayResponse {
+	out := SaleDayResponse{Order: orders[0].Order, Customers: dayCustomers(pr, orders...),
+		Takings: takingsOf(pr, orders...),
+		Members: dayMembers(orders), Unreadable: pr.localize(pr.UnreadableRequests())}
 	requested := map[record.ID]bool{}
 	for _, o := range orders {
-		for _, r := range v.RequestsFor(o.ID) {
+		for _, r := range pr.RequestsFor(o.ID) {
 			requested[r.ID] = true
 		}
 	}
-	for _, r := range v.Requests {
+	for _, r := range pr.Requests {
 		if requested[r.ID] {
-			out.Requests = append(out.Requests, describeRequest(v, r))
+			out.Requests = append(out.Requests, describeRequest(pr, r))
 		}
 	}
 	return out
@@ -110,7 +112,7 @@ func (v *View) JoinOrders(orders []OrderA) SaleDayA {
 
 // dayMembers gives each member the shares that are ready to collect, or else those that have arrived, or else those
 // that are expected. So a tick never appears beside the goods of a supplier who is late.
-func dayMembers(orders []OrderA) []OrderMember {
+func dayMembers(orders []OrderResponse) []OrderMember {
 	ready := map[Who]OrderMember{}
 	arrived := map[Who]OrderMember{}
 	expected := map[Who]OrderMember{}
@@ -137,10 +139,10 @@ func dayMembers(orders []OrderA) []OrderMember {
 }
 
 // salesOf returns the sales with goods from any of the orders, each once.
-func salesOf(v *View, orders []OrderA) (all []sale.Sale) {
+func salesOf(pr *Presenter, orders []OrderResponse) (all []sale.Sale) {
 	seen := map[record.ID]bool{}
 	for _, o := range orders {
-		for x := range v.State.Sales.Of(o.ID) {
+		for x := range pr.State.Sales.Of(o.ID) {
 			if !seen[x.ID] {
 				all, seen[x.ID] = append(all, x), true
 			}
@@ -149,20 +151,20 @@ func salesOf(v *View, orders []OrderA) (all []sale.Sale) {
 	return all
 }
 
-func addOtherPlaces(v *View, id record.ID, products []DayProduct) {
-	o, _ := v.State.Orders.Orders.Get(id)
-	elsewhere := facts.OrderedElsewhere(v.Desk, id)
+func addOtherPlaces(pr *Presenter, id record.ID, products []DayProduct) {
+	o, _ := pr.State.Orders.Orders.Get(id)
+	elsewhere := facts.OrderedElsewhere(pr.View, id)
 	for i, p := range products {
 		if n := elsewhere[order.CodeKey(p.Code)]; n > 0 {
-			offer, _ := v.State.Orders.FindOffer(o, p.Code)
+			offer, _ := pr.State.Orders.FindOffer(o, p.Code)
 			products[i].Elsewhere = quantityOf(offer.Article, n)
-			products[i].Warning = v.localize(facts.AboveDayLimit(v.Desk, sale.Goods{Order: id, Code: p.Code}))
+			products[i].Warning = pr.localize(facts.AboveDayLimit(pr.View, sale.Goods{Order: id, Code: p.Code}))
 		}
 	}
 }
 
 // withoutRounding takes off an article's totals what the order adds by rounding each customer's weight up to a step.
-func withoutRounding(v *View, o OrderA, a OrderArticle) OrderArticle {
+func withoutRounding(pr *Presenter, o OrderResponse, a OrderArticle) OrderArticle {
 	loose := order.Article{Per: order.Kilogram}
 	grams := func(kilograms string) int64 {
 		n, _ := wish.ReadQuantity(loose, kilograms)
@@ -173,7 +175,7 @@ func withoutRounding(v *View, o OrderA, a OrderArticle) OrderArticle {
 	}
 	step, added := max(1, grams(a.Step)), int64(0)
 	for _, x := range o.Sales {
-		basket, _ := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: x.ID})
+		basket, _ := pr.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: x.ID})
 		if len(basket.Lines) > 0 && !slices.ContainsFunc(basket.Lines, func(l order.Line) bool { return l.Count > 0 }) {
 			continue // leftovers were never ordered
 		}
@@ -194,16 +196,16 @@ func withoutRounding(v *View, o OrderA, a OrderArticle) OrderArticle {
 
 // dayProducts lists what was ordered or made. Once ordering has closed, the other products on offer follow, because
 // they may be made for passing customers.
-func dayProducts(v *View, o OrderA) []DayProduct {
+func dayProducts(pr *Presenter, o OrderResponse) []DayProduct {
 	all, byName := []DayProduct{}, words.Order()
 	for _, a := range o.Articles {
-		if a = withoutRounding(v, o, a); a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
+		if a = withoutRounding(pr, o, a); a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
 			name := desk.WithSize(a.Name, desk.Product{Measure: a.Measure, Weighed: a.Weighed}.Size())
 			all = append(all,
 				DayProduct{a.Code, name, a.Weighed, a.Ordered, a.Delivered, a.Surplus, a.MeasuredIn != "", "", nil})
 		}
 	}
-	wanted, orders := len(all), &v.State.Orders
+	wanted, orders := len(all), &pr.State.Orders
 	if day, _ := orders.Orders.Get(o.ID); day.Status > order.Open && !day.Status.Final() && orders.SellsOwn(day) {
 		for a := range orders.Offered(day) {
 			if !slices.ContainsFunc(all[:wanted], func(p DayProduct) bool { return p.Code == a.Code }) {
@@ -219,17 +221,17 @@ func dayProducts(v *View, o OrderA) []DayProduct {
 }
 
 // dayCustomers lists the sales of orders. One that was cancelled stays for as long as a refund is due.
-func dayCustomers(v *View, orders ...OrderA) []DayCustomer {
+func dayCustomers(pr *Presenter, orders ...OrderResponse) []DayCustomer {
 	all := []DayCustomer{}
-	known := v.knownCustomers()
+	known := pr.knownCustomers()
 	byName := words.Order()
-	outlook := desk.NewOutlook(&v.State.Acts)
-	for _, x := range salesOf(v, orders) {
-		due := desk.StillDue(v.State, x)
+	outlook := desk.NewOutlook(&pr.State.Acts)
+	for _, x := range salesOf(pr, orders) {
+		due := desk.StillDue(pr.State, x)
 		if x.Status == sale.Cancelled && due == 0 {
 			continue
 		}
-		c := DayCustomer{v.sale(x), v.amount(due, x.Unit)}
+		c := DayCustomer{pr.sale(x), pr.amount(due, x.Unit)}
 		for i, l := range x.Lines {
 			if quantity, short := outlook.Expected(x, i); short {
 				c.Lines[i].Gets = quantityOf(order.Article{Per: l.Goods.Per}, quantity)
@@ -245,16 +247,16 @@ func dayCustomers(v *View, orders ...OrderA) []DayCustomer {
 // Name returns the customer's name or, if this device lacks it, the reference.
 func (c DayCustomer) Name() string { return cmp.Or(cmp.Or(c.Customer, &Customer{}).Name, c.Reference) }
 
-func takingsOf(v *View, orders ...OrderA) Takings {
-	s := v.State
+func takingsOf(pr *Presenter, orders ...OrderResponse) Takings {
+	s := pr.State
 	o := orders[0]
 	counted := map[record.ID]bool{}
 	var members, unpaid, paid, cash, toRefund int64
 	for _, o := range orders {
-		charged, owed := membersTakings(v, o)
+		charged, owed := membersTakings(pr, o)
 		members, unpaid, counted[o.ID] = members+charged, unpaid+owed, true
 	}
-	for _, x := range salesOf(v, orders) {
+	for _, x := range salesOf(pr, orders) {
 		first := slices.IndexFunc(x.Lines, func(l sale.Line) bool {
 			from, ordered := s.Orders.Orders.Get(l.Goods.Order)
 			return ordered && (counted[from.ID] || s.Orders.SellsOwn(from))
@@ -271,18 +273,18 @@ func takingsOf(v *View, orders ...OrderA) Takings {
 		paid += x.Paid + x.Due() - due // with the entries that wait, or are moving to it
 		unpaid, toRefund = unpaid+max(0, due), toRefund+max(0, -due)
 	}
-	in := func(n int64) string { return v.amount(n, o.Unit) }
+	in := func(n int64) string { return pr.amount(n, o.Unit) }
 	total := members + paid + unpaid - toRefund
-	day := v.TillDay(o.ID)
+	day := pr.TillDay(o.ID)
 	return Takings{in(total), in(members), in(cash), in(paid - cash), in(unpaid), in(toRefund),
 		in(desk.CashTaken(s, o.Unit, day)), day.String()}
 }
 
 // membersTakings returns what the members pay for a day from their accounts, and what they are asked for beyond that.
-func membersTakings(v *View, o OrderA) (paid, owed int64) {
-	orders := &v.State.Orders
+func membersTakings(pr *Presenter, o OrderResponse) (paid, owed int64) {
+	orders := &pr.State.Orders
 	if day, _ := orders.Orders.Get(o.ID); day.Status != order.Settled {
-		unit, _ := v.State.People.Unit(o.Unit)
+		unit, _ := pr.State.People.Unit(o.Unit)
 		paid, _ = ledger.ParseAmount(o.Charged, unit) // the view formatted both
 		owed, _ = ledger.ParseAmount(o.Owed, unit)
 		return paid, owed

@@ -29,7 +29,7 @@ func TestTakingsHaveWhatAMemberPaysLater(t *testing.T) {
 	k.do(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: "3"}}})
 	k.do(wish.HandOut{Order: id, Portions: []wish.HandedPortion{{Code: "rye", Who: "Ana", Quantity: "2"}}})
 	takings := func() []string {
-		x := askBank(k.ana, api.SaleDayR, api.SaleDayQ{ID: id}).Takings
+		x := askBank(k.ana, api.SaleDayRoute, api.SaleDayRequest{ID: id}).Takings
 		return []string{x.Members, x.Unpaid, x.Total}
 	}
 	k.wantBilled("before the end", takings(), "[1.80 1.20 3.00]")
@@ -65,7 +65,7 @@ func TestSellerLearnsOfAStandingOrderWithoutFunds(t *testing.T) {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.wantBilled("the first day", k.ana.hasTask(desk.TaskSaleDay), "false")
 	next := k.do(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Next Friday"})
-	k.wantBilled("the next", askBank(k.ana, api.SaleDayR, api.SaleDayQ{ID: next}).Unplaced.Code, "task/unplaced-standing")
+	k.wantBilled("the next", askBank(k.ana, api.SaleDayRoute, api.SaleDayRequest{ID: next}).Unplaced.Code, "task/unplaced-standing")
 	k.wantBilled("its task", k.ana.hasTask(desk.TaskSaleDay), "true")
 }
 
@@ -99,9 +99,9 @@ func TestSuppliersOrdersOfOneDayNameTheirPlaces(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	sydney := k.openFarmOrder("Sydney")
-	place := func(d *desk.Desk) string {
-		o, _ := desk.FindOrder(d.State, sydney)
-		return desk.PickupPlace(&d.State.Acts, o)
+	place := func(v *desk.View) string {
+		o, _ := desk.FindOrder(v.State, sydney)
+		return desk.PickupPlace(&v.State.Acts, o)
 	}
 	k.wantBilled("alone", nodetest.Ask(k.ana.House, place), "")
 	k.openFarmOrder("Baddeck")
@@ -175,7 +175,7 @@ func TestPickupPlacesOfADayShareTheOven(t *testing.T) {
 	k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "rye", Count: "3"}}})
 	for count, want := range map[string]string{"1": "[1 false]", "2": "[2 true]"} {
 		k.do(wish.FillBasket{Order: cafe, Lines: []wish.BasketLine{{Code: "rye", Count: count}}})
-		rye := askBank(k.ana, api.SaleDayR, api.SaleDayQ{ID: id}).Make[0]
+		rye := askBank(k.ana, api.SaleDayRoute, api.SaleDayRequest{ID: id}).Make[0]
 		k.wantBilled("elsewhere, and whether that is too many", []any{rye.Elsewhere, rye.Warning != nil}, want)
 	}
 }
@@ -211,7 +211,7 @@ func TestSoldLeftoversLeaveTheOrderedWeight(t *testing.T) {
 	k.do(wish.CloseOrder{Order: id})
 	k.do(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "cake", Quantity: "2 kg"}}})
 	sell(237)
-	k.wantBilled("ordered", askBank(k.ana, api.SaleDayR, api.SaleDayQ{ID: id}).Make[0].ToMake, "0.25")
+	k.wantBilled("ordered", askBank(k.ana, api.SaleDayRoute, api.SaleDayRequest{ID: id}).Make[0].ToMake, "0.25")
 }
 
 func TestLeftoversOnOfferExcludeAConcurrentSale(t *testing.T) {

@@ -20,13 +20,13 @@ type SaleBooking struct {
 
 // saleBookings returns the customers' bookings of a listing that overlap a period, in order of their starts. The zero
 // ID selects the user's listings.
-func (v *View) saleBookings(on record.ID, from, until int64) (all []SaleBooking) {
-	for _, x := range salesBooking(v, on, from) {
+func (pr *Presenter) saleBookings(on record.ID, from, until int64) (all []SaleBooking) {
+	for _, x := range salesBooking(pr, on, from) {
 		for _, l := range x.Lines {
 			g := l.Goods
 			if x.Status != sale.Cancelled && g.From != 0 && g.From < until && g.Until > from &&
 				(on == g.Listing || on == record.ID{}) {
-				all = append(all, SaleBooking{x.ID, desk.SaleReference(x.Source), v.saleLine(l)})
+				all = append(all, SaleBooking{x.ID, desk.SaleReference(x.Source), pr.saleLine(l)})
 			}
 		}
 	}
@@ -34,13 +34,13 @@ func (v *View) saleBookings(on record.ID, from, until int64) (all []SaleBooking)
 	return all
 }
 
-func salesBooking(v *View, on record.ID, after int64) (all []sale.Sale) {
+func salesBooking(pr *Presenter, on record.ID, after int64) (all []sale.Sale) {
 	if on == (record.ID{}) {
-		return v.BookedSales()
+		return pr.BookedSales()
 	}
 	seen := map[record.ID]bool{}
-	for b := range v.State.Deals.Bookings(on, after) {
-		if x, ok := v.State.Sales.Sales.Get(b.Deal); ok && !seen[x.ID] {
+	for b := range pr.State.Deals.Bookings(on, after) {
+		if x, ok := pr.State.Sales.Sales.Get(b.Deal); ok && !seen[x.ID] {
 			all = append(all, x)
 		}
 		if seen[b.Deal] = true; len(seen) == deal.MaxBookings {
@@ -51,9 +51,9 @@ func salesBooking(v *View, on record.ID, after int64) (all []sale.Sale) {
 }
 
 // writeSaleEvents writes the periods that customers have booked with the user.
-func writeSaleEvents(w *ical.Writer, v *View) {
+func writeSaleEvents(w *ical.Writer, pr *Presenter) {
 	oldest := w.Oldest().UnixMilli()
-	for _, x := range v.BookedSales() {
+	for _, x := range pr.BookedSales() {
 		for i, l := range x.Lines {
 			more := []string{ical.Moment("DTEND", l.Goods.Until), "DESCRIPTION:" + desk.SaleReference(x.Source)}
 			if x.Status == sale.Cancelled {
@@ -61,7 +61,7 @@ func writeSaleEvents(w *ical.Writer, v *View) {
 			}
 			start := ical.Moment("DTSTART", l.Goods.From)
 			if l.Goods.Until >= oldest {
-				w.Event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(v.State, l), more...)
+				w.Event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(pr.State, l), more...)
 			}
 		}
 	}

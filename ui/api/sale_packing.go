@@ -25,17 +25,17 @@ type SalePortion struct {
 
 // addSales adds the sales that were not cancelled, each with its lines from the order and what it gets.
 func (r *orderReport) addSales() {
-	known := r.v.knownCustomers()
+	known := r.pr.knownCustomers()
 	var all []sale.Sale
-	for x := range r.v.State.Sales.Of(r.o.ID) {
+	for x := range r.pr.State.Sales.Of(r.o.ID) {
 		if x.Status != sale.Cancelled && len(all) < maxPackedSales {
 			all = append(all, x)
 		}
 	}
 	for _, x := range slices.Backward(all) {
-		out := r.v.sale(x)
+		out := r.pr.sale(x)
 		out.Customer = known[x.Source]
-		_, billed := r.v.State.Sales.BillOf(x.ID)
+		_, billed := r.pr.State.Sales.BillOf(x.ID)
 		for i, l := range x.Lines {
 			a, claim := order.Article{Per: l.Goods.Per}, r.claims[customerLine{x.ID, l.Article}]
 			unit := scale.Unit(out.Lines[i].Size)
@@ -61,9 +61,9 @@ func (r *orderReport) addSales() {
 }
 
 // knownCustomers returns the customers that this device knows, by the source of their sale.
-func (v *View) knownCustomers() map[record.ID]*Customer {
+func (pr *Presenter) knownCustomers() map[record.ID]*Customer {
 	known := map[record.ID]*Customer{}
-	for _, r := range v.Requests {
+	for _, r := range pr.Requests {
 		if c := Customer(r.Customer); c != (Customer{}) {
 			known[r.ID] = &c
 		}
@@ -82,27 +82,27 @@ func (x Sale) Packed() OrderMember {
 
 // shelfSales returns the sales whose goods from the shelf are collected on a day: those of the listed sales that have
 // no earlier pickup, and their customers' open sales that have nothing from an order.
-func (v *View) shelfSales(day string, listed []Sale) (all []Sale) {
+func (pr *Presenter) shelfSales(day string, listed []Sale) (all []Sale) {
 	added := map[record.ID]bool{}
 	customers := map[Customer]bool{}
-	known := v.knownCustomers()
+	known := pr.knownCustomers()
 	add := func(x sale.Sale) {
 		if !added[x.ID] {
-			out := v.sale(x)
+			out := pr.sale(x)
 			out.Customer, added[x.ID] = known[x.Source], true
 			all = append(all, out)
 		}
 	}
 	for _, packed := range listed {
-		x, _ := v.State.Sales.Sales.Get(packed.ID)
-		if pickupDay(v.FirstPickup(x)) == day {
+		x, _ := pr.State.Sales.Sales.Get(packed.ID)
+		if pickupDay(pr.FirstPickup(x)) == day {
 			add(x)
 		}
 		if c := packed.Customer; c != nil {
 			customers[Customer{Name: c.Name, Contact: c.Contact}] = true
 		}
 	}
-	for x := range v.State.Sales.Unfinished() {
+	for x := range pr.State.Sales.Unfinished() {
 		c, ordered := known[x.Source], func(l sale.Line) bool { return l.Goods.Order != record.ID{} }
 		if c != nil && customers[Customer{Name: c.Name, Contact: c.Contact}] && x.Status == sale.Open && !x.Own &&
 			!slices.ContainsFunc(x.Lines, ordered) {
@@ -113,10 +113,10 @@ func (v *View) shelfSales(day string, listed []Sale) (all []Sale) {
 }
 
 // FirstPickup returns when the first goods of a sale are collected, or zero if no order says so.
-func (v *View) FirstPickup(x sale.Sale) (first time.Time) {
+func (pr *Presenter) FirstPickup(x sale.Sale) (first time.Time) {
 	for _, l := range x.Lines {
-		o, _ := v.State.Orders.Orders.Get(l.Goods.Order)
-		if at, ok := v.PickupOf(o); ok && (first.IsZero() || at.Before(first)) {
+		o, _ := pr.State.Orders.Orders.Get(l.Goods.Order)
+		if at, ok := pr.PickupOf(o); ok && (first.IsZero() || at.Before(first)) {
 			first = at
 		}
 	}
@@ -131,7 +131,7 @@ type customerLine struct {
 
 // ForPacking returns o with its sales after its members, each named by its customer and its reference. They have no
 // totals, because the order does not collect a customer's money.
-func (o OrderA) ForPacking() OrderA {
+func (o OrderResponse) ForPacking() OrderResponse {
 	articles := map[string]OrderArticle{}
 	for _, a := range o.Articles {
 		articles[a.Code] = a
@@ -159,7 +159,7 @@ func (o OrderA) ForPacking() OrderA {
 }
 
 // withVarieties gives the articles that a packer could not tell apart their note, or else their code, as a variety.
-func (o OrderA) withVarieties() OrderA {
+func (o OrderResponse) withVarieties() OrderResponse {
 	type label struct{ name, measure, note string }
 	alike := map[label]int{}
 	noted := map[label]int{}

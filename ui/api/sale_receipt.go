@@ -49,9 +49,9 @@ type (
 )
 
 // Receipt returns the present state of a request, according to the committed records.
-func (v *View) Receipt(r customer.Receipt) PublicReceipt {
-	w := newReplyWriter(v, r.Request)
-	x, sold := v.State.Minuted.Sales.BySource(r.ID)
+func (pr *Presenter) Receipt(r customer.Receipt) PublicReceipt {
+	w := newReplyWriter(pr, r.Request)
+	x, sold := pr.State.Committed.Sales.BySource(r.ID)
 	out := PublicReceipt{Status: "received", Name: r.Customer.Name, Reference: desk.SaleReference(r.ID),
 		MayCancel: !r.Cancelled && ((sold && x.Status == sale.Open) || (!sold && !r.Refused))}
 	if sold {
@@ -67,7 +67,7 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 	}
 	arrived := false
 	for _, item := range r.Items {
-		o, ordered := v.State.Minuted.Orders.Orders.Get(item.Seen.Order)
+		o, ordered := pr.State.Committed.Orders.Orders.Get(item.Seen.Order)
 		arrived = arrived || o.Status == order.Delivered || o.Status == order.Settled
 		deadline := item.From
 		if ordered && o.ClosesAt != 0 {
@@ -77,9 +77,9 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 			out.CancelUntil = deadline
 		}
 		out.MayCancel = out.MayCancel && (!ordered || o.Status == order.Open) &&
-			(deadline.IsZero() || deadline.After(v.Now))
-		if at := v.State.Minuted.Orders.PlanOf(o.ID).Pickup; at != 0 && time.UnixMilli(at).After(out.Pickup) {
-			out.Pickup, out.Place = time.UnixMilli(at), desk.PickupPlace(v.State.Minuted, o)
+			(deadline.IsZero() || deadline.After(pr.Now))
+		if at := pr.State.Committed.Orders.PlanOf(o.ID).Pickup; at != 0 && time.UnixMilli(at).After(out.Pickup) {
+			out.Pickup, out.Place = time.UnixMilli(at), desk.PickupPlace(pr.State.Committed, o)
 		}
 	}
 	switch {
@@ -165,8 +165,8 @@ func (w replyWriter) wasLeftOut(x sale.Sale, items []desk.SaleItem, seen desk.Se
 // addSale adds the lines of a sale. items has the prices of the goods that are not from an order.
 func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleItem) {
 	sales := &w.State.Sales
-	if committed, _ := w.State.Minuted.Sales.Sales.Get(x.ID); committed.Amount == x.Amount && committed.ID == x.ID {
-		sales = &w.State.Minuted.Sales
+	if committed, _ := w.State.Committed.Sales.Sales.Get(x.ID); committed.Amount == x.Amount && committed.ID == x.ID {
+		sales = &w.State.Committed.Sales
 	}
 	bill, billed := sales.BillOf(x.ID)
 	other := x.Amount
@@ -254,14 +254,14 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 }
 
 // UpdateLetter words the email about a change of a sale. The result is false if the committed sale is at another stage.
-func (v *View) UpdateLetter(u customer.Update) (customer.Letter, bool) {
-	x, _ := v.State.Minuted.Sales.BySource(u.ID)
-	w := newReplyWriter(v, desk.Request{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
+func (pr *Presenter) UpdateLetter(u customer.Update) (customer.Letter, bool) {
+	x, _ := pr.State.Committed.Sales.BySource(u.ID)
+	w := newReplyWriter(pr, desk.Request{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
 	opening := reason.New("reply/changed")
 	if u.First {
 		opening = reason.New("reply/confirmed")
 	}
 	reply := w.reply(x, cmp.Or(w.openingFor(x), opening))
 	return customer.Letter{ID: u.ID, To: u.To, Subject: reply.Subject, Body: reply.Body},
-		desk.NewOutlook(v.State.Minuted).Stage(u.ID) == u.Stage
+		desk.NewOutlook(pr.State.Committed).Stage(u.ID) == u.Stage
 }

@@ -29,22 +29,22 @@ func (h *shopHost) openRyeOrder() string {
 	id := h.do(h.ana, wish.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
 	h.decide("storefront:supplier=Mill,address=shop.example.org")
 	h.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		h.view(func(v *api.View) { l, current = v.UpdateLetter(u) })
+		h.view(func(pr *api.Presenter) { l, current = pr.UpdateLetter(u) })
 		return l, current
 	})
 	return id
 }
 
-func (h *shopHost) view(read func(*api.View)) {
-	h.check(h.ana.Read(h.t.Context(), func(d *desk.Desk) { read(api.ViewOf(d, words.Speaker{Language: words.English})) }))
+func (h *shopHost) view(read func(*api.Presenter)) {
+	h.check(h.ana.Read(h.t.Context(), func(v *desk.View) { read(api.NewPresenter(v, words.Speaker{Language: words.English})) }))
 }
 
 // orderRye stores a request for four bags, and returns the key of its receipt.
 func (h *shopHost) orderRye(name string) (key string) {
 	key = rand.Text()
-	h.view(func(v *api.View) {
-		rye, _ := desk.FindProduct(desk.PublicProducts(v.State, v.Now), "Rye", v.Sells)
-		sealed, _ := customer.Seal(v.Desk, desk.Request{Items: []desk.SaleItem{{Product: rye.Key, Quantity: 4}},
+	h.view(func(pr *api.Presenter) {
+		rye, _ := desk.FindProduct(desk.PublicProducts(pr.State, pr.Now), "Rye", pr.Sells)
+		sealed, _ := customer.Seal(pr.View, desk.Request{Items: []desk.SaleItem{{Product: rye.Key, Quantity: 4}},
 			Customer: desk.Customer{Name: name, Contact: "z@example.org", Note: "No bag"}, Language: "en", Receipt: key})
 		_ = h.Add(sealed)
 	})
@@ -52,7 +52,7 @@ func (h *shopHost) orderRye(name string) (key string) {
 }
 
 func (h *shopHost) receipt(key string) (r api.PublicReceipt) {
-	h.view(func(v *api.View) { r = v.Receipt(h.Receipts(key)[0]) })
+	h.view(func(pr *api.Presenter) { r = pr.Receipt(h.Receipts(key)[0]) })
 	return r
 }
 
@@ -62,16 +62,16 @@ func TestLateRequestGetsWhatIsLeft(t *testing.T) {
 	order := h.openRyeOrder()
 	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
 	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Jam", Price: "3", Add: "1"}}})
-	var w wish.OpenSale
-	d := h.ana.See()
+	var cmd wish.OpenSale
+	v := h.ana.See()
 	for _, title := range []string{"Jam", "Rye"} {
-		p, _ := desk.FindProduct(desk.PublicProducts(d.State, d.Now), title, d.Sells)
-		w.Items = append(w.Items, p.Show(desk.SaleItem{Product: p.CartKey, Quantity: 1}))
+		p, _ := desk.FindProduct(desk.PublicProducts(v.State, v.Now), title, v.Sells)
+		cmd.Items = append(cmd.Items, p.Show(desk.SaleItem{Product: p.CartKey, Quantity: 1}))
 	}
 	h.do(h.ana, sellOne("Rye"))
 	h.do(h.ana, wish.CloseOrder{Order: order})
 	h.do(h.ana, wish.DeliverOrder{Order: order})
-	ana.shows("3.00", ana.sale(h.do(h.ana, w)).Amount)
+	ana.shows("3.00", ana.sale(h.do(h.ana, cmd)).Amount)
 }
 
 func TestReceiptFollowsTheOrder(t *testing.T) {
@@ -88,16 +88,16 @@ func TestReceiptFollowsTheOrder(t *testing.T) {
 	h.do(h.ana, wish.ImportCatalogue{SupplierFile: millList("2.00")})
 	h.do(h.ana, wish.CloseOrder{Order: order})
 	h.exchange(h.ana)
-	ana.shows("order/requests-wait", askBank(ana, api.OrderR, api.OrderQ{ID: order}).Requests.Code)
-	waiting := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests[0]
+	ana.shows("order/requests-wait", askBank(ana, api.OrderRoute, api.OrderRequest{ID: order}).Requests.Code)
+	waiting := askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{}).Requests[0]
 	ana.shows("waiting sale/lower-price", waiting.Status, waiting.Notes[0].Code)
-	askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{IDs: []string{waiting.ID.String()}})
+	askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{IDs: []string{waiting.ID.String()}})
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.ana)
 	r = h.receipt(key)
 	ana.shows("confirmed €6.00 false false", r.Status, r.Total, r.Final, r.MayCancel)
 	ana.shows("false true", strings.Contains(h.sent[0].Body, coopIBAN), strings.Contains(h.sent[0].Body, key))
-	packed := askBank(ana, api.OrderR, api.OrderQ{ID: order, Members: true}).ForPacking().Members[0]
+	packed := askBank(ana, api.OrderRoute, api.OrderRequest{ID: order, Members: true}).ForPacking().Members[0]
 	ana.shows("Zelda Quill · "+r.Reference+" No bag", packed.Who.Name, packed.Note)
 
 	h.do(h.ana, wish.DeliverOrder{Order: order, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: "3"}}})
@@ -116,7 +116,7 @@ func TestCustomerCancelsFromReceipt(t *testing.T) {
 	h.exchange(h.ana)
 	h.check(h.Cancel(h.Receipts(early)[0], ana.Now()))
 	h.exchange(h.ana)
-	accepted := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests
+	accepted := askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{}).Requests
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.ana)
 	ana.shows("1 Zelda cancelled", len(accepted), accepted[0].Customer.Name, h.receipt(early).Status)
@@ -124,10 +124,10 @@ func TestCustomerCancelsFromReceipt(t *testing.T) {
 	h.check(h.Cancel(h.Receipts(late)[0], ana.Now()))
 	h.exchange(h.ana)
 	ana.shows("cancelling true", h.receipt(late).Status, ana.hasTask(desk.TaskRequest))
-	askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{})
+	askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{})
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.ana, h.ana)
-	ana.shows("cancelled 0 false", h.receipt(late).Status, askBank(ana, api.OrderR, api.OrderQ{ID: order}).Articles[0].Count,
+	ana.shows("cancelled 0 false", h.receipt(late).Status, askBank(ana, api.OrderRoute, api.OrderRequest{ID: order}).Articles[0].Count,
 		ana.hasTask(desk.TaskRequest))
 	ana.shows("true", strings.HasPrefix(h.sent[len(h.sent)-1].Body, "Your order is cancelled"))
 	h.Expire(ana.Now().AddDate(0, 0, 46))
@@ -143,10 +143,10 @@ func TestAcceptingAllLeavesARequestWhoseGoodsAnEarlierOneTook(t *testing.T) {
 	h.orderRye("Kay")
 	h.orderRye("Lee")
 	h.exchange(h.ana)
-	all := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests
+	all := askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{}).Requests
 	ana.shows("accepted waiting 1", all[0].Status, all[1].Status, len(all[1].Notes))
-	again := api.AcceptRequestsQ{IDs: []string{all[1].ID.String()}, NoNotes: true}
-	ana.shows("waiting", askBank(ana, api.AcceptRequestsR, again).Requests[0].Status)
+	again := api.AcceptRequestsRequest{IDs: []string{all[1].ID.String()}, NoNotes: true}
+	ana.shows("waiting", askBank(ana, api.AcceptRequestsRoute, again).Requests[0].Status)
 }
 
 func TestCustomerIsToldOfWaitingListAndPickup(t *testing.T) {
@@ -158,9 +158,9 @@ func TestCustomerIsToldOfWaitingListAndPickup(t *testing.T) {
 	h.do(h.ana, wish.OpenSale{Items: []desk.SaleItem{{Product: "Rye", Quantity: 3}}})
 	key := h.orderRye("Zelda")
 	h.exchange(h.ana)
-	waiting := askBank(ana, api.RequestsR, api.Nothing{}).Requests[0]
+	waiting := askBank(ana, api.RequestsRoute, api.Nothing{}).Requests[0]
 	ana.shows("sale/waiting-list", waiting.Notes[0].Code)
-	askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
+	askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: waiting.ID.String()})
 	h.do(h.ana, wish.ImportCatalogue{SupplierFile: millList("1.00")}) // before the confirmation has gone out
 	h.exchange(h.ana, h.ana)
 	const warning = "Waiting list: at present, you would get 2"
@@ -182,12 +182,12 @@ func TestEachPickupDayIsItsOwnRequest(t *testing.T) {
 	h, ana, _ := newShopHost(t)
 	h.do(h.ana, wish.EditOrder{Order: h.openRyeOrder(), Pickup: new("2099-05-15T16:00:00Z")})
 	h.do(h.ana, wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Pickup: "2099-05-16T07:00:00Z"})
-	h.view(func(v *api.View) {
+	h.view(func(pr *api.Presenter) {
 		var r desk.Request
-		for _, p := range desk.PublicProducts(v.State, v.Now) {
+		for _, p := range desk.PublicProducts(pr.State, pr.Now) {
 			r.Items = append(r.Items, desk.SaleItem{Product: p.Key, Quantity: 1})
 		}
-		sealed, err := customer.Seal(v.Desk, r)
+		sealed, err := customer.Seal(pr.View, r)
 		ana.shows("3 2 <nil>", len(r.Items), len(sealed), err)
 	})
 }
@@ -202,7 +202,7 @@ func TestProductKeysStayWithTheirDay(t *testing.T) {
 			Closes: ana.Now().AddDate(0, 0, days).Format(time.RFC3339)})
 	}
 	products := func() (all []desk.Product) {
-		h.view(func(v *api.View) { all = desk.PublicProducts(v.State, v.Now) })
+		h.view(func(pr *api.Presenter) { all = desk.PublicProducts(pr.State, pr.Now) })
 		return slices.DeleteFunc(all, func(p desk.Product) bool { return p.Title != "Rye" })
 	}
 	thursday := open(2)
@@ -224,16 +224,16 @@ func TestCancellationInTimeLeavesTheSuppliersList(t *testing.T) {
 	key := h.orderRye("Ines")
 	h.orderRye("Lena")
 	h.exchange(h.ana)
-	askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{})
+	askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{})
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.ana)
 	h.check(h.Cancel(h.Receipts(key)[0], ana.Now()))
 	h.do(h.ana, wish.CloseOrder{Order: order})
 	h.exchange(h.ana)
-	waiting := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests[0]
+	waiting := askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{}).Requests[0]
 	ana.shows("waiting sale/closed-meanwhile", waiting.Status, waiting.Notes[0].Code)
-	askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
-	ana.shows("4", askBank(ana, api.OrderR, api.OrderQ{ID: order}).Articles[0].Ordered)
+	askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: waiting.ID.String()})
+	ana.shows("4", askBank(ana, api.OrderRoute, api.OrderRequest{ID: order}).Articles[0].Ordered)
 }
 
 func TestPickupListHasCustomersShelfGoods(t *testing.T) {
@@ -247,11 +247,11 @@ func TestPickupListHasCustomersShelfGoods(t *testing.T) {
 	items := []desk.SaleItem{{Product: "Jam", Quantity: 2}, {Product: "Rye", Quantity: 1}}
 	both := h.do(h.ana, wish.OpenSale{Items: items})
 	for _, id := range []string{both, h.do(h.ana, sellOne("Jam"))} {
-		askBank(ana, api.SetCustomerR, api.SetCustomerQ{Sale: id, Customer: api.Customer{Name: "Zoe"}})
+		askBank(ana, api.SetCustomerRoute, api.SetCustomerRequest{Sale: id, Customer: api.Customer{Name: "Zoe"}})
 	}
 	h.do(h.ana, sellOne("Jam")) // somebody else's
 	var got []string
-	for _, m := range askBank(ana, api.PickupR, api.PickupQ{}).Members {
+	for _, m := range askBank(ana, api.PickupRoute, api.PickupRequest{}).Members {
 		for _, l := range m.Lines {
 			got = append(got, l.Quantity+" "+l.Name+" "+l.Charge)
 		}
@@ -268,19 +268,19 @@ func TestRequestIsAcceptedWithoutWhatSoldOut(t *testing.T) {
 	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
 	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Jam", Price: "3", Add: "1"}}})
 	key := rand.Text()
-	h.view(func(v *api.View) {
+	h.view(func(pr *api.Presenter) {
 		r := desk.Request{Customer: desk.Customer{Name: "Zoe"}, Language: "en", Receipt: key}
 		for _, title := range []string{"Jam", "Rye"} {
-			p, _ := desk.FindProduct(desk.PublicProducts(v.State, v.Now), title, v.Sells)
+			p, _ := desk.FindProduct(desk.PublicProducts(pr.State, pr.Now), title, pr.Sells)
 			r.Items = append(r.Items, desk.SaleItem{Product: p.CartKey, Quantity: 1})
 		}
-		sealed, _ := customer.Seal(v.Desk, r)
+		sealed, _ := customer.Seal(pr.View, r)
 		_ = h.Add(sealed)
 	})
 	h.do(h.ana, sellOne("Jam"))
 	h.exchange(h.ana)
-	waiting := askBank(ana, api.RequestsR, api.Nothing{}).Requests[0]
-	accepted := askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
+	waiting := askBank(ana, api.RequestsRoute, api.Nothing{}).Requests[0]
+	accepted := askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: waiting.ID.String()})
 	ana.shows("sale/sold-out accepted 1.50", waiting.Notes[0].Code, accepted.Status, accepted.Total)
 	if !strings.Contains(accepted.Message, "1 × Rye\n0 × Jam\n  Not available\n") {
 		t.Errorf("the customer is not told of the jam:\n%s", accepted.Message)
@@ -305,7 +305,7 @@ func TestLateSalesAreReportedByTaxRate(t *testing.T) {
 	h.do(h.ana, wish.PaySales{Sales: []string{byPhone, walkIn}})
 	bo.confirmAll(ana)
 	h.do(h.ana, wish.SettleOrder{Order: order})
-	rates := askBank(ana, api.TaxSalesR, api.YearReportQ{}).Rates
+	rates := askBank(ana, api.TaxSalesRoute, api.YearReportRequest{}).Rates
 	ana.shows("1 3.00 3.30", len(rates), rates[0].Net, rates[0].Gross)
 }
 
@@ -321,8 +321,8 @@ func TestRefundedOverpaymentIsTaxedInNeitherYear(t *testing.T) {
 	bo.confirmAll(ana)
 	h.do(h.ana, wish.PaySale{Sale: x, Refund: true})
 	bo.confirmAll(ana)
-	paid := askBank(ana, api.TaxSalesR, api.YearReportQ{Year: "2020"}).Rates
-	ana.shows("1.50 0", paid[0].Gross, len(askBank(ana, api.TaxSalesR, api.YearReportQ{}).Rates))
+	paid := askBank(ana, api.TaxSalesRoute, api.YearReportRequest{Year: "2020"}).Rates
+	ana.shows("1.50 0", paid[0].Gross, len(askBank(ana, api.TaxSalesRoute, api.YearReportRequest{}).Rates))
 	end := bank.DayOf(time.Date(2020, 12, 31, 0, 0, 0, 0, time.UTC))
 	unpaid, overpaid := report.BooksOf(&ana.See().State.Acts, "euro").OpenSales(end, time.UTC)
 	ana.shows("0 50", unpaid, overpaid)
@@ -343,11 +343,11 @@ func TestSurplusOnTheShelfKeepsItsTaxRate(t *testing.T) {
 	reports := func(want string) {
 		t.Helper()
 		nodetest.AwaitSame(h.ana, h.bo)
-		r := askBank(ana, api.TaxSalesR, api.YearReportQ{})
+		r := askBank(ana, api.TaxSalesRoute, api.YearReportRequest{})
 		ana.shows(want, r.Rates, r.Adjustments, r.Other)
 	}
 	var rye string
-	for _, item := range askBank(ana, api.ShelfR, api.Nothing{}).Items {
+	for _, item := range askBank(ana, api.ShelfRoute, api.Nothing{}).Items {
 		if item.Name == "Rye" {
 			rye = item.Code
 		}
@@ -373,7 +373,7 @@ func TestAcceptingAllKeepsTheQueue(t *testing.T) {
 	h.orderRye("Kay")
 	h.orderRye("Lee")
 	h.exchange(h.ana)
-	second := askBank(ana, api.RequestsR, api.Nothing{}).Requests[1].ID.String()
-	r := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{IDs: []string{second}, NoNotes: true}).Requests[0]
+	second := askBank(ana, api.RequestsRoute, api.Nothing{}).Requests[1].ID.String()
+	r := askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{IDs: []string{second}, NoNotes: true}).Requests[0]
 	ana.shows("waiting request/not-first", r.Status, r.Notes[0].Code)
 }

@@ -22,7 +22,7 @@ func TestWaitingRefundIsNotRepeated(t *testing.T) {
 	half := wish.PaySale{Sale: x, Amount: "0.50", Refund: true}
 	for _, want := range []string{"refund -0.50 -0.50 1 true", "paid 0.00 -1.00 0 false"} {
 		c.do(c.ana, half)
-		got, unpaid := ana.sale(x), askBank(ana, api.SalesR, api.SalesQ{Unpaid: true}).Sales
+		got, unpaid := ana.sale(x), askBank(ana, api.SalesRoute, api.SalesRequest{Unpaid: true}).Sales
 		ana.shows(want, got.Payment, got.Due, got.Waiting, len(unpaid), ana.hasTask(desk.TaskRefundSale))
 	}
 	ana.Refuses(half, "sale/refund-waiting")
@@ -41,7 +41,7 @@ func TestLaterDiscountIsTaxedWhenRefunded(t *testing.T) {
 	h.do(h.ana, wish.PaySale{Sale: x, Date: "2020-12-29"})
 	bo.confirmAll(ana)
 	gross := func(year string) string {
-		return askBank(ana, api.TaxSalesR, api.YearReportQ{Year: year}).Rates[0].Gross
+		return askBank(ana, api.TaxSalesRoute, api.YearReportRequest{Year: year}).Rates[0].Gross
 	}
 	h.do(h.ana, wish.RepriceSale{Sale: x, Amount: "3"})
 	ana.shows("1.50", gross("2020"))
@@ -87,7 +87,7 @@ func TestOneTransferPaysBothOrdersOfACustomer(t *testing.T) {
 	var sales []string
 	for _, name := range []string{"Zoë", "José", "Zoë"} {
 		id := c.do(c.ana, sellOne("oil"))
-		askBank(ana, api.SetCustomerR, api.SetCustomerQ{Sale: id, Customer: api.Customer{Name: name}})
+		askBank(ana, api.SetCustomerRoute, api.SetCustomerRequest{Sale: id, Customer: api.Customer{Name: name}})
 		sales = append(sales, id)
 	}
 	row := "2020-12-29,8.00,,Zoe,," + ana.sale(sales[2]).Reference + "\n"
@@ -103,7 +103,7 @@ func TestRemovingAnOrderedArticleIsQuestioned(t *testing.T) {
 	h.openRyeOrder()
 	remove := wish.RemoveCatalogueArticles{Supplier: "Mill", Articles: []string{"rye"}}
 	doubts := func() (n int) {
-		h.view(func(v *api.View) { n = len(remove.Doubts(v.Desk)) })
+		h.view(func(pr *api.Presenter) { n = len(remove.Doubts(pr.View)) })
 		return n
 	}
 	ana.shows("0", doubts())
@@ -118,12 +118,12 @@ func TestWaitingRefundIsNotShownAsPaid(t *testing.T) {
 	nodetest.Decide([]string{"bylaw:spending-allowance/euro=1"}, k.ana.House, k.bo.House)
 	id := k.do(wish.OpenOrder{SupplierFile: millList("4")})
 	k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "rye", Count: "2"}}})
-	for _, w := range []wish.Wish{wish.CloseOrder{Order: id}, wish.DeliverOrder{Order: id}, wish.SettleOrder{Order: id},
+	for _, cmd := range []wish.Command{wish.CloseOrder{Order: id}, wish.DeliverOrder{Order: id}, wish.SettleOrder{Order: id},
 		wish.RefundOrder{Order: id, Who: "Ana", Code: "rye", Count: "1"}} {
-		k.ana.Does(w)
+		k.ana.Does(cmd)
 	}
-	m := askBank(k.ana, api.OrderR, api.OrderQ{ID: id, Members: true}).Members[0]
+	m := askBank(k.ana, api.OrderRoute, api.OrderRequest{ID: id, Members: true}).Members[0]
 	k.wantBilled("paid and held", []string{m.Net, m.Held}, "[8.00 4.00]")
 	undo := wish.AdjustOrder{Order: id, Charges: []wish.MemberAmount{{Who: "Ana", Amount: "4"}}}
-	wantSaid(t, askBank(k.ana, api.AdjustmentPreviewR, undo).Doubt, "order/doubt-held")
+	wantSaid(t, askBank(k.ana, api.AdjustmentPreviewRoute, undo).Doubt, "order/doubt-held")
 }

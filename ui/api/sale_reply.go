@@ -17,26 +17,26 @@ import (
 
 // replyWriter words the answer to a customer, in their language and the co-op's time zone.
 type replyWriter struct {
-	*View
+	*Presenter
 	zone    *time.Location
 	request desk.Request
 }
 
-func newReplyWriter(v *View, r desk.Request) replyWriter {
-	front, _ := v.State.Sales.Storefront()
-	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, v.language.Tag))
-	local := desk.ZoneOf(v.State.People)
-	return replyWriter{ViewOf(v.Desk, words.Speaker{Language: language.In(local)}), local, r}
+func newReplyWriter(pr *Presenter, r desk.Request) replyWriter {
+	front, _ := pr.State.Sales.Storefront()
+	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, pr.language.Tag))
+	local := desk.ZoneOf(pr.State.People)
+	return replyWriter{NewPresenter(pr.View, words.Speaker{Language: language.In(local)}), local, r}
 }
 
 // writeReply returns the confirmation of a request's sale, or else a refusal. It repeats nothing that the customer
 // typed, because anyone can enter another person's address.
-func writeReply(v *View, r desk.Request) desk.Reply {
+func writeReply(pr *Presenter, r desk.Request) desk.Reply {
 	if r.Cancels != (record.ID{}) { // the customer hears of it through their first request
 		return desk.Reply{State: desk.ReplyPending, Declined: true}
 	}
-	w := newReplyWriter(v, r)
-	x, _ := v.State.Sales.BySource(r.ID)
+	w := newReplyWriter(pr, r)
+	x, _ := pr.State.Sales.BySource(r.ID)
 	return w.reply(x, cmp.Or(w.openingFor(x), reason.New("reply/confirmed")))
 }
 

@@ -21,22 +21,22 @@ const maxCustomerRunes = 1000
 
 // The endpoints for customers' requests. Each device has only those that it has fetched or was passed.
 var (
-	RequestsR = query(listRequests, Route[Nothing, RequestsA]{Path: "customer-requests",
+	RequestsRoute = query(listRequests, Route[Nothing, RequestsResponse]{Path: "customer-requests",
 		Does: "list the customers' requests that wait for an answer"})
-	RequestR = query(getRequest, Route[IDQ, CustomerRequest]{Path: "customer-request",
+	RequestRoute = query(getRequest, Route[IDRequest, CustomerRequest]{Path: "customer-request",
 		Does: "get a customer's request, whose ID is the source of its sale"})
-	AcceptRequestR = call((*Server).acceptRequest, Route[AcceptRequestQ, CustomerRequest]{
+	AcceptRequestRoute = call((*Server).acceptRequest, Route[AcceptRequestRequest, CustomerRequest]{
 		Path: "accept-customer-request", Acts: true, Guarded: true, Does: "record a sale and answer the customer"})
-	AcceptRequestsR = call((*Server).acceptRequests, Route[AcceptRequestsQ, RequestsA]{
+	AcceptRequestsRoute = call((*Server).acceptRequests, Route[AcceptRequestsRequest, RequestsResponse]{
 		Path: "accept-customer-requests", Acts: true, Guarded: true,
 		Does: "accept several customers' requests, oldest first, and list what became of each"})
-	DeclineRequestR = call((*Server).declineRequest, Route[IDQ, CustomerRequest]{
+	DeclineRequestRoute = call((*Server).declineRequest, Route[IDRequest, CustomerRequest]{
 		Path: "decline-customer-request", Acts: true, Guarded: true, Does: "decline a customer's request"})
-	SetCustomerR = call((*Server).setCustomer, Route[SetCustomerQ, CustomerRequest]{
+	SetCustomerRoute = call((*Server).setCustomer, Route[SetCustomerRequest, CustomerRequest]{
 		Path: "set-customer", Acts: true, Guarded: true, Does: "enter or correct a sale's customer"})
-	ForgetCustomerR = call((*Server).forgetCustomer, Route[IDQ, Nothing]{
+	ForgetCustomerRoute = call((*Server).forgetCustomer, Route[IDRequest, Nothing]{
 		Path: "forget-customer", Acts: true, Guarded: true, Does: "delete a request's customer from this device"})
-	PurgeCustomerR = call((*Server).purgeCustomer, Route[IDQ, Nothing]{
+	PurgeCustomerRoute = call((*Server).purgeCustomer, Route[IDRequest, Nothing]{
 		Path: "purge-customer", Acts: true, Guarded: true, Does: "delete a request's customer for all sellers"})
 )
 
@@ -56,91 +56,92 @@ type (
 		Lines    []SaleLine `json:"lines"`
 		Unit     string     `json:"unit"`
 		Total    string     `json:"total"`             // empty if the seller has to state it
-		Problem  *Said      `json:"problem,omitempty"` // why it cannot be accepted
+		Problem  *Localized `json:"problem,omitempty"` // why it cannot be accepted
 		Status   string     `json:"status"`            // waiting, accepted or declined
 		Sale     *record.ID `json:"sale,omitempty"`
 		Reply    string     `json:"reply,omitempty"` // pending, emailed, or yours if the seller has to send it
 		Subject  string     `json:"subject,omitempty"`
 		Message  string     `json:"message,omitempty"` // the answer, in the customer's language
 
-		Notes    []*Said    `json:"notes,omitempty"`    // what accepting leaves out, and prices below the present ones
-		Cancels  *record.ID `json:"cancels,omitempty"`  // if set, the customer asks to cancel this sale
-		Invoiced bool       `json:"invoiced,omitempty"` // whether it asks for work that is invoiced later
+		// what accepting leaves out, and prices below the present ones
+		Notes    []*Localized `json:"notes,omitempty"`
+		Cancels  *record.ID   `json:"cancels,omitempty"`  // if set, the customer asks to cancel this sale
+		Invoiced bool         `json:"invoiced,omitempty"` // whether it asks for work that is invoiced later
 	}
 
-	// RequestsA lists requests, oldest first.
-	RequestsA struct {
+	// RequestsResponse lists requests, oldest first.
+	RequestsResponse struct {
 		Requests   []CustomerRequest `json:"requests"`
-		Unreadable *Said             `json:"unreadable,omitempty"` // counts those that it cannot open yet
+		Unreadable *Localized        `json:"unreadable,omitempty"` // counts those that it cannot open yet
 	}
 
-	// AcceptRequestQ accepts a request, even one that was declined.
-	AcceptRequestQ struct {
+	// AcceptRequestRequest accepts a request, even one that was declined.
+	AcceptRequestRequest struct {
 		ID     string `json:"id"`               // its ID or a prefix of it
 		Amount string `json:"amount,omitempty"` // the total; defaults to the listed prices
 	}
 
-	// AcceptRequestsQ accepts requests at their totals. Those that cannot be accepted go on waiting.
-	AcceptRequestsQ struct {
+	// AcceptRequestsRequest accepts requests at their totals. Those that cannot be accepted go on waiting.
+	AcceptRequestsRequest struct {
 		IDs     []string `json:"ids,omitempty"`      // by default all that wait and have no notes
 		NoNotes bool     `json:"no_notes,omitempty"` // leave those of ids waiting that have notes
 	}
 
-	// SetCustomerQ replaces the details of a sale's customer.
-	SetCustomerQ struct {
+	// SetCustomerRequest replaces the details of a sale's customer.
+	SetCustomerRequest struct {
 		Sale string `json:"sale"` // its reference, its ID or a prefix of that
 		Customer
 	}
 )
 
-func listRequests(v *View, _ Nothing) (RequestsA, error) {
-	out := RequestsA{Requests: []CustomerRequest{}, Unreadable: v.localize(v.UnreadableRequests())}
-	for _, r := range v.Requests {
-		if v.Awaits(r) {
-			out.Requests = append(out.Requests, describeRequest(v, r))
+func listRequests(pr *Presenter, _ Nothing) (RequestsResponse, error) {
+	out := RequestsResponse{Requests: []CustomerRequest{}, Unreadable: pr.localize(pr.UnreadableRequests())}
+	for _, r := range pr.Requests {
+		if pr.Awaits(r) {
+			out.Requests = append(out.Requests, describeRequest(pr, r))
 		}
 	}
 	return out, nil
 }
 
-func getRequest(v *View, q IDQ) (CustomerRequest, error) {
-	r, err := v.FindRequest(q.ID)
+func getRequest(pr *Presenter, q IDRequest) (CustomerRequest, error) {
+	r, err := pr.FindRequest(q.ID)
 	if err != nil {
 		return CustomerRequest{}, err
 	}
-	return describeRequest(v, r), nil
+	return describeRequest(pr, r), nil
 }
 
-func describeRequest(v *View, r desk.Request) CustomerRequest {
+func describeRequest(pr *Presenter, r desk.Request) CustomerRequest {
 	out := CustomerRequest{ID: r.ID, Received: r.Received.UTC(), Customer: Customer(r.Customer), Status: "waiting"}
 	if r.Cancels != (record.ID{}) {
-		x, sold := v.State.Sales.BySource(r.Cancels)
-		s := v.sale(x)
+		x, sold := pr.State.Sales.BySource(r.Cancels)
+		s := pr.sale(x)
 		out.Cancels, out.Lines, out.Unit, out.Total = &x.ID, nonNil(s.Lines), s.Unit, s.Amount
 		if !sold || x.Status == sale.Cancelled {
 			out.Status = "accepted"
-		} else if !v.Awaits(r) {
+		} else if !pr.Awaits(r) {
 			out.Status = "declined"
 		} else {
-			out.Notes = appendEach(nil, v.ClosedMeanwhile(x), v.localize)
+			out.Notes = appendEach(nil, pr.ClosedMeanwhile(x), pr.localize)
 		}
 		return out
 	}
-	if x, sold := v.State.Sales.BySource(r.ID); sold {
-		s := v.sale(x)
+	if x, sold := pr.State.Sales.BySource(r.ID); sold {
+		s := pr.sale(x)
 		out.Status = "accepted"
 		out.Sale = &x.ID
 		out.Lines = s.Lines
 		out.Unit = s.Unit
 		out.Total = s.Amount
 	} else {
-		out.fillQuote(v, r)
+		out.fillQuote(pr, r)
 		if r.Reply.Declined {
 			out.Status = "declined"
 		}
 	}
-	if !v.Awaits(r) {
-		reply := writeReply(v, r)
+	if !pr.Awaits(r) {
+		reply := writeReply(pr, r)
 		out.Reply = string(r.Reply.State)
 		out.Subject = reply.Subject
 		out.Message = reply.Body
@@ -149,59 +150,59 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 }
 
 // fillQuote prices a request that has no sale, and tries whether the rules would accept one.
-func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
-	q, err := v.Quote(r.Items)
-	if v.Repeats(r) {
+func (out *CustomerRequest) fillQuote(pr *Presenter, r desk.Request) {
+	q, err := pr.Quote(r.Items)
+	if pr.Repeats(r) {
 		q.Notes = append(q.Notes, reason.New("request/repeated"))
 	}
-	q.Notes = append(q.Notes, facts.EarlierRequests(v.Desk, r, q)...)
+	q.Notes = append(q.Notes, facts.EarlierRequests(pr.View, r, q)...)
 	body := q.Body(r.ID)
 	for _, g := range body.Lines {
-		if above := facts.AboveDayLimit(v.Desk, g); above != nil {
+		if above := facts.AboveDayLimit(pr.View, g); above != nil {
 			q.Notes = append(q.Notes, above)
 		}
 	}
-	out.Lines, out.Unit, out.Notes = []SaleLine{}, q.Unit, appendEach(nil, q.Notes, v.localize)
+	out.Lines, out.Unit, out.Notes = []SaleLine{}, q.Unit, appendEach(nil, q.Notes, pr.localize)
 	for _, l := range q.Lines {
-		out.Lines = append(out.Lines, v.saleLine(sale.Line{Goods: l.Goods(), Name: l.Product.Title}))
+		out.Lines = append(out.Lines, pr.saleLine(sale.Line{Goods: l.Goods(), Name: l.Product.Title}))
 	}
 	out.Invoiced = len(q.Lines) > 0 && q.Lines[0].Product.Invoiced
 	if err == nil && q.Priced {
-		out.Total, err = v.amount(q.Total, q.Unit), v.Coop.Try(v.Device, sale.KindOpen, record.MarshalFields(body))
+		out.Total, err = pr.amount(q.Total, q.Unit), pr.Coop.Try(pr.Device, sale.KindOpen, record.MarshalFields(body))
 	}
 	if err != nil {
-		out.Problem = v.localize(reason.Of(err))
+		out.Problem = pr.localize(reason.Of(err))
 	}
 }
 
 // withView calls read with a view of the co-op, even if ctx is cancelled, so that a recorded sale gets its reply.
-func (s *Server) withView(ctx context.Context, read func(*View) error) error {
-	return s.readKnown(context.WithoutCancel(ctx), func(d *desk.Desk) error { return read(s.viewOf(d)) })
+func (s *Server) withView(ctx context.Context, read func(*Presenter) error) error {
+	return s.readKnown(context.WithoutCancel(ctx), func(v *desk.View) error { return read(s.presenterOf(v)) })
 }
 
 // findRequest returns a request, and whether it has a sale.
 func (s *Server) findRequest(ctx context.Context, typed string) (r desk.Request, sold bool, err error) {
-	err = s.withView(ctx, func(v *View) (err error) {
-		r, err = v.FindRequest(typed)
-		_, sold = v.State.Sales.BySource(r.ID)
+	err = s.withView(ctx, func(pr *Presenter) (err error) {
+		r, err = pr.FindRequest(typed)
+		_, sold = pr.State.Sales.BySource(r.ID)
 		return err
 	})
 	return r, sold, err
 }
 
-func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestQ) (CustomerRequest, error) {
+func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestRequest) (CustomerRequest, error) {
 	r, _, err := s.findRequest(ctx, q.ID)
-	var w wish.Wish = wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
+	var cmd wish.Command = wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
 	if r.Cancels != (record.ID{}) {
-		err = s.withView(ctx, func(v *View) error {
-			x, _ := v.State.Sales.BySource(r.Cancels)
-			w = wish.CloseSale{Sale: desk.SaleReference(r.Cancels), Cancel: true,
-				Unordered: v.ClosedMeanwhile(x) != nil}
+		err = s.withView(ctx, func(pr *Presenter) error {
+			x, _ := pr.State.Sales.BySource(r.Cancels)
+			cmd = wish.CloseSale{Sale: desk.SaleReference(r.Cancels), Cancel: true,
+				Unordered: pr.ClosedMeanwhile(x) != nil}
 			return nil
 		})
 	}
 	if err == nil {
-		_, err = s.node.Do(ctx, w)
+		_, err = s.node.Do(ctx, cmd)
 	}
 	if err != nil {
 		return CustomerRequest{}, err
@@ -209,17 +210,17 @@ func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestQ) (CustomerR
 	return s.answerRequest(ctx, r)
 }
 
-func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out RequestsA, err error) {
-	err = s.withView(ctx, func(v *View) error {
+func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsRequest) (out RequestsResponse, err error) {
+	err = s.withView(ctx, func(pr *Presenter) error {
 		chosen := map[record.ID]bool{}
 		for _, typed := range q.IDs {
-			r, err := v.FindRequest(typed)
+			r, err := pr.FindRequest(typed)
 			chosen[r.ID] = true
 			if err != nil {
 				return err
 			}
 		}
-		out, _ = listRequests(v, Nothing{})
+		out, _ = listRequests(pr, Nothing{})
 		out.Requests = slices.DeleteFunc(out.Requests, func(r CustomerRequest) bool {
 			return len(q.IDs) > 0 && !chosen[r.ID]
 		})
@@ -227,8 +228,8 @@ func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out Req
 	})
 	for i, r := range out.Requests {
 		listed := r
-		err = cmp.Or(err, s.withView(ctx, func(v *View) (err error) { // an earlier one may have taken its goods
-			r, err = getRequest(v, IDQ{ID: r.ID.String()})
+		err = cmp.Or(err, s.withView(ctx, func(pr *Presenter) (err error) { // an earlier one may have taken its goods
+			r, err = getRequest(pr, IDRequest{ID: r.ID.String()})
 			return err
 		}))
 		changed := r.Total != listed.Total || len(r.Notes) > len(listed.Notes)
@@ -238,17 +239,17 @@ func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out Req
 			continue
 		}
 		// After a retry, the idempotency key of ctx would stand for another request. The rules prevent a second sale.
-		accepted, refusal := s.acceptRequest(context.Background(), AcceptRequestQ{ID: r.ID.String()})
+		accepted, refusal := s.acceptRequest(context.Background(), AcceptRequestRequest{ID: r.ID.String()})
 		out.Requests[i] = accepted
 		if refusal != nil {
-			err = s.withView(ctx, func(v *View) error { r.Problem = v.localize(reason.Of(refusal)); return nil })
+			err = s.withView(ctx, func(pr *Presenter) error { r.Problem = pr.localize(reason.Of(refusal)); return nil })
 			out.Requests[i] = r
 		}
 	}
 	return out, err
 }
 
-func (s *Server) declineRequest(ctx context.Context, q IDQ) (CustomerRequest, error) {
+func (s *Server) declineRequest(ctx context.Context, q IDRequest) (CustomerRequest, error) {
 	switch r, sold, err := s.findRequest(ctx, q.ID); {
 	case err != nil:
 		return CustomerRequest{}, err
@@ -262,7 +263,7 @@ func (s *Server) declineRequest(ctx context.Context, q IDQ) (CustomerRequest, er
 // answerRequest queues the reply that fits the state, unless the same one has been queued before.
 func (s *Server) answerRequest(ctx context.Context, r desk.Request) (CustomerRequest, error) {
 	var reply desk.Reply
-	if err := s.withView(ctx, func(v *View) error { reply = writeReply(v, r); return nil }); err != nil {
+	if err := s.withView(ctx, func(pr *Presenter) error { reply = writeReply(pr, r); return nil }); err != nil {
 		return CustomerRequest{}, err
 	}
 	return s.changeRequest(ctx, r.ID, func(r *desk.Request) {
@@ -279,8 +280,8 @@ func (s *Server) changeRequest(
 		return out, err
 	}
 	s.node.ShareCustomers()
-	err = s.withView(ctx, func(v *View) (err error) {
-		out, err = getRequest(v, IDQ{id.String()})
+	err = s.withView(ctx, func(pr *Presenter) (err error) {
+		out, err = getRequest(pr, IDRequest{id.String()})
 		return err
 	})
 	return out, err
@@ -299,14 +300,14 @@ func (c Customer) Check() error {
 	return nil
 }
 
-func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerRequest, err error) {
+func (s *Server) setCustomer(ctx context.Context, q SetCustomerRequest) (out CustomerRequest, err error) {
 	if err := q.Check(); err != nil {
 		return out, err
 	}
 	c := customer.Clean(desk.Customer(q.Customer))
 	var x sale.Sale
-	if err := s.withView(ctx, func(v *View) (err error) {
-		x, err = desk.FindSale(v.State, q.Sale)
+	if err := s.withView(ctx, func(pr *Presenter) (err error) {
+		x, err = desk.FindSale(pr.State, q.Sale)
 		return err
 	}); err != nil {
 		return out, err
@@ -320,11 +321,11 @@ func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerR
 	})
 }
 
-func (s *Server) forgetCustomer(ctx context.Context, q IDQ) (Nothing, error) {
+func (s *Server) forgetCustomer(ctx context.Context, q IDRequest) (Nothing, error) {
 	return Nothing{}, s.deleteCustomer(ctx, q.ID, false)
 }
 
-func (s *Server) purgeCustomer(ctx context.Context, q IDQ) (Nothing, error) {
+func (s *Server) purgeCustomer(ctx context.Context, q IDRequest) (Nothing, error) {
 	return Nothing{}, s.deleteCustomer(ctx, q.ID, true)
 }
 

@@ -54,9 +54,9 @@ func (h *shopHost) restart() {
 
 // seal returns an order for some bottles of oil.
 func (h *shopHost) seal(bottles int64, contact string) []customer.Envelope {
-	return nodetest.Ask(h.ana, func(d *desk.Desk) []customer.Envelope {
-		sealed, _ := customer.Seal(d, desk.Request{
-			Items:    []desk.SaleItem{{Product: desk.PublicProducts(d.State, d.Now)[0].Key, Quantity: bottles}},
+	return nodetest.Ask(h.ana, func(v *desk.View) []customer.Envelope {
+		sealed, _ := customer.Seal(v, desk.Request{
+			Items:    []desk.SaleItem{{Product: desk.PublicProducts(v.State, v.Now)[0].Key, Quantity: bottles}},
 			Customer: desk.Customer{Name: "Zelda Quill", Contact: contact}, Language: "de",
 		})
 		return sealed
@@ -64,17 +64,17 @@ func (h *shopHost) seal(bottles int64, contact string) []customer.Envelope {
 }
 
 // order stores a request, and lets both buyers fetch it.
-func (h *shopHost) order(bottles int64, contact string) api.IDQ {
+func (h *shopHost) order(bottles int64, contact string) api.IDRequest {
 	sealed := h.seal(bottles, contact)
 	h.check(h.Add(sealed))
 	h.restart()
 	h.exchange(h.ana, h.bo)
-	return api.IDQ{ID: sealed[0].ID.String()}
+	return api.IDRequest{ID: sealed[0].ID.String()}
 }
 
 func (h *shopHost) exchange(with ...*nodetest.House) {
 	for _, n := range with {
-		device := n.Home.Device()
+		device := n.DataDir.Device()
 		_, err := n.Customers.Exchange(n.See().State, device, n.Now(), func(b []byte) ([]byte, error) {
 			return h.Answer(device.Public(), b)
 		})
@@ -88,21 +88,21 @@ func TestRequestIsAccepted(t *testing.T) {
 	h, ana, bo := newShopHost(t)
 	id := h.order(2, "zelda@example.org")
 	stored, err := os.ReadFile(filepath.Join(h.dir, id.ID+".json"))
-	r := askBank(ana, api.RequestsR, api.Nothing{}).Requests[0]
+	r := askBank(ana, api.RequestsRoute, api.Nothing{}).Requests[0]
 	ana.shows("<nil> false Zelda Quill Oil 8.00 true", err, strings.Contains(string(stored), "Quill"),
 		r.Customer.Name, r.Lines[0].Title, r.Total, bo.hasTask(desk.TaskRequest))
 
-	sold := askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: id.ID}).Sale.String()
+	sold := askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID}).Sale.String()
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.ana, h.bo, h.ana)
-	ana.shows("emailed 1 false", askBank(ana, api.RequestR, id).Reply, len(h.sent), bo.hasTask(desk.TaskRequest))
+	ana.shows("emailed 1 false", askBank(ana, api.RequestRoute, id).Reply, len(h.sent), bo.hasTask(desk.TaskRequest))
 	for _, want := range []string{"ist bestätigt", "2 × Oil", "8,00", coopIBAN, ana.sale(sold).Reference} {
 		if !strings.Contains(h.sent[0].Body, want) {
 			t.Errorf("%q is missing from\n%s", want, h.sent[0].Body)
 		}
 	}
-	_, err = api.Ask(t.Context(), bo.client, api.DeclineRequestR, id)
-	askBank(bo, api.ForgetCustomerR, id)
+	_, err = api.Call(t.Context(), bo.client, api.DeclineRequestRoute, id)
+	askBank(bo, api.ForgetCustomerRoute, id)
 	bo.shows("this request has been accepted []", err, bo.FilesWith([]byte("Quill")))
 
 	h.do(h.ana, wish.CloseSale{Sale: sold})
@@ -119,16 +119,16 @@ func TestRequestLosesARace(t *testing.T) {
 	h, ana, bo := newShopHost(t)
 	id := h.order(6, "zelda@example.org")
 	ana.street.Part(h.bo)
-	askBank(bo, api.AcceptRequestR, api.AcceptRequestQ{ID: id.ID})
+	askBank(bo, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID})
 	ana.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "Oil", Quantity: "1"}}})
 	h.exchange(h.bo)
 	ana.street.Meet(h.ana, h.bo)
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.bo)
-	r := askBank(bo, api.RequestR, id)
+	r := askBank(bo, api.RequestRoute, id)
 	bo.shows("0 waiting true true", len(h.sent), r.Status, r.Problem != nil, bo.hasTask(desk.TaskRequest))
 
-	askBank(bo, api.DeclineRequestR, id)
+	askBank(bo, api.DeclineRequestRoute, id)
 	h.exchange(h.bo, h.ana)
 	ana.shows("true []", len(h.sent) == 1 && strings.HasPrefix(h.sent[0].Body, "Leider"), ana.FilesWith([]byte("Quill")))
 }
@@ -138,22 +138,22 @@ func TestRequestIsAnsweredByHand(t *testing.T) {
 	tier.Race(t)
 	h, ana, _ := newShopHost(t)
 	id := h.order(1, "zelda@example.org")
-	sold := askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: id.ID, Amount: "40"}).Sale.String()
+	sold := askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID, Amount: "40"}).Sale.String()
 	h.do(h.ana, wish.RepriceSale{Sale: sold, Amount: "4"})
 	h.exchange(h.ana)
-	r := askBank(ana, api.RequestR, id)
+	r := askBank(ana, api.RequestRoute, id)
 	ana.shows("0 yours true true", len(h.sent), r.Reply, strings.Contains(r.Message, "4,00"), ana.hasTask(desk.TaskRequest))
 
 	id = h.order(1, "zelda@example.org") // declined by mistake
-	askBank(ana, api.DeclineRequestR, id)
+	askBank(ana, api.DeclineRequestRoute, id)
 	h.exchange(h.ana)
-	r = askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: id.ID})
+	r = askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID})
 	ana.shows("accepted yours", r.Status, r.Reply)
 
 	id = h.order(1, "030 123456")
-	askBank(ana, api.DeclineRequestR, id)
+	askBank(ana, api.DeclineRequestRoute, id)
 	h.exchange(h.ana)
-	ana.shows("yours", askBank(ana, api.RequestR, id).Reply)
+	ana.shows("yours", askBank(ana, api.RequestRoute, id).Reply)
 }
 
 func TestMailboxIsBoundedAndExpires(t *testing.T) {
@@ -168,7 +168,7 @@ func TestMailboxIsBoundedAndExpires(t *testing.T) {
 	}
 
 	spam := h.order(1, "spam@example.org")
-	askBank(ana, api.ForgetCustomerR, spam)
+	askBank(ana, api.ForgetCustomerRoute, spam)
 	h.exchange(h.ana, h.ana)
 	ana.shows("1 0 false", len(h.sent), len(h.Waiting(own)), ana.hasTask(desk.TaskRequest))
 

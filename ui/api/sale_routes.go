@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // saleCommands lists the commands for the storefront and its sales.
-var saleCommands = []Wish{
+var saleCommands = []CommandSpec{
 	declareCommand[wish.EditStorefront]("edit-storefront", "correct the storefront's name, look and notices"),
 	declareCommand[wish.PublishListings]("publish-listings", "show listings in the storefront, or take them out"),
 	declareCommand[wish.OpenSale]("open-sale", "record a sale to a customer"),
@@ -18,12 +18,13 @@ var saleCommands = []Wish{
 
 // The endpoints for the storefront and its sales.
 var (
-	StorefrontR = query(getStorefront, Route[Nothing, StorefrontA]{Path: "storefront",
+	StorefrontRoute = query(getStorefront, Route[Nothing, StorefrontResponse]{Path: "storefront",
 		Does: "get the settings of the public storefront"})
-	ProductsR = query(listProducts, Route[ProductsQ, ProductsA]{Path: "products",
+	ProductsRoute = query(listProducts, Route[ProductsRequest, ProductsResponse]{Path: "products",
 		Does: "list what the storefront offers"})
-	SalesR   = query(listSales, Route[SalesQ, SalesA]{Path: "sales", Does: "list sales to customers, newest first"})
-	SaleR    = query(getSale, Route[IDQ, SaleA]{Path: "sale", Does: "get a sale with its payments"})
-	SaleDayR = query(getSaleDay, Route[SaleDayQ, SaleDayA]{Path: "sale-day",
+	SalesRoute = query(listSales,
+		Route[SalesRequest, SalesResponse]{Path: "sales", Does: "list sales to customers, newest first"})
+	SaleRoute    = query(getSale, Route[IDRequest, SaleResponse]{Path: "sale", Does: "get a sale with its payments"})
+	SaleDayRoute = query(getSaleDay, Route[SaleDayRequest, SaleDayResponse]{Path: "sale-day",
 		Does: "get what to make and hand over on a pickup day, and its takings"})
 )

@@ -30,17 +30,17 @@ func TestSellersShareCorrectAndForgetCustomers(t *testing.T) {
 	tier.Long(t)
 	tier.Race(t)
 	h, ana, bo := newShopHost(t)
-	askBank(ana, api.DeclineRequestR, h.order(1, "spam@example.org"))
+	askBank(ana, api.DeclineRequestRoute, h.order(1, "spam@example.org"))
 	ana.shows("0", h.share())
 
 	sold := h.do(h.ana, sellOne("Oil"))
-	id := api.IDQ{ID: ana.sale(sold).Reference}
-	askBank(ana, api.SetCustomerR, api.SetCustomerQ{Sale: sold, Customer: api.Customer{Name: "Jose Marigold"}})
-	bo.shows("1 Jose Marigold", h.share(), askBank(bo, api.RequestR, id).Customer.Name)
-	askBank(bo, api.SetCustomerR, api.SetCustomerQ{Sale: sold, Customer: api.Customer{Name: "José Marigold"}})
-	ana.shows("1 José Marigold", h.share(), askBank(ana, api.RequestR, id).Customer.Name)
+	id := api.IDRequest{ID: ana.sale(sold).Reference}
+	askBank(ana, api.SetCustomerRoute, api.SetCustomerRequest{Sale: sold, Customer: api.Customer{Name: "Jose Marigold"}})
+	bo.shows("1 Jose Marigold", h.share(), askBank(bo, api.RequestRoute, id).Customer.Name)
+	askBank(bo, api.SetCustomerRoute, api.SetCustomerRequest{Sale: sold, Customer: api.Customer{Name: "José Marigold"}})
+	ana.shows("1 José Marigold", h.share(), askBank(ana, api.RequestRoute, id).Customer.Name)
 
-	askBank(ana, api.PurgeCustomerR, id)
+	askBank(ana, api.PurgeCustomerRoute, id)
 	ana.shows("1 [] []", h.share(), ana.FilesWith([]byte("Marigold")), bo.FilesWith([]byte("Marigold")))
 	h.do(h.ana, wish.CloseSale{Sale: sold})
 	ana.street.Part(h.bo)
@@ -78,6 +78,6 @@ func TestRepeatedOrderNeedsASeparateAnswer(t *testing.T) {
 	h.order(1, "zelda@example.org")
 	ana.Sleep(time.Second)
 	h.order(1, "zelda@example.org")
-	all := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests
+	all := askBank(ana, api.AcceptRequestsRoute, api.AcceptRequestsRequest{}).Requests
 	ana.shows("accepted waiting request/repeated", all[0].Status, all[1].Status, all[1].Notes[0].Code)
 }

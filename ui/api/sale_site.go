@@ -20,13 +20,13 @@ import (
 	"coop/ui/words"
 )
 
-// PublicSiteR is the only source of the public pages. Its response must never name a member or a record.
-var PublicSiteR = query(getPublicSite, Route[Nothing, PublicSiteA]{Path: "storefront/site",
+// PublicSiteRoute is the only source of the public pages. Its response must never name a member or a record.
+var PublicSiteRoute = query(getPublicSite, Route[Nothing, PublicSiteResponse]{Path: "storefront/site",
 	Does: "get everything that the storefront shows to the public"})
 
 type (
-	// PublicSiteA is the confirmed content of the storefront, worded in the storefront's language.
-	PublicSiteA struct {
+	// PublicSiteResponse is the confirmed content of the storefront, worded in the storefront's language.
+	PublicSiteResponse struct {
 		Address  string          `json:"address,omitempty"`
 		Hosted   bool            `json:"hosted"` // whether a host takes customers' requests
 		Language string          `json:"language"`
@@ -119,38 +119,38 @@ type (
 )
 
 // Words returns the storefront's language, or English if Coop has no translation for it.
-func (a PublicSiteA) Words() *words.Language { return words.LanguageByTag(a.Language) }
+func (a PublicSiteResponse) Words() *words.Language { return words.LanguageByTag(a.Language) }
 
-func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
-	front, open := v.State.Minuted.Sales.Storefront()
+func getPublicSite(pr *Presenter, _ Nothing) (out PublicSiteResponse, err error) {
+	front, open := pr.State.Committed.Sales.Storefront()
 	if !open {
 		return out, reason.New("storefront/none")
 	}
-	d, people := front.Details, v.State.Minuted.People
-	out = PublicSiteA{
+	d, people := front.Details, pr.State.Committed.People
+	out = PublicSiteResponse{
 		Address: front.Address, Hosted: front.Host != record.ID{}, Language: d.Language,
 		TimeZone: cmp.Or(people.Bylaws.Text(member.TimeZone), "UTC"), Name: cmp.Or(d.Name, people.Name),
 		Tagline: d.Tagline, Colour: d.Colour, Logo: d.Logo, Contact: d.Contact, Pickup: d.Pickup, Legal: d.Legal,
 		Privacy: d.Privacy, Prepay: d.Prepay,
 	}
-	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
-	out.Language = v.language.Tag
-	out.Products = convertAll(desk.PublicProducts(v.State, v.Now), v.publicProduct)
-	out.Reopens, out.Skipped = facts.NextOpening(v.Desk, front.Suppliers), v.skippedPickups(front.Suppliers)
+	pr = NewPresenter(pr.View, words.Speaker{Language: out.Words()})
+	out.Language = pr.language.Tag
+	out.Products = convertAll(desk.PublicProducts(pr.State, pr.Now), pr.publicProduct)
+	out.Reopens, out.Skipped = facts.NextOpening(pr.View, front.Suppliers), pr.skippedPickups(front.Suppliers)
 	if front.About {
-		out.About, err = v.publicAbout(front)
+		out.About, err = pr.publicAbout(front)
 	}
 	return out, err
 }
 
-func (v *View) publicProduct(p desk.Product) PublicProduct {
-	l := v.speaker.Language
+func (pr *Presenter) publicProduct(p desk.Product) PublicProduct {
+	l := pr.speaker.Language
 	out := PublicProduct{
-		Key: p.Key, Title: p.Title, Category: p.Category, Text: p.Text, Photos: v.photos(p.Photos), Unit: p.Price.Unit,
+		Key: p.Key, Title: p.Title, Category: p.Category, Text: p.Text, Photos: pr.photos(p.Photos), Unit: p.Price.Unit,
 		Weighed: p.Weighed, Step: max(1, p.Step), Bookable: p.Bookable, ClosesAt: p.ClosesAt, Pickup: p.Pickup,
 		Place: p.Place,
 	}
-	unit, _ := v.State.People.Unit(p.Price.Unit)
+	unit, _ := pr.State.People.Unit(p.Price.Unit)
 	out.Minor = p.Price.N
 	out.Decimals = unit.Scale
 	out.Measure = p.Measure
@@ -159,7 +159,7 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 	out.Most = p.Most
 	out.CartKey = p.CartKey
 	if p.Deposit > 0 {
-		out.Deposit = l.FormatPrice(v.amount(p.Deposit, out.Unit), "", out.Unit, "")
+		out.Deposit = l.FormatPrice(pr.amount(p.Deposit, out.Unit), "", out.Unit, "")
 	}
 	if p.Limited {
 		out.Left = new(p.Left)
@@ -169,9 +169,9 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 	}
 	switch {
 	case p.Priced && !p.HasUnknownRate():
-		out.Price = v.amount(p.Price.N, p.Price.Unit)
+		out.Price = pr.amount(p.Price.N, p.Price.Unit)
 		out.Label = l.FormatPrice(out.Price, "", out.Unit, p.Measure)
-		v.explainPrice(&out, p)
+		pr.explainPrice(&out, p)
 	case p.Asked.From != "":
 		out.Label = l.FormatPrice(p.Asked.From, p.Asked.To, p.Asked.Unit, p.Asked.Per)
 	case p.Asked.Kind == listing.PriceText:
@@ -189,9 +189,9 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 }
 
 // explainPrice adds what a shop has to state beside an exact price.
-func (v *View) explainPrice(out *PublicProduct, p desk.Product) {
+func (pr *Presenter) explainPrice(out *PublicProduct, p desk.Product) {
 	label := func(n int64, per string) string {
-		return v.speaker.Language.FormatPrice(v.amount(n, out.Unit), "", out.Unit, per)
+		return pr.speaker.Language.FormatPrice(pr.amount(n, out.Unit), "", out.Unit, per)
 	}
 	bare := max(0, p.Price.N-p.Deposit)
 	if p.Deposit > 0 {
@@ -201,36 +201,37 @@ func (v *View) explainPrice(out *PublicProduct, p desk.Product) {
 	if excess := order.SizeOf(unit).N - order.SizeOf(p.Size()).N; excess != 0 {
 		out.BasePrice = label(order.Article{Per: 1, Measure: p.Size()}.CostByMeasure(1, excess, bare, 0), unit)
 	}
-	if tax := v.State.Invoices.Tax(); len(tax.Rates) > 0 && tax.From <= v.Today() && p.Kind != "listing" && !p.Untaxed {
-		out.Tax = v.speaker.Language.TaxName(tax.Name)
+	tax := pr.State.Invoices.Tax()
+	if len(tax.Rates) > 0 && tax.From <= pr.Today() && p.Kind != "listing" && !p.Untaxed {
+		out.Tax = pr.speaker.Language.TaxName(tax.Name)
 	}
 }
 
-func (v *View) publicAbout(front sale.Storefront) (out *PublicAbout, err error) {
-	out = &PublicAbout{Purpose: v.State.Minuted.People.Bylaws.Text(member.Purpose), Licence: front.Licence}
+func (pr *Presenter) publicAbout(front sale.Storefront) (out *PublicAbout, err error) {
+	out = &PublicAbout{Purpose: pr.State.Committed.People.Bylaws.Text(member.Purpose), Licence: front.Licence}
 	if front.Bylaws {
-		out.Bylaws = v.publicBylaws()
+		out.Bylaws = pr.publicBylaws()
 	}
 	for _, id := range front.Decisions {
-		p, _ := v.State.Minuted.Proposals.Proposals.Get(id)
+		p, _ := pr.State.Committed.Proposals.Proposals.Get(id)
 		voted := p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected
-		if voted && !v.State.Hidden.Has(id) && !v.State.Erasures.Has(id) {
-			text, _ := desk.TextOf(v.Coop, p) // an erased text leaves the title
+		if voted && !pr.State.Hidden.Has(id) && !pr.State.Erasures.Has(id) {
+			text, _ := desk.TextOf(pr.Coop, p) // an erased text leaves the title
 			out.Decisions = append(out.Decisions,
 				PublicDecision{p.Title, text, time.UnixMilli(p.Opened), p.Status == proposal.StatusPassed})
 		}
 	}
 	slices.SortStableFunc(out.Decisions, func(a, b PublicDecision) int { return b.Opened.Compare(a.Opened) })
-	if front.Totals && v.accountingUnit() != "" {
-		out.Years, err = v.publicYears()
+	if front.Totals && pr.accountingUnit() != "" {
+		out.Years, err = pr.publicYears()
 	}
 	return out, err
 }
 
 // publicBylaws returns the rules for voting, and the clauses in which the co-op chooses between fixed options. Amounts
 // and the addresses of its computers stay private.
-func (v *View) publicBylaws() []PublicClause {
-	l, people := v.speaker.Language, v.State.Minuted.People
+func (pr *Presenter) publicBylaws() []PublicClause {
+	l, people := pr.speaker.Language, pr.State.Committed.People
 	number := func(name string) string { return strconv.FormatInt(people.Bylaws.Number(name), 10) }
 	all := []PublicClause{
 		{l.Say("Minimum turnout for polls"), l.Say("{0}% of members", number(member.Quorum))},
@@ -243,24 +244,24 @@ func (v *View) publicBylaws() []PublicClause {
 		}
 		for _, choice := range c.Added.Choices {
 			if choice.Value == people.Bylaws.Text(c.Name) {
-				all = append(all, PublicClause{heading(v.speaker, c.Added.Label), v.speaker.Text(*choice.Label)})
+				all = append(all, PublicClause{heading(pr.speaker, c.Added.Label), pr.speaker.Text(*choice.Label)})
 			}
 		}
 	}
 	return all
 }
 
-func (v *View) publicYears() (all []PublicYear, err error) {
-	years, err := listYears(v, Nothing{})
+func (pr *Presenter) publicYears() (all []PublicYear, err error) {
+	years, err := listYears(pr, Nothing{})
 	for _, y := range years.Years {
 		if !y.Ended {
 			continue
 		}
-		r, err := YearReportR.Answer(v, YearReportQ{Year: y.Name})
+		r, err := YearReportRoute.Answer(pr, YearReportRequest{Year: y.Name})
 		if err != nil {
 			return nil, err
 		}
-		format := func(n string) string { return v.speaker.Language.FormatAmount(n, r.Unit) }
+		format := func(n string) string { return pr.speaker.Language.FormatAmount(n, r.Unit) }
 		all = append(all, PublicYear{
 			y.Name, y.Status == "final", format(r.Income.Amount), format(r.Spending.Amount), format(r.Surplus.Amount),
 		})
@@ -270,9 +271,9 @@ func (v *View) publicYears() (all []PublicYear, err error) {
 
 // skippedPickups returns the usual pickup times of the suppliers' series that are in a break or cancelled, earliest
 // first. It leaves out a time at which another of them has a pickup.
-func (v *View) skippedPickups(suppliers []record.ID) (all []time.Time) {
+func (pr *Presenter) skippedPickups(suppliers []record.ID) (all []time.Time) {
 	const weeksAhead, maxWeeks = 5, 60 // a break lasts at most a year
-	orders, now := &v.State.Minuted.Orders, v.SeriesNow()
+	orders, now := &pr.State.Committed.Orders, pr.SeriesNow()
 	var kept []time.Time
 	cancelled := map[int64]bool{}
 	for o := range orders.Latest() {

@@ -13,7 +13,7 @@ func TestPublicSiteShowsWhatWasDecided(t *testing.T) {
 	tier.Race(t)
 	t.Parallel()
 	c, ana, bo := newSellers(t)
-	site := func() api.PublicSiteA { return askBank(ana, api.PublicSiteR, api.Nothing{}) }
+	site := func() api.PublicSiteResponse { return askBank(ana, api.PublicSiteRoute, api.Nothing{}) }
 	row := "2020-01-02,4.00,,Zelda," + senderIBAN + "," + ana.sale(c.do(c.ana, sellOne("oil"))).Reference + "\n"
 	ana.importStatement(bo, row, "new treasury")
 	bo.importStatement(ana, row, "confirming treasury")
@@ -37,7 +37,7 @@ func TestPublicSiteAnnouncesSkippedPickups(t *testing.T) {
 		Closes: day(2) + " 12:00", Pickup: day(3) + " 12:00"})
 	c.decide("storefront:supplier=Mill")
 	c.do(c.ana, wish.SkipOrderDates{Order: id, First: day(1), Last: day(12)})
-	skipped := askBank(ana, api.PublicSiteR, api.Nothing{}).Skipped
+	skipped := askBank(ana, api.PublicSiteRoute, api.Nothing{}).Skipped
 	if len(skipped) != 1 || skipped[0].Local().Format("2006-01-02") != day(10) {
 		t.Errorf("skipped %v, want only %s", skipped, day(10))
 	}
@@ -52,7 +52,7 @@ func TestSkippedPickupsFollowTheSchedule(t *testing.T) {
 		Closes: day(2) + " 12:00", Pickup: day(3) + " 12:00"})
 	c.decide("storefront:supplier=Mill")
 	c.do(c.ana, wish.SkipOrderDates{Order: id, First: day(8), Last: day(26)})
-	skipped := askBank(ana, api.PublicSiteR, api.Nothing{}).Skipped
+	skipped := askBank(ana, api.PublicSiteRoute, api.Nothing{}).Skipped
 	if len(skipped) != 1 || skipped[0].Local().Format("2006-01-02") != day(17) {
 		t.Errorf("skipped %v, want only %s", skipped, day(17))
 	}

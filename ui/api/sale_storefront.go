@@ -12,18 +12,18 @@ import (
 )
 
 type (
-	// StorefrontA has the settings of the public storefront.
-	StorefrontA struct {
-		Open      bool    `json:"open"` // whether the co-op has a storefront now
-		Address   string  `json:"address,omitempty"`
-		Host      *Who    `json:"host,omitempty"` // whose node takes customers' requests
-		Shelf     bool    `json:"shelf"`
-		Suppliers []Who   `json:"suppliers"` // those whose open orders are for sale
-		About     bool    `json:"about"`     // whether there is a page about the co-op
-		Bylaws    bool    `json:"bylaws"`
-		Totals    bool    `json:"totals"`
-		Decisions []Thing `json:"decisions"`
-		Licence   string  `json:"licence,omitempty"`
+	// StorefrontResponse has the settings of the public storefront.
+	StorefrontResponse struct {
+		Open      bool   `json:"open"` // whether the co-op has a storefront now
+		Address   string `json:"address,omitempty"`
+		Host      *Who   `json:"host,omitempty"` // whose node takes customers' requests
+		Shelf     bool   `json:"shelf"`
+		Suppliers []Who  `json:"suppliers"` // those whose open orders are for sale
+		About     bool   `json:"about"`     // whether there is a page about the co-op
+		Bylaws    bool   `json:"bylaws"`
+		Totals    bool   `json:"totals"`
+		Decisions []Item `json:"decisions"`
+		Licence   string `json:"licence,omitempty"`
 
 		Name     string `json:"name,omitempty"` // absent if it is the co-op's name
 		Tagline  string `json:"tagline,omitempty"`
@@ -69,44 +69,44 @@ type (
 		Count int64     `json:"count"` // how many at once
 	}
 
-	// ProductsQ selects products.
-	ProductsQ struct {
+	// ProductsRequest selects products.
+	ProductsRequest struct {
 		Mine   bool   `json:"mine,omitempty"`   // only those that the user sells
 		Search string `json:"search,omitempty"` // words in the title
 		Late   bool   `json:"late,omitempty"`   // also the articles of closed orders, which only a seller can add
 		Page
 	}
 
-	// ProductsA is a page of products, by category and title.
-	ProductsA struct {
+	// ProductsResponse is a page of products, by category and title.
+	ProductsResponse struct {
 		Products []Product `json:"products"`
 		Next     string    `json:"next,omitempty"`
 	}
 )
 
-func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
-	f, open := v.State.Sales.Storefront()
-	d, people := f.Details, v.State.People
-	out := StorefrontA{
-		Open: open, Address: f.Address, Shelf: f.Shelf, Suppliers: v.whosByName(f.Suppliers), About: f.About,
-		Bylaws: f.Bylaws, Totals: f.Totals, Decisions: []Thing{}, Licence: f.Licence,
+func getStorefront(pr *Presenter, _ Nothing) (StorefrontResponse, error) {
+	f, open := pr.State.Sales.Storefront()
+	d, people := f.Details, pr.State.People
+	out := StorefrontResponse{
+		Open: open, Address: f.Address, Shelf: f.Shelf, Suppliers: pr.whosByName(f.Suppliers), About: f.About,
+		Bylaws: f.Bylaws, Totals: f.Totals, Decisions: []Item{}, Licence: f.Licence,
 		Name: d.Name, Tagline: d.Tagline, Colour: d.Colour, Language: d.Language, Contact: d.Contact, Pickup: d.Pickup,
 		Legal: d.Legal, Privacy: d.Privacy, Logo: d.Logo, Prepay: d.Prepay,
-		MayEdit: open && sale.MayEdit(people, v.Me), MaySell: open && sale.MaySell(people, v.Me),
+		MayEdit: open && sale.MayEdit(people, pr.Me), MaySell: open && sale.MaySell(people, pr.Me),
 	}
-	out.Host = v.optionalWho(f.Host)
+	out.Host = pr.optionalWho(f.Host)
 	for _, id := range f.Decisions {
-		if p, ok := v.State.Proposals.Proposals.Get(id); ok {
-			out.Decisions = append(out.Decisions, Thing{Kind: "proposal", ID: id, Title: p.Title})
+		if p, ok := pr.State.Proposals.Proposals.Get(id); ok {
+			out.Decisions = append(out.Decisions, Item{Kind: "proposal", ID: id, Title: p.Title})
 		}
 	}
 	return out, nil
 }
 
-func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
-	all, search := desk.PublicProducts(v.State, v.Now), listing.NewQuery(q.Search, "")
+func listProducts(pr *Presenter, q ProductsRequest) (out ProductsResponse, err error) {
+	all, search := desk.PublicProducts(pr.State, pr.Now), listing.NewQuery(q.Search, "")
 	if q.Late {
-		all = append(all, desk.LateProducts(&v.State.Acts, v.Now)...)
+		all = append(all, desk.LateProducts(&pr.State.Acts, pr.Now)...)
 	}
 	page, err := newPager(q.Page, cmp.Compare[int], func(key string) (int, error) {
 		if i := slices.IndexFunc(all, func(p desk.Product) bool { return p.Key == key }); i >= 0 {
@@ -118,26 +118,26 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 		return out, err
 	}
 	for i, p := range all {
-		if (!q.Mine || v.Sells(p)) && search.Finds(p.Title) {
+		if (!q.Mine || pr.Sells(p)) && search.Finds(p.Title) {
 			page.offer(i)
 		}
 	}
 	chosen, more := page.result()
-	out.Products = convertAll(chosen, func(i int) Product { return v.product(all[i], v.Sells(all[i])) })
+	out.Products = convertAll(chosen, func(i int) Product { return pr.product(all[i], pr.Sells(all[i])) })
 	if more { // a product has a key in place of an ID
 		out.Next = out.Products[len(out.Products)-1].Key
 	}
 	return out, nil
 }
 
-func (v *View) product(p desk.Product, mine bool) Product {
+func (pr *Presenter) product(p desk.Product, mine bool) Product {
 	out := Product{
 		Key: p.Key, Code: p.Code, Late: p.Late, Pickup: p.Pickup.UTC(),
 		Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,
-		Payee: v.who(p.Payee), Unit: p.Price.Unit, Weighed: p.Weighed, Step: p.Step, Bookable: p.Bookable, Mine: mine,
+		Payee: pr.who(p.Payee), Unit: p.Price.Unit, Weighed: p.Weighed, Step: p.Step, Bookable: p.Bookable, Mine: mine,
 	}
 	if p.Priced {
-		out.Price = v.amount(p.Price.N, p.Price.Unit)
+		out.Price = pr.amount(p.Price.N, p.Price.Unit)
 	}
 	if p.Counted {
 		out.Stock = &p.Stock

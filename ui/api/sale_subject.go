@@ -14,7 +14,7 @@ func saleSubject() subject {
 		effects: []string{proposal.EffectStorefront},
 		events:  []eventSource{{4, writeSaleEvents}},
 		tables: []subjectTable{
-			{name: "storefront", title: "Storefront", like: StorefrontA{}, read: storefrontRows,
+			{name: "storefront", title: "Storefront", like: StorefrontResponse{}, read: storefrontRows,
 				successor: storefrontLeft},
 			{name: "sales", title: "Sales", like: Sale{}, read: saleRows, successor: salesLeft},
 		},
@@ -32,21 +32,21 @@ func salesLeft(p Predecessor) leftItems {
 	return leftItems{count: p.Sales.Sales.Len(), open: len(slices.Collect(p.Sales.Unfinished()))}
 }
 
-func storefrontRows(v *View, p *rowPage) error {
-	f, err := getStorefront(v, Nothing{})
+func storefrontRows(pr *Presenter, p *rowPage) error {
+	f, err := getStorefront(pr, Nothing{})
 	if f.Open {
 		p.add(f)
 	}
 	return err
 }
 
-func (f StorefrontA) cells() []cell {
+func (f StorefrontResponse) cells() []cell {
 	return []cell{nameColumn.with(f.Name), forPrograms("address", f.Address), textColumn.with(f.Legal)}
 }
 
-func saleRows(v *View, p *rowPage) error {
+func saleRows(pr *Presenter, p *rowPage) error {
 	rank := func(x sale.Sale) int64 { return x.Number }
-	return addRows(p, v.State.Sales.Sales, rank, v.sale)
+	return addRows(p, pr.State.Sales.Sales, rank, pr.sale)
 }
 
 func (x Sale) cells() []cell {

@@ -35,26 +35,26 @@ type SaleAdjustment struct {
 }
 
 // saleAdjustments lists the corrections that say what they are for or followed the day of the hand-over, and their sum.
-func (v *View) saleAdjustments(x sale.Sale) (all []SaleAdjustment, sum int64) {
-	h, _ := v.State.Sales.HistoryOf(x.ID)
-	bill, _ := v.State.Sales.BillOf(x.ID)
+func (pr *Presenter) saleAdjustments(x sale.Sale) (all []SaleAdjustment, sum int64) {
+	h, _ := pr.State.Sales.HistoryOf(x.ID)
+	bill, _ := pr.State.Sales.BillOf(x.ID)
 	add := func(text *reason.Reason, n int64) {
 		sum += n
 		if n != 0 {
-			all = append(all, SaleAdjustment{heading(v.speaker, text), v.amount(n, x.Unit)})
+			all = append(all, SaleAdjustment{heading(pr.speaker, text), pr.amount(n, x.Unit)})
 		}
 	}
-	handed, rounding := report.HandOverDay(x, v.sellingZone()), int64(0)
+	handed, rounding := report.HandOverDay(x, pr.sellingZone()), int64(0)
 	for _, c := range h.Corrections {
 		switch day := c.Day.String(); {
 		case c.Line > 0:
-			add(reason.New("reply/corrected-line", day, v.saleLine(x.Lines[c.Line-1]).Name()), c.Amount(bill))
+			add(reason.New("reply/corrected-line", day, pr.saleLine(x.Lines[c.Line-1]).Name()), c.Amount(bill))
 		case c.Rated && c.Change > 0 && c.Rate == 0:
 			add(reason.New("reply/delivery"), c.Change)
 		case c.Rated && c.Change > 0:
-			add(reason.New("reply/delivery-rate", day, v.language.Number(category.Percent(c.Rate))), c.Change)
+			add(reason.New("reply/delivery-rate", day, pr.language.Number(category.Percent(c.Rate))), c.Change)
 		case c.Rated:
-			add(reason.New("reply/corrected-rate", day, v.language.Number(category.Percent(c.Rate))), c.Change)
+			add(reason.New("reply/corrected-rate", day, pr.language.Number(category.Percent(c.Rate))), c.Change)
 		case c.Coin > 0:
 			rounding += c.Change
 		case handed != 0 && c.Day > handed:
@@ -66,40 +66,40 @@ func (v *View) saleAdjustments(x sale.Sale) (all []SaleAdjustment, sum int64) {
 }
 
 // sellingZone returns the time zone in which sales are dated.
-func (v *View) sellingZone() *time.Location {
-	return desk.ZoneOf(v.State.People)
+func (pr *Presenter) sellingZone() *time.Location {
+	return desk.ZoneOf(pr.State.People)
 }
 
 // taxReceipt returns nil unless the goods were handed over while the co-op charged tax. The sale must be committed,
 // because its number can change until then.
-func (v *View) taxReceipt(now sale.Sale) *TaxReceipt {
-	x, _ := v.State.Sales.AsSold(now)
-	books, tax := report.BooksOf(&v.State.Acts, x.Unit), v.State.Invoices.Tax()
-	day := report.HandOverDay(x, v.sellingZone())
-	if len(tax.Rates) == 0 || day == 0 || day < tax.From || !v.State.Minuted.Sales.Sales.Has(x.ID) {
+func (pr *Presenter) taxReceipt(now sale.Sale) *TaxReceipt {
+	x, _ := pr.State.Sales.AsSold(now)
+	books, tax := report.BooksOf(&pr.State.Acts, x.Unit), pr.State.Invoices.Tax()
+	day := report.HandOverDay(x, pr.sellingZone())
+	if len(tax.Rates) == 0 || day == 0 || day < tax.From || !pr.State.Committed.Sales.Sales.Has(x.ID) {
 		return nil
 	}
-	setup, _ := getBillingSetup(v, Nothing{}) // it never fails
-	h, _ := v.State.Sales.HistoryOf(x.ID)
+	setup, _ := getBillingSetup(pr, Nothing{}) // it never fails
+	h, _ := pr.State.Sales.HistoryOf(x.ID)
 	was := h.Issuer // the settings only fill its gaps
 	setup.Name, setup.Address = cmp.Or(was.Name, setup.Name), cmp.Or(was.Address, setup.Address)
 	setup.TaxNumber, setup.Footer = cmp.Or(was.TaxNumber, setup.TaxNumber), cmp.Or(was.Footer, setup.Footer)
 	taxes, unrated := books.SaleTaxes(x)
 	r := &TaxReceipt{Number: "S-" + strconv.FormatInt(x.Number+1, 10), Day: day.String(), Seller: setup.InvoiceParty,
-		Taxes: taxedAmounts(v, taxes, x.Unit)}
-	add := func(line *reason.Reason) { r.Text = append(r.Text, heading(v.speaker, line)) }
+		Taxes: taxedAmounts(pr, taxes, x.Unit)}
+	add := func(line *reason.Reason) { r.Text = append(r.Text, heading(pr.speaker, line)) }
 	money := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: x.Unit} }
-	name := v.language.TaxName(tax.Name)
+	name := pr.language.TaxName(tax.Name)
 	for i, t := range taxes {
-		add(reason.New("reply/tax", name, v.language.Number(r.Taxes[i].Rate), money(t.Net), money(t.Tax)))
+		add(reason.New("reply/tax", name, pr.language.Number(r.Taxes[i].Rate), money(t.Net), money(t.Tax)))
 	}
 	if unrated != 0 {
-		r.Unrated = v.amount(unrated, x.Unit)
+		r.Unrated = pr.amount(unrated, x.Unit)
 		add(reason.New("reply/unrated", money(unrated)))
 	}
 	add(reason.New("reply/receipt", r.Number, r.Day))
 	if now.Status == sale.Cancelled {
-		cancelled := bank.DayOf(time.UnixMilli(now.Closed).In(v.sellingZone()))
+		cancelled := bank.DayOf(time.UnixMilli(now.Closed).In(pr.sellingZone()))
 		add(reason.New("reply/credited", cancelled.String(), money(x.Amount)))
 	}
 	r.Text = slices.AppendSeq(r.Text, strings.SplitSeq(strings.TrimSpace(setup.Name+"\n"+setup.Address), "\n"))
@@ -116,7 +116,7 @@ func (v *View) taxReceipt(now sale.Sale) *TaxReceipt {
 		}
 	}
 	var public PublicReceipt
-	replyWriter{View: v, zone: v.sellingZone()}.addSale(&public, now, nil)
+	replyWriter{Presenter: pr, zone: pr.sellingZone()}.addSale(&public, now, nil)
 	r.Payment = public.Payment
 	return r
 }

@@ -30,14 +30,14 @@ func TestInvoiceAndReportFollowNamedCorrections(t *testing.T) {
 	bo.confirmAll(ana)
 	nodetest.AwaitSame(h.ana, h.bo)
 	for _, basis := range []string{"invoice", "payment"} {
-		r := askBank(ana, api.TaxReportR, api.TaxReportQ{Until: "2099-12-31", Basis: basis})
+		r := askBank(ana, api.TaxReportRoute, api.TaxReportRequest{Until: "2099-12-31", Basis: basis})
 		ana.shows("0.50 0", r.Due, len(r.Unrated))
 	}
-	sold := askBank(ana, api.SaleR, api.IDQ{ID: x})
+	sold := askBank(ana, api.SaleRoute, api.IDRequest{ID: x})
 	ana.shows("[{10 5.00 0.50 5.50}] [0] 2", sold.Receipt.Taxes, sold.Receipt.Rates, len(sold.Adjustments), sold.Other)
 
 	h.do(h.ana, wish.CloseSale{Sale: x, Cancel: true})
-	r := askBank(ana, api.SaleR, api.IDQ{ID: x}).Receipt
+	r := askBank(ana, api.SaleRoute, api.IDRequest{ID: x}).Receipt
 	ana.shows("[{10 5.00 0.50 5.50}] true", r.Taxes, strings.Contains(strings.Join(r.Text, " "), "Credit note"))
 }
 
@@ -67,7 +67,7 @@ func TestPeriodWithOnlyARefundHasItsTax(t *testing.T) {
 	h.do(h.ana, wish.CloseSale{Sale: x, Cancel: true})
 	h.do(h.ana, wish.PaySale{Sale: x, Refund: true})
 	bo.confirmAll(ana)
-	ana.shows("-0.50", askBank(ana, api.TaxReportR, api.TaxReportQ{From: day, Until: day, Basis: "payment"}).Due)
+	ana.shows("-0.50", askBank(ana, api.TaxReportRoute, api.TaxReportRequest{From: day, Until: day, Basis: "payment"}).Due)
 }
 
 func TestOverpaymentCanPayTheNextSale(t *testing.T) {
@@ -75,7 +75,7 @@ func TestOverpaymentCanPayTheNextSale(t *testing.T) {
 	c.decide("outside:Till,cash")
 	k, first, next := bookkeeping{ana, bo}, c.do(c.ana, sellOne("oil")), c.do(c.ana, sellOne("oil"))
 	entry := func() string {
-		return askBank(ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"}).Posted[0].ID.String()
+		return askBank(ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"}).Posted[0].ID.String()
 	}
 	k.do(wish.PaySale{Sale: first, Amount: "8", Account: "Current"})
 	k.do(wish.CorrectBookEntry{Entry: entry(), Other: "suspense"})
@@ -106,7 +106,7 @@ func TestPaymentForACancelledSaleHasNoTax(t *testing.T) {
 	h.do(h.ana, wish.PaySale{Sale: x})
 	h.do(h.ana, wish.CloseSale{Sale: x, Cancel: true})
 	bo.confirmAll(ana)
-	ana.shows("0.00", askBank(ana, api.TaxReportR, api.TaxReportQ{Until: "2099-12-31"}).Due)
+	ana.shows("0.00", askBank(ana, api.TaxReportRoute, api.TaxReportRequest{Until: "2099-12-31"}).Due)
 }
 
 func TestDeliveryKeepsAPriceWithTaxExact(t *testing.T) {
@@ -132,7 +132,7 @@ func TestCancelledDayLeavesTheTaxOfAPrepayment(t *testing.T) {
 	bo.confirmAll(ana)
 	h.do(h.ana, wish.CancelOrder{Order: order})
 	h.do(h.ana, wish.EditCatalogueArticle{Supplier: "Mill", Article: "rye", CatalogueFields: wish.CatalogueFields{Tax: new("0")}})
-	ana.shows("0.15", askBank(ana, api.TaxReportR, api.TaxReportQ{From: "2020-12-01", Until: "2020-12-31"}).Due)
+	ana.shows("0.15", askBank(ana, api.TaxReportRoute, api.TaxReportRequest{From: "2020-12-01", Until: "2020-12-31"}).Due)
 }
 
 func TestMistakenPaymentAfterARefundHasNoTax(t *testing.T) {
@@ -142,17 +142,17 @@ func TestMistakenPaymentAfterARefundHasNoTax(t *testing.T) {
 	h.do(h.ana, wish.SetTax{Rates: []string{"10"}, From: "2020-01-01"})
 	x := h.do(h.ana, sellOne("Rye"))
 	h.do(h.ana, wish.RepriceSale{Sale: x, Amount: "7", For: "10%"})
-	for _, w := range []wish.Wish{
+	for _, cmd := range []wish.Command{
 		wish.PaySale{Sale: x, Date: h.ana.Now().AddDate(0, 0, -2).Format("2006-01-02")},
 		wish.CloseSale{Sale: x, Cancel: true}, wish.PaySale{Sale: x, Refund: true}, wish.PaySale{Sale: x, Amount: "7"},
 	} {
-		h.do(h.ana, w)
-		if _, paid := w.(wish.PaySale); paid {
+		h.do(h.ana, cmd)
+		if _, paid := cmd.(wish.PaySale); paid {
 			bo.confirmAll(ana)
 			nodetest.AwaitSame(h.ana, h.bo)
 		}
 	}
-	ana.shows("0.00", askBank(ana, api.TaxReportR, api.TaxReportQ{Until: "2099-12-31"}).Due)
+	ana.shows("0.00", askBank(ana, api.TaxReportRoute, api.TaxReportRequest{Until: "2099-12-31"}).Due)
 }
 
 func TestRefundOfAMembersGoodsLowersTheirRate(t *testing.T) {
@@ -169,7 +169,7 @@ func TestRefundOfAMembersGoodsLowersTheirRate(t *testing.T) {
 	k.do(wish.DeliverOrder{Order: id})
 	k.do(wish.SettleOrder{Order: id})
 	report := func() []any {
-		r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2020-01-01", Until: "2099-12-31"})
+		r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2020-01-01", Until: "2099-12-31"})
 		return []any{r.Due, len(r.Unrated)}
 	}
 	k.wantBilled("before", report(), "[0.40 0]")
@@ -202,8 +202,8 @@ func TestShortBakeLeavesTheTaxOfAnEarlierPayment(t *testing.T) {
 	k.do(wish.PaySale{Sale: cafe, Account: "Current", Refund: true})
 	k.countersign()
 	for _, basis := range []string{"invoice", "payment"} {
-		filed := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2020-01-01", Until: "2020-03-31", Basis: basis})
-		later := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2020-04-01", Until: "2099-12-31", Basis: basis})
+		filed := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2020-01-01", Until: "2020-03-31", Basis: basis})
+		later := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2020-04-01", Until: "2099-12-31", Basis: basis})
 		k.wantBilled("by "+basis, []string{filed.Due, later.Due}, "[4.00 -3.00]")
 	}
 }

@@ -20,9 +20,9 @@ import (
 
 type sellers struct{ ana, bo *nodetest.House }
 
-func (c sellers) do(by *nodetest.House, w wish.Wish) string {
+func (c sellers) do(by *nodetest.House, cmd wish.Command) string {
 	defer nodetest.AwaitSame(c.ana, c.bo)
-	return by.Does(w).String()
+	return by.Does(cmd).String()
 }
 
 func (c sellers) decide(effect string) {
@@ -51,7 +51,9 @@ func (b banker) shows(want string, got ...any) {
 	}
 }
 
-func (b banker) sale(id string) api.SaleA { return askBank(b, api.SaleR, api.IDQ{ID: id}) }
+func (b banker) sale(id string) api.SaleResponse {
+	return askBank(b, api.SaleRoute, api.IDRequest{ID: id})
+}
 
 func TestSalesAreImported(t *testing.T) {
 	tier.Long(t)
@@ -75,7 +77,7 @@ func TestSalesAreImported(t *testing.T) {
 	bo.confirmAll(ana)
 	ana.shows("refund paid true", ana.sale(refs[0]).Payment, ana.sale(refs[1]).Payment, ana.hasTask(desk.TaskRefundSale))
 	stored := func() bool {
-		return nodetest.Ask(c.ana, func(*desk.Desk) bool {
+		return nodetest.Ask(c.ana, func(*desk.View) bool {
 			m, _ := c.ana.BankMemory()
 			return strings.Contains(fmt.Sprint(m), "Quill") || strings.Contains(fmt.Sprint(m), senderIBAN)
 		})
@@ -86,12 +88,12 @@ func TestSalesAreImported(t *testing.T) {
 
 	ana.importStatement(bo, row(6, "4.00", "oil"), "unmatched suspense")
 	ana.shows("true", stored())
-	entry := askBank(ana, api.BankEntriesR, api.BankEntriesQ{}).Waiting[0].ID.String()
+	entry := askBank(ana, api.BankEntriesRoute, api.BankEntriesRequest{}).Waiting[0].ID.String()
 	c.do(c.ana, wish.AssignBankEntry{Entry: entry, Other: refs[2]})
 	bo.confirmAll(ana)
-	ana.shows("false []", stored(), askBank(ana, api.SalesR, api.SalesQ{Unpaid: true}).Sales)
+	ana.shows("false []", stored(), askBank(ana, api.SalesRoute, api.SalesRequest{Unpaid: true}).Sales)
 	ana.importStatement(bo, row(6, "4.00", "oil"), "known treasury")
-	ana.shows("[{category/sales Sales 12.00}]", askBank(ana, api.ReportR, api.ReportQ{Unit: "euro"}).Income.Lines)
+	ana.shows("[{category/sales Sales 12.00}]", askBank(ana, api.ReportRoute, api.ReportRequest{Unit: "euro"}).Income.Lines)
 }
 
 func TestSoldBookingReachesAccounts(t *testing.T) {
@@ -102,7 +104,7 @@ func TestSoldBookingReachesAccounts(t *testing.T) {
 	c.decide("levy:Fee,trade,10% euro")
 	repair := c.do(c.bo, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Repair"), Price: new("10 euro/hour")}})
 	c.do(c.bo, wish.SetStock{Listing: repair, Mode: "bookable"})
-	mine := func() []api.Product { return askBank(bo, api.ProductsR, api.ProductsQ{Mine: true}).Products }
+	mine := func() []api.Product { return askBank(bo, api.ProductsRoute, api.ProductsRequest{Mine: true}).Products }
 	bo.shows("[]", mine())
 	c.do(c.bo, wish.PublishListings{Listings: []string{repair}})
 	from := c.bo.Now().Add(48 * time.Hour).Truncate(time.Hour)
@@ -111,7 +113,7 @@ func TestSoldBookingReachesAccounts(t *testing.T) {
 	free := mine()[0].Free
 	bo.shows("20.00 true true", bo.sale(id).Amount, free[0].Until.Equal(from), free[1].From.Equal(item.Until))
 	for _, listing := range []string{"", repair} {
-		month := askBank(bo, api.CalendarR, api.CalendarQ{Listing: listing, Month: from.Local().Format(api.MonthLayout)})
+		month := askBank(bo, api.CalendarRoute, api.CalendarRequest{Listing: listing, Month: from.Local().Format(api.MonthLayout)})
 		bo.shows("0 1", len(month.Bookings), len(month.Sales))
 	}
 	c.do(c.ana, wish.PaySale{Sale: id})
@@ -119,7 +121,7 @@ func TestSoldBookingReachesAccounts(t *testing.T) {
 		t.Errorf("entering the payment twice: %v", err)
 	}
 	bo.confirmAll(ana)
-	report := askBank(ana, api.ReportR, api.ReportQ{Unit: "euro"})
+	report := askBank(ana, api.ReportRoute, api.ReportRequest{Unit: "euro"})
 	bo.shows("paid 2.00 18.00", bo.sale(id).Payment, report.Income.Total, report.Liabilities.Closing)
 	c.do(c.bo, wish.CloseListing{ID: repair})
 	bo.shows("[]", mine())
@@ -134,11 +136,11 @@ func TestSalesArePacked(t *testing.T) {
 	c.do(c.ana, wish.ImportCatalogue{SupplierFile: list})
 	order := c.do(c.ana, wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Flour"})
 	c.decide("storefront:supplier=Mill")
-	first := askBank(ana, api.ProductsR, api.ProductsQ{Page: api.Page{Limit: 1}})
-	rest := askBank(ana, api.ProductsR, api.ProductsQ{Page: api.Page{After: first.Next}})
+	first := askBank(ana, api.ProductsRoute, api.ProductsRequest{Page: api.Page{Limit: 1}})
+	rest := askBank(ana, api.ProductsRoute, api.ProductsRequest{Page: api.Page{After: first.Next}})
 	ana.shows("Oil Rye", first.Products[0].Title, rest.Products[0].Title)
 	x := ana.sale(c.do(c.ana, sellOne("Rye")))
-	o := askBank(ana, api.OrderR, api.OrderQ{ID: order, Members: true})
+	o := askBank(ana, api.OrderRoute, api.OrderRequest{ID: order, Members: true})
 	ana.shows(x.Reference+" 1 0 0", o.Sales[0].Reference, o.Articles[0].Customers, o.Articles[0].Surplus, len(x.Warnings))
 	c.do(c.ana, wish.CancelOrder{Order: order})
 	ana.shows("cancelled 0.00", ana.sale(x.Reference).Status, ana.sale(x.Reference).Due)
@@ -155,10 +157,10 @@ func TestStorefrontSettingsFollowDecision(t *testing.T) {
 	}
 	c.do(c.ana, wish.EditStorefront{Colour: new("#2F6B3C"), Logo: new(logo.Bytes())})
 	c.decide("storefront:off")
-	ana.shows("[]", askBank(ana, api.ProductsR, api.ProductsQ{}).Products)
+	ana.shows("[]", askBank(ana, api.ProductsRoute, api.ProductsRequest{}).Products)
 	c.decide("storefront")
 	c.decide("storefront:host=Bo,totals=yes")
-	f := askBank(ana, api.StorefrontR, api.Nothing{})
+	f := askBank(ana, api.StorefrontRoute, api.Nothing{})
 	size, err := png.DecodeConfig(bytes.NewReader(f.Logo))
 	ana.shows("Oil, bread and more https://shop.example.org #2f6b3c Bo true true 320 <nil>",
 		f.Name, f.Address, f.Colour, f.Host.Name, f.Shelf, f.About, size.Width, err)

@@ -27,9 +27,9 @@ type sealedCount struct {
 	Count   int    `json:"count"`
 }
 
-func sealedCounts(v *View, p *rowPage) error {
+func sealedCounts(pr *Presenter, p *rowPage) error {
 	counts := map[string]int{}
-	for _, t := range v.State.Sealed.All() {
+	for _, t := range pr.State.Sealed.All() {
 		counts[text.Line(t.Header.Purpose)]++
 	}
 	for _, purpose := range slices.Sorted(maps.Keys(counts)) {

@@ -14,10 +14,10 @@ type (
 	// SecretPoll is the progress of a poll whose ballots are encrypted.
 	SecretPoll struct {
 		// unsupported, preparing, voting, counting, counted, or uncounted if it ended without being decrypted
-		Stage    string `json:"stage"`
-		Progress *Said  `json:"progress"`          // the stage in words
-		Awaited  []Who  `json:"awaited,omitempty"` // the trustees from whom its key or its count lacks a record
-		Warning  *Said  `json:"warning,omitempty"` // names the trustees who sent a false share
+		Stage    string     `json:"stage"`
+		Progress *Localized `json:"progress"`          // the stage in words
+		Awaited  []Who      `json:"awaited,omitempty"` // the trustees from whom its key or its count lacks a record
+		Warning  *Localized `json:"warning,omitempty"` // names the trustees who sent a false share
 		// in a counted score poll, how often each option got each score from 0 upwards
 		Scores [][]int `json:"scores,omitempty"`
 
@@ -37,38 +37,38 @@ type (
 		Code   string     `json:"code,omitempty"`   // the tracking code
 		Device *Seat      `json:"device,omitempty"` // the device that cast it
 		// unsent until another device is known to hold it, then pending, confirmed, and counted or uncounted
-		Status   string `json:"status,omitempty"`
-		Sentence *Said  `json:"sentence,omitempty"` // the status in words
+		Status   string     `json:"status,omitempty"`
+		Sentence *Localized `json:"sentence,omitempty"` // the status in words
 	}
 
-	// TrusteesA describes the devices that hold the keys for secret ballots.
-	TrusteesA struct {
-		Trustees  []Seat `json:"trustees"`
-		ReadyKeys int    `json:"ready_keys"`
-		Awaited   []Who  `json:"awaited,omitempty"` // whose computers the next keys wait for
-		Blamed    []Who  `json:"blamed,omitempty"`  // whose computers have spoiled a key
-		Warning   *Said  `json:"warning,omitempty"` // why a new secret poll might have to wait
+	// TrusteesResponse describes the devices that hold the keys for secret ballots.
+	TrusteesResponse struct {
+		Trustees  []Seat     `json:"trustees"`
+		ReadyKeys int        `json:"ready_keys"`
+		Awaited   []Who      `json:"awaited,omitempty"` // whose computers the next keys wait for
+		Blamed    []Who      `json:"blamed,omitempty"`  // whose computers have spoiled a key
+		Warning   *Localized `json:"warning,omitempty"` // why a new secret poll might have to wait
 	}
 )
 
-func getTrustees(v *View, _ Nothing) (TrusteesA, error) {
-	s := v.State.Proposals
-	return TrusteesA{
-		Trustees: v.seats(s.Trustees().Devices), ReadyKeys: s.ReadyKeys(), Warning: v.localize(v.KeyWarning()),
-		Awaited: deviceOwners(v, s.AwaitedTrustees()), Blamed: deviceOwners(v, v.BlamedTrustees()),
+func getTrustees(pr *Presenter, _ Nothing) (TrusteesResponse, error) {
+	s := pr.State.Proposals
+	return TrusteesResponse{
+		Trustees: pr.seats(s.Trustees().Devices), ReadyKeys: s.ReadyKeys(), Warning: pr.localize(pr.KeyWarning()),
+		Awaited: deviceOwners(pr, s.AwaitedTrustees()), Blamed: deviceOwners(pr, pr.BlamedTrustees()),
 	}, nil
 }
 
-func deviceOwners(v *View, devices []record.Key) (all []Who) {
+func deviceOwners(pr *Presenter, devices []record.Key) (all []Who) {
 	for _, device := range devices {
-		all = append(all, v.seat(device).Member)
+		all = append(all, pr.seat(device).Member)
 	}
 	return all
 }
 
 // isSealed reports whether a poll's totals are encrypted.
-func (v *View) isSealed(poll proposal.Poll) bool {
-	return poll.Encrypted() && !v.State.Proposals.SecrecyOf(poll.ID).Decrypted()
+func (pr *Presenter) isSealed(poll proposal.Poll) bool {
+	return poll.Encrypted() && !pr.State.Proposals.SecrecyOf(poll.ID).Decrypted()
 }
 
 // methodOf is [proposal.Poll.Method] with a summary that does not promise an early result of a secret poll.
@@ -81,17 +81,17 @@ func methodOf(p proposal.Proposal, poll proposal.Poll) tally.Method {
 }
 
 // fillSecrecy adds the progress of an encrypted poll. Until it is decrypted, its result has only the turnout.
-func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Poll) {
-	s := v.State.Proposals
+func (pr *Presenter) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Poll) {
+	s := pr.State.Proposals
 	x := s.SecrecyOf(p.ID)
-	stage, progress := secretStage(v, p, poll)
-	out.Secret = &SecretPoll{Stage: stage, Progress: v.localize(progress)}
-	out.Secret.Awaited, out.Over = deviceOwners(v, s.AwaitedShares(p.ID)), out.Over && s.Unclosed(p.ID)
+	stage, progress := secretStage(pr, p, poll)
+	out.Secret = &SecretPoll{Stage: stage, Progress: pr.localize(progress)}
+	out.Secret.Awaited, out.Over = deviceOwners(pr, s.AwaitedShares(p.ID)), out.Over && s.Unclosed(p.ID)
 	if stage == "preparing" && idOf(x.Key) == nil {
-		out.Secret.Awaited = deviceOwners(v, s.AwaitedTrustees())
+		out.Secret.Awaited = deviceOwners(pr, s.AwaitedTrustees())
 	}
 	if len(x.False) > 0 {
-		out.Secret.Warning = v.localize(reason.New("secret/false-share", x.False))
+		out.Secret.Warning = pr.localize(reason.New("secret/false-share", x.False))
 	}
 	if poll.Type == tally.TypeScore {
 		out.Secret.Scores = x.Totals
@@ -99,7 +99,7 @@ func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Pol
 	if x.Decrypted() {
 		return
 	}
-	r, c := out.Result, v.currentCount(p).First // a proxy's ballot is a separate one, so it has been cast
+	r, c := out.Result, pr.currentCount(p).First // a proxy's ballot is a separate one, so it has been cast
 	for i := range r.Options {
 		r.Options[i].Place = 0
 	}
@@ -117,8 +117,8 @@ func (s *SecretPoll) NotStarted() bool {
 }
 
 // secretStage returns the [SecretPoll.Stage] of an encrypted poll, and its wording.
-func secretStage(v *View, p proposal.Proposal, poll proposal.Poll) (stage string, progress *reason.Reason) {
-	s := v.State.Proposals
+func secretStage(pr *Presenter, p proposal.Proposal, poll proposal.Poll) (stage string, progress *reason.Reason) {
+	s := pr.State.Proposals
 	x := s.SecrecyOf(p.ID)
 	key, hasKey := s.Ceremonies.Get(x.Key)
 	switch awaited, missing := s.AwaitedShares(p.ID), key.Threshold()-len(x.Shares); {
@@ -147,19 +147,19 @@ func secretStage(v *View, p proposal.Proposal, poll proposal.Poll) (stage string
 	case !x.Supported:
 		return "unsupported", reason.New("secrecy/unsupported")
 	case !hasKey:
-		return "preparing", reason.New("secrecy/no-key", cmp.Or(v.KeyWarning(), reason.New("secret/no-key")))
-	case v.Coop.CheckSecretVoting(p.ID) != nil && s.Items.Has(p.ID) && s.CheckCountable(v.State.People, p) == nil:
+		return "preparing", reason.New("secrecy/no-key", cmp.Or(pr.KeyWarning(), reason.New("secret/no-key")))
+	case pr.Coop.CheckSecretVoting(p.ID) != nil && s.Items.Has(p.ID) && s.CheckCountable(pr.State.People, p) == nil:
 		return "preparing", reason.New("secrecy/pending-in-hall")
-	case v.Coop.CheckSecretVoting(p.ID) != nil:
+	case pr.Coop.CheckSecretVoting(p.ID) != nil:
 		return "preparing", reason.New("secrecy/pending")
 	}
 	return "voting", reason.New("secrecy/voting", poll.LeastSecretTurnout())
 }
 
 // fillOwnSecrecy adds what the user can do in an encrypted poll, and the ballots that concern them.
-func (v *View) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
-	s, me := v.State.Proposals, v.Me.ID
-	out.MaySupport, out.EndsNominations = s.CheckSupporter(v.State.People, p, v.Me) == nil, s.TakesNominations(p)
+func (pr *Presenter) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
+	s, me := pr.State.Proposals, pr.Me.ID
+	out.MaySupport, out.EndsNominations = s.CheckSupporter(pr.State.People, p, pr.Me) == nil, s.TakesNominations(p)
 	if !slices.Contains(p.Voters, me) {
 		return
 	}
@@ -173,7 +173,7 @@ func (v *View) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
 	}
 	g, _ := s.Grants.Get(me)
 	if s.Unclosed(p.ID) {
-		grantors = v.Represented(p)
+		grantors = pr.Represented(p)
 		if g.Covers(poll) {
 			holder = g.Holder
 		}
@@ -182,17 +182,17 @@ func (v *View) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
 	if !voted {
 		own, _ = s.ProxyBallot(poll, me, holder)
 	}
-	out.Ballots = []SecretBallot{secretBallot(v, p, me, own.ID)}
+	out.Ballots = []SecretBallot{secretBallot(pr, p, me, own.ID)}
 	for _, grantor := range grantors {
 		vote, _ := s.ProxyBallot(poll, grantor, me)
-		out.Ballots = append(out.Ballots, secretBallot(v, p, grantor, vote.ID))
+		out.Ballots = append(out.Ballots, secretBallot(pr, p, grantor, vote.ID))
 	}
 }
 
 // secretBallot describes the ballot with an ID, which is zero if the voter has none.
-func secretBallot(v *View, p proposal.Proposal, voter, id record.ID) SecretBallot {
-	s := v.State.Proposals
-	out := SecretBallot{Voter: v.who(voter), MayCast: v.CheckSecretBallot(p, voter) == nil}
+func secretBallot(pr *Presenter, p proposal.Proposal, voter, id record.ID) SecretBallot {
+	s := pr.State.Proposals
+	out := SecretBallot{Voter: pr.who(voter), MayCast: pr.CheckSecretBallot(p, voter) == nil}
 	b, cast := s.SealedBallots.Get(id)
 	if !cast {
 		return out
@@ -205,12 +205,12 @@ func secretBallot(v *View, p proposal.Proposal, voter, id record.ID) SecretBallo
 		status, said = "counted", reason.New("tracking/counted")
 	case p.Status != proposal.StatusOpen || (!inSum && !s.Unclosed(p.ID)):
 		status, said = "uncounted", reason.New("tracking/uncounted")
-	case slices.Contains(v.Kept(), id):
+	case slices.Contains(pr.Kept(), id):
 		status, said = "unsent", reason.New("tracking/unsent")
-	case !v.State.Minuted.Proposals.SealedBallots.Has(id):
+	case !pr.State.Committed.Proposals.SealedBallots.Has(id):
 		status, said = "pending", reason.New("tracking/pending")
 	}
-	out.Record, out.Code, out.Device = &id, b.TrackingCode(), new(v.seat(b.Device))
-	out.Status, out.Sentence = status, v.localize(said)
+	out.Record, out.Code, out.Device = &id, b.TrackingCode(), new(pr.seat(b.Device))
+	out.Status, out.Sentence = status, pr.localize(said)
 	return out
 }

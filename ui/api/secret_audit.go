@@ -27,49 +27,49 @@ type (
 		Voter  Who       `json:"voter"`
 		Record record.ID `json:"record"`
 	}
-	// BeleniosA is a tar file with which belenios-tool can recount a secret poll.
-	BeleniosA struct {
+	// BeleniosResponse is a tar file with which belenios-tool can recount a secret poll.
+	BeleniosResponse struct {
 		Archive []byte `json:"archive"`
 	}
 )
 
 // auditSecret returns nil unless the poll has a key and is counted with it.
-func (v *View) auditSecret(poll record.ID) *SecretAudit {
-	s := v.State.Proposals
+func (pr *Presenter) auditSecret(poll record.ID) *SecretAudit {
+	s := pr.State.Proposals
 	x := s.SecrecyOf(poll)
 	key, ok := s.Ceremonies.Get(x.Key)
 	if !ok || !s.PollOf(poll).Encrypted() {
 		return nil
 	}
 	out := &SecretAudit{
-		Trustees: deviceOwners(v, key.Trustees), Threshold: key.Threshold(), Totals: x.Totals,
-		DecryptedBy: []Who{}, FalseShares: nonNil(deviceOwners(v, x.False)), Ballots: []TrackedBallot{},
+		Trustees: deviceOwners(pr, key.Trustees), Threshold: key.Threshold(), Totals: x.Totals,
+		DecryptedBy: []Who{}, FalseShares: nonNil(deviceOwners(pr, x.False)), Ballots: []TrackedBallot{},
 	}
 	for _, share := range x.Shares {
-		out.DecryptedBy = append(out.DecryptedBy, v.seat(share.Device).Member)
+		out.DecryptedBy = append(out.DecryptedBy, pr.seat(share.Device).Member)
 	}
 	for _, id := range x.Counted {
 		b, _ := s.SealedBallots.Get(id)
-		_, voter := proposal.SecretBallotFor(v.recordBody(id))
-		out.Ballots = append(out.Ballots, TrackedBallot{b.TrackingCode(), v.who(voter), id})
+		_, voter := proposal.SecretBallotFor(pr.recordBody(id))
+		out.Ballots = append(out.Ballots, TrackedBallot{b.TrackingCode(), pr.who(voter), id})
 	}
 	slices.SortFunc(out.Ballots, func(a, b TrackedBallot) int { return strings.Compare(a.Code, b.Code) })
 	return out
 }
 
 // recordBody returns the body of a record, or nil if there is no such record.
-func (v *View) recordBody(id record.ID) []byte {
-	if ref, ok := v.Coop.History().Find(id); ok {
-		return v.Load(ref).Body
+func (pr *Presenter) recordBody(id record.ID) []byte {
+	if ref, ok := pr.Coop.History().Find(id); ok {
+		return pr.Load(ref).Body
 	}
 	return nil
 }
 
-func getBelenios(v *View, q IDQ) (BeleniosA, error) {
-	p, err := desk.FindProposal(v.State, q.ID)
+func getBelenios(pr *Presenter, q IDRequest) (BeleniosResponse, error) {
+	p, err := desk.FindProposal(pr.State, q.ID)
 	if err != nil {
-		return BeleniosA{}, err
+		return BeleniosResponse{}, err
 	}
-	archive, err := v.State.Proposals.ExportForBelenios(p.ID, v.recordBody)
-	return BeleniosA{archive}, err
+	archive, err := pr.State.Proposals.ExportForBelenios(p.ID, pr.recordBody)
+	return BeleniosResponse{archive}, err
 }

@@ -23,13 +23,13 @@ func TestSecretTurnoutIncludesProxiesBeforeTheClose(t *testing.T) {
 	id := ana.Does(wish.OpenProposal{Title: "Van", Secret: true})
 	nodetest.AwaitSame(all...)
 	bo.Does(wish.SupportProposal{Proposal: id.String()})
-	bo.Await("the key", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.CheckSecretVoting(id) == nil })
+	bo.Await("the key", func(v *desk.View) bool { return v.State.Committed.Proposals.CheckSecretVoting(id) == nil })
 	bo.Does(wish.VoteByProxy{Proposal: id.String(), Grantor: "Chi", Choices: []string{string(proposal.No)}})
 
 	var p api.Proposal
 	var err error
-	unread := bo.Read(t.Context(), func(d *desk.Desk) {
-		p, err = api.ProposalR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: id.String()})
+	unread := bo.Read(t.Context(), func(v *desk.View) {
+		p, err = api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id.String()})
 	})
 	if unread != nil || err != nil {
 		t.Fatal(unread, err)

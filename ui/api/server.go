@@ -1,15 +1,15 @@
 // Package api is a node's local interface: JSON over HTTP on a Unix socket that
 // only the node's owner can open, and a Go client for it.
 //
-// Queries are declared as [Route] values and commands ("wishes") in [Wanted].
+// Queries are declared as [Route] values and commands ("wishes") in [Commands].
 // The server and the [Client] share these declarations, so the compiler checks
-// that they agree. [New] serves them; [Ask] and [Client.Do] call them. Every
+// that they agree. [New] serves them; [Call] and [Client.Do] call them. Every
 // response is an object whose field "v" holds [Version], and every failure is an
 // [Error]. A response describes one moment, and long lists are paged.
 //
 // A suffix gives the role of a name. R marks a route, Q the type of its query (the
-// request), and A the type of its answer (the response). For example, [ListingsR]
-// takes a [ListingsQ] and returns a [ListingsA].
+// request), and A the type of its answer (the response). For example, [ListingsRoute]
+// takes a [ListingsRequest] and returns a [ListingsResponse].
 package api
 
 import (
@@ -42,7 +42,7 @@ const Version = 2
 // maxRequestBytes limits a request body. It allows for a 15 MB file in base64.
 const maxRequestBytes = 21 << 20
 
-// maxPhotoRequestBytes is the limit for [AddPhotoR].
+// maxPhotoRequestBytes is the limit for [AddPhotoRoute].
 const maxPhotoRequestBytes = node.MaxPictureBytes/3*4 + 1<<10
 
 // Server serves the API of one node. See [New].
@@ -74,8 +74,8 @@ type Process struct {
 	// process has no network.
 	SetRelay func(on bool) error
 
-	// Letterbox is nil if the process has no network, and on a phone.
-	Letterbox Letterbox
+	// SharedFolder is nil if the process has no network, and on a phone.
+	SharedFolder SharedFolder
 
 	// Hosting is nil if the process has no network, and on a phone.
 	Hosting Hosting
@@ -84,10 +84,10 @@ type Process struct {
 	SyncNetwork func(context.Context) error
 	// ReadNetwork calls read for each data folder on this computer that has the network of a name and a member. It is
 	// nil on a phone.
-	ReadNetwork func(ctx context.Context, name string, member record.ID, read func(*desk.Desk)) error
+	ReadNetwork func(ctx context.Context, name string, member record.ID, read func(*desk.View)) error
 
 	// ForPages makes messages leave out the figures that the user's pages hide.
-	// See [desk.Desk.ForPages].
+	// See [desk.View.ForPages].
 	ForPages bool
 }
 
@@ -107,7 +107,7 @@ func (s *Server) handler() http.Handler {
 	for _, r := range s.routes() {
 		handlers[endpoint{r.method, Base + r.path}] = r.handler
 	}
-	for _, w := range Wanted {
+	for _, w := range Commands {
 		handlers[endpoint{http.MethodPost, Base + "do/" + w.Name}] = s.commandHandler(w)
 	}
 	m := http.NewServeMux() // cleans paths
@@ -168,15 +168,15 @@ func untyped[Q, A any](r Route[Q, A]) untypedRoute {
 // node's event loop.
 //
 //go:noinline
-func serveQuery(r untypedRoute, read func(v *View, q any) (any, error)) func(*Server) handlerEntry {
+func serveQuery(r untypedRoute, read func(pr *Presenter, q any) (any, error)) func(*Server) handlerEntry {
 	return serveCall(r, func(s *Server, ctx context.Context, q any) (out any, err error) {
-		asked := s.node.Read(ctx, func(d *desk.Desk) {
-			var v *View
-			if v, err = s.viewOf(d).ViewFor(node.Behalf(ctx)); err == nil {
-				out, err = read(v, q)
+		asked := s.node.Read(ctx, func(v *desk.View) {
+			var pr *Presenter
+			if pr, err = s.presenterOf(v).OnBehalfOfOwner(node.Behalf(ctx)); err == nil {
+				out, err = read(pr, q)
 			}
 			if err != nil {
-				err = v.Error(err)
+				err = pr.Error(err)
 			}
 		})
 		return out, cmp.Or(err, asked)
@@ -244,7 +244,7 @@ const RecordsHeader = "Coop-Records"
 // that, the connection is aborted, so the client cannot mistake a truncated file
 // for a complete one.
 func serveDownload[Q any](
-	s *Server, r Given[Q], f func(ctx context.Context, q Q, to io.Writer, begin func(records int)) error,
+	s *Server, r Download[Q], f func(ctx context.Context, q Q, to io.Writer, begin func(records int)) error,
 ) handlerEntry {
 	var question Q
 	return handlerEntry{http.MethodGet, r.Path, r.Does, question, nil, false, true,
@@ -272,7 +272,7 @@ func serveDownload[Q any](
 }
 
 // serveUpload serves an upload, with its parameters in the URL query.
-func serveUpload[Q, A any](s *Server, r Taken[Q, A], f func(context.Context, Q, io.Reader) (A, error)) handlerEntry {
+func serveUpload[Q, A any](s *Server, r Upload[Q, A], f func(context.Context, Q, io.Reader) (A, error)) handlerEntry {
 	var question Q
 	var answer A
 	return handlerEntry{http.MethodPost, r.Path, r.Does, question, answer, false, true,
@@ -314,7 +314,7 @@ func (s *Server) decodeRequest(w http.ResponseWriter, r *http.Request, acts bool
 // readBody reads a request body up to its limit.
 func readBody(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	limit := int64(maxRequestBytes)
-	if r.URL.Path == Base+AddPhotoR.Path {
+	if r.URL.Path == Base+AddPhotoRoute.Path {
 		limit = maxPhotoRequestBytes
 	}
 	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
@@ -324,9 +324,9 @@ func readBody(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	return b, nil
 }
 
-// commandHandler serves a command and responds with a [Made]. With ?try=1 it only
+// commandHandler serves a command and responds with a [CommandResult]. With ?try=1 it only
 // validates the command: nothing is signed, and success is an empty response.
-func (s *Server) commandHandler(row Wish) http.Handler {
+func (s *Server) commandHandler(row CommandSpec) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		b, err := readBody(w, r)
 		if err != nil {
@@ -341,7 +341,7 @@ func (s *Server) commandHandler(row Wish) http.Handler {
 		case err != nil:
 			s.respond(w, nil, err)
 		case r.URL.Query().Get("try") != "":
-			s.respond(w, Made{}, s.node.Try(r.Context(), wanted))
+			s.respond(w, CommandResult{}, s.node.Try(r.Context(), wanted))
 		default:
 			out, err := s.do(r.Context(), wanted)
 			s.respond(w, out, err)
@@ -351,22 +351,22 @@ func (s *Server) commandHandler(row Wish) http.Handler {
 
 // do executes a command and describes the result in the same pass through the
 // node's event loop, so no other change can come between them.
-func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
+func (s *Server) do(ctx context.Context, cmd wish.Command) (out CommandResult, err error) {
 	var said error
-	doubts := s.doubtsBefore(ctx, w)
-	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
-		v := s.viewOf(d)
+	doubts := s.doubtsBefore(ctx, cmd)
+	_, err = s.node.Do(ctx, cmd, func(v *desk.View, ids []record.ID, refused error) {
+		pr := s.presenterOf(v)
 		if refused != nil {
-			said = v.Error(refused)
+			said = pr.Error(refused)
 		} else {
-			out = v.describeResult(ids)
-			v.warnOfRounding(w, &out)
-			warnOfSale(v, w, &out)
-			warnOfKeys(v, w, &out)
-			out.Warnings = append(out.Warnings, v.tableWarnings(w)...)
-			warnOfDays(v, doubts, &out)
-			if doubt := v.doubtIntent(w); doubt != nil {
-				out.Warnings = append(out.Warnings, v.localize(doubt))
+			out = pr.describeResult(ids)
+			pr.warnOfRounding(cmd, &out)
+			warnOfSale(pr, cmd, &out)
+			warnOfKeys(pr, cmd, &out)
+			out.Warnings = append(out.Warnings, pr.tableWarnings(cmd)...)
+			warnOfDays(pr, doubts, &out)
+			if doubt := pr.doubtIntent(cmd); doubt != nil {
+				out.Warnings = append(out.Warnings, pr.localize(doubt))
 			}
 		}
 	})
@@ -435,67 +435,67 @@ func (s *Server) speaker() (out words.Speaker) {
 	if s.node == nil {
 		return out
 	}
-	_ = s.node.Read(context.Background(), func(d *desk.Desk) {
-		if d.State != nil {
-			out = s.viewOf(d).speaker
+	_ = s.node.Read(context.Background(), func(v *desk.View) {
+		if v.State != nil {
+			out = s.presenterOf(v).speaker
 		}
 	})
 	return out
 }
 
 // describeResult describes the result of a command that wrote the given records.
-func (v *View) describeResult(ids []record.ID) Made {
-	out := Made{IDs: ids, ShutOut: localizeReason(v.speaker, v.ShutOut)}
+func (pr *Presenter) describeResult(ids []record.ID) CommandResult {
+	out := CommandResult{IDs: ids, ShutOut: localizeReason(pr.speaker, pr.ShutOut)}
 	if len(ids) == 0 {
 		return out
 	}
 	for i, id := range ids {
-		t, _ := v.State.Sealed.Get(id)
-		afterItem := v.State.Proposals.Proposals.Has(out.ID) || v.State.Texts.Has(out.ID)
+		t, _ := pr.State.Sealed.Get(id)
+		afterItem := pr.State.Proposals.Proposals.Has(out.ID) || pr.State.Texts.Has(out.ID)
 		switch {
 		case t.Header.Purpose == sealed.Message && i > 0:
 			out.PrivateNotes++ // it follows the step that is the result
-		case afterItem && v.State.Comments.Has(id): // it links the result to a discussion
+		case afterItem && pr.State.Comments.Has(id): // it links the result to a discussion
 		default:
 			out.ID = id
 		}
 	}
-	out.Waits = v.pendingReason(out.ID)
-	if ref, held := v.Coop.History().Find(out.ID); held && v.Load(ref).Kind == member.KindDevicelessChange {
+	out.Waits = pr.pendingReason(out.ID)
+	if ref, held := pr.Coop.History().Find(out.ID); held && pr.Load(ref).Kind == member.KindDevicelessChange {
 		out.ID = ids[0] // a link follows the admission that is the result
 	}
-	if motion := v.State.Proposals.AmendedBy(out.ID); slices.Contains(ids, motion) {
+	if motion := pr.State.Proposals.AmendedBy(out.ID); slices.Contains(ids, motion) {
 		out.ID = motion // its amendments have moved with it
 	}
-	out.Admitted = v.admittedBy(out.ID)
-	out.Minuted = out.Waits == nil
-	if p, ok := facts.PaymentOfRecord(v.Desk, out.ID); ok {
-		paid := v.payment(p)
+	out.Admitted = pr.admittedBy(out.ID)
+	out.Committed = out.Waits == nil
+	if p, ok := facts.PaymentOfRecord(pr.View, out.ID); ok {
+		paid := pr.payment(p)
 		out.Payment = &paid
 	}
-	v.addWarnings(&out)
-	out.ID = v.State.Orders.OpenedBy(out.ID) // the next order of a series has an ID of its own
-	if why := v.Own().Unsynced(); why != nil {
-		out.Warnings = append(out.Warnings, v.localize(why))
+	pr.addWarnings(&out)
+	out.ID = pr.State.Orders.OpenedBy(out.ID) // the next order of a series has an ID of its own
+	if why := pr.Own().Unsynced(); why != nil {
+		out.Warnings = append(out.Warnings, pr.localize(why))
 	}
 	return out
 }
 
 // admittedBy returns the person whom a record admitted, or nil if it is not a
 // valid admission.
-func (v *View) admittedBy(act record.ID) *Who {
-	ref, held := v.Coop.History().Find(act)
-	if !held || v.Coop.History().At(ref).Kind != member.KindAdmit {
+func (pr *Presenter) admittedBy(act record.ID) *Who {
+	ref, held := pr.Coop.History().Find(act)
+	if !held || pr.Coop.History().At(ref).Kind != member.KindAdmit {
 		return nil
 	}
-	a, err := member.ParseAdmission(v.Load(ref))
+	a, err := member.ParseAdmission(pr.Load(ref))
 	if err != nil {
 		return nil
 	}
-	m, ok := v.State.People.Person(member.MemberID(a.Card.Coop, a.Card.Root))
+	m, ok := pr.State.People.Person(member.MemberID(a.Request.Coop, a.Request.Root))
 	if !ok {
 		return nil
 	}
-	who := v.who(m.ID)
+	who := pr.who(m.ID)
 	return &who
 }

@@ -12,11 +12,11 @@ import (
 )
 
 type (
-	// ShelfA holds the items on the shop shelf, sorted by name.
-	ShelfA struct {
+	// ShelfResponse holds the items on the shop shelf, sorted by name.
+	ShelfResponse struct {
 		Items   []ShelfItem `json:"items"`
 		Buyer   bool        `json:"buyer"`             // whether the user may stock the shelf
-		Surplus []Thing     `json:"surplus,omitempty"` // for a buyer, recent orders whose surplus can be added
+		Surplus []Item      `json:"surplus,omitempty"` // for a buyer, recent orders whose surplus can be added
 	}
 
 	// ShelfItem is a product on the shelf. Quantities are pieces or, for weighed goods, kilograms.
@@ -36,27 +36,27 @@ type (
 		Limit       string `json:"limit,omitempty"` // the most that one customer of the storefront gets
 	}
 
-	// BookingsQ selects bookings from the shelf.
-	BookingsQ struct {
+	// BookingsRequest selects bookings from the shelf.
+	BookingsRequest struct {
 		All bool `json:"all,omitempty"` // everyone's instead of the user's
 	}
 
-	// BookingsA holds the latest bookings from the shelf.
-	BookingsA struct {
+	// BookingsResponse holds the latest bookings from the shelf.
+	BookingsResponse struct {
 		Bookings []ShelfBooking `json:"bookings"`
 	}
 
 	// ShelfBooking is one member's purchase from the shelf.
 	ShelfBooking struct {
-		ID      record.ID   `json:"id"`
-		By      Who         `json:"by"`
-		Time    time.Time   `json:"time"`
-		Lines   []ShelfLine `json:"lines"`
-		Total   string      `json:"total"`
-		Unit    string      `json:"unit"`
-		Status  string      `json:"status"`         // unpaid, paid or reversed
-		Minuted bool        `json:"minuted"`        // whether its status is committed
-		Held    *Said       `json:"held,omitempty"` // why its refund is not paid, if it needs a second signer
+		ID        record.ID   `json:"id"`
+		By        Who         `json:"by"`
+		Time      time.Time   `json:"time"`
+		Lines     []ShelfLine `json:"lines"`
+		Total     string      `json:"total"`
+		Unit      string      `json:"unit"`
+		Status    string      `json:"status"`         // unpaid, paid or reversed
+		Committed bool        `json:"minuted"`        // whether its status is committed
+		Held      *Localized  `json:"held,omitempty"` // why its refund is not paid, if it needs a second signer
 	}
 
 	// ShelfLine is one item of a booking.
@@ -75,9 +75,9 @@ const (
 	maxShelfBookings = 30 // bookings in a list, for unpaid and for other ones
 )
 
-func listShelf(v *View, _ Nothing) (ShelfA, error) {
-	out := ShelfA{Items: []ShelfItem{}, Buyer: v.State.People.MayBuy(v.Me)}
-	for _, item := range v.State.Shop.Items.All() {
+func listShelf(pr *Presenter, _ Nothing) (ShelfResponse, error) {
+	out := ShelfResponse{Items: []ShelfItem{}, Buyer: pr.State.People.MayBuy(pr.Me)}
+	for _, item := range pr.State.Shop.Items.All() {
 		a := item.Article()
 		signed := func(n int64) string {
 			if n < 0 {
@@ -85,11 +85,12 @@ func listShelf(v *View, _ Nothing) (ShelfA, error) {
 			}
 			return quantityOf(a, n)
 		}
-		details := v.ArticleDetails(record.ID{}, a)
+		details := pr.ArticleDetails(record.ID{}, a)
 		out.Items = append(out.Items, ShelfItem{
-			Code: item.Code, Name: item.Name, Weighed: a.Weighed(), Price: v.amount(item.Price, item.Unit),
-			Unit: item.Unit, Fund: v.who(item.Fund), Quantity: signed(item.Quantity), Shrinkage: signed(item.Shrinkage),
-			Label: desk.Code{Item: item.Code}.Text(v.State),
+			Code: item.Code, Name: item.Name, Weighed: a.Weighed(), Price: pr.amount(item.Price, item.Unit),
+			Unit: item.Unit, Fund: pr.who(item.Fund), Quantity: signed(item.Quantity),
+			Shrinkage: signed(item.Shrinkage),
+			Label:     desk.Code{Item: item.Code}.Text(pr.State),
 
 			Description: details.Description, Photo: details.Photo, Limit: details.Limit,
 		})
@@ -98,59 +99,59 @@ func listShelf(v *View, _ Nothing) (ShelfA, error) {
 		return cmp.Or(alphabet.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code))
 	})
 	searched := 0
-	for o := range v.State.Orders.Latest() {
+	for o := range pr.State.Orders.Latest() {
 		searched++
 		if !out.Buyer || searched > maxSurplusOrders {
 			break
 		}
-		if len(desk.Surplus(v.State, o.ID)) > 0 {
-			out.Surplus = append(out.Surplus, *v.thing(o.ID))
+		if len(desk.Surplus(pr.State, o.ID)) > 0 {
+			out.Surplus = append(out.Surplus, *pr.item(o.ID))
 		}
 	}
 	return out, nil
 }
 
-func listShelfBookings(v *View, q BookingsQ) (BookingsA, error) {
-	out, who := BookingsA{Bookings: []ShelfBooking{}}, v.Me.ID
+func listShelfBookings(pr *Presenter, q BookingsRequest) (BookingsResponse, error) {
+	out, who := BookingsResponse{Bookings: []ShelfBooking{}}, pr.Me.ID
 	if q.All {
 		who = record.ID{}
 	}
-	for b := range v.State.Shop.UnpaidOf(who) {
+	for b := range pr.State.Shop.UnpaidOf(who) {
 		if len(out.Bookings) == maxShelfBookings {
 			break
 		}
-		out.Bookings = append(out.Bookings, v.ShelfBooking(b))
+		out.Bookings = append(out.Bookings, pr.ShelfBooking(b))
 	}
 	visited := 0
-	for b := range v.State.Shop.BookingsOf(who) {
+	for b := range pr.State.Shop.BookingsOf(who) {
 		visited++
 		if visited > maxShelfBookings {
 			break
 		}
 		if b.Status != shelf.Unpaid {
-			out.Bookings = append(out.Bookings, v.ShelfBooking(b))
+			out.Bookings = append(out.Bookings, pr.ShelfBooking(b))
 		}
 	}
 	return out, nil
 }
 
-func getShelfBooking(v *View, q IDQ) (ShelfBooking, error) {
-	b, err := desk.FindBooking(v.State, q.ID)
-	return v.ShelfBooking(b), err
+func getShelfBooking(pr *Presenter, q IDRequest) (ShelfBooking, error) {
+	b, err := desk.FindBooking(pr.State, q.ID)
+	return pr.ShelfBooking(b), err
 }
 
 // ShelfBooking converts a booking for a response.
-func (v *View) ShelfBooking(b shelf.Booking) ShelfBooking {
-	committed, _ := v.State.Minuted.Shop.Bookings.Get(b.ID)
+func (pr *Presenter) ShelfBooking(b shelf.Booking) ShelfBooking {
+	committed, _ := pr.State.Committed.Shop.Bookings.Get(b.ID)
 	out := ShelfBooking{
-		ID: b.ID, By: v.who(b.By), Time: time.UnixMilli(b.Time).UTC(), Total: v.amount(b.Total, b.Unit), Unit: b.Unit,
-		Status: string(b.Status), Minuted: committed.Status == b.Status, Held: v.localize(v.UnpaidCost(b.ID)),
+		ID: b.ID, By: pr.who(b.By), Time: time.UnixMilli(b.Time).UTC(), Total: pr.amount(b.Total, b.Unit), Unit: b.Unit,
+		Status: string(b.Status), Committed: committed.Status == b.Status, Held: pr.localize(pr.UnpaidCost(b.ID)),
 	}
 	for _, l := range b.Lines {
 		a := shelf.Item{Per: l.Per}.Article()
 		out.Lines = append(out.Lines, ShelfLine{
 			Code: l.Code, Name: l.Name, Weighed: a.Weighed(), Quantity: quantityOf(a, l.Quantity),
-			Price: v.amount(l.Price, b.Unit), Charge: v.amount(l.Charge, b.Unit),
+			Price: pr.amount(l.Price, b.Unit), Charge: pr.amount(l.Charge, b.Unit),
 		})
 	}
 	return out

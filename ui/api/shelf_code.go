@@ -9,8 +9,8 @@ import (
 )
 
 type (
-	// MakeCodeQ describes a payment that others can prepare by scanning a code. All fields are optional.
-	MakeCodeQ struct {
+	// MakeCodeRequest describes a payment that others can prepare by scanning a code. All fields are optional.
+	MakeCodeRequest struct {
 		To     string `json:"to,omitempty"` // the recipient; defaults to the user
 		Amount string `json:"amount,omitempty"`
 		Unit   string `json:"unit,omitempty"`
@@ -18,8 +18,8 @@ type (
 		For string `json:"for,omitempty"`
 	}
 
-	// ReadCodeQ holds the text of a scanned code.
-	ReadCodeQ struct {
+	// ReadCodeRequest holds the text of a scanned code.
+	ReadCodeRequest struct {
 		Text string `json:"text"`
 	}
 
@@ -35,40 +35,40 @@ type (
 	}
 )
 
-func makeCode(v *View, q MakeCodeQ) (out Code, err error) {
-	if p, err := desk.FindPayment(v.State, q.For); err == nil && p.Asked {
-		return describeCode(v, desk.Code{Payee: p.To, Unit: p.Unit, Amount: p.Amount, For: p.ID}), nil
+func makeCode(pr *Presenter, q MakeCodeRequest) (out Code, err error) {
+	if p, err := desk.FindPayment(pr.State, q.For); err == nil && p.Asked {
+		return describeCode(pr, desk.Code{Payee: p.To, Unit: p.Unit, Amount: p.Amount, For: p.ID}), nil
 	}
 	var c desk.Code
 	if q.For != "" {
-		l, err := desk.FindListing(v.State, q.For)
+		l, err := desk.FindListing(pr.State, q.For)
 		if err != nil {
 			return out, err
 		}
 		c.For = l.ID
 	}
-	if c.Payee, err = desk.FindAccount(v.State, cmp.Or(q.To, v.Me.ID.String())); err != nil {
+	if c.Payee, err = desk.FindAccount(pr.State, cmp.Or(q.To, pr.Me.ID.String())); err != nil {
 		return out, err
 	}
-	u, n, err := wish.ReadAmount(v.State, cmp.Or(q.Amount, "0"), q.Unit)
+	u, n, err := wish.ReadAmount(pr.State, cmp.Or(q.Amount, "0"), q.Unit)
 	c.Unit, c.Amount = u.Code, n
-	return describeCode(v, c), err
+	return describeCode(pr, c), err
 }
 
-func readCode(v *View, q ReadCodeQ) (Code, error) {
-	c, err := desk.ReadCode(v.State, q.Text)
-	return describeCode(v, c), err
+func readCode(pr *Presenter, q ReadCodeRequest) (Code, error) {
+	c, err := desk.ReadCode(pr.State, q.Text)
+	return describeCode(pr, c), err
 }
 
-func describeCode(v *View, c desk.Code) Code {
-	out := Code{Text: c.Text(v.State), Item: c.Item, Unit: c.Unit, For: idOf(c.For)}
+func describeCode(pr *Presenter, c desk.Code) Code {
+	out := Code{Text: c.Text(pr.State), Item: c.Item, Unit: c.Unit, For: idOf(c.For)}
 	if c.Item == "" {
-		out.To = new(v.who(c.Payee))
+		out.To = new(pr.who(c.Payee))
 	}
 	if c.Amount > 0 {
-		out.Amount = v.amount(c.Amount, c.Unit)
+		out.Amount = pr.amount(c.Amount, c.Unit)
 	}
-	if p, _ := v.State.Ledger.Payments.Get(c.For); p.Asked {
+	if p, _ := pr.State.Ledger.Payments.Get(c.For); p.Asked {
 		out.Request, out.For = out.For, nil
 	}
 	return out

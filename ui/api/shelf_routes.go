@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // shelfCommands lists the commands for the shop shelf.
-var shelfCommands = []Wish{
+var shelfCommands = []CommandSpec{
 	declareCommand[wish.StockShelf]("stock-shelf", "add, change, count or remove items on the shop shelf, as a buyer"),
 	declareCommand[wish.ShelveSurplus]("shelve-surplus", "put the surplus of a settled order on the shelf, as a buyer"),
 	declareCommand[wish.TakeFromShelf]("take-from-shelf", "book goods from the shelf and pay for them"),
@@ -13,16 +13,16 @@ var shelfCommands = []Wish{
 
 // The endpoints for the shop shelf and for QR codes, other than commands.
 var (
-	ShelfR = query(listShelf, Route[Nothing, ShelfA]{Path: "shelf",
+	ShelfRoute = query(listShelf, Route[Nothing, ShelfResponse]{Path: "shelf",
 		Does: "list the items on the shop shelf"})
 
-	BookingsR = query(listShelfBookings, Route[BookingsQ, BookingsA]{Path: "shelf-bookings",
+	BookingsRoute = query(listShelfBookings, Route[BookingsRequest, BookingsResponse]{Path: "shelf-bookings",
 		Does: "list the latest bookings from the shelf, with the unpaid ones first"})
-	BookingR = query(getShelfBooking, Route[IDQ, ShelfBooking]{Path: "shelf-booking",
+	BookingRoute = query(getShelfBooking, Route[IDRequest, ShelfBooking]{Path: "shelf-booking",
 		Does: "get one booking from the shelf"})
 
-	MakeCodeR = query(makeCode, Route[MakeCodeQ, Code]{Path: "payment-code",
+	MakeCodeRoute = query(makeCode, Route[MakeCodeRequest, Code]{Path: "payment-code",
 		Does: "get the text of a QR code that prepares a payment"})
-	ReadCodeR = query(readCode, Route[ReadCodeQ, Code]{Path: "read-code",
+	ReadCodeRoute = query(readCode, Route[ReadCodeRequest, Code]{Path: "read-code",
 		Does: "read the text of a payment code or a shelf label"})
 )

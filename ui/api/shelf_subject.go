@@ -17,8 +17,8 @@ func shelfSubject() subject {
 	}
 }
 
-func shelfRows(v *View, p *rowPage) error {
-	out, err := listShelf(v, Nothing{})
+func shelfRows(pr *Presenter, p *rowPage) error {
+	out, err := listShelf(pr, Nothing{})
 	return addPage(p, out.Items, "", err)
 }
 
@@ -30,9 +30,9 @@ func (i ShelfItem) cells() []cell {
 	}
 }
 
-func shelfPurchaseRows(v *View, p *rowPage) error {
+func shelfPurchaseRows(pr *Presenter, p *rowPage) error {
 	made := func(b shelf.Booking) int64 { return b.Time }
-	return addRows(p, v.State.Shop.Bookings, made, v.ShelfBooking)
+	return addRows(p, pr.State.Shop.Bookings, made, pr.ShelfBooking)
 }
 
 func (b ShelfBooking) cells() []cell {

@@ -16,8 +16,8 @@ import (
 )
 
 type (
-	// ShiftsA holds dates of shifts, earliest first.
-	ShiftsA struct {
+	// ShiftsResponse holds dates of shifts, earliest first.
+	ShiftsResponse struct {
 		Dates []ShiftDate `json:"dates"`
 		More  bool        `json:"more,omitempty"` // whether later dates are left out
 	}
@@ -41,18 +41,18 @@ type (
 		Waiting   []Who     `json:"waiting"`
 		Attended  []Who     `json:"attended"`
 		Mine      string    `json:"mine,omitempty"` // the user's part: signed-up, waiting or attended
-		Minuted   bool      `json:"minuted"`        // whether all of this is committed
+		Committed bool      `json:"minuted"`        // whether all of this is committed
 		// what the user can do: join, leave, cancel, confirm, confirm-organizer, edit (the shift) or move (this date)
 		Actions []string `json:"actions"`
 	}
 
-	// ParticipationQ selects a period.
-	ParticipationQ struct {
+	// ParticipationRequest selects a period.
+	ParticipationRequest struct {
 		Day string `json:"day,omitempty"` // any day in it, such as 2027-01-31; today by default
 	}
 
-	// ParticipationA holds the shift points of everyone in the co-op.
-	ParticipationA struct {
+	// ParticipationResponse holds the shift points of everyone in the co-op.
+	ParticipationResponse struct {
 		From   time.Time       `json:"from"`
 		Until  time.Time       `json:"until"`  // the start of the next period
 		Target int64           `json:"target"` // the points that the bylaws ask of each member, or 0
@@ -73,64 +73,65 @@ const (
 	maxScannedDates      = 5000 // dates that are visited for that list
 )
 
-func listShifts(v *View, _ Nothing) (out ShiftsA, err error) {
+func listShifts(pr *Presenter, _ Nothing) (out ShiftsResponse, err error) {
 	out.Dates = []ShiftDate{}
 	listed, scanned := map[record.ID]int{}, 0
-	for slot := range v.State.Shifts.Schedule(v.Now.AddDate(0, 0, -1).UnixMilli()) {
+	for slot := range pr.State.Shifts.Schedule(pr.Now.AddDate(0, 0, -1).UnixMilli()) {
 		scanned++
 		if scanned > maxScannedDates || len(out.Dates) == maxShiftDates {
 			out.More = true
 			break
 		}
-		if slot.Until <= v.Now.UnixMilli() || slot.Cancelled {
+		if slot.Until <= pr.Now.UnixMilli() || slot.Cancelled {
 			continue
 		}
-		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
+		s, _, _ := pr.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
 		listed[s.Organizer]++
 		if listed[s.Organizer] > maxDatesPerOrganizer {
 			out.More = true
 			continue
 		}
-		out.Dates = append(out.Dates, describeShiftDate(v, s, slot))
+		out.Dates = append(out.Dates, describeShiftDate(pr, s, slot))
 	}
 	return out, nil
 }
 
-func listShiftDates(v *View, q IDQ) (out ShiftsA, err error) {
-	s, err := desk.FindShift(v.State, q.ID)
+func listShiftDates(pr *Presenter, q IDRequest) (out ShiftsResponse, err error) {
+	s, err := desk.FindShift(pr.State, q.ID)
 	for n := range s.Slots {
-		s, slot, _ := v.State.Shifts.Find(s.ID, n+1)
-		out.Dates = append(out.Dates, describeShiftDate(v, s, slot))
+		s, slot, _ := pr.State.Shifts.Find(s.ID, n+1)
+		out.Dates = append(out.Dates, describeShiftDate(pr, s, slot))
 	}
 	return out, err
 }
 
-func describeShiftDate(v *View, s shift.Shift, slot shift.Slot) ShiftDate {
+func describeShiftDate(pr *Presenter, s shift.Shift, slot shift.Slot) ShiftDate {
 	placed, waiting := slot.Split(s.Places)
-	committed, known := v.State.Minuted.Shifts.Slots.Get(slot.Key)
-	details, _ := v.State.Shifts.Details.Get(s.ID)
-	committedDetails, _ := v.State.Minuted.Shifts.Details.Get(s.ID)
+	committed, known := pr.State.Committed.Shifts.Slots.Get(slot.Key)
+	details, _ := pr.State.Shifts.Details.Get(s.ID)
+	committedDetails, _ := pr.State.Committed.Shifts.Details.Get(s.ID)
 	out := ShiftDate{
-		Shift: s.ID, Date: int(slot.Key.Number), Dates: int(s.Slots), Title: s.Title, Organizer: v.who(s.Organizer),
-		Points: int(s.Points), From: *timeOf(slot.From), Until: *timeOf(slot.Until), Status: slotStatus(v, slot),
-		Places: int(s.Places), Free: int(s.Places) - len(placed), SignedUp: v.whos(placed), Waiting: v.whos(waiting),
-		Acted:    v.signUpsByHelpers(slot),
-		Attended: v.whos(slot.Attended), Actions: slotActions(v, s, slot), Note: details.Note,
-		Minuted: known && details == committedDetails && slices.Equal(record.Marshal(committed), record.Marshal(slot)),
+		Shift: s.ID, Date: int(slot.Key.Number), Dates: int(s.Slots), Title: s.Title, Organizer: pr.who(s.Organizer),
+		Points: int(s.Points), From: *timeOf(slot.From), Until: *timeOf(slot.Until), Status: slotStatus(pr, slot),
+		Places: int(s.Places), Free: int(s.Places) - len(placed), SignedUp: pr.whos(placed), Waiting: pr.whos(waiting),
+		Acted:    pr.signUpsByHelpers(slot),
+		Attended: pr.whos(slot.Attended), Actions: slotActions(pr, s, slot), Note: details.Note,
+		Committed: known && details == committedDetails &&
+			slices.Equal(record.Marshal(committed), record.Marshal(slot)),
 	}
 	switch {
-	case slot.HasAttended(v.Me.ID):
+	case slot.HasAttended(pr.Me.ID):
 		out.Mine = "attended"
-	case slices.Contains(placed, v.Me.ID):
+	case slices.Contains(placed, pr.Me.ID):
 		out.Mine = "signed-up"
-	case slices.Contains(waiting, v.Me.ID):
+	case slices.Contains(waiting, pr.Me.ID):
 		out.Mine = "waiting"
 	}
 	return out
 }
 
-func slotStatus(v *View, slot shift.Slot) string {
-	switch now := v.Now.UnixMilli(); {
+func slotStatus(pr *Presenter, slot shift.Slot) string {
+	switch now := pr.Now.UnixMilli(); {
 	case slot.Cancelled:
 		return "cancelled"
 	case slot.Confirmed:
@@ -143,9 +144,9 @@ func slotStatus(v *View, slot shift.Slot) string {
 	return "upcoming"
 }
 
-func slotActions(v *View, s shift.Shift, slot shift.Slot) []string {
-	now, actions := v.Now.UnixMilli(), []string{}
-	if v.Me.ID == (record.ID{}) || v.Me.MayWrite(shift.KindJoin) != nil {
+func slotActions(pr *Presenter, s shift.Shift, slot shift.Slot) []string {
+	now, actions := pr.Now.UnixMilli(), []string{}
+	if pr.Me.ID == (record.ID{}) || pr.Me.MayWrite(shift.KindJoin) != nil {
 		return actions
 	}
 	add := func(action string, allowed bool) {
@@ -153,33 +154,33 @@ func slotActions(v *View, s shift.Shift, slot shift.Slot) []string {
 			actions = append(actions, action)
 		}
 	}
-	signedUp, organizes := slices.Contains(slot.SignUps, v.Me.ID), s.MayOrganise(v.State.People, v.Me)
+	signedUp, organizes := slices.Contains(slot.SignUps, pr.Me.ID), s.MayOrganise(pr.State.People, pr.Me)
 	add("join", slot.Open() && now < slot.Until && !signedUp)
-	details, _ := v.State.Shifts.Details.Get(s.ID) // an edit may have moved the date into the past
+	details, _ := pr.State.Shifts.Details.Get(s.ID) // an edit may have moved the date into the past
 	add("leave", slot.Open() && (now < slot.Until || details.Edits > 0) && signedUp)
 	add("cancel", slot.Open() && organizes)
 	add("confirm", !slot.Cancelled && now >= slot.From && organizes)
-	add("confirm-organizer", v.MayVouch(s, slot))
-	edits := organizes && v.State.People.Has(member.ShopEdits) // an export keeps the actions of its rules
+	add("confirm-organizer", pr.MayVouch(s, slot))
+	edits := organizes && pr.State.People.Has(member.ShopEdits) // an export keeps the actions of its rules
 	add("edit", edits)
 	add("move", edits && slot.Open())
 	return actions
 }
 
-func getParticipation(v *View, q ParticipationQ) (out ParticipationA, err error) {
-	day, err := parse.Day(cmp.Or(q.Day, v.Today().String()))
+func getParticipation(pr *Presenter, q ParticipationRequest) (out ParticipationResponse, err error) {
+	day, err := parse.Day(cmp.Or(q.Day, pr.Today().String()))
 	if err != nil {
 		return out, parse.Or(err, reason.New("shift/day", q.Day))
 	}
-	out.From, out.Until = v.ShiftPeriod(day)
-	out.Target, out.People = v.State.People.Bylaws.Number(member.ShiftPoints), []Participation{}
-	for id, m := range v.State.People.Members.All() {
-		points := v.State.Shifts.Points(id, out.From.UnixMilli(), out.Until.UnixMilli())
-		if id == v.Me.ID {
+	out.From, out.Until = pr.ShiftPeriod(day)
+	out.Target, out.People = pr.State.People.Bylaws.Number(member.ShiftPoints), []Participation{}
+	for id, m := range pr.State.People.Members.All() {
+		points := pr.State.Shifts.Points(id, out.From.UnixMilli(), out.Until.UnixMilli())
+		if id == pr.Me.ID {
 			out.Mine = points
 		}
 		if points > 0 || m.Full() {
-			out.People = append(out.People, Participation{v.who(id), points})
+			out.People = append(out.People, Participation{pr.who(id), points})
 		}
 	}
 	slices.SortFunc(out.People, func(a, b Participation) int {
@@ -190,18 +191,18 @@ func getParticipation(v *View, q ParticipationQ) (out ParticipationA, err error)
 
 // writeShiftEvents writes the dates of shifts that the user organizes or has a place on. An edit raises their sequence
 // number, so that calendar programs replace what they imported before.
-func writeShiftEvents(w *ical.Writer, v *View) {
-	for slot := range v.State.Shifts.Schedule(w.Oldest().UnixMilli()) {
-		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
+func writeShiftEvents(w *ical.Writer, pr *Presenter) {
+	for slot := range pr.State.Shifts.Schedule(w.Oldest().UnixMilli()) {
+		s, _, _ := pr.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
 		placed, _ := slot.Split(s.Places)
-		if s.Organizer != v.Me.ID && !slices.Contains(slot.SignUps, v.Me.ID) {
+		if s.Organizer != pr.Me.ID && !slices.Contains(slot.SignUps, pr.Me.ID) {
 			continue
 		}
-		details, _ := v.State.Shifts.Details.Get(s.ID)
+		details, _ := pr.State.Shifts.Details.Get(s.ID)
 		status, sequence := "CONFIRMED", int(details.Edits)
 		if slot.Cancelled {
 			status, sequence = "CANCELLED", sequence+1
-		} else if s.Organizer != v.Me.ID && !slices.Contains(placed, v.Me.ID) {
+		} else if s.Organizer != pr.Me.ID && !slices.Contains(placed, pr.Me.ID) {
 			status = "TENTATIVE" // on the waiting list
 		}
 		w.Event("shift-"+strconv.Itoa(int(slot.Key.Number)), s.ID, ical.Moment("DTSTART", slot.From), s.Title,

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // shiftCommands lists the commands for work shifts.
-var shiftCommands = []Wish{
+var shiftCommands = []CommandSpec{
 	declareCommand[wish.OpenShift]("open-shift", "announce a work shift with one or more dates"),
 	declareCommand[wish.EditShift]("edit-shift", "change a shift, or move or add dates, as its organizer"),
 	declareCommand[wish.JoinShift]("join-shift", "sign up for a date of a shift, or join its waiting list"),
@@ -14,10 +14,12 @@ var shiftCommands = []Wish{
 
 // The endpoints for work shifts, other than commands.
 var (
-	ShiftsR = query(listShifts, Route[Nothing, ShiftsA]{Path: "shifts",
+	ShiftsRoute = query(listShifts, Route[Nothing, ShiftsResponse]{Path: "shifts",
 		Does: "list the upcoming dates of all shifts"})
-	ShiftR = query(listShiftDates, Route[IDQ, ShiftsA]{Path: "shift", Does: "list all dates of one shift"})
+	ShiftRoute = query(listShiftDates,
+		Route[IDRequest, ShiftsResponse]{Path: "shift", Does: "list all dates of one shift"})
 
-	ParticipationR = query(getParticipation, Route[ParticipationQ, ParticipationA]{Path: "participation",
-		Does: "get each person's shift points in a period"})
+	ParticipationRoute = query(getParticipation,
+		Route[ParticipationRequest, ParticipationResponse]{Path: "participation",
+			Does: "get each person's shift points in a period"})
 )

@@ -16,13 +16,13 @@ func shiftSubject() subject {
 	}
 }
 
-func shiftRows(v *View, p *rowPage) error {
+func shiftRows(pr *Presenter, p *rowPage) error {
 	firstDate := func(s shift.Shift) int64 {
-		_, slot, _ := v.State.Shifts.Find(s.ID, 1)
+		_, slot, _ := pr.State.Shifts.Find(s.ID, 1)
 		return slot.From
 	}
-	return eachInPage(p, v.State.Shifts.Shifts, firstDate, func(id record.ID, _ shift.Shift) error {
-		out, err := listShiftDates(v, IDQ{ID: id.String()})
+	return eachInPage(p, pr.State.Shifts.Shifts, firstDate, func(id record.ID, _ shift.Shift) error {
+		out, err := listShiftDates(pr, IDRequest{ID: id.String()})
 		for _, date := range out.Dates {
 			p.add(date)
 		}

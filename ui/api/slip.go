@@ -15,26 +15,26 @@ import (
 	"coop/ui/api/internal/facts"
 )
 
-var slipCommands = []Wish{
+var slipCommands = []CommandSpec{
 	declareCommand[wish.EnterSlips]("enter-slips", "enter payments from paper slips, each with its day"),
 	declareCommand[wish.AcceptSlips]("accept-slips", "accept several payments and requests, also for others"),
 }
 
 // The endpoints for paper slips.
 var (
-	SlipsPreviewR = query(previewSlips, Route[wish.EnterSlips, SlipsA]{Path: "slips/preview", Acts: true,
+	SlipsPreviewRoute = query(previewSlips, Route[wish.EnterSlips, SlipsResponse]{Path: "slips/preview", Acts: true,
 		Does: "show what entering paper slips would do"})
-	WaitingSlipsR = query(listWaitingSlips, Route[Nothing, PaymentsA]{Path: "slips/waiting",
+	WaitingSlipsRoute = query(listWaitingSlips, Route[Nothing, PaymentsResponse]{Path: "slips/waiting",
 		Does: "list the payments and requests that the user can accept, also for others, oldest first"})
 )
 
 type (
-	// SlipsA says what entering some slips would do.
-	SlipsA struct {
-		Slips    []SlipRow `json:"slips"`
-		New      int       `json:"new"`    // how many are not skipped
-		Totals   []Amount  `json:"totals"` // of those, for each unit that they use
-		Warnings []*Said   `json:"warnings,omitempty"`
+	// SlipsResponse says what entering some slips would do.
+	SlipsResponse struct {
+		Slips    []SlipRow    `json:"slips"`
+		New      int          `json:"new"`    // how many are not skipped
+		Totals   []Amount     `json:"totals"` // of those, for each unit that they use
+		Warnings []*Localized `json:"warnings,omitempty"`
 	}
 
 	// SlipRow is one row of a sheet of slips.
@@ -50,40 +50,40 @@ type (
 		// paid, sent (the payee must accept), requested (the payer must), needs-signer (someone else must, for a payer
 		// without a device) or skipped
 		Outcome string     `json:"outcome"`
-		Says    *Said      `json:"says"`              // the outcome in words
+		Says    *Localized `json:"says"`              // the outcome in words
 		Earlier *record.ID `json:"earlier,omitempty"` // the equal payment because of which it is skipped
 	}
 )
 
-func previewSlips(v *View, w wish.EnterSlips) (SlipsA, error) {
-	plan, err := w.Plan(v.Desk)
+func previewSlips(pr *Presenter, cmd wish.EnterSlips) (SlipsResponse, error) {
+	plan, err := cmd.Plan(pr.View)
 	if err != nil {
-		return SlipsA{}, err
+		return SlipsResponse{}, err
 	}
-	out, totals := SlipsA{Totals: []Amount{}}, map[string]int64{}
+	out, totals := SlipsResponse{Totals: []Amount{}}, map[string]int64{}
 	for _, s := range plan.Slips {
-		outcome, says := slipOutcome(v, s)
+		outcome, says := slipOutcome(pr, s)
 		out.Slips = append(out.Slips, SlipRow{
-			Row: s.Row, Day: bank.Day(s.Day).String(), From: v.who(s.From), To: slipPayee(v, s), Unit: s.Unit,
-			Note: s.Note, Amount: v.amount(s.Amount, s.Unit), Outcome: outcome, Says: v.localize(says),
+			Row: s.Row, Day: bank.Day(s.Day).String(), From: pr.who(s.From), To: slipPayee(pr, s), Unit: s.Unit,
+			Note: s.Note, Amount: pr.amount(s.Amount, s.Unit), Outcome: outcome, Says: pr.localize(says),
 			Earlier: idOf(s.Earlier),
 		})
 		if s.Earlier == (record.ID{}) {
 			out.New, totals[s.Unit] = out.New+1, totals[s.Unit]+s.Amount
 		}
 	}
-	for _, u := range v.State.People.Units {
+	for _, u := range pr.State.People.Units {
 		if n := totals[u.Code]; n > 0 {
-			out.Totals = append(out.Totals, Amount{Amount: v.amount(n, u.Code), Unit: u.Code})
+			out.Totals = append(out.Totals, Amount{Amount: pr.amount(n, u.Code), Unit: u.Code})
 		}
 	}
-	out.Warnings = appendEach(nil, plan.Warnings, v.localize)
+	out.Warnings = appendEach(nil, plan.Warnings, pr.localize)
 	return out, nil
 }
 
-func slipOutcome(v *View, s wish.PlannedSlip) (string, *reason.Reason) {
-	refunded, _ := v.State.Ledger.Returned.Get(s.Earlier)
-	switch earlier, _ := v.State.Ledger.Payments.Get(s.Earlier); {
+func slipOutcome(pr *Presenter, s wish.PlannedSlip) (string, *reason.Reason) {
+	refunded, _ := pr.State.Ledger.Returned.Get(s.Earlier)
+	switch earlier, _ := pr.State.Ledger.Payments.Get(s.Earlier); {
 	case s.Corrects:
 		return "skipped", reason.New("slip/other-amount")
 	case earlier.Asked && earlier.Status == ledger.StatusPending:
@@ -98,21 +98,21 @@ func slipOutcome(v *View, s wish.PlannedSlip) (string, *reason.Reason) {
 		return "paid", reason.New("slip/paid")
 	case s.Awaits == s.To:
 		return "sent", reason.New("slip/awaits", s.To)
-	case v.State.People.WithoutDevice(s.From):
+	case pr.State.People.WithoutDevice(s.From):
 		return "needs-signer", reason.New("slip/needs-signer", s.From)
 	}
 	return "requested", reason.New("slip/awaits", s.From)
 }
 
-func listWaitingSlips(v *View, _ Nothing) (PaymentsA, error) {
-	return PaymentsA{Payments: convertAll(v.WaitingSlips(), v.payment)}, nil
+func listWaitingSlips(pr *Presenter, _ Nothing) (PaymentsResponse, error) {
+	return PaymentsResponse{Payments: convertAll(pr.WaitingSlips(), pr.payment)}, nil
 }
 
 // statedDay returns the day that a payment, an imported balance or a correction states, or "".
-func statedDay(v *View, p ledger.Payment) string {
-	day := v.State.Ledger.StatedDay(p)
-	if label, _ := v.State.Ledger.Labels.Get(p.ID); label == period.LabelOpening || label == period.LabelAdjustment {
-		day = v.State.Ledger.DayOf(p.ID)
+func statedDay(pr *Presenter, p ledger.Payment) string {
+	day := pr.State.Ledger.StatedDay(p)
+	if label, _ := pr.State.Ledger.Labels.Get(p.ID); label == period.LabelOpening || label == period.LabelAdjustment {
+		day = pr.State.Ledger.DayOf(p.ID)
 	}
 	if day != 0 {
 		return bank.Day(day).String()
@@ -121,32 +121,32 @@ func statedDay(v *View, p ledger.Payment) string {
 }
 
 // acceptedLater returns [Payment.Counts].
-func acceptedLater(v *View, p ledger.Payment) string {
-	if p.Asked || p.Status != ledger.StatusAccepted || statedDay(v, p) != "" || v.State.Ledger.Labels.Has(p.ID) ||
-		!v.State.People.Has(member.FinancialYears) {
+func acceptedLater(pr *Presenter, p ledger.Payment) string {
+	if p.Asked || p.Status != ledger.StatusAccepted || statedDay(pr, p) != "" || pr.State.Ledger.Labels.Has(p.ID) ||
+		!pr.State.People.Has(member.FinancialYears) {
 		return ""
 	}
-	if day := v.State.YearEnv().DateOf(p).Day; int64(day) > ledger.DayAt(p.Time) {
+	if day := pr.State.YearEnv().DateOf(p).Day; int64(day) > ledger.DayAt(p.Time) {
 		return day.String()
 	}
 	return ""
 }
 
 // payerAbsence returns [Payment.PayerAbsent] for a request.
-func payerAbsence(v *View, p ledger.Payment) string {
-	switch payer, _ := v.State.People.Members.Get(p.From); {
-	case v.State.Ledger.StatedDay(p) == 0 && !(payer.Gone() && v.State.Ledger.IsFund(v.State.People, p.To)):
+func payerAbsence(pr *Presenter, p ledger.Payment) string {
+	switch payer, _ := pr.State.People.Members.Get(p.From); {
+	case pr.State.Ledger.StatedDay(p) == 0 && !(payer.Gone() && pr.State.Ledger.IsFund(pr.State.People, p.To)):
 	case p.Status == ledger.StatusPending && payer.WithoutDevice():
 		return "no-device"
-	case p.Status == ledger.StatusDeclined && payer.Gone() && facts.CorrectionOf(v.Desk, p) == record.ID{}:
+	case p.Status == ledger.StatusDeclined && payer.Gone() && facts.CorrectionOf(pr.View, p) == record.ID{}:
 		return "gone"
 	}
 	return ""
 }
 
 // listedAt returns [Payment.Date] in Unix milliseconds.
-func listedAt(v *View, p ledger.Payment) int64 {
-	if day := statedDay(v, p); day != "" {
+func listedAt(pr *Presenter, p ledger.Payment) int64 {
+	if day := statedDay(pr, p); day != "" {
 		return Payment{Day: day}.Date().UnixMilli()
 	}
 	return p.Time
@@ -158,21 +158,21 @@ func (p Payment) Date() time.Time { return Movement{Day: p.Day, Time: p.Time}.Da
 // CountsOn returns [Payment.Counts] as a local time.
 func (p Payment) CountsOn() time.Time { return Movement{Day: p.Counts}.Date() }
 
-func doubtEntered(d *desk.Desk, w wish.EnterSlips) []*reason.Reason {
-	plan, _ := w.Plan(d)
+func doubtEntered(v *desk.View, cmd wish.EnterSlips) []*reason.Reason {
+	plan, _ := cmd.Plan(v)
 	all := plan.Warnings
 	for _, slip := range plan.Slips {
-		if slip.Awaits == slip.From && d.State.People.WithoutDevice(slip.From) {
+		if slip.Awaits == slip.From && v.State.People.WithoutDevice(slip.From) {
 			all = append(all, reason.New("import/row", slip.Row, reason.New("slip/needs-signer", slip.From)))
 		}
 	}
 	return all
 }
 
-func doubtAccepted(d *desk.Desk, payments ...string) (all []*reason.Reason) {
+func doubtAccepted(v *desk.View, payments ...string) (all []*reason.Reason) {
 	for _, typed := range payments {
-		p, _ := desk.FindPayment(d.State, typed)
-		if doubt := d.SlipDoubt(p); doubt != nil {
+		p, _ := desk.FindPayment(v.State, typed)
+		if doubt := v.SlipDoubt(p); doubt != nil {
 			all = append(all, doubt)
 		}
 	}
@@ -180,12 +180,12 @@ func doubtAccepted(d *desk.Desk, payments ...string) (all []*reason.Reason) {
 }
 
 // unacceptedSlips says how many slips of a range of days still wait for an answer. It returns nil if none does.
-func unacceptedSlips(v *View, unit string, days report.Days) *Said {
+func unacceptedSlips(pr *Presenter, unit string, days report.Days) *Localized {
 	first, last := formatReportDays(days)
 	waiting := 0
-	for k := range v.State.Ledger.PendingOf.All() {
-		p, _ := v.State.Ledger.Payments.Get(k.ID)
-		day := statedDay(v, p)
+	for k := range pr.State.Ledger.PendingOf.All() {
+		p, _ := pr.State.Ledger.Payments.Get(k.ID)
+		day := statedDay(pr, p)
 		if k.Member == p.Answerer() && p.Unit == unit && day != "" && day >= first && (last == "" || day <= last) {
 			waiting++
 		}
@@ -193,15 +193,15 @@ func unacceptedSlips(v *View, unit string, days report.Days) *Said {
 	if waiting == 0 {
 		return nil
 	}
-	return v.localize(reason.New("slip/left-out", waiting))
+	return pr.localize(reason.New("slip/left-out", waiting))
 }
 
 // warnOfDays adds the result of [Server.doubtsBefore], or else any doubt about the day of a command's payment.
-func warnOfDays(v *View, doubts []*reason.Reason, out *Made) {
+func warnOfDays(pr *Presenter, doubts []*reason.Reason, out *CommandResult) {
 	if p := out.Payment; doubts == nil && p != nil && p.Day != "" {
-		if doubt := v.DayWarning(bank.DayOf(p.Date())); doubt != nil {
+		if doubt := pr.DayWarning(bank.DayOf(p.Date())); doubt != nil {
 			doubts = append(doubts, doubt)
 		}
 	}
-	out.Warnings = appendEach(out.Warnings, doubts, v.localize)
+	out.Warnings = appendEach(out.Warnings, doubts, pr.localize)
 }

@@ -14,7 +14,7 @@ func TestFeeFollowsItsSlip(t *testing.T) {
 	const day = "2024-05-14"
 	paid := func() string {
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
-		return askBank(k.ana, api.ReportR, api.ReportQ{Unit: "euro", FirstDay: day, LastDay: day}).Circulation.Turnover
+		return askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro", FirstDay: day, LastDay: day}).Circulation.Turnover
 	}
 	id := k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Ana", To: "Bo", Amount: "10 euro"}}})
 	k.bo.Does(wish.Accept{Payment: id})

@@ -24,10 +24,10 @@ func TestLeaversUnpaidSlipIsListed(t *testing.T) {
 	k := newBookkeeping(t)
 	k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: k.ana.See().Today().String(), From: "Bo", To: "Ana", Amount: "2 euro"}}})
 	k.boLeaves()
-	k.wantBilled("leavers", len(askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers), "1")
-	k.wantBilled("unpaid slips", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).Slips), "1")
+	k.wantBilled("leavers", len(askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers), "1")
+	k.wantBilled("unpaid slips", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).Slips), "1")
 	nodetest.Decide([]string{"adjust:Bo,Ana,2 euro,Visit,day=" + k.ana.See().Today().String()}, k.ana.House)
-	k.wantBilled("after a correction", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).Slips), "0")
+	k.wantBilled("after a correction", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).Slips), "0")
 }
 
 func TestSlipGoesBackOnce(t *testing.T) {
@@ -41,7 +41,7 @@ func TestSlipGoesBackOnce(t *testing.T) {
 	nodetest.Decide(back, k.ana.House, k.bo.House)
 	k.bo.Refuses(wish.Reverse{Payment: id, Amount: "2"}, "reversal/decided")
 	k.ana.Refuses(wish.OpenProposal{Title: "Again", Effects: back}, "reversal/too-much")
-	k.wantBilled("left", askBank(k.ana, api.PaymentR, api.IDQ{ID: id}).Left, "1.00")
+	k.wantBilled("left", askBank(k.ana, api.PaymentRoute, api.IDRequest{ID: id}).Left, "1.00")
 
 	nodetest.Decide([]string{"adjust:Bo,treasury,1 euro,Wrong payee," + id}, k.ana.House, k.bo.House)
 	before := k.ana.See().State.Ledger.Payments.Len()
@@ -61,7 +61,7 @@ func TestNotesTellEqualSlipsApart(t *testing.T) {
 	}
 	k.do(wish.EnterSlips{Slips: []wish.Slip{slip("Hedge")}})
 	id := k.do(wish.EnterSlips{Slips: []wish.Slip{slip("Gift"), slip("Hedge")}})
-	p := askBank(k.ana, api.PaymentR, api.IDQ{ID: id})
+	p := askBank(k.ana, api.PaymentRoute, api.IDRequest{ID: id})
 	k.wantBilled("the new slip", []any{p.Note, p.Cause != nil}, "[Gift true]")
 }
 
@@ -71,7 +71,7 @@ func TestRequestThatASlipPaidIsMarked(t *testing.T) {
 	k := newBookkeeping(t)
 	id := k.do(wish.Request{Who: "Bo", Amount: "2 euro"})
 	k.bo.Does(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Bo", To: "Ana", Amount: "2 euro"}}})
-	wantSaid(t, askBank(k.bo, api.PaymentR, api.IDQ{ID: id}).Doubt, "slip/similar")
+	wantSaid(t, askBank(k.bo, api.PaymentRoute, api.IDRequest{ID: id}).Doubt, "slip/similar")
 }
 
 func TestPrivateNotesTellEqualSlipsApart(t *testing.T) {
@@ -84,8 +84,8 @@ func TestPrivateNotesTellEqualSlipsApart(t *testing.T) {
 	}
 	k.do(slips("Morning"))
 	for note, want := range map[string]string{"Morning": "0", "Evening": "1"} {
-		k.wantBilled("warnings for "+note, nodetest.Ask(k.ana.House, func(d *desk.Desk) int {
-			plan, _ := slips(note).Plan(d)
+		k.wantBilled("warnings for "+note, nodetest.Ask(k.ana.House, func(v *desk.View) int {
+			plan, _ := slips(note).Plan(v)
 			return strings.Count(fmt.Sprint(plan.Warnings), "slip/private-note")
 		}), want)
 	}
@@ -121,14 +121,14 @@ func TestLeavingHelperPassesPrivateNotesOn(t *testing.T) {
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Edith"}, Helpers: []string{"Bo"}})
 	k.bo.Does(wish.EnterSlips{PrivateNotes: true,
 		Slips: []wish.Slip{{Day: "2024-05-14", From: "Bo", To: "Edith", Amount: "1 euro", Note: "Ride"}}})
-	wantSaid(t, askBank(k.bo, api.UnsettledR, api.WhoQ{}).Warning, "leave/sole-helper")
+	wantSaid(t, askBank(k.bo, api.UnsettledRoute, api.WhoRequest{}).Warning, "leave/sole-helper")
 	nodetest.Decide([]string{"office:Bo,sponsor"}, k.ana.House, k.bo.House)
 	k.bo.Does(wish.AddHelper{Helper: "Ana", Of: "Edith"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.boLeaves()
-	k.wantBilled("the notes", nodetest.Ask(k.ana.House, func(d *desk.Desk) (all []string) {
-		for id := range d.State.Sealed.All() {
-			note, _ := d.Unseal(id)
+	k.wantBilled("the notes", nodetest.Ask(k.ana.House, func(v *desk.View) (all []string) {
+		for id := range v.State.Sealed.All() {
+			note, _ := v.Unseal(id)
 			all = append(all, note)
 		}
 		return all
@@ -145,14 +145,14 @@ func TestDealCountsLikeItsSlip(t *testing.T) {
 	k.do(wish.AcceptDeal{Deal: id})
 	k.do(wish.DeliverDeal{Deal: id, Day: day})
 	slip := wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Bo", To: "Ana", Amount: "2 euro"}}}
-	k.wantBilled("warnings for the slip", len(askBank(k.ana, api.SlipsPreviewR, slip).Warnings), "1")
+	k.wantBilled("warnings for the slip", len(askBank(k.ana, api.SlipsPreviewRoute, slip).Warnings), "1")
 	request := k.do(slip)
-	wantSaid(t, askBank(k.bo, api.DealR, api.IDQ{ID: id}).Warnings[0], "slip/for-deal")
+	wantSaid(t, askBank(k.bo, api.DealRoute, api.IDRequest{ID: id}).Warnings[0], "slip/for-deal")
 	k.bo.Does(wish.Decline{Payment: request})
 	k.bo.Does(wish.ReceiveDeal{Deal: id})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.wantBilled("new slips", askBank(k.ana, api.SlipsPreviewR, slip).New, "0")
-	r := askBank(k.ana, api.ReportR, api.ReportQ{Unit: "euro", FirstDay: day, LastDay: day})
+	k.wantBilled("new slips", askBank(k.ana, api.SlipsPreviewRoute, slip).New, "0")
+	r := askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro", FirstDay: day, LastDay: day})
 	k.wantBilled("paid on that day", r.Circulation.Turnover, "2.00")
 }
 
@@ -162,15 +162,15 @@ func TestTwoTreasurersShareASheetThatPaysBoth(t *testing.T) {
 	nodetest.Decide([]string{"budget:anyone,5 euro,Desk"}, k.ana.House, k.bo.House)
 	sheet := wish.EnterSlips{Unit: "euro",
 		Table: []byte("Date,From,To,Amount\n2024-05-14,treasury,Ana,1\n2024-05-14,treasury,Bo,2\n")}
-	k.wantBilled("Ana's part", askBank(k.ana, api.SlipsPreviewR, sheet).Totals[0].Amount, "2.00")
+	k.wantBilled("Ana's part", askBank(k.ana, api.SlipsPreviewRoute, sheet).Totals[0].Amount, "2.00")
 	k.do(sheet)
-	k.wantBilled("Bo's part", askBank(k.bo, api.SlipsPreviewR, sheet).Totals[0].Amount, "1.00")
+	k.wantBilled("Bo's part", askBank(k.bo, api.SlipsPreviewRoute, sheet).Totals[0].Amount, "1.00")
 }
 
 func TestSheetLeavesOutAnotherHelpersSlip(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Edith"}, Helpers: []string{"Bo"}})
-	plan := askBank(k.ana, api.SlipsPreviewR, wish.EnterSlips{Unit: "euro",
+	plan := askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Unit: "euro",
 		Table: []byte("Date,From,To,Amount\n2024-05-14,Edith,Bo,1\n2024-05-14,Ana,Bo,2\n")})
 	last := plan.Warnings[len(plan.Warnings)-1].Text
 	k.wantBilled("entered and explained", []any{plan.New, strings.Contains(last, "Ask their helper")}, "[1 true]")
@@ -182,7 +182,7 @@ func TestDecidedGiftIsNoExchange(t *testing.T) {
 	nodetest.Decide([]string{"adjust:Bo,Ana,1 hour,Quilt"}, k.ana.House, k.bo.House)
 	k.bo.Does(wish.Accept{Payment: k.do(wish.Pay{Who: "Bo", Amount: "2 hour", Note: "Geschenk"})})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	r := report.Build(k.ana.See().State.Minuted, "hour", report.Span{First: 1, Last: 1}).Circulation
+	r := report.Build(k.ana.See().State.Committed, "hour", report.Span{First: 1, Last: 1}).Circulation
 	k.wantBilled("exchanges and hours", []any{r.Exchanges, r.Turnover - r.Collected}, "[1 100]")
 }
 
@@ -196,7 +196,7 @@ func TestWelcomeGiftIsNoTrade(t *testing.T) {
 				Slips: []wish.Slip{{Day: "2024-05-14", From: "treasury", To: "Bo", Amount: "1 hour", Note: note}}})
 		}
 		k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-15", From: "treasury", To: "Bo", Amount: "0.1 hour", Note: "Gift：Tea"}}, Again: true})
-		all := report.Traders(k.ana.See().State.Minuted, "hour", report.Days{Until: math.MaxInt64, Zone: time.UTC})
+		all := report.Traders(k.ana.See().State.Committed, "hour", report.Days{Until: math.MaxInt64, Zone: time.UTC})
 		k.wantBilled(note, len(slices.DeleteFunc(all, func(x report.Trader) bool { return !x.Traded })), fmt.Sprint(traders))
 	}
 }
@@ -207,9 +207,9 @@ func TestUndoneSlipIsEnteredAgainWithAnotherNote(t *testing.T) {
 		return wish.EnterSlips{Table: []byte("Date,From,To,Amount,Note\n2024-05-14,Bo,Ana,1," + note)}
 	}
 	k.bo.Does(wish.Decline{Payment: k.do(sheet("Hedge"))})
-	k.wantBilled("unchanged", askBank(k.bo, api.SlipsPreviewR, sheet("Hedge")).New, "0")
-	k.wantBilled("with a remark", askBank(k.bo, api.SlipsPreviewR, sheet("Hedge: wrong")).New, "0")
-	k.wantBilled("corrected", askBank(k.bo, api.SlipsPreviewR, sheet("Gift")).New, "1")
+	k.wantBilled("unchanged", askBank(k.bo, api.SlipsPreviewRoute, sheet("Hedge")).New, "0")
+	k.wantBilled("with a remark", askBank(k.bo, api.SlipsPreviewRoute, sheet("Hedge: wrong")).New, "0")
+	k.wantBilled("corrected", askBank(k.bo, api.SlipsPreviewRoute, sheet("Gift")).New, "1")
 }
 
 func TestLaterDuesLeaveCreditForAnEarlierSlip(t *testing.T) {
@@ -217,7 +217,7 @@ func TestLaterDuesLeaveCreditForAnEarlierSlip(t *testing.T) {
 	k.startDues()
 	nodetest.Decide([]string{"credit-limit:Ana,10 euro"}, k.ana.House, k.bo.House)
 	k.chargeDues()
-	slip := func(amount string) wish.Wish {
+	slip := func(amount string) wish.Command {
 		day := k.ana.See().Today().String()[:8] + "01"
 		return wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Ana", To: "Bo", Amount: amount}}}
 	}
@@ -231,7 +231,7 @@ func TestLaterDuesLeaveCreditForAnEarlierSlip(t *testing.T) {
 
 func TestSheetOfSlipsNamesUnreadText(t *testing.T) {
 	k := newBookkeeping(t)
-	plan := askBank(k.ana, api.SlipsPreviewR, wish.EnterSlips{Unit: "euro",
+	plan := askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Unit: "euro",
 		Table: []byte("Date,From,To,Amount,Chore\n2024-05-14,Ana,Bo,2,Gift\n")})
 	wantSaid(t, plan.Warnings[0], "table/unread-text")
 }
@@ -242,14 +242,14 @@ func TestSheetLeavesOutASlipThatNeedsAnotherAccepted(t *testing.T) {
 	sheet := wish.EnterSlips{Unit: "euro", Table: []byte("Date,From,To,Amount\n2024-05-14,Bo,Ana,5\n2024-05-15,Ana,Bo,4\n")}
 	k.bo.Does(wish.Accept{Payment: k.do(sheet)})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.wantBilled("the rest", askBank(k.ana, api.SlipsPreviewR, sheet).Totals[0].Amount, "4.00")
+	k.wantBilled("the rest", askBank(k.ana, api.SlipsPreviewRoute, sheet).Totals[0].Amount, "4.00")
 }
 
 func TestSlipTakesANameAsListsWriteIt(t *testing.T) {
 	k := newBookkeeping(t)
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Käthe Groß"}, Helpers: []string{"Bo"}})
 	slip := wish.Slip{Day: "2024-05-14", From: "Ana", To: "Gross, Kaethe", Amount: "1 euro"}
-	wantSaid(t, askBank(k.ana, api.SlipsPreviewR, wish.EnterSlips{Slips: []wish.Slip{slip}}).Warnings[0], "slip/respelled")
+	wantSaid(t, askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Slips: []wish.Slip{slip}}).Warnings[0], "slip/respelled")
 }
 
 func TestSheetWarnsOfAChangedPayer(t *testing.T) {
@@ -260,13 +260,13 @@ func TestSheetWarnsOfAChangedPayer(t *testing.T) {
 	}
 	k.do(sheet("Ana"))
 	warned := false
-	for _, w := range askBank(k.ana, api.SlipsPreviewR, sheet("Bo")).Warnings {
+	for _, w := range askBank(k.ana, api.SlipsPreviewRoute, sheet("Bo")).Warnings {
 		warned = warned || strings.Contains(w.Text, "with Ana as its payer")
 	}
 	k.wantBilled("warned", warned, "true")
 	again := sheet("Ana")
 	again.Again, again.Table = true, append(again.Table, "2024-05-14,Ana,Bo,5\n"...)
-	all := askBank(k.ana, api.SlipsPreviewR, again).Warnings
+	all := askBank(k.ana, api.SlipsPreviewRoute, again).Warnings
 	k.wantBilled("warned of a repeat", strings.Contains(all[0].Text, "both count"), "true")
 }
 
@@ -275,20 +275,20 @@ func TestSheetDoubtsOnlyItsNewRows(t *testing.T) {
 	k.pass(wish.ProposeWithoutDevice{Names: []string{"Käthe Groß"}, Helpers: []string{"Bo"}})
 	k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: "GROSS Käthe", Amount: "１:30:00"}}})
 	again := wish.EnterSlips{Table: []byte("Date,From,To,Hours\n2024-05-14,Ana,Käthe Groß,1.5\n")}
-	wantSaid(t, askBank(k.ana, api.SlipsPreviewR, again).Warnings[0], "slip/skipped")
+	wantSaid(t, askBank(k.ana, api.SlipsPreviewRoute, again).Warnings[0], "slip/skipped")
 }
 
 func TestCorrectionIsListedOnItsDay(t *testing.T) {
 	k := newBookkeeping(t)
 	nodetest.Decide([]string{"adjust:Bo,Ana,3 hour,Quilt,day=2024-05-14"}, k.ana.House, k.bo.House)
-	k.wantBilled("its day", askBank(k.ana, api.PaymentsR, api.PaymentsQ{}).Payments[0].Day, "2024-05-14")
+	k.wantBilled("its day", askBank(k.ana, api.PaymentsRoute, api.PaymentsRequest{}).Payments[0].Day, "2024-05-14")
 }
 
 func TestSlipThatSoundsLikeAGiftIsQuestioned(t *testing.T) {
 	k := newBookkeeping(t)
 	for note, want := range map[string]string{"Gift: birthday": "0", "Gift - birthday": "1", "Lift": "0"} {
 		slip := wish.Slip{Day: k.ana.See().Today().String(), From: "Ana", To: "Bo", Amount: "1", Note: note}
-		k.wantBilled(note, len(askBank(k.ana, api.SlipsPreviewR, wish.EnterSlips{Slips: []wish.Slip{slip}}).Warnings), want)
+		k.wantBilled(note, len(askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Slips: []wish.Slip{slip}}).Warnings), want)
 	}
 }
 
@@ -296,8 +296,8 @@ func TestSlipNamesTheTreasuryInAnyLanguage(t *testing.T) {
 	k := newBookkeeping(t)
 	people := k.ana.See().State.People
 	for _, name := range []string{"la caja", "Kasse", people.Name} {
-		w := wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: name, Amount: "1"}}}
-		k.wantBilled(name, askBank(k.ana, api.SlipsPreviewR, w).Slips[0].To.ID == people.Coop, "true")
+		cmd := wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: name, Amount: "1"}}}
+		k.wantBilled(name, askBank(k.ana, api.SlipsPreviewRoute, cmd).Slips[0].To.ID == people.Coop, "true")
 	}
 }
 
@@ -306,5 +306,5 @@ func TestPaymentShowsTheDayOfALateAcceptance(t *testing.T) {
 	id := k.do(wish.Pay{Who: "Bo", Amount: "1"})
 	k.bo.Sleep(72 * time.Hour)
 	k.bo.Does(wish.Accept{Payment: id})
-	k.wantBilled("it counts on", askBank(k.bo, api.PaymentR, api.IDQ{ID: id}).Counts, k.bo.Now().UTC().Format(time.DateOnly))
+	k.wantBilled("it counts on", askBank(k.bo, api.PaymentRoute, api.IDRequest{ID: id}).Counts, k.bo.Now().UTC().Format(time.DateOnly))
 }

@@ -25,45 +25,47 @@ type (
 		Device     record.Key `json:"device"`              // this computer's public key
 		DeviceName string     `json:"device_name,omitempty"`
 		Joined     bool       `json:"joined"`             // whether this computer is in the co-op
-		Waits      *Said      `json:"waits,omitempty"`    // what this computer's join request waits for
-		ShutOut    *Said      `json:"shut_out,omitempty"` // which peer rejected this node, and why
+		Waits      *Localized `json:"waits,omitempty"`    // what this computer's join request waits for
+		ShutOut    *Localized `json:"shut_out,omitempty"` // which peer rejected this node, and why
 		// this computer's verification code, until it is admitted
-		CardWords   string       `json:"card_words,omitempty"`
-		Broken      *Said        `json:"broken,omitempty"`       // why nothing can be written now
-		Damage      *Said        `json:"damage,omitempty"`       // set while this computer's database is damaged
-		Clock       *Said        `json:"clock,omitempty"`        // a warning about this computer's clock
-		Records     int          `json:"records"`                // number of stored records
-		Minuted     int          `json:"minuted"`                // number of committed records
-		Provisional int          `json:"provisional"`            // number of operations that are not committed
-		Waiting     *Said        `json:"waiting,omitempty"`      // what the first uncommitted operation waits for
-		Advice      *Said        `json:"advice,omitempty"`       // what should be done about the tellers
-		Backup      *Said        `json:"backup,omitempty"`       // why a backup should be made
-		Stuck       *Said        `json:"stuck,omitempty"`        // what to do if the unreachable tellers are lost
-		OutOfReach  *Said        `json:"out_of_reach,omitempty"` // the unreachable tellers, if too few are left
-		ByFile      bool         `json:"by_file,omitempty"`      // whether the last sync was by file
-		HostAway    *Said        `json:"host_away,omitempty"`    // set while the always-on node is not connected
-		Reseatings  []Reseating  `json:"reseatings,omitempty"`   // forced changes of the tellers
-		Peers       []Peer       `json:"peers"`
-		Connecting  []Connecting `json:"connecting,omitempty"`
-		Heard       *Said        `json:"heard,omitempty"` // how many other people were heard from lately
-		Alone       *time.Time   `json:"alone,omitempty"` // since when no peer has been connected
+		VerificationCode string     `json:"card_words,omitempty"`
+		Broken           *Localized `json:"broken,omitempty"` // why nothing can be written now
+		Damage           *Localized `json:"damage,omitempty"` // set while this computer's database is damaged
+		Clock            *Localized `json:"clock,omitempty"`  // a warning about this computer's clock
+		Records          int        `json:"records"`          // number of stored records
+		Committed        int        `json:"minuted"`          // number of committed records
+		Provisional      int        `json:"provisional"`      // number of operations that are not committed
+		// what the first uncommitted operation waits for
+		Waiting *Localized `json:"waiting,omitempty"`
+		Advice  *Localized `json:"advice,omitempty"` // what should be done about the tellers
+		Backup  *Localized `json:"backup,omitempty"` // why a backup should be made
+		// what to do if the unreachable tellers are lost
+		Stuck         *Localized     `json:"stuck,omitempty"`
+		OutOfReach    *Localized     `json:"out_of_reach,omitempty"` // the unreachable tellers, if too few are left
+		ByFile        bool           `json:"by_file,omitempty"`      // whether the last sync was by file
+		HostAway      *Localized     `json:"host_away,omitempty"`    // set while the always-on node is not connected
+		ForcedChanges []ForcedChange `json:"reseatings,omitempty"`   // forced changes of the tellers
+		Peers         []Peer         `json:"peers"`
+		Connecting    []Connecting   `json:"connecting,omitempty"`
+		Heard         *Localized     `json:"heard,omitempty"` // how many other people were heard from lately
+		Alone         *time.Time     `json:"alone,omitempty"` // since when no peer has been connected
 		// own records that no other person is known to hold, up to 99
 		Undelivered int `json:"undelivered,omitempty"`
 		// own records that no other computer is known to hold, up to 99
-		Kept     int       `json:"kept,omitempty"`
-		Trouble  int       `json:"trouble"`  // number of problem reports
-		Costly   int       `json:"costly"`   // number of those in which someone lost something
-		News     int       `json:"news"`     // number of unread notifications
-		Gone     []Debt    `json:"gone"`     // former members with debts
-		More     More      `json:"more"`     // how many of them are left out
-		Balances []Balance `json:"balances"` // the user's balance in each unit
-		Addrs    []string  `json:"addrs"`    // this node's addresses
-		Words    bool      `json:"words"`    // whether the recovery phrase is on this computer
-		Events   []Event   `json:"events"`
-		Limits   []*Said   `json:"limits,omitempty"`  // the limits that the user has reached
-		Delayed  []Delayed `json:"delayed,omitempty"` // up to ten people whose records are rate-limited
-		Locked   bool      `json:"locked,omitempty"`  // whether the passphrase is needed before signing
-		Full     *Full     `json:"full,omitempty"`    // diagnostics, if they were requested
+		Kept          int          `json:"kept,omitempty"`
+		Trouble       int          `json:"trouble"`  // number of problem reports
+		Costly        int          `json:"costly"`   // number of those in which someone lost something
+		Notifications int          `json:"news"`     // number of unread notifications
+		Gone          []Debt       `json:"gone"`     // former members with debts
+		More          More         `json:"more"`     // how many of them are left out
+		Balances      []Balance    `json:"balances"` // the user's balance in each unit
+		Addrs         []string     `json:"addrs"`    // this node's addresses
+		Words         bool         `json:"words"`    // whether the recovery phrase is on this computer
+		Events        []Event      `json:"events"`
+		Limits        []*Localized `json:"limits,omitempty"`  // the limits that the user has reached
+		Delayed       []Delayed    `json:"delayed,omitempty"` // up to ten people whose records are rate-limited
+		Locked        bool         `json:"locked,omitempty"`  // whether the passphrase is needed before signing
+		Full          *Full        `json:"full,omitempty"`    // diagnostics, if they were requested
 
 		Tasks     []Task         `json:"tasks"`      // what the user is asked to do, grouped by kind
 		MoreTasks map[string]int `json:"more_tasks"` // by kind, the number of tasks that are left out
@@ -71,17 +73,17 @@ type (
 		Checklist    *Checklist    `json:"checklist,omitempty"`     // the first steps, until they are done or dismissed
 		Former       *FinalAccount `json:"former,omitempty"`        // set if the user has left or was expelled
 		Attention    int           `json:"attention"`               // number of problems that are not harmless
-		OtherVersion *Said         `json:"other_version,omitempty"` // set if a peer is incompatible
-		Bugs         []*Said       `json:"bugs,omitempty"`          // warnings about bugs that Coop has survived
+		OtherVersion *Localized    `json:"other_version,omitempty"` // set if a peer is incompatible
+		Bugs         []*Localized  `json:"bugs,omitempty"`          // warnings about bugs that Coop has survived
 		Setup        Setup         `json:"setup,omitzero"`
 
-		Solitary bool    `json:"solitary,omitempty"` // whether the co-op has no other device to sync with
-		Arrived  Arrived `json:"arrived,omitzero"`   // set for a short time after a gap
-		Handover *Said   `json:"handover,omitempty"` // why a recovered teller cannot move their seat here
+		Solitary bool       `json:"solitary,omitempty"` // whether the co-op has no other device to sync with
+		Arrived  Arrived    `json:"arrived,omitzero"`   // set for a short time after a gap
+		Handover *Localized `json:"handover,omitempty"` // why a recovered teller cannot move their seat here
 
-		Joining *Said `json:"joining,omitempty"` // until a member is reached, whether the invitation can find one
+		Joining *Localized `json:"joining,omitempty"` // until a member is reached, whether the invitation can find one
 
-		Folder *FolderA `json:"folder,omitempty"` // the shared folder, if a running node uses one
+		Folder *FolderResponse `json:"folder,omitempty"` // the shared folder, if a running node uses one
 		// whether this computer has lately used sync files that may have to be carried, by hand or in a folder
 		FilesTravel bool  `json:"files_travel,omitempty"`
 		Trip        *Trip `json:"trip,omitempty"` // where a drive must go next
@@ -96,8 +98,8 @@ type (
 
 	// Delayed is a person whose records this node is rate-limiting.
 	Delayed struct {
-		Who Who   `json:"who"`
-		Why *Said `json:"why"`
+		Who Who        `json:"who"`
+		Why *Localized `json:"why"`
 	}
 
 	// More counts the items that a list of a status leaves out.
@@ -115,18 +117,18 @@ type (
 
 	// Event is an entry in the node's event log since it started.
 	Event struct {
-		Time    time.Time `json:"time"`
-		What    *Said     `json:"what"`
-		Trouble bool      `json:"trouble,omitempty"` // whether a peer misbehaved or exceeded its quota
+		Time    time.Time  `json:"time"`
+		What    *Localized `json:"what"`
+		Trouble bool       `json:"trouble,omitempty"` // whether a peer misbehaved or exceeded its quota
 	}
 
 	// Problem is a record that was rejected and has no effect.
 	Problem struct {
-		Record record.ID `json:"record"`
-		Kind   string    `json:"kind"`
-		Author Who       `json:"author"`
-		Reason *Said     `json:"reason"`
-		More   int       `json:"more,omitempty"` // number of further ones with the same author and kind
+		Record record.ID  `json:"record"`
+		Kind   string     `json:"kind"`
+		Author Who        `json:"author"`
+		Reason *Localized `json:"reason"`
+		More   int        `json:"more,omitempty"` // number of further ones with the same author and kind
 	}
 
 	// Debt is the negative balance of a former member.
@@ -137,15 +139,15 @@ type (
 )
 
 type (
-	// StatusQ requests the status.
-	StatusQ struct {
+	// StatusRequest requests the status.
+	StatusRequest struct {
 		Full bool `json:"full,omitempty"` // include diagnostics, which reads the whole state
 	}
 )
 
 // TellerWarning returns the advice about the tellers, unless it only asks for more of them. People get that as a task,
 // once it would help.
-func (s Status) TellerWarning() *Said {
+func (s Status) TellerWarning() *Localized {
 	if s.Advice != nil && strings.HasPrefix(s.Advice.Code, "tellers/few") {
 		return nil
 	}
@@ -176,94 +178,95 @@ func (s Status) JoinRequests() []Newcomer {
 }
 
 // getStatus works in every state of the node, including before it is admitted.
-func getStatus(v *View, q StatusQ) (Status, error) {
+func getStatus(pr *Presenter, q StatusRequest) (Status, error) {
 	out := Status{
-		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: nonNil(v.Addrs()), Words: v.Words,
-		Broken: v.localize(v.Broken), Clock: v.localize(v.Clock), Waits: v.localize(v.Waits),
-		ShutOut: v.localize(v.ShutOut),
-		Peers:   v.peers(), Connecting: v.connecting(),
-		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
-		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.versionWarning(), Damage: v.localize(v.Damage),
+		Device: pr.Device, Joined: pr.Joined && pr.Me.ID != (record.ID{}), Addrs: nonNil(pr.Addrs()), Words: pr.Words,
+		Broken: pr.localize(pr.Broken), Clock: pr.localize(pr.Clock), Waits: pr.localize(pr.Waits),
+		ShutOut: pr.localize(pr.ShutOut),
+		Peers:   pr.peers(), Connecting: pr.connecting(),
+		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: pr.Locked,
+		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: pr.versionWarning(), Damage: pr.localize(pr.Damage),
 	}
-	for _, e := range v.Events {
-		out.Events = append(out.Events, Event{e.Time.UTC(), v.localize(e.What), e.Trouble})
+	for _, e := range pr.Events {
+		out.Events = append(out.Events, Event{e.Time.UTC(), pr.localize(e.What), e.Trouble})
 	}
-	out.FilesTravel = v.FilesTravel
-	if v.Folder.Path != "" {
-		out.Folder = new(v.SharedFolder())
+	out.FilesTravel = pr.FilesTravel
+	if pr.Folder.Path != "" {
+		out.Folder = new(pr.SharedFolder())
 	}
 	if !out.Joined {
-		out.CardWords = v.Card()
-		out.Joining = v.joining()
+		out.VerificationCode = pr.VerificationCode()
+		out.Joining = pr.joining()
 	}
-	if v.State != nil && v.Known {
-		v.fillStatus(&out, q)
+	if pr.State != nil && pr.Known {
+		pr.fillStatus(&out, q)
 	}
-	out.Bugs = appendEach(out.Bugs, v.Bugs, v.localize)
+	out.Bugs = appendEach(out.Bugs, pr.Bugs, pr.localize)
 	return out, nil
 }
 
-func (v *View) fillStatus(out *Status, q StatusQ) {
-	s := v.State
+func (pr *Presenter) fillStatus(out *Status, q StatusRequest) {
+	s := pr.State
 	out.Coop, out.Succeeds = Who{s.People.Coop, s.People.Name}, idOf(s.People.Succeeds.Coop)
 	out.Rules = s.People.Rules
-	out.Records, out.Minuted, out.Provisional = s.Records, s.Order, s.Provisional()
-	if d, ok := s.People.Devices.Get(v.Device); ok {
+	out.Records, out.Committed, out.Provisional = s.Records, s.Order, s.Provisional()
+	if d, ok := s.People.Devices.Get(pr.Device); ok {
 		out.DeviceName = d.Name
 	}
-	if v.Me.ID != (record.ID{}) {
-		me := v.who(v.Me.ID)
-		out.Me, out.Standing, out.Offices = &me, v.Me.Status.String(), nonNil(v.Me.Offices)
-		out.Suspended = s.People.Suspensions.Has(v.Me.ID)
-		v.Section(func() { out.Balances = v.balances(v.Me.ID) })
-	} else if m, ok := v.FormerMember(); ok {
-		out.Former = &FinalAccount{Who: v.who(m.ID), Standing: m.Status.String(), Balances: v.balances(m.ID)}
+	if pr.Me.ID != (record.ID{}) {
+		me := pr.who(pr.Me.ID)
+		out.Me, out.Standing, out.Offices = &me, pr.Me.Status.String(), nonNil(pr.Me.Offices)
+		out.Suspended = s.People.Suspensions.Has(pr.Me.ID)
+		pr.Section(func() { out.Balances = pr.balances(pr.Me.ID) })
+	} else if m, ok := pr.FormerMember(); ok {
+		out.Former = &FinalAccount{Who: pr.who(m.ID), Standing: m.Status.String(), Balances: pr.balances(m.ID)}
 	}
 	// Every page shows the status, so a bug in one part of it must not fail the rest.
-	v.Section(func() { v.fillSync(out) })
-	v.Section(func() { v.fillLimits(out) })
-	v.Section(func() { v.fillTasks(out) })
-	v.Section(func() { out.Checklist = v.checklist() })
-	v.Section(func() { out.Setup = v.setup(out.Tasks) })
-	v.Section(func() {
-		out.Gone, out.More.Gone = convertFirst(v.debtsOfFormerMembers(), func(d Debt) Debt { return d })
+	pr.Section(func() { pr.fillSync(out) })
+	pr.Section(func() { pr.fillLimits(out) })
+	pr.Section(func() { pr.fillTasks(out) })
+	pr.Section(func() { out.Checklist = pr.checklist() })
+	pr.Section(func() { out.Setup = pr.setup(out.Tasks) })
+	pr.Section(func() {
+		out.Gone, out.More.Gone = convertFirst(pr.debtsOfFormerMembers(), func(d Debt) Debt { return d })
 	})
-	v.Section(func() {
-		troubles, of := v.Troubles()
+	pr.Section(func() {
+		troubles, of := pr.Troubles()
 		out.Trouble, out.Costly, out.Attention = of, countCostly(troubles), of-countHarmless(troubles)
 	})
-	v.Section(func() { _, out.News = v.Desk.News() })
+	pr.Section(func() { _, out.Notifications = pr.View.Notifications() })
 	if q.Full {
 		digest := s.Digest()
-		out.Full = &Full{nonNil(s.Heads), hex.EncodeToString(digest[:]), v.tellers(), v.problems()}
+		out.Full = &Full{nonNil(s.Heads), hex.EncodeToString(digest[:]), pr.tellers(), pr.problems()}
 	}
 }
 
 // fillSync adds what is known about the tellers and about other computers.
-func (v *View) fillSync(out *Status) {
-	if s := v.State; len(s.Pending) > 0 {
-		out.Waiting = v.pendingReason(s.Pending[0])
+func (pr *Presenter) fillSync(out *Status) {
+	if s := pr.State; len(s.Pending) > 0 {
+		out.Waiting = pr.pendingReason(s.Pending[0])
 	}
-	out.ByFile, out.Arrived, out.Handover = v.ByFile, v.arrived(), v.localize(v.HandoverBlocked())
-	out.Solitary = v.Solitary() && !slices.ContainsFunc(v.Own().Me.Devices, func(key record.Key) bool {
-		return key != v.Device && v.State.People.Stands(key)
+	out.ByFile, out.Arrived, out.Handover = pr.ByFile, pr.arrived(), pr.localize(pr.HandoverBlocked())
+	out.Solitary = pr.Solitary() && !slices.ContainsFunc(pr.Own().Me.Devices, func(key record.Key) bool {
+		return key != pr.Device && pr.State.People.Stands(key)
 	})
-	out.Advice, out.Stuck, out.OutOfReach = v.localize(v.Advice()), v.localize(v.Stuck()), v.localize(v.OutOfReach())
-	out.Reseatings, out.Heard = v.tellerReplacements(), v.localize(v.HeardOf())
-	out.Trip = v.nextTrip()
-	out.HostAway = v.localize(facts.HostAway(v.Desk))
-	kept := v.Desk.Kept()
-	out.Kept, out.Backup = len(kept), v.localize(v.BackupDue(kept))
-	out.Undelivered = len(v.Desk.Undelivered())
-	if apart := v.Apart(); !apart.IsZero() {
+	out.Advice, out.Stuck, out.OutOfReach = pr.localize(pr.Advice()), pr.localize(pr.Stuck()),
+		pr.localize(pr.OutOfReach())
+	out.ForcedChanges, out.Heard = pr.tellerReplacements(), pr.localize(pr.HeardOf())
+	out.Trip = pr.nextTrip()
+	out.HostAway = pr.localize(facts.HostAway(pr.View))
+	kept := pr.View.Kept()
+	out.Kept, out.Backup = len(kept), pr.localize(pr.BackupDue(kept))
+	out.Undelivered = len(pr.View.Undelivered())
+	if apart := pr.Apart(); !apart.IsZero() {
 		out.Alone = timeOf(apart.UnixMilli())
 	}
 }
 
-func (v *View) fillLimits(out *Status) {
-	out.Limits = appendEach(out.Limits, v.Limits(), v.localize)
-	for _, d := range v.Delays[:min(len(v.Delays), maxPerKind)] {
-		out.Delayed = append(out.Delayed, Delayed{v.who(d.Person), v.localize(d.Why())})
+func (pr *Presenter) fillLimits(out *Status) {
+	out.Limits = appendEach(out.Limits, pr.Limits(), pr.localize)
+	for _, d := range pr.Delays[:min(len(pr.Delays), maxPerKind)] {
+		out.Delayed = append(out.Delayed, Delayed{pr.who(d.Person), pr.localize(d.Why())})
 	}
 }
 
@@ -278,35 +281,35 @@ func convertFirst[T, A any](all []T, show func(T) A) (shown []A, more int) {
 }
 
 // debtsOfFormerMembers returns the people who left or were expelled with a negative balance.
-func (v *View) debtsOfFormerMembers() (all []Debt) {
-	for _, m := range v.State.People.Members.All() {
+func (pr *Presenter) debtsOfFormerMembers() (all []Debt) {
+	for _, m := range pr.State.People.Members.All() {
 		if !m.Gone() {
 			continue
 		}
-		if debts := v.debtsOf(m.ID); debts != nil {
-			all = append(all, Debt{v.who(m.ID), debts})
+		if debts := pr.debtsOf(m.ID); debts != nil {
+			all = append(all, Debt{pr.who(m.ID), debts})
 		}
 	}
 	return all
 }
 
 // problems lists the rejected records, merging those with the same author and kind.
-func (v *View) problems() []Problem {
+func (pr *Presenter) problems() []Problem {
 	type line struct {
 		author record.ID
 		kind   string
 	}
 	out, lines := []Problem{}, map[line]int{}
-	for _, p := range v.State.Problems().All() {
-		d, _ := v.State.People.Devices.Get(p.Device)
+	for _, p := range pr.State.Problems().All() {
+		d, _ := pr.State.People.Devices.Get(p.Device)
 		l := line{d.Member, p.Kind}
 		if at, ok := lines[l]; ok {
 			out[at].More++
 			continue
 		}
 		lines[l] = len(out)
-		out = append(out, Problem{Record: p.Record, Kind: p.Kind, Author: v.who(d.Member),
-			Reason: v.describeRejection(p.Reason)})
+		out = append(out, Problem{Record: p.Record, Kind: p.Kind, Author: pr.who(d.Member),
+			Reason: pr.describeRejection(p.Reason)})
 	}
 	return out
 }

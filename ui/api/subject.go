@@ -25,10 +25,10 @@ type subjectTable struct {
 	name      string // its file in an export, without the extension
 	title     string
 	like      row // a zero row, which gives the columns
-	read      func(*View, *rowPage) error
+	read      func(*Presenter, *rowPage) error
 	successor fate
 
-	hasSection bool // whether [PastA] has a field of its own for the rows
+	hasSection bool // whether [PastResponse] has a field of its own for the rows
 }
 
 // allTables returns the tables of all subjects, in the order in which they are shown.
@@ -59,14 +59,14 @@ type (
 		Columns []Column `json:"columns"` // empty if its rows have no cells
 	}
 
-	// TableQ requests a page of a table. Tables with long items return fewer rows than the limit, and tables that
+	// TableRequest requests a page of a table. Tables with long items return fewer rows than the limit, and tables that
 	// list the parts of items may return more.
-	TableQ struct {
+	TableRequest struct {
 		Name string `json:"name"` // such as orders or books/bills
 		Page
 	}
-	// TableA is a page of a table.
-	TableA struct {
+	// TableResponse is a page of a table.
+	TableResponse struct {
 		Table Table      `json:"table"`
 		Rows  []TableRow `json:"rows"`
 		Next  string     `json:"next,omitempty"`
@@ -92,7 +92,7 @@ type (
 	}
 )
 
-// Tables describes the tables that together hold all of a co-op's data. [TableR] returns their rows.
+// Tables describes the tables that together hold all of a co-op's data. [TableRoute] returns their rows.
 func Tables() (all []Table) {
 	for _, t := range allTables() {
 		all = append(all, t.describe())
@@ -108,7 +108,7 @@ func (t subjectTable) describe() Table {
 	return out
 }
 
-func getTable(v *View, q TableQ) (out TableA, err error) {
+func getTable(pr *Presenter, q TableRequest) (out TableResponse, err error) {
 	i := slices.IndexFunc(allTables(), func(t subjectTable) bool { return t.name == q.Name })
 	if i < 0 {
 		var names []string
@@ -118,10 +118,10 @@ func getTable(v *View, q TableQ) (out TableA, err error) {
 		return out, reason.New("export/no-table", q.Name, names)
 	}
 	t, page := allTables()[i], rowPage{Page: q.Page}
-	if err := t.read(v, &page); err != nil {
+	if err := t.read(pr, &page); err != nil {
 		return out, err
 	}
-	out = TableA{Table: t.describe(), Rows: make([]TableRow, len(page.rows)), Next: page.next}
+	out = TableResponse{Table: t.describe(), Rows: make([]TableRow, len(page.rows)), Next: page.next}
 	for i, r := range page.rows {
 		if out.Rows[i].Value, err = json.Marshal(r); err != nil {
 			return out, err
@@ -137,10 +137,10 @@ func getTable(v *View, q TableQ) (out TableA, err error) {
 }
 
 // allRows reads every page of a table.
-func (t subjectTable) allRows(v *View) (all []row, err error) {
+func (t subjectTable) allRows(pr *Presenter) (all []row, err error) {
 	for after := ""; ; {
 		page := rowPage{Page: Page{After: after, Limit: PageMost}}
-		if err := t.read(v, &page); err != nil {
+		if err := t.read(pr, &page); err != nil {
 			return nil, err
 		}
 		if all, after = append(all, page.rows...), page.next; after == "" {
@@ -149,14 +149,14 @@ func (t subjectTable) allRows(v *View) (all []row, err error) {
 	}
 }
 
-// pastTables returns the rows that no other field of [PastA] shows. It leaves out empty tables.
-func (v *View) pastTables() ([]PastTable, error) {
+// pastTables returns the rows that no other field of [PastResponse] shows. It leaves out empty tables.
+func (pr *Presenter) pastTables() ([]PastTable, error) {
 	all := []PastTable{}
 	for _, t := range allTables() {
 		if t.hasSection {
 			continue
 		}
-		rows, err := t.allRows(v)
+		rows, err := t.allRows(pr)
 		if err != nil {
 			return nil, err
 		}

@@ -80,7 +80,7 @@ func cellText(value any) string {
 		return strings.Join(x, "; ")
 	case Decision:
 		return x.Title
-	case Said:
+	case Localized:
 		return x.Text
 	case *time.Time:
 		return optionalText(x)
@@ -88,7 +88,7 @@ func cellText(value any) string {
 		return optionalText(x)
 	case *Decision:
 		return optionalText(x)
-	case *Said:
+	case *Localized:
 		return optionalText(x)
 	case *bool:
 		return optionalText(x)

@@ -20,11 +20,11 @@ type fullCoop struct {
 }
 
 // do executes a command, waits until everyone has it, and returns its ID.
-func (c fullCoop) do(by *nodetest.House, w wish.Wish) string {
+func (c fullCoop) do(by *nodetest.House, cmd wish.Command) string {
 	c.t.Helper()
-	ids, err := by.Do(c.t.Context(), w)
+	ids, err := by.Do(c.t.Context(), cmd)
 	if err != nil {
-		c.t.Errorf("%T: %v", w, err)
+		c.t.Errorf("%T: %v", cmd, err)
 		return ""
 	}
 	nodetest.AwaitSame(c.online...)
@@ -32,9 +32,9 @@ func (c fullCoop) do(by *nodetest.House, w wish.Wish) string {
 }
 
 // decide has Ana propose something, and the voters agree until it has passed.
-func (c fullCoop) decide(w wish.Wish, moreVoters ...*nodetest.House) string {
+func (c fullCoop) decide(cmd wish.Command, moreVoters ...*nodetest.House) string {
 	c.t.Helper()
-	id := c.do(c.ana, w)
+	id := c.do(c.ana, cmd)
 	for _, voter := range append([]*nodetest.House{c.ana, c.bo}, moreVoters...) {
 		if p, _ := desk.FindProposal(c.ana.See().State, id); id != "" && p.Status == proposal.StatusOpen {
 			c.do(voter, wish.Vote{Proposal: id, Option: "yes"})
@@ -57,7 +57,7 @@ func coopWithEverything(t *testing.T) *nodetest.House {
 	c.suspendDee(others[3])
 	c.online = []*nodetest.House{ana, c.bo, c.chi}
 	others[3].Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Eve's leaving", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 2 })
+	ana.Await("Eve's leaving", func(v *desk.View) bool { return len(v.State.People.Voters()) == 2 })
 	c.trade()
 	c.order()
 	c.keepBooks()
@@ -73,9 +73,9 @@ func coopWithEverything(t *testing.T) *nodetest.House {
 // reportOfHill is the command by which a delegate's computer makes another co-op known.
 type reportOfHill struct{}
 
-func (reportOfHill) Statements(*wish.Author) ([]wish.Statement, error) {
+func (reportOfHill) Records(*wish.Author) ([]wish.Unsigned, error) {
 	report := network.Report{Peers: []network.Peer{{ID: record.ID{2}, Name: "Hill"}}}
-	return []wish.Statement{{Kind: network.KindReport, Body: record.MarshalFields(report)}}, nil
+	return []wish.Unsigned{{Kind: network.KindReport, Body: record.MarshalFields(report)}}, nil
 }
 
 func (c fullCoop) payAnotherCoop() {
@@ -197,5 +197,5 @@ func (c fullCoop) suspendDee(eve *nodetest.House) {
 	for _, h := range c.online {
 		h.Sleep(15 * 24 * time.Hour)
 	}
-	c.ana.Await("the suspension", func(d *desk.Desk) bool { return d.State.People.Suspensions.Len() > 0 })
+	c.ana.Await("the suspension", func(v *desk.View) bool { return v.State.People.Suspensions.Len() > 0 })
 }

@@ -99,8 +99,8 @@ func TestTablesAreDeclaredAndDocumented(t *testing.T) {
 
 func readTable(t *testing.T, c *Client, name string, limit int) (rows []TableRow) {
 	t.Helper()
-	for q := (TableQ{Name: name, Page: Page{Limit: limit}}); ; {
-		page, err := Ask(context.Background(), c, TableR, q)
+	for q := (TableRequest{Name: name, Page: Page{Limit: limit}}); ; {
+		page, err := Call(context.Background(), c, TableRoute, q)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -121,7 +121,7 @@ func TestEverySubjectIsCovered(t *testing.T) {
 	tier.Race(t)
 	ana := coopWithEverything(t)
 	client := Direct(New(ana.Node, words.English, Process{}))
-	evidence := nodetest.Ask(ana, func(d *desk.Desk) []byte { return d.Coop.Evidence(aboutLedger) })
+	evidence := nodetest.Ask(ana, func(v *desk.View) []byte { return v.Coop.Evidence(aboutLedger) })
 	past, err := (&Server{plainSpeaker: words.Speaker{Language: words.English}}).readImportedHistory(evidence)
 	if err != nil {
 		t.Fatal(err)
@@ -193,12 +193,12 @@ func checkCells(t *testing.T, table Table, rows []TableRow) {
 
 func TestBadTableQueriesAreRefused(t *testing.T) {
 	client := Direct(New(nodetest.Found(t, nodetest.NewStreet(), "Ana").Node, words.English, Process{}))
-	for want, q := range map[string]TableQ{
+	for want, q := range map[string]TableRequest{
 		"export/no-table": {Name: "order"},
 		"export/cursor":   {Name: "orders", Page: Page{After: "7.x"}},
 		"request/number":  {Name: "orders", Page: Page{Limit: -1}},
 	} {
-		if _, err := Ask(context.Background(), client, TableR, q); err == nil || AsError(err).Code != want {
+		if _, err := Call(context.Background(), client, TableRoute, q); err == nil || AsError(err).Code != want {
 			t.Errorf("%+v: got %v, want %s", q, err, want)
 		}
 	}

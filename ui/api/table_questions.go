@@ -11,7 +11,7 @@ import (
 
 // TableQuestion is a doubt about a table, with the answers that settle it.
 type TableQuestion struct {
-	Said
+	Localized
 	Option  string // the flag that takes the answer: sheet, map, assign, decimals, dates or encoding
 	Field   string // for map and assign, what precedes the equals sign
 	Choices []TableChoice
@@ -25,8 +25,8 @@ type TableChoice struct {
 }
 
 // TableQuestionIn returns the first question about a table in a message or its arguments, or nil.
-func TableQuestionIn(s Said) *TableQuestion {
-	q := &TableQuestion{Said: s}
+func TableQuestionIn(s Localized) *TableQuestion {
+	q := &TableQuestion{Localized: s}
 	word := func(i int) string { return argument[string](s, i) }
 	switch s.Code {
 	case "table/which-sheet":
@@ -64,7 +64,7 @@ func TableQuestionIn(s Said) *TableQuestion {
 		return q
 	}
 	for i := range s.Args {
-		for _, inner := range append(argument[[]Said](s, i), argument[Said](s, i)) {
+		for _, inner := range append(argument[[]Localized](s, i), argument[Localized](s, i)) {
 			if q := TableQuestionIn(inner); q != nil {
 				return q
 			}
@@ -81,7 +81,7 @@ func (q *TableQuestion) offer(option, field string, values ...string) {
 }
 
 // argument returns an argument of a message, which may have been decoded from JSON, or zero if it has another type.
-func argument[T any](s Said, i int) (zero T) {
+func argument[T any](s Localized, i int) (zero T) {
 	var value T
 	if i >= len(s.Args) {
 		return zero
@@ -93,16 +93,16 @@ func argument[T any](s Said, i int) (zero T) {
 }
 
 // tableWarnings returns what was guessed about the table of a command, and what is doubtful about an opening sheet.
-func (v *View) tableWarnings(w wish.Wish) []*Said {
+func (pr *Presenter) tableWarnings(cmd wish.Command) []*Localized {
 	var all []*reason.Reason
-	switch w := w.(type) {
+	switch cmd := cmd.(type) {
 	case wish.ProposeOpening:
-		w, all, _ = w.ReadTable(v.Desk) // the command has succeeded
-		if b, err := w.Body(&wish.Author{Desk: v.Desk}); err == nil {
-			all = append(all, wish.OpeningWarnings(v.Desk, b)...)
+		cmd, all, _ = cmd.ReadTable(pr.View) // the command has succeeded
+		if b, err := cmd.Body(&wish.Author{View: pr.View}); err == nil {
+			all = append(all, wish.OpeningWarnings(pr.View, b)...)
 		}
 	case interface{ TableWarnings() []*reason.Reason }:
-		all = w.TableWarnings()
+		all = cmd.TableWarnings()
 	}
-	return appendEach(nil, all, v.localize)
+	return appendEach(nil, all, pr.localize)
 }

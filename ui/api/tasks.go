@@ -15,7 +15,7 @@ type (
 	// apply are set. New kinds may be added: a client that does not know one can show What.
 	Task struct {
 		Kind    string     `json:"kind"`              // such as vote, confirm, admit, settle or pay-expense
-		What    *Said      `json:"what"`              // the task in one sentence
+		What    *Localized `json:"what"`              // the task in one sentence
 		Dismiss *record.ID `json:"dismiss,omitempty"` // the key for dismiss-task; absent if it must be answered
 
 		Proposal *Proposal `json:"proposal,omitempty"` // the proposal to vote on
@@ -26,7 +26,7 @@ type (
 		Device   *Device   `json:"device,omitempty"`   // the user's device that may be lost
 		People   []Who     `json:"people,omitempty"`   // the people whom the task concerns
 		Amounts  []Amount  `json:"amounts,omitempty"`  // the amount to pay, or a balance that is negative if owed
-		About    *Thing    `json:"about,omitempty"`    // any other subject, such as a deal or an order
+		About    *Item     `json:"about,omitempty"`    // any other subject, such as a deal or an order
 		Customer string    `json:"customer,omitempty"` // who sent the request, if this device knows
 	}
 
@@ -45,24 +45,24 @@ type (
 		Blocked bool   `json:"blocked,omitempty"` // whether something else has to happen first
 	}
 
-	// DismissQ dismisses a task or the checklist on this computer.
-	DismissQ struct {
+	// DismissRequest dismisses a task or the checklist on this computer.
+	DismissRequest struct {
 		Key string `json:"key"` // the dismiss key or a prefix of it
 	}
 )
 
 // fillTasks sets the task list of a status.
-func (v *View) fillTasks(out *Status) {
-	v.inTasks = true
-	defer func() { v.inTasks = false }()
-	for _, list := range v.Tasks() {
+func (pr *Presenter) fillTasks(out *Status) {
+	pr.inTasks = true
+	defer func() { pr.inTasks = false }()
+	for _, list := range pr.Tasks() {
 		more := list.Hidden
 		for i, t := range list.Tasks {
 			if i >= maxPerKind && t.Carried == nil { // a crowd at this node must not hide forwarded requests
 				more++
 				continue
 			}
-			out.Tasks = append(out.Tasks, v.task(list.Kind, t))
+			out.Tasks = append(out.Tasks, pr.task(list.Kind, t))
 		}
 		if more > 0 {
 			out.MoreTasks[string(list.Kind)] = more
@@ -70,38 +70,38 @@ func (v *View) fillTasks(out *Status) {
 	}
 }
 
-func (v *View) task(kind desk.TaskKind, t desk.Task) Task {
-	out := Task{Kind: string(kind), Dismiss: idOf(t.Dismiss), About: v.thing(t.About)}
-	out.What = v.localizePending(t.What, v.TaskPending(t))
+func (pr *Presenter) task(kind desk.TaskKind, t desk.Task) Task {
+	out := Task{Kind: string(kind), Dismiss: idOf(t.Dismiss), About: pr.item(t.About)}
+	out.What = pr.localizePending(t.What, pr.TaskPending(t))
 	if t.Proposal != nil {
-		out.Proposal = new(v.proposal(*t.Proposal))
+		out.Proposal = new(pr.proposal(*t.Proposal))
 	}
 	if t.Payment != nil {
-		out.Payment = new(v.payment(*t.Payment))
+		out.Payment = new(pr.payment(*t.Payment))
 	}
-	if t.Card != nil {
-		out.Newcomer = new(v.joinRequest(*t.Card))
+	if t.Join != nil {
+		out.Newcomer = new(pr.joinRequest(*t.Join))
 	}
 	if t.Carried != nil {
-		out.Newcomer = new(v.forwardedRequest(*t.Carried))
+		out.Newcomer = new(pr.forwardedRequest(*t.Carried))
 	}
 	if t.Listing != nil {
-		out.Listing = new(v.listing(*t.Listing))
+		out.Listing = new(pr.listing(*t.Listing))
 	}
 	if t.Budget != nil {
-		b, _ := v.State.Ledger.Budgets.Get(*t.Budget)
-		out.Budget = new(v.budget(*t.Budget, b))
+		b, _ := pr.State.Ledger.Budgets.Get(*t.Budget)
+		out.Budget = new(pr.budget(*t.Budget, b))
 	}
 	if t.Device != (record.Key{}) {
-		out.Device = new(v.device(t.Device))
+		out.Device = new(pr.device(t.Device))
 	}
 	if t.People != nil {
-		out.People = v.whos(t.People)
+		out.People = pr.whos(t.People)
 	}
 	for _, a := range t.Amounts {
-		out.Amounts = append(out.Amounts, v.amountOf(a.N, a.Unit))
+		out.Amounts = append(out.Amounts, pr.amountOf(a.N, a.Unit))
 	}
-	for _, r := range v.Requests {
+	for _, r := range pr.Requests {
 		if kind == desk.TaskRequest && r.ID == t.About {
 			out.Customer = r.Customer.Name
 		}
@@ -139,15 +139,15 @@ func (s Status) TaskCount() int {
 
 // MembersProposal returns the command that proposes guests as members, with an automatic title. Each guest is given
 // by name or ID.
-func (v *View) MembersProposal(guests []string) (wish.OpenProposal, error) {
-	w := wish.OpenProposal{Effects: []string{proposal.EffectMembers + ":" + strings.Join(guests, ",")}}
-	terms, err := w.Terms(v.Desk)
-	w.Title = v.AutomaticTitle(terms.Effects)
-	return w, err
+func (pr *Presenter) MembersProposal(guests []string) (wish.OpenProposal, error) {
+	cmd := wish.OpenProposal{Effects: []string{proposal.EffectMembers + ":" + strings.Join(guests, ",")}}
+	terms, err := cmd.Terms(pr.View)
+	cmd.Title = pr.AutomaticTitle(terms.Effects)
+	return cmd, err
 }
 
-func (v *View) checklist() *Checklist {
-	list := v.Desk.Checklist()
+func (pr *Presenter) checklist() *Checklist {
+	list := pr.View.Checklist()
 	if len(list.Steps) == 0 {
 		return nil
 	}
@@ -158,6 +158,6 @@ func (v *View) checklist() *Checklist {
 	return out
 }
 
-func (s *Server) dismissTask(ctx context.Context, q DismissQ) (Nothing, error) {
+func (s *Server) dismissTask(ctx context.Context, q DismissRequest) (Nothing, error) {
 	return Nothing{}, s.node.Dismiss(ctx, q.Key)
 }

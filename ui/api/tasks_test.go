@@ -18,7 +18,7 @@ import (
 // tasksOf returns the user's tasks of one kind.
 func tasksOf(t *testing.T, s *handlerEntry, kind desk.TaskKind) []api.Task {
 	t.Helper()
-	all := ask(t, s, api.StatusR, api.StatusQ{}).Tasks
+	all := ask(t, s, api.StatusRoute, api.StatusRequest{}).Tasks
 	return slices.DeleteFunc(all, func(task api.Task) bool { return task.Kind != string(kind) })
 }
 
@@ -38,7 +38,7 @@ func wantTasks(t *testing.T, s *handlerEntry, kind desk.TaskKind, want ...string
 
 func dismiss(t *testing.T, s *handlerEntry, task api.Task) {
 	t.Helper()
-	ask(t, s, api.DismissTaskR, api.DismissQ{Key: task.Dismiss.Short()})
+	ask(t, s, api.DismissTaskRoute, api.DismissRequest{Key: task.Dismiss.Short()})
 }
 
 func TestTasksAreLimitedByKind(t *testing.T) {
@@ -48,7 +48,7 @@ func TestTasksAreLimitedByKind(t *testing.T) {
 	}
 	ana.do(t, wish.Request{Who: "Bo", Amount: "2"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	s := ask(t, bo, api.StatusR, api.StatusQ{})
+	s := ask(t, bo, api.StatusRoute, api.StatusRequest{})
 	groups, votes := s.TaskGroups(), s.TasksOf(desk.TaskVote)
 	if len(groups) != 2 || len(votes) != 10 || s.MoreTasks["vote"] != 2 || groups[0].More != 2 || s.TaskCount() != 13 {
 		t.Fatalf("got the groups %+v, %d to vote on and %+v more", groups, len(votes), s.MoreTasks)
@@ -62,7 +62,7 @@ func TestTasksAreLimitedByKind(t *testing.T) {
 		t.Errorf("got the payment %+v", task.Payment)
 	}
 	for _, key := range []string{"", "aaaa", votes[0].Proposal.ID.String()} {
-		_, err := api.Ask(t.Context(), bo.client, api.DismissTaskR, api.DismissQ{Key: key})
+		_, err := api.Call(t.Context(), bo.client, api.DismissTaskRoute, api.DismissRequest{Key: key})
 		if statusOf(t, err) != words.NotFound {
 			t.Errorf("dismissing %q: got %v", key, err)
 		}
@@ -78,18 +78,18 @@ func TestTreasurerAndLeaverSeeFinalBalance(t *testing.T) {
 	nodetest.AwaitSame(ana.House, bo.House, chi.House)
 	chi.do(t, wish.Leave{Coop: ana.See().State.People.Name})
 	for _, s := range []*handlerEntry{ana, bo} {
-		s.Await("Chi has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 2 })
+		s.Await("Chi has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 2 })
 	}
 	wantTasks(t, bo, desk.TaskFinalBalance)
 	task := wantTasks(t, ana, desk.TaskFinalBalance, "Chi is no longer in the co-op and still owes 34.40")[0]
 	if task.Amounts[0] != (api.Amount{Amount: "-34.40", Unit: "euro"}) {
 		t.Errorf("got the amounts %v", task.Amounts)
 	}
-	former := ask(t, chi, api.StatusR, api.StatusQ{}).Former
+	former := ask(t, chi, api.StatusRoute, api.StatusRequest{}).Former
 	if former == nil || former.Standing != "left" || former.Balances[1].Balance != "-34.40" {
 		t.Errorf("Chi's final account is %+v", former)
 	}
-	if got := ask(t, chi, api.StatementR, api.StatementQ{Unit: "euro"}); got.After != "-34.40" || len(got.Movements) != 1 {
+	if got := ask(t, chi, api.StatementRoute, api.StatementRequest{Unit: "euro"}); got.After != "-34.40" || len(got.Movements) != 1 {
 		t.Errorf("Chi's statement is %+v", got)
 	}
 	dismiss(t, ana, task)
@@ -108,11 +108,11 @@ func TestTreasurerIsAskedForDuePayments(t *testing.T) {
 		ana.do(t, wish.PayInstalment{Proposal: b.Proposal.String(), Line: b.Line, Overdraw: true})
 	}
 	wantTasks(t, ana, desk.TaskPayExpense)
-	rows := ask(t, ana, api.StatementR, api.StatementQ{Who: "treasury", Unit: "euro"}).Movements
+	rows := ask(t, ana, api.StatementRoute, api.StatementRequest{Who: "treasury", Unit: "euro"}).Movements
 	if len(rows) != 2 || rows[0].Purpose != "Rent" || rows[1].Purpose != "Paint" {
 		t.Fatalf("the treasury's rows are %+v", rows)
 	}
-	if p := ask(t, ana, api.PaymentR, api.IDQ{ID: rows[1].ID.String()}); p.Purpose != "Paint" {
+	if p := ask(t, ana, api.PaymentRoute, api.IDRequest{ID: rows[1].ID.String()}); p.Purpose != "Paint" {
 		t.Errorf("got the payment %+v", p)
 	}
 	ana.Sleep(31 * 24 * time.Hour)
@@ -122,7 +122,7 @@ func TestTreasurerIsAskedForDuePayments(t *testing.T) {
 // checklistOf writes the user's checklist with + after each step that is done and - after each that is blocked.
 func checklistOf(t *testing.T, s *handlerEntry) string {
 	t.Helper()
-	list := ask(t, s, api.StatusR, api.StatusQ{}).Checklist
+	list := ask(t, s, api.StatusRoute, api.StatusRequest{}).Checklist
 	if list == nil {
 		return ""
 	}
@@ -151,12 +151,12 @@ func TestChecklistLeadsToProposingGuests(t *testing.T) {
 	wantSteps(bo, "phrase post")
 	wantTasks(t, bo, desk.TaskProposeMembers)
 	guests := wantTasks(t, ana, desk.TaskProposeMembers, "propose membership for ")[0].People
-	id := ana.do(t, viewIn(ana, words.Window, func(v *api.View) wish.OpenProposal {
-		w, err := v.MembersProposal([]string{guests[0].ID.String(), guests[1].ID.String()})
+	id := ana.do(t, viewIn(ana, words.Window, func(pr *api.Presenter) wish.OpenProposal {
+		cmd, err := pr.MembersProposal([]string{guests[0].ID.String(), guests[1].ID.String()})
 		if err != nil {
 			t.Error(err)
 		}
-		return w
+		return cmd
 	}))
 	wantTasks(t, ana, desk.TaskProposeMembers)
 	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
@@ -166,10 +166,10 @@ func TestChecklistLeadsToProposingGuests(t *testing.T) {
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, ana.House, bo.House, chi.House)
 	ana.Offers("Bread")
 	wantSteps(ana, "invite+ members+ tellers+ phrase post+")
-	ask(t, ana, api.ForgetWordsR, api.ForgetWordsQ{})
+	ask(t, ana, api.ForgetWordsRoute, api.ForgetWordsRequest{})
 	wantSteps(ana, "")
-	key := ask(t, bo, api.StatusR, api.StatusQ{}).Checklist.Dismiss
-	ask(t, bo, api.DismissTaskR, api.DismissQ{Key: key.String()})
+	key := ask(t, bo, api.StatusRoute, api.StatusRequest{}).Checklist.Dismiss
+	ask(t, bo, api.DismissTaskRoute, api.DismissRequest{Key: key.String()})
 	wantSteps(bo, "")
 }
 
@@ -199,8 +199,8 @@ func TestRestoredComputerAsksAboutOldOne(t *testing.T) {
 }
 
 // viewIn returns the result of f for a reader of a language.
-func viewIn[T any](s *handlerEntry, language *words.Language, f func(*api.View) T) T {
-	return nodetest.Ask(s.House, func(d *desk.Desk) T { return f(api.ViewOf(d, words.Speaker{Language: language})) })
+func viewIn[T any](s *handlerEntry, language *words.Language, f func(*api.Presenter) T) T {
+	return nodetest.Ask(s.House, func(v *desk.View) T { return f(api.NewPresenter(v, words.Speaker{Language: language})) })
 }
 
 // TestOnlyAutomaticTitlesAreTranslated checks that automatic titles follow the reader's language and that typed titles
@@ -209,9 +209,9 @@ func TestOnlyAutomaticTitlesAreTranslated(t *testing.T) {
 	_, founder, _ := nodetest.Willow(t, false, "Bo")
 	ana, english, german := serve(t, founder), words.Window, words.Languages()[1]
 	automatic := func(language *words.Language) string {
-		return viewIn(ana, language, func(v *api.View) string {
-			w, _ := v.MembersProposal([]string{"Bo"})
-			return w.Title
+		return viewIn(ana, language, func(pr *api.Presenter) string {
+			cmd, _ := pr.MembersProposal([]string{"Bo"})
+			return cmd.Title
 		})
 	}
 	en, de := automatic(english), automatic(german)
@@ -226,8 +226,8 @@ func TestOnlyAutomaticTitlesAreTranslated(t *testing.T) {
 	} {
 		id := ana.do(t, wish.OpenProposal{Title: signed, Effects: []string{"members:Bo"}})
 		for i, language := range []*words.Language{english, german} {
-			got := viewIn(ana, language, func(v *api.View) string {
-				p, _ := api.ProposalR.Answer(v, api.IDQ{ID: id})
+			got := viewIn(ana, language, func(pr *api.Presenter) string {
+				p, _ := api.ProposalRoute.Answer(pr, api.IDRequest{ID: id})
 				return p.DisplayTitle
 			})
 			if got != want[i] {
@@ -240,9 +240,9 @@ func TestOnlyAutomaticTitlesAreTranslated(t *testing.T) {
 // TestPreviewReportsRepeatedPayment checks that a preview counts pending payments and reports an identical one.
 func TestPreviewReportsRepeatedPayment(t *testing.T) {
 	ana, bo := startPair(t)
-	preview := func(q api.PreviewQ, projected, duplicate string) {
+	preview := func(q api.PreviewRequest, projected, duplicate string) {
 		t.Helper()
-		got, found := ask(t, ana, api.PreviewR, q), ""
+		got, found := ask(t, ana, api.PreviewRoute, q), ""
 		if got.Duplicate != nil {
 			found = got.Duplicate.ID.String()
 		}
@@ -250,15 +250,15 @@ func TestPreviewReportsRepeatedPayment(t *testing.T) {
 			t.Errorf("%+v: got %s and the duplicate %q, want %s and %q", q, got.Projected, found, projected, duplicate)
 		}
 	}
-	same := api.PreviewQ{Who: "Bo", Amount: "4"}
+	same := api.PreviewRequest{Who: "Bo", Amount: "4"}
 	preview(same, "-4.00", "")
 	ana.do(t, wish.Cancel{Payment: ana.do(t, wish.Pay{Who: "Bo", Amount: "4"})})
 	preview(same, "-4.00", "")
 	paid := ana.do(t, wish.Pay{Who: "Bo", Amount: "4"})
 	preview(same, "-8.00", paid)
-	preview(api.PreviewQ{Who: "Bo", Amount: "5"}, "-9.00", "")
-	preview(api.PreviewQ{Who: "Bo", Amount: "4", Unit: "euro"}, "-4.00", "")
-	request := api.PreviewQ{Who: "Bo", Amount: "4", Asked: true}
+	preview(api.PreviewRequest{Who: "Bo", Amount: "5"}, "-9.00", "")
+	preview(api.PreviewRequest{Who: "Bo", Amount: "4", Unit: "euro"}, "-4.00", "")
+	request := api.PreviewRequest{Who: "Bo", Amount: "4", Asked: true}
 	preview(request, "0.00", "")
 	asked := ana.do(t, wish.Request{Who: "Bo", Amount: "4"})
 	nodetest.AwaitSame(ana.House, bo.House)
@@ -275,8 +275,8 @@ func TestPreviewReportsRepeatedPayment(t *testing.T) {
 func TestOnlyMatchingOpenProposalIsDuplicate(t *testing.T) {
 	ana, _ := startPair(t)
 	found := func(title string, effects ...string) string {
-		return viewIn(ana, words.English, func(v *api.View) string {
-			opening, err := v.Opening(wish.OpenProposal{Title: title, Effects: effects})
+		return viewIn(ana, words.English, func(pr *api.Presenter) string {
+			opening, err := pr.Opening(wish.OpenProposal{Title: title, Effects: effects})
 			if err != nil {
 				t.Error(err)
 			}
@@ -313,10 +313,10 @@ func TestTellerIsPingedBeforeOfflineLimit(t *testing.T) {
 		t.Errorf("a node without peers wrote %d records", now-records)
 	}
 	street.Meet(bo, chi.House)
-	chi.Await("Bo is connected", func(d *desk.Desk) bool { return d.Connected(bo.See().Device) })
-	bo.Await("Chi is connected", func(d *desk.Desk) bool { return d.Connected(chi.See().Device) })
+	chi.Await("Bo is connected", func(v *desk.View) bool { return v.Connected(bo.See().Device) })
+	bo.Await("Chi is connected", func(v *desk.View) bool { return v.Connected(chi.See().Device) })
 	nodetest.AwaitSame(ana, bo, chi.House)
-	if nodetest.Ask(chi.House, (*desk.Desk).Reachable) {
+	if nodetest.Ask(chi.House, (*desk.View).Reachable) {
 		t.Fatal("the teller counts as reachable before the ping")
 	}
 	ctx := api.WithOnce(t.Context(), "one key")
@@ -341,8 +341,8 @@ func TestLargeImportKeepsOlderNotifications(t *testing.T) {
 		rows[i] = wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Rice ", i))}
 	}
 	bo.Does(wish.BringListings{Listings: rows})
-	news := ask(t, bo, api.NewsR, none).News
-	if !slices.ContainsFunc(news, func(n api.News) bool { return n.What.Code == "news/pays" }) {
-		t.Errorf("the payment is missing from %+v", news)
+	notifications := ask(t, bo, api.NotificationsRoute, none).Notifications
+	if !slices.ContainsFunc(notifications, func(n api.Notification) bool { return n.What.Code == "news/pays" }) {
+		t.Errorf("the payment is missing from %+v", notifications)
 	}
 }

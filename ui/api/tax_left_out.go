@@ -30,10 +30,10 @@ type LeftOut struct {
 }
 
 // addLeftOut adds what r leaves out. The entries that it offers are dated day.
-func (out *TaxReportA) addLeftOut(v *View, r report.Tax, day bank.Day) {
+func (out *TaxReportResponse) addLeftOut(pr *Presenter, r report.Tax, day bank.Day) {
 	var sales, purchases int64
 	for _, l := range r.LeftOut {
-		one := describeLeftOut(v, l, out.Unit)
+		one := describeLeftOut(pr, l, out.Unit)
 		income := category.Part{Category: l.Category, Amount: l.Amount}
 		if l.Purchase {
 			purchases += l.Amount
@@ -46,24 +46,24 @@ func (out *TaxReportA) addLeftOut(v *View, r report.Tax, day bank.Day) {
 				return u.Waiting && u.Category == l.Category && u.Fund == l.Fund
 			})
 			if !one.Waiting {
-				one.Offers = rateOffers(v, income, l.Fund, out.Unit, day)
+				one.Offers = rateOffers(pr, income, l.Fund, out.Unit, day)
 			}
 		}
 		out.LeftOut = append(out.LeftOut, one)
 	}
 	if len(out.LeftOut) > 0 {
-		out.LeftOutSales = v.amount(sales, out.Unit)
-		out.LeftOutPurchases = v.amount(purchases, out.Unit)
+		out.LeftOutSales = pr.amount(sales, out.Unit)
+		out.LeftOutPurchases = pr.amount(purchases, out.Unit)
 	}
 }
 
-func describeLeftOut(v *View, l report.LeftOut, unit string) LeftOut {
-	s := v.State
-	out := LeftOut{ID: l.ID, Purchase: l.Purchase, Amount: v.amount(l.Amount, unit), Category: v.category(l.Category)}
+func describeLeftOut(pr *Presenter, l report.LeftOut, unit string) LeftOut {
+	s := pr.State
+	out := LeftOut{ID: l.ID, Purchase: l.Purchase, Amount: pr.amount(l.Amount, unit), Category: pr.category(l.Category)}
 	if l.ID == (record.ID{}) {
 		out.Kind, out.Text = "category", out.Category.Name
 		if l.Fund != (record.ID{}) {
-			out.Text += " (" + v.name(l.Fund) + ")"
+			out.Text += " (" + pr.name(l.Fund) + ")"
 		}
 		return out
 	}
@@ -74,18 +74,18 @@ func describeLeftOut(v *View, l report.LeftOut, unit string) LeftOut {
 			o, _ := s.Orders.Orders.Get(part.Order)
 			orders = append(orders, o)
 		}
-		out.Kind, out.Text = "invoice", invoiceText(v, in)
+		out.Kind, out.Text = "invoice", invoiceText(pr, in)
 		out.Final = s.Invoices.Bills.Has(in.ID)
 		out.Rates = desk.DeliveryRates(s, orders...)
 		return out
 	}
 	if o, ok := s.Orders.Orders.Get(l.ID); ok {
-		out.Kind, out.Text = "order", v.name(o.Supplier)+", "+o.Title
+		out.Kind, out.Text = "order", pr.name(o.Supplier)+", "+o.Title
 		return out
 	}
 	p, _ := s.Ledger.Payments.Get(l.ID)
 	booking, isBooked := s.Bank.Bookings.Get(l.ID)
-	out.Kind, out.Text = "payment", cmp.Or(v.Attached(booking.Document).Text(), p.Note)
+	out.Kind, out.Text = "payment", cmp.Or(pr.Attached(booking.Document).Text(), p.Note)
 	if isBooked {
 		out.Kind = "entry"
 	}

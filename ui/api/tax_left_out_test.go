@@ -11,11 +11,11 @@ import (
 	"coop/ui/api"
 )
 
-var wholeTime = api.TaxReportQ{From: "2024-01-01", Until: "2099-12-31"}
+var wholeTime = api.TaxReportRequest{From: "2024-01-01", Until: "2099-12-31"}
 
-func (k bookkeeping) wantLeftOut(q api.TaxReportQ, want string) []api.LeftOut {
+func (k bookkeeping) wantLeftOut(q api.TaxReportRequest, want string) []api.LeftOut {
 	k.ana.t.Helper()
-	r := askBank(k.ana, api.TaxReportR, q)
+	r := askBank(k.ana, api.TaxReportRoute, q)
 	var rows []string
 	for _, l := range r.LeftOut {
 		side := map[bool]string{true: "purchase", false: "sale"}[l.Purchase]
@@ -45,13 +45,13 @@ func TestTaxReportListsWhatItLeavesOutOnBothSides(t *testing.T) {
 	k.receiveAs("2024-02-08", "-238", "repairs", "19%")
 	k.do(wish.BookInvoice{Party: "Skips", New: true, Unit: "euro", Total: "47.60", Day: "2024-02-09", Category: new("rent")})
 	rows := k.wantLeftOut(wholeTime, "[purchase entry 119.00 sale entry 86.00 purchase invoice 47.60]")
-	k.wantLeftOut(api.TaxReportQ{From: "2024-02-06", Until: "2024-02-09", Basis: "payment"}, "[sale entry 86.00]")
+	k.wantLeftOut(api.TaxReportRequest{From: "2024-02-06", Until: "2024-02-09", Basis: "payment"}, "[sale entry 86.00]")
 
 	k.do(wish.CorrectBookEntry{Entry: rows[0].ID.String(), EntryPurpose: wish.EntryPurpose{Categories: &[]string{"19%"}}})
 	k.do(wish.CorrectBookEntry{Entry: rows[1].ID.String(), EntryPurpose: wish.EntryPurpose{Categories: &[]string{"0%"}}})
 	k.do(wish.BookInvoice{Corrects: rows[2].ID.String(), Tax: new("19%")})
 	k.wantLeftOut(wholeTime, "[]")
-	k.wantBilled("the tax", askBank(k.ana, api.TaxReportR, wholeTime).Due, "-64.60")
+	k.wantBilled("the tax", askBank(k.ana, api.TaxReportRoute, wholeTime).Due, "-64.60")
 }
 
 func TestOrdersInvoiceTakesTheRatesOfItsDelivery(t *testing.T) {
@@ -67,7 +67,7 @@ func TestOrdersInvoiceTakesTheRatesOfItsDelivery(t *testing.T) {
 	k.ana.Refuses(wish.BookInvoice{Corrects: id, Tax: new("19% 0%")}, "tax/which-amount")
 	k.do(wish.BookInvoice{Corrects: id, Tax: &rates})
 	k.wantLeftOut(wholeTime, "[]")
-	r := askBank(k.ana, api.TaxReportR, wholeTime)
+	r := askBank(k.ana, api.TaxReportRoute, wholeTime)
 	k.wantBilled("the purchases", r.Purchases, "[{7 30.00 2.10 32.10} {19 20.00 3.80 23.80}]")
 }
 
@@ -81,7 +81,7 @@ func TestInvoiceIsDividedByTheSumsOfNetPrices(t *testing.T) {
 	k.do(wish.CloseOrder{Order: id})
 	k.do(wish.DeliverOrder{Order: id})
 	k.do(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("81.82"), Tax: new("7% 19%")})
-	r := askBank(k.ana, api.TaxReportR, wholeTime)
+	r := askBank(k.ana, api.TaxReportRoute, wholeTime)
 	k.wantBilled("the purchases", r.Purchases, "[{7 52.00 3.64 55.64} {19 22.00 4.18 26.18}]")
 }
 
@@ -91,7 +91,7 @@ func TestYearEndListsTaxThatIsNotBooked(t *testing.T) {
 	k.do(wish.SettleOrder{Order: k.deliveredGoods()})
 	today := k.ana.See().Today().String()
 	unbooked := func() (amounts []string) {
-		for _, gap := range askBank(k.ana, api.YearR, api.YearQ{Year: today[:len("2006")]}).Missing {
+		for _, gap := range askBank(k.ana, api.YearRoute, api.YearRequest{Year: today[:len("2006")]}).Missing {
 			if gap.What.Code == "gap/unbooked-tax" {
 				amounts = append(amounts, strings.Fields(gap.What.Text)[0])
 			}
@@ -110,17 +110,17 @@ func TestPriceThatIsCorrectedAfterFilingReachesTheNextReturn(t *testing.T) {
 	k.do(wish.SettleOrder{Order: order})
 	today := k.ana.See().Today()
 	k.do(wish.RecordTaxReturn{From: "2024-01-01", Until: today.String(), Book: true})
-	k.wantBilled("what is still to book", askBank(k.ana, api.TaxReportR, wholeTime).Moves, "[]")
+	k.wantBilled("what is still to book", askBank(k.ana, api.TaxReportRoute, wholeTime).Moves, "[]")
 
 	k.do(wish.AdjustOrder{Order: order, Reason: "Dearer", Article: "wine", ChargeEach: "1.19"})
-	next := api.TaxReportQ{From: (today + 1).String(), Until: "2099-12-31"}
+	next := api.TaxReportRequest{From: (today + 1).String(), Until: "2099-12-31"}
 	k.wantCorrections(next, "due 0.00, corrections [2024-01-01: 0.38], total 0.38")
 }
 
 func TestReturnSaysWhatItWouldCountTwiceOrNever(t *testing.T) {
 	tier.Long(t)
 	warnings := func(k bookkeeping, from, until, basis string) (all []string) {
-		for _, w := range askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: from, Until: until, Basis: basis}).Warnings {
+		for _, w := range askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: from, Until: until, Basis: basis}).Warnings {
 			all = append(all, w.Text)
 		}
 		return all
@@ -147,7 +147,7 @@ func TestFiledReturnIsPaidOnceTheBankHasPaidIt(t *testing.T) {
 	k := newTaxedYear(t)
 	k.do(filing(lastQuarter))
 	status := func() string {
-		filed := askBank(k.ana, api.TaxReportR, lastQuarter).Filed[0]
+		filed := askBank(k.ana, api.TaxReportRoute, lastQuarter).Filed[0]
 		return fmt.Sprint(filed.Paid, " ", filed.IsPaid)
 	}
 	k.receiveAs("2025-01-20", "-100", "tax.office")

@@ -28,8 +28,8 @@ func TestPaidOpeningDebtIsNamedHoweverItWasMatched(t *testing.T) {
 	k.importLine("2024-03-10,69,Elm,INV-0318,", "Elm")
 	k.importLine("2024-04-10,5,Elm,INV-0319,", "Elm")
 	for day, want := range map[string]string{"2024-02-10": "100.00", "2024-03-10": "19.00", "2024-04-10": ""} {
-		r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: day, Until: day, Basis: "payment"})
-		at := slices.IndexFunc(r.Warnings, func(w *api.Said) bool { return w.Code == "tax/opening-debt" })
+		r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: day, Until: day, Basis: "payment"})
+		at := slices.IndexFunc(r.Warnings, func(w *api.Localized) bool { return w.Code == "tax/opening-debt" })
 		if (at >= 0) != (want != "") || (at >= 0 && !strings.Contains(r.Warnings[at].Text, want)) {
 			t.Errorf("%s has the warnings %v, want one of %q", day, r.Warnings, want)
 		}
@@ -43,8 +43,8 @@ func TestTaskAsksToPayOnlyWhatIsApproved(t *testing.T) {
 	for _, total := range []string{"24", "500"} { // the allowance is 100
 		k.do(wish.BookInvoice{Party: "Mill", New: total == "24", Unit: "euro", Total: total, Category: new("repairs")})
 	}
-	amounts := nodetest.Ask(k.ana.House, func(d *desk.Desk) (all []int64) {
-		for _, list := range d.Tasks() {
+	amounts := nodetest.Ask(k.ana.House, func(v *desk.View) (all []int64) {
+		for _, list := range v.Tasks() {
 			if list.Kind == desk.TaskPaySupplier {
 				args := list.Tasks[0].What.Args
 				all = append(all, args[1].Amount().N, args[2].Amount().N)

@@ -106,8 +106,8 @@ func (l *larder) correct() {
 	l.changes++
 	for _, who := range []*nodetest.House{l.ana, l.bo} {
 		nodetest.AwaitSame(l.ana, l.bo)
-		d := who.See()
-		for debt := range d.State.Orders.UnpaidDebts(d.Me.ID) {
+		v := who.See()
+		for debt := range v.State.Orders.UnpaidDebts(v.Me.ID) {
 			who.Does(wish.AcceptDebt{Debt: debt.ID.String()})
 		}
 	}
@@ -130,8 +130,8 @@ func (l *larder) checkBalances() {
 				want += (p.quantity - p.refunded) * *p.price / p.per()
 			}
 		}
-		d := who.See()
-		paid := -d.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Balance
+		v := who.See()
+		paid := -v.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance
 		if max(paid-want, want-paid) > 2+l.changes/4 {
 			l.t.Fatalf("after %d changes, %s has paid %d for goods worth %d", l.changes, who.Name, paid, want)
 		}
@@ -140,8 +140,8 @@ func (l *larder) checkBalances() {
 
 // checkReturns compares the filed returns with one for the whole time, and that with what the members have paid.
 func (l *larder) checkReturns() {
-	nodetest.Ask(l.ana, func(d *desk.Desk) any {
-		books := d.TaxBooks("euro")
+	nodetest.Ask(l.ana, func(v *desk.View) any {
+		books := v.TaxBooks("euro")
 		var filed, paid, taxed int64
 		var sales []invoice.Taxed
 		for _, r := range books.Returns {
@@ -151,9 +151,9 @@ func (l *larder) checkReturns() {
 				sales = append(sales, c.Figures.Sales...)
 			}
 		}
-		whole := books.Report(invoice.ReturnDays{Unit: "euro", First: 1, Last: bank.DayOf(d.Now) + 1})
-		for id := range d.State.People.Members.All() {
-			paid -= d.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: id}).Balance
+		whole := books.Report(invoice.ReturnDays{Unit: "euro", First: 1, Last: bank.DayOf(v.Now) + 1})
+		for id := range v.State.People.Members.All() {
+			paid -= v.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: id}).Balance
 		}
 		for i, atRate := range whole.Figures().Sales {
 			taxed += atRate.Gross()
@@ -207,8 +207,8 @@ func TestRefundFollowsALateWeight(t *testing.T) {
 	p := l.portions[2]
 	balance := func() int64 {
 		nodetest.AwaitSame(l.ana, l.bo)
-		d := l.bo.See()
-		return d.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Balance
+		v := l.bo.See()
+		return v.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance
 	}
 	*p.price -= 100
 	l.ana.Does(wish.AdjustOrder{Order: p.order, Reason: "Cheaper", Article: p.code, RefundEach: "1.00"})

@@ -30,19 +30,19 @@ type taxRow struct {
 // registerWriter lays out a tax report for an accountant.
 type registerWriter struct {
 	reportTables
-	v          *View
-	report     TaxReportA
+	pr         *Presenter
+	report     TaxReportResponse
 	taxNumbers map[record.ID]string
 	bankNotes  map[string]string
 }
 
-func (s *Server) getTaxFile(ctx context.Context, q TaxReportQ) (out ReportFileA, err error) {
+func (s *Server) getTaxFile(ctx context.Context, q TaxReportRequest) (out ReportFileResponse, err error) {
 	memory, err := s.bankMemory(ctx)
 	if err != nil {
 		return out, err
 	}
-	err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
-		out, err = s.viewOf(d).TaxFile(q, memory)
+	err = s.readKnown(ctx, func(v *desk.View) (err error) {
+		out, err = s.presenterOf(v).TaxFile(q, memory)
 		return err
 	})
 	return out, err
@@ -50,17 +50,17 @@ func (s *Server) getTaxFile(ctx context.Context, q TaxReportQ) (out ReportFileA,
 
 // TaxFile returns a workbook with the tax report and the registers of sales and purchases. Their rows are the report's
 // items, so they add up to it. An entry without a description gets the bank's text, if m has that.
-func (v *View) TaxFile(q TaxReportQ, m reconcile.Memory) (out ReportFileA, err error) {
-	first, last, err := q.complete(v)
-	r := TaxReportA{TaxReportQ: q, Due: "0"}
-	if err == nil && v.State.Invoices.Tax().From != 0 { // a co-op without tax has invoices too
-		r, err = getTaxReport(v, q)
+func (pr *Presenter) TaxFile(q TaxReportRequest, m reconcile.Memory) (out ReportFileResponse, err error) {
+	first, last, err := q.complete(pr)
+	r := TaxReportResponse{TaxReportRequest: q, Due: "0"}
+	if err == nil && pr.State.Invoices.Tax().From != 0 { // a co-op without tax has invoices too
+		r, err = getTaxReport(pr, q)
 	}
 	if err != nil {
 		return out, err
 	}
 	ids := convertAll(r.Items, func(item TaxItem) record.ID { return item.ID })
-	w := registerWriter{reportTables{speaker: v.speaker}, v, r, v.TaxNumbers(), v.BankNotesFor(m, ids...).Notes}
+	w := registerWriter{reportTables{speaker: pr.speaker}, pr, r, pr.TaxNumbers(), pr.BankNotesFor(m, ids...).Notes}
 	issued, received := w.register(reason.New("tax/issued")), w.register(reason.New("tax/received"))
 	for _, row := range w.rows(first, last) {
 		if row.Purchase {
@@ -71,12 +71,12 @@ func (v *View) TaxFile(q TaxReportQ, m reconcile.Memory) (out ReportFileA, err e
 	}
 	var file bytes.Buffer
 	err = sheet.WriteXLSX(&file, w.totals(), issued, received, w.about())
-	return ReportFileA{"tax-" + q.From + "-" + q.Until + ".xlsx", file.Bytes()}, err
+	return ReportFileResponse{"tax-" + q.From + "-" + q.Until + ".xlsx", file.Bytes()}, err
 }
 
 // rows returns the rows of both registers by day.
 func (w registerWriter) rows(first, last bank.Day) (all []taxRow) {
-	s, listed := w.v.State, map[record.ID]bool{}
+	s, listed := w.pr.State, map[record.ID]bool{}
 	for _, item := range w.report.Items {
 		in, _ := s.Invoices.Invoices.Get(item.ID)
 		all, listed[item.ID] = append(all, taxRow{TaxItem: item, in: in}), true
@@ -85,7 +85,7 @@ func (w registerWriter) rows(first, last bank.Day) (all []taxRow) {
 		void := (in.Withdrawn && desk.HeldWithdrawal(s, in) == nil) || (in.Sum().Total == 0 && in.Number == "")
 		if !void && !listed[in.ID] && in.Unit == w.report.Unit && first <= in.Day && in.Day <= last {
 			item := TaxItem{ID: in.ID, Kind: "invoice", Day: in.Day.String(), Purchase: !in.Direct.Issued}
-			all = append(all, taxRow{item, in, w.v.amount(in.Sum().Total, in.Unit)})
+			all = append(all, taxRow{item, in, w.pr.amount(in.Sum().Total, in.Unit)})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b taxRow) int {
@@ -102,7 +102,7 @@ func (w registerWriter) register(name *reason.Reason) sheet.Tab {
 }
 
 func (w registerWriter) cells(row taxRow) []sheet.Cell {
-	s, in := w.v.State, row.in
+	s, in := w.pr.State, row.in
 	day, _ := parse.Day(row.Day)
 	cells, party := []sheet.Cell{sheet.Date(day), {}}, w.party(row)
 	if row.Kind == "invoice" {
@@ -131,17 +131,17 @@ func (w registerWriter) party(row taxRow) invoice.Party {
 	if row.Kind != "invoice" {
 		return w.partyOfEntry(row.TaxItem)
 	}
-	b, _ := w.v.State.Invoices.Bills.Get(row.ID)
-	printed := w.v.InvoiceDetails(b).Buyer
+	b, _ := w.pr.State.Invoices.Bills.Get(row.ID)
+	printed := w.pr.InvoiceDetails(b).Buyer
 	return invoice.Party{
-		Name:      cmp.Or(printed.Name, desk.NameOf(w.v.State, row.in.Supplier)),
+		Name:      cmp.Or(printed.Name, desk.NameOf(w.pr.State, row.in.Supplier)),
 		TaxNumber: cmp.Or(printed.TaxNumber, w.taxNumbers[row.in.Supplier]),
 	}
 }
 
 // partyOfEntry returns the payee and description of an entry without an invoice, or else its categories.
 func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
-	s := w.v.State
+	s := w.pr.State
 	if item.Kind == "goods" {
 		return invoice.Party{}
 	}
@@ -162,7 +162,7 @@ func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
 	var categories []string
 	for _, part := range append(category.Split{{Category: entry.Debit}, {Category: entry.Credit}}, booking.Split...) {
 		if part.Category != "" && !part.Category.IsTax() {
-			categories = append(categories, w.v.category(part.Category).Name)
+			categories = append(categories, w.pr.category(part.Category).Name)
 		}
 	}
 	switch what := cmp.Or(item.Text, w.bankNotes[item.ID.String()], p.Note); {
@@ -176,7 +176,7 @@ func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
 
 // remark says why a row is not an ordinary invoice, or returns nil.
 func (w registerWriter) remark(row taxRow) *reason.Reason {
-	s, in := w.v.State, row.in
+	s, in := w.pr.State, row.in
 	switch b, isBill := s.Invoices.Bills.Get(in.ID); {
 	case row.Kind == "goods":
 		return reason.New("tax/row-goods")
@@ -234,14 +234,14 @@ func (w registerWriter) totals() sheet.Tab {
 }
 
 func (w registerWriter) about() sheet.Tab {
-	r, setup := w.report, w.v.State.Invoices.Setup()
+	r, setup := w.report, w.pr.State.Invoices.Setup()
 	basis := w.word(describeTaxBasis(r.Basis))
 	tab := sheet.Tab{Name: w.word(reason.New("report/about")), Rows: [][]sheet.Cell{
-		sheet.Texts(cmp.Or(setup.Name, w.v.State.People.Name), setup.TaxNumber),
+		sheet.Texts(cmp.Or(setup.Name, w.pr.State.People.Name), setup.TaxNumber),
 		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), basis),
-		{sheet.Date(w.v.Now.Local())},
+		{sheet.Date(w.pr.Now.Local())},
 	}}
-	for _, said := range append(r.Warnings, w.v.localize(w.v.HeardOf())) {
+	for _, said := range append(r.Warnings, w.pr.localize(w.pr.HeardOf())) {
 		if said != nil {
 			tab.Rows = append(tab.Rows, sheet.Texts(words.Capitalize(said.Text)))
 		}

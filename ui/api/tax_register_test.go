@@ -16,8 +16,8 @@ import (
 )
 
 // taxSheets returns the rows below the heading of each sheet of the accountant's file.
-func (k bookkeeping) taxSheets(q api.TaxReportQ) (all []string) {
-	f, err := sheet.Read(bytes.NewReader(askBank(k.ana, api.TaxFileR, q).File), sheet.Options{})
+func (k bookkeeping) taxSheets(q api.TaxReportRequest) (all []string) {
+	f, err := sheet.Read(bytes.NewReader(askBank(k.ana, api.TaxFileRoute, q).File), sheet.Options{})
 	if err != nil {
 		k.ana.t.Fatal(err)
 	}
@@ -34,11 +34,11 @@ func (k bookkeeping) taxSheets(q api.TaxReportQ) (all []string) {
 // forgedTaxNumber writes the document of [wish.SetTaxNumber] without its checks.
 type forgedTaxNumber struct{ party string }
 
-func (w forgedTaxNumber) Statements(a *wish.Author) ([]wish.Statement, error) {
-	d := invoice.Details{Reference: order.SupplierID(a.State.People.Coop, w.party).String()}
+func (cmd forgedTaxNumber) Records(a *wish.Author) ([]wish.Unsigned, error) {
+	d := invoice.Details{Reference: order.SupplierID(a.State.People.Coop, cmd.party).String()}
 	d.Seller.TaxNumber = "forged"
 	body := document.Create{Schema: invoice.DetailsSchemaName, Ops: d.Ops()}.Encode()
-	return []wish.Statement{{Kind: document.KindCreate, Body: body}}, nil
+	return []wish.Unsigned{{Kind: document.KindCreate, Body: body}}, nil
 }
 
 func TestRegistersAddUpToTheTaxReport(t *testing.T) {
@@ -56,9 +56,9 @@ func TestRegistersAddUpToTheTaxReport(t *testing.T) {
 	k.ana.Refuses(wish.SetTaxNumber{Party: "Nobody", Number: "1"}, "supplier/none")
 	k.receiveAs("2025-03-05", "119", "sales", "19%")
 
-	q := api.TaxReportQ{From: "2025-01-01", Until: "2025-03-31"}
+	q := api.TaxReportRequest{From: "2025-01-01", Until: "2025-03-31"}
 	sheets := k.taxSheets(q)
-	k.wantBilled("the page", askBank(k.ana, api.TaxReportR, q).Due, "69.60")
+	k.wantBilled("the page", askBank(k.ana, api.TaxReportRoute, q).Due, "69.60")
 	k.wantBilled("the totals", sheets[0], `
 Invoices issued|19|390.00|74.10|464.10
 Invoices received|7|10.00|0.70|10.70
@@ -83,7 +83,7 @@ func TestOnlyOfficersStateTaxNumbers(t *testing.T) {
 	k.bo.Refuses(wish.SetTaxNumber{Party: "Soap", Number: "1"}, "billing/not-treasurer")
 	k.bo.Does(forgedTaxNumber{"Soap"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.wantBilled("without tax", k.taxSheets(api.TaxReportQ{From: "2025-01-01"})[2],
+	k.wantBilled("without tax", k.taxSheets(api.TaxReportRequest{From: "2025-01-01"})[2],
 		"\n2025-02-02|2025-02-02||Soap|B222|||||5.00||No tax was entered")
 }
 
@@ -106,8 +106,8 @@ func TestInvoiceDatedBeforeThePreviousNumberWarns(t *testing.T) {
 	k.do(extraInvoice("100"))
 	k.workForElm("1", "2024-02-05")
 	for day, want := range map[string]string{"2024-02-29": "true", "2024-03-01": "false"} {
-		all := askBank(k.ana, api.InvoiceDraftsR, api.InvoiceDraftsQ{Day: day}).Drafts[0].Warnings
-		k.wantBilled(day, slices.ContainsFunc(all, func(s *api.Said) bool { return s.Code == "billing/date-order" }), want)
+		all := askBank(k.ana, api.InvoiceDraftsRoute, api.InvoiceDraftsRequest{Day: day}).Drafts[0].Warnings
+		k.wantBilled(day, slices.ContainsFunc(all, func(s *api.Localized) bool { return s.Code == "billing/date-order" }), want)
 	}
 	k.do(wish.IssueInvoices{Day: "2024-02-29"})
 }
@@ -117,12 +117,12 @@ func TestPaidInvoiceIsIncomeUntilItsWithdrawalIsApproved(t *testing.T) {
 	id := k.do(wish.BookInvoice{Issued: true, Party: "Elm", Total: "900", Number: new("A-1"), Day: "2024-02-01"})
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "900", Other: id, Day: "2024-02-05"})
 	k.do(wish.WithdrawInvoice{Invoice: id})
-	q := api.TaxReportQ{From: "2024-02-01", Until: "2024-02-29", Basis: "payment"}
-	if all := askBank(k.ana, api.TaxReportR, q).Unrated; len(all) != 1 || all[0].Amount != "900.00" {
+	q := api.TaxReportRequest{From: "2024-02-01", Until: "2024-02-29", Basis: "payment"}
+	if all := askBank(k.ana, api.TaxReportRoute, q).Unrated; len(all) != 1 || all[0].Amount != "900.00" {
 		t.Errorf("while it waits, the income without a rate is %v", all)
 	}
 	k.approveCosts()
-	k.wantBilled("once approved", askBank(k.ana, api.TaxReportR, q).Unrated, "[]")
+	k.wantBilled("once approved", askBank(k.ana, api.TaxReportRoute, q).Unrated, "[]")
 }
 
 func TestEveryRowOfThePurchasesHasAName(t *testing.T) {
@@ -140,7 +140,7 @@ func TestEveryRowOfThePurchasesHasAName(t *testing.T) {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.bo.Does(wish.ApproveExpense{Expense: claim.String()})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	register := k.taxSheets(api.TaxReportQ{From: "2024-02-01", Until: "2024-02-29"})[2]
+	register := k.taxSheets(api.TaxReportRequest{From: "2024-02-01", Until: "2024-02-29"})[2]
 	for _, want := range []string{"2024-02-01|||Soap|B222|", "2024-02-02|||Rent||", "2024-02-03|||Ana: Mop||"} {
 		if !strings.Contains(register, want) {
 			t.Errorf("the register lacks %q:%s", want, register)

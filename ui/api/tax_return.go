@@ -53,14 +53,14 @@ func taxBasis(days invoice.ReturnDays) string {
 	return "invoice"
 }
 
-func taxFigures(v *View, f invoice.Figures, unit string) TaxFigures {
-	return TaxFigures{taxedAmounts(v, f.Sales, unit), taxedAmounts(v, f.Purchases, unit), v.amount(f.Due, unit)}
+func taxFigures(pr *Presenter, f invoice.Figures, unit string) TaxFigures {
+	return TaxFigures{taxedAmounts(pr, f.Sales, unit), taxedAmounts(pr, f.Purchases, unit), pr.amount(f.Due, unit)}
 }
 
-func taxCorrections(v *View, corrections []invoice.Correction, unit string) (all []TaxCorrection) {
+func taxCorrections(pr *Presenter, corrections []invoice.Correction, unit string) (all []TaxCorrection) {
 	for _, c := range corrections {
-		out := TaxCorrection{Return: c.Return, TaxFigures: taxFigures(v, c.Figures, unit)}
-		if r, ok := v.State.Invoices.Returns.Get(c.Return); ok {
+		out := TaxCorrection{Return: c.Return, TaxFigures: taxFigures(pr, c.Figures, unit)}
+		if r, ok := pr.State.Invoices.Returns.Get(c.Return); ok {
 			out.From, out.Until = r.Filed.Days.First.String(), r.Filed.Days.Last.String()
 		}
 		all = append(all, out)
@@ -68,47 +68,49 @@ func taxCorrections(v *View, corrections []invoice.Correction, unit string) (all
 	return all
 }
 
-func taxReturn(v *View, r invoice.Return) TaxReturn {
+func taxReturn(pr *Presenter, r invoice.Return) TaxReturn {
 	days := r.Filed.Days
 	return TaxReturn{
 		ID: r.ID, From: days.First.String(), Until: days.Last.String(), Basis: taxBasis(days), Unit: days.Unit,
-		TaxFigures:  taxFigures(v, r.Filed.Figures, days.Unit),
-		Corrections: taxCorrections(v, r.Filed.Corrections, days.Unit),
-		Total:       v.amount(r.Filed.Total(), days.Unit), By: v.who(r.By), Time: time.UnixMilli(r.Time).UTC(),
+		TaxFigures:  taxFigures(pr, r.Filed.Figures, days.Unit),
+		Corrections: taxCorrections(pr, r.Filed.Corrections, days.Unit),
+		Total:       pr.amount(r.Filed.Total(), days.Unit), By: pr.who(r.By), Time: time.UnixMilli(r.Time).UTC(),
 	}
 }
 
 // addReturns adds what the recorded returns mean for a report of some days, whose own figures are now.
-func (out *TaxReportA) addReturns(v *View, books desk.TaxBooks, days invoice.ReturnDays, now invoice.Figures) {
+func (out *TaxReportResponse) addReturns(
+	pr *Presenter, books desk.TaxBooks, days invoice.ReturnDays, now invoice.Figures,
+) {
 	for _, r := range books.Returns {
 		if !r.Filed.Days.Overlaps(days) {
 			continue
 		}
-		filed := taxReturn(v, r)
+		filed := taxReturn(pr, r)
 		if r.Filed.Days == days {
 			paid, total := books.PaidAfter(r), r.Filed.Total()
-			filed.Paid = v.amount(paid, days.Unit)
+			filed.Paid = pr.amount(paid, days.Unit)
 			filed.IsPaid = (0 < total && total <= paid) || (paid <= total && total < 0)
 		}
 		if r.Filed.Days == days && now.Due != r.Filed.Figures.Due {
 			change := reason.Amount{N: now.Due - r.Filed.Figures.Due, Unit: days.Unit}
-			filed.Change = v.amount(change.N, days.Unit)
-			out.Warnings = append(out.Warnings, v.localize(reason.New("tax/changed-since", change)))
+			filed.Change = pr.amount(change.N, days.Unit)
+			out.Warnings = append(out.Warnings, pr.localize(reason.New("tax/changed-since", change)))
 		}
 		out.Filed = append(out.Filed, filed)
 	}
-	out.Warnings = appendEach(out.Warnings, books.Breaks(days), v.localize)
+	out.Warnings = appendEach(out.Warnings, books.Breaks(days), pr.localize)
 	next := invoice.ReturnBody{Figures: now, Corrections: books.Corrections(days)}
-	out.Corrections = taxCorrections(v, next.Corrections, days.Unit)
-	out.Total = v.amount(next.Total(), days.Unit)
+	out.Corrections = taxCorrections(pr, next.Corrections, days.Unit)
+	out.Total = pr.amount(next.Total(), days.Unit)
 	if _, follows := books.Covering(days.First - 1); len(next.Corrections) > 0 && !follows {
-		out.Warnings = append(out.Warnings, v.localize(reason.New("tax/unrecorded", (days.First-1).String())))
+		out.Warnings = append(out.Warnings, pr.localize(reason.New("tax/unrecorded", (days.First-1).String())))
 	}
 }
 
-func taxReturnRows(v *View, p *rowPage) error {
+func taxReturnRows(pr *Presenter, p *rowPage) error {
 	rank := func(r invoice.Return) int64 { return int64(r.Filed.Days.First) }
-	return addRows(p, v.State.Invoices.Returns, rank, func(r invoice.Return) TaxReturn { return taxReturn(v, r) })
+	return addRows(p, pr.State.Invoices.Returns, rank, func(r invoice.Return) TaxReturn { return taxReturn(pr, r) })
 }
 
 func (r TaxReturn) cells() []cell {

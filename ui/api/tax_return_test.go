@@ -16,12 +16,12 @@ import (
 )
 
 var (
-	lastQuarter = api.TaxReportQ{From: "2024-10-01", Until: "2024-12-31"}
-	nextQuarter = api.TaxReportQ{From: "2025-01-01", Until: "2025-03-31"}
-	thirdReport = api.TaxReportQ{From: "2025-04-01", Until: "2025-06-30"}
+	lastQuarter = api.TaxReportRequest{From: "2024-10-01", Until: "2024-12-31"}
+	nextQuarter = api.TaxReportRequest{From: "2025-01-01", Until: "2025-03-31"}
+	thirdReport = api.TaxReportRequest{From: "2025-04-01", Until: "2025-06-30"}
 )
 
-func filing(q api.TaxReportQ) wish.RecordTaxReturn {
+func filing(q api.TaxReportRequest) wish.RecordTaxReturn {
 	return wish.RecordTaxReturn{From: q.From, Until: q.Until, Basis: q.Basis}
 }
 
@@ -47,7 +47,7 @@ func (k bookkeeping) adopt2024() {
 	nodetest.Decide([]string{"office:Bo,-auditor", "office:Bo,treasurer"}, k.ana.House, k.bo.House)
 }
 
-func taxCodes(warnings []*api.Said) (codes []string) {
+func taxCodes(warnings []*api.Localized) (codes []string) {
 	for _, w := range warnings {
 		if strings.HasPrefix(w.Code, "tax/") {
 			codes = append(codes, w.Code)
@@ -57,20 +57,20 @@ func taxCodes(warnings []*api.Said) (codes []string) {
 }
 
 // wantTaxWarnings runs a command, and compares its warnings about tax.
-func (k bookkeeping) wantTaxWarnings(w wish.Wish, want string) string {
+func (k bookkeeping) wantTaxWarnings(cmd wish.Command, want string) string {
 	k.ana.t.Helper()
-	made, err := k.ana.client.Do(k.ana.t.Context(), w)
+	made, err := k.ana.client.Do(k.ana.t.Context(), cmd)
 	if err != nil {
 		k.ana.t.Fatal(err)
 	}
-	k.wantBilled(fmt.Sprintf("the warnings of %T", w), taxCodes(made.Warnings), want)
+	k.wantBilled(fmt.Sprintf("the warnings of %T", cmd), taxCodes(made.Warnings), want)
 	k.countersign()
 	return made.ID.String()
 }
 
-func (k bookkeeping) wantCorrections(q api.TaxReportQ, want string) {
+func (k bookkeeping) wantCorrections(q api.TaxReportRequest, want string) {
 	k.ana.t.Helper()
-	r := askBank(k.ana, api.TaxReportR, q)
+	r := askBank(k.ana, api.TaxReportRoute, q)
 	var all []string
 	for _, c := range r.Corrections {
 		all = append(all, c.From+": "+c.Due)
@@ -88,20 +88,20 @@ func TestLateInvoiceIsCorrectedInOneLaterReturn(t *testing.T) {
 
 	id := k.wantTaxWarnings(lateInvoice(), "[]")
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [2024-10-01: -7.60], total -7.60")
-	next := askBank(k.ana, api.TaxReportR, nextQuarter)
+	next := askBank(k.ana, api.TaxReportRoute, nextQuarter)
 	k.wantBilled("the purchases", next.Corrections[0].Purchases, "[{19 40.00 7.60 47.60}]")
 	k.wantBilled("the next report's warnings", taxCodes(next.Warnings), "[]")
-	old := askBank(k.ana, api.TaxReportR, lastQuarter)
+	old := askBank(k.ana, api.TaxReportRoute, lastQuarter)
 	k.wantBilled("the old quarter", old.Due, "182.40")
 	k.wantBilled("what was filed", old.Filed[0].Total, "190.00")
 	k.wantBilled("its warnings", taxCodes(old.Warnings), "[tax/changed-since]")
 	if totals := k.taxSheets(nextQuarter)[0]; !strings.Contains(totals, "Total with corrections|||-7.6") {
 		t.Errorf("the file lacks the correction:%s", totals)
 	}
-	k.wantBilled("after a gap", taxCodes(askBank(k.ana, api.TaxReportR, thirdReport).Warnings), "[tax/unrecorded]")
+	k.wantBilled("after a gap", taxCodes(askBank(k.ana, api.TaxReportRoute, thirdReport).Warnings), "[tax/unrecorded]")
 
 	k.do(filing(nextQuarter))
-	k.wantBilled("the next return", askBank(k.ana, api.TaxReportR, nextQuarter).Filed[0].Total, "-7.60")
+	k.wantBilled("the next return", askBank(k.ana, api.TaxReportRoute, nextQuarter).Filed[0].Total, "-7.60")
 	k.wantCorrections(thirdReport, "due 0.00, corrections [], total 0.00")
 	k.do(wish.BookInvoice{Corrects: id, Total: "59.50"})
 	k.wantCorrections(thirdReport, "due 0.00, corrections [2024-10-01: -1.90], total -1.90")
@@ -131,7 +131,7 @@ func TestTaxReturnKeepsTheAmountAndBasisThatWereFiled(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "595", Other: "Elm", Day: "2024-12-30"})
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [2024-10-01: 95.00], total 95.00")
 	k.do(filing(nextQuarter))
-	k.wantBilled("the next basis", askBank(k.ana, api.TaxReportR, nextQuarter).Filed[0].Basis, "payment")
+	k.wantBilled("the next basis", askBank(k.ana, api.TaxReportRoute, nextQuarter).Filed[0].Basis, "payment")
 
 	k.ana.Refuses(wish.RecordTaxReturn{From: "2025-04-01", Until: "2090-01-01"}, "tax/not-ended")
 	k.ana.Refuses(wish.WithdrawTaxReturn{Return: "2025-04-01"}, "tax/no-return")
@@ -147,7 +147,7 @@ func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
 		t.Helper()
 		q := nextQuarter
 		q.Basis = basis
-		r := askBank(k.ana, api.TaxReportR, q)
+		r := askBank(k.ana, api.TaxReportRoute, q)
 		codes := slices.DeleteFunc(taxCodes(r.Warnings), func(code string) bool { return code == "tax/held" })
 		k.wantBilled("the warnings by "+basis, codes, want)
 		k.wantBilled("the total by "+basis, r.Total, "0.00")
@@ -157,7 +157,7 @@ func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
 	id := k.wantTaxWarnings(lateInvoice(), "[tax/changes-closed]")
 	wantInReport("invoice", "[tax/late-invoice]")
 	wantInReport("payment", "[]")
-	if said := askBank(k.ana, api.TaxReportR, nextQuarter).Warnings[0].Text; !strings.Contains(said, "7.60") {
+	if said := askBank(k.ana, api.TaxReportRoute, nextQuarter).Warnings[0].Text; !strings.Contains(said, "7.60") {
 		t.Errorf("the warning lacks the amount: %s", said)
 	}
 	k.wantTaxWarnings(wish.BookInvoice{Corrects: id, Category: new("repairs")}, "[]")
@@ -178,8 +178,8 @@ func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
 	backdated := extraInvoice("100")
 	backdated.Day = "2024-12-31"
 	k.wantTaxWarnings(backdated, "[tax/changes-closed]")
-	later := api.TaxReportQ{From: "2090-01-01", Until: "2090-03-31"}
-	k.wantBilled("a later report", taxCodes(askBank(k.ana, api.TaxReportR, later).Warnings), "[tax/held]")
+	later := api.TaxReportRequest{From: "2090-01-01", Until: "2090-03-31"}
+	k.wantBilled("a later report", taxCodes(askBank(k.ana, api.TaxReportRoute, later).Warnings), "[tax/held]")
 }
 
 func TestWorkOfAnAdoptedYearThatIsBilledLaterChangesNoOldTax(t *testing.T) {
@@ -189,7 +189,7 @@ func TestWorkOfAnAdoptedYearThatIsBilledLaterChangesNoOldTax(t *testing.T) {
 	k.workForElm("10", "2024-12-12")
 	k.adopt2024()
 	k.wantTaxWarnings(wish.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"}, "[]")
-	r := askBank(k.ana, api.TaxReportR, nextQuarter)
+	r := askBank(k.ana, api.TaxReportRoute, nextQuarter)
 	k.wantBilled("the tax", r.Due, "57.00")
 	k.wantBilled("the warnings", taxCodes(r.Warnings), "[]")
 }
@@ -203,9 +203,9 @@ func TestYearsFileHasTheTaxOfItsQuarters(t *testing.T) {
 	k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"})
 	table := string(k.fileInYearZip("2024", "reports/tax-by-quarter.csv"))
 	for _, want := range []string{
-		"2024-10-01 – 2024-12-31,Tax on sales less tax on purchases,,," + askBank(k.ana, api.TaxReportR, lastQuarter).Due,
+		"2024-10-01 – 2024-12-31,Tax on sales less tax on purchases,,," + askBank(k.ana, api.TaxReportRoute, lastQuarter).Due,
 		"2024,Tax on sales less tax on purchases,,,182.40", "2024,Tax on sales in these quarters,,,190.00", ",,,57.00",
-		",,," + askBank(k.ana, api.TaxSalesR, api.YearReportQ{Year: "2024"}).Rates[0].Tax,
+		",,," + askBank(k.ana, api.TaxSalesRoute, api.YearReportRequest{Year: "2024"}).Rates[0].Tax,
 	} {
 		if !strings.Contains(table, want) {
 			t.Errorf("the table lacks %q:\n%s", want, table)
@@ -216,8 +216,8 @@ func TestYearsFileHasTheTaxOfItsQuarters(t *testing.T) {
 func (k bookkeeping) fileInYearZip(year, path string) []byte {
 	t := k.ana.t
 	var file bytes.Buffer
-	q := api.AccountsFileQ{Format: "zip", Year: year}
-	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileR, q, &file); err != nil {
+	q := api.AccountsFileRequest{Format: "zip", Year: year}
+	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileRoute, q, &file); err != nil {
 		t.Fatal(err)
 	}
 	archive, err := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))

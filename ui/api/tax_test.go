@@ -27,7 +27,7 @@ func TestTaxPutsEachPartOnItsSide(t *testing.T) {
 	k.wantBilled("a sold asset", k.taxOf("2024-02", "payment"), "[{19 100.00 19.00 119.00}] []")
 	k.wantBilled("less a fee", k.taxOf("2024-03", "payment"), "[{19 200.00 38.00 238.00}] [{19 20.00 3.80 23.80}]")
 	k.wantBilled("own rates", k.taxOf("2024-04", "payment"), "[{7 10.00 0.70 10.70} {19 100.00 19.00 119.00}] []")
-	r := askBank(k.ana, api.TaxSalesR, api.YearReportQ{Year: "2024"})
+	r := askBank(k.ana, api.TaxSalesRoute, api.YearReportRequest{Year: "2024"})
 	k.wantBilled("the year", []any{r.Rates, r.Other}, "[[{7 10.00 0.70 10.70} {19 300.00 57.00 357.00}] 0.00]")
 }
 
@@ -50,7 +50,7 @@ func TestCorrectionKeepsTheTaxOrTheCategories(t *testing.T) {
 		id := k.entryOn("2024-02-05")
 		k.do(wish.CorrectBookEntry{Entry: id, EntryPurpose: wish.EntryPurpose{Categories: &c.typed}})
 		var amounts []string
-		for _, p := range askBank(k.ana, api.BookEntryR, api.IDQ{ID: id}).Categories {
+		for _, p := range askBank(k.ana, api.BookEntryRoute, api.IDRequest{ID: id}).Categories {
 			amounts = append(amounts, p.Amount)
 		}
 		k.wantBilled(c.typed[0], amounts, c.want)
@@ -60,18 +60,18 @@ func TestCorrectionKeepsTheTaxOrTheCategories(t *testing.T) {
 func TestTaxListsIncomeUntilItHasARate(t *testing.T) {
 	k := newBilling(t)
 	k.receiveAs("2024-02-05", "100", "dues")
-	q := api.TaxReportQ{From: "2024-02-01", Until: "2024-02-29"}
-	unrated := askBank(k.ana, api.TaxReportR, q).Unrated
+	q := api.TaxReportRequest{From: "2024-02-01", Until: "2024-02-29"}
+	unrated := askBank(k.ana, api.TaxReportRoute, q).Unrated
 	if len(unrated) != 1 || unrated[0].Amount != "100.00" {
 		t.Fatalf("without a rate: %v", unrated)
 	}
 	id := k.ana.Does(unrated[0].Offers[0].Entry)
-	k.wantBilled("offers while it waits", askBank(k.ana, api.TaxReportR, q).Unrated[0].Offers, "[]")
+	k.wantBilled("offers while it waits", askBank(k.ana, api.TaxReportRoute, q).Unrated[0].Offers, "[]")
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
 	k.countersign()
 	k.wantBilled("the tax", k.taxOf("2024-02", "invoice"), "[{19 84.03 15.97 100.00}] []")
-	k.wantBilled("what is left", askBank(k.ana, api.TaxReportR, q).Unrated, "[]")
+	k.wantBilled("what is left", askBank(k.ana, api.TaxReportRoute, q).Unrated, "[]")
 }
 
 func TestTaxFollowsASaleOnCreditWithASurcharge(t *testing.T) {
@@ -89,7 +89,7 @@ func TestTaxFollowsASaleOnCreditWithASurcharge(t *testing.T) {
 	h.do(h.ana, wish.CloseSale{Sale: x})
 	due := func(basis string) string {
 		nodetest.AwaitSame(h.ana, h.bo)
-		r := askBank(ana, api.TaxReportR, api.TaxReportQ{Until: "2099-12-31", Basis: basis})
+		r := askBank(ana, api.TaxReportRoute, api.TaxReportRequest{Until: "2099-12-31", Basis: basis})
 		ana.shows("0", len(r.Unrated))
 		return r.Due
 	}
@@ -97,7 +97,7 @@ func TestTaxFollowsASaleOnCreditWithASurcharge(t *testing.T) {
 	h.do(h.ana, wish.PaySale{Sale: x})
 	bo.confirmAll(ana)
 	ana.shows("1.00 1.00", due("invoice"), due("payment"))
-	r := askBank(ana, api.SaleR, api.IDQ{ID: x}).Receipt
+	r := askBank(ana, api.SaleRoute, api.IDRequest{ID: x}).Receipt
 	ana.shows("S-1 [{25 4.00 1.00 5.00}]", r.Number, r.Taxes)
 }
 
@@ -114,15 +114,15 @@ func TestCashIsRoundedToTheSmallestCoin(t *testing.T) {
 func TestTaxByPaymentDatesSpareMoney(t *testing.T) {
 	k := newBilling(t)
 	issue := func(day string) string {
-		w := extraInvoice("100")
-		w.Day = day
-		return k.do(w)
+		cmd := extraInvoice("100")
+		cmd.Day = day
+		return k.do(cmd)
 	}
 	first, once := issue("2024-03-01"), "[{19 100.00 19.00 119.00}] []"
 	pay := func(day string) { k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Other: first, Day: day}) }
 	pay("2024-03-10")
 	pay("2024-04-29") // a standing order keeps its text
-	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-04-01", Basis: "payment"})
+	r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-04-01", Basis: "payment"})
 	k.wantBilled("the warning", r.Warnings[0].Code, "tax/prepaid")
 	issue("2024-05-05")
 	pay("2024-05-29")
@@ -152,14 +152,14 @@ func TestYearHasExactlyTheIncomeThatLacksItsTax(t *testing.T) {
 	k := newBilling(t)
 	k.receiveAs("2024-02-05", "100", "dues")
 	k.receiveAs("2024-05-05", "200", "dues")
-	q := api.TaxReportQ{From: "2024-01-01", Until: "2024-03-31"}
-	id := k.ana.Does(askBank(k.ana, api.TaxReportR, q).Unrated[0].Offers[0].Entry)
+	q := api.TaxReportRequest{From: "2024-01-01", Until: "2024-03-31"}
+	id := k.ana.Does(askBank(k.ana, api.TaxReportRoute, q).Unrated[0].Offers[0].Entry)
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
 	k.countersign()
 	q.Until = "2024-12-31"
-	k.wantBilled("what is left", askBank(k.ana, api.TaxReportR, q).Unrated[0].Amount, "200.00")
-	gaps := askBank(k.ana, api.YearR, api.YearQ{Year: "2024"}).Missing
+	k.wantBilled("what is left", askBank(k.ana, api.TaxReportRoute, q).Unrated[0].Amount, "200.00")
+	gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2024"}).Missing
 	k.wantBilled("a reminder", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == "tax" }), "true")
 }
 
@@ -168,22 +168,22 @@ func TestTaxByPaymentFollowsASuppliersCreditNote(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	nodetest.Decide([]string{"bylaw:spending-allowance/euro=1000"}, k.ana.House, k.bo.House)
-	w := wish.BookInvoice{Party: "Power", New: true, Unit: "euro", Number: new("R-2001"), Total: "119", Day: "2024-07-02",
+	cmd := wish.BookInvoice{Party: "Power", New: true, Unit: "euro", Number: new("R-2001"), Total: "119", Day: "2024-07-02",
 		Category: new("rent"), Tax: new("19")}
-	id := k.do(w)
-	doubt := func(row string, choice api.BankChoice) *api.Said {
+	id := k.do(cmd)
+	doubt := func(row string, choice api.BankChoice) *api.Localized {
 		choice.Line = 1
-		return askBank(k.ana, api.BankImportR, api.BankImportQ{DryRun: true, Account: "Current", Layout: keepSigns,
+		return askBank(k.ana, api.BankImportRoute, api.BankImportRequest{DryRun: true, Account: "Current", Layout: keepSigns,
 			Assign: []api.BankChoice{choice}, File: []byte("Date,Amount,Name,Description\n" + row)}).Lines[0].Doubt
 	}
 	wantSaid(t, doubt("2024-07-03,-50.00,Power,R-2001 first part", api.BankChoice{Category: "rent"}), "doubt/unpaid")
-	w.Number, w.Total, w.Day = new("G-1"), "-23.80", "2024-07-09"
-	k.do(w)
+	cmd.Number, cmd.Total, cmd.Day = new("G-1"), "-23.80", "2024-07-09"
+	k.do(cmd)
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "95.20", Out: true, Other: id, Day: "2024-10-05"})
 	k.wantBilled("October", k.taxOf("2024-10", "payment"), "[] [{19 80.00 15.20 95.20}]")
 
-	w.Party, w.Total = "Water", "119"
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: true, Other: k.do(w), Day: "2024-11-05"})
+	cmd.Party, cmd.Total = "Water", "119"
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: true, Other: k.do(cmd), Day: "2024-11-05"})
 	wantSaid(t, doubt("2024-12-03,3.00,Water,Back", api.BankChoice{Other: "Water"}), "doubt/refund")
 }
 
@@ -197,7 +197,7 @@ func TestTaxIgnoresAccrualsAndCountsAnInvoicedPayment(t *testing.T) {
 	due := k.do(wish.BookInvoice{Party: "Revenue", New: true, Unit: "euro", Total: "190", Day: "2024-10-01",
 		Category: new("tax.office")})
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "190", Out: true, Other: due, Day: "2024-10-05"})
-	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-10-01", Until: "2024-12-31"})
+	r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-10-01", Until: "2024-12-31"})
 	k.wantBilled("without a rate, and paid", []any{r.Unrated, r.Paid}, "[[] 190.00]")
 }
 
@@ -213,13 +213,13 @@ func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
 		}
 		first, second := enter("A-1", "300", "", ""), enter("A-2", "595", "19", "")
 		due := func() []string {
-			show := func(id string) string { return askBank(k.ana, api.InvoiceR, api.IDQ{ID: id}).Payment.Due }
+			show := func(id string) string { return askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: id}).Payment.Due }
 			return []string{show(first), show(second)}
 		}
 		note := enter("C-1", "-119", "19", "a-2")
 		k.do(wish.BookInvoice{Corrects: note, Total: "-238"})
 		k.wantBilled("with the note", due(), "[300.00 357.00]")
-		r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-07-01", Until: "2024-07-31", Basis: "payment"})
+		r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-07-01", Until: "2024-07-31", Basis: "payment"})
 		k.wantBilled("tax by payment", []any{r.Due, r.Unrated}, "[0.00 []]")
 		k.ana.Refuses(wish.BookInvoice{Corrects: note, Reduces: new("C-1")}, "invoice/reduces")
 		k.do(wish.BookInvoice{Corrects: note, Reduces: &first})
@@ -240,7 +240,7 @@ func TestCreditNoteFollowsItsInvoice(t *testing.T) {
 	nodetest.Decide([]string{"fund:Roof,2 euro,Tiles"}, k.ana.House, k.bo.House)
 	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "59.50", Fund: "Roof", Category: new("rent"),
 		Tax: new("19")})
-	note := askBank(k.ana, api.InvoiceR, api.IDQ{ID: k.do(wish.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})
+	note := askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: k.do(wish.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})
 	k.wantBilled("the note", []any{note.Fund.Name, note.Category.Code, note.Taxes}, "[Roof rent [{19 -10.00 -1.90 -11.90}]]")
 }
 
@@ -252,7 +252,7 @@ func TestTaxLeavesTheFundThatEarnedIt(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Other: "Seeder", Day: "2024-07-02",
 		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"services"}}})
 	unrated := func() []api.UnratedIncome {
-		return askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-07-01", Until: "2024-07-31"}).Unrated
+		return askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-07-01", Until: "2024-07-31"}).Unrated
 	}
 	u := unrated()[0]
 	entry := u.Offers[0].Entry
@@ -267,16 +267,16 @@ func TestRefundOfADoublePaymentLeavesTheFiledQuarter(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	issue := func(day string) {
-		w := extraInvoice("100")
-		w.Day = day
-		k.do(w)
+		cmd := extraInvoice("100")
+		cmd.Day = day
+		k.do(cmd)
 	}
 	pay := func(day string, out bool) {
 		k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: out, Other: "Elm", Day: day})
 	}
 	quarters := func() (all []string) {
 		for _, q := range [][2]string{{"2024-07-01", "2024-09-30"}, {"2024-10-01", "2024-12-31"}, {"2025-01-01", "2025-03-31"}} {
-			all = append(all, askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: q[0], Until: q[1], Basis: "payment"}).Due)
+			all = append(all, askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: q[0], Until: q[1], Basis: "payment"}).Due)
 		}
 		return all
 	}
@@ -299,9 +299,9 @@ func TestInvoiceStaysBookedWhileItsNewFundIsReviewed(t *testing.T) {
 	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "400", Day: "2024-07-02", Category: new("repairs")})
 	k.approveCosts()
 	k.do(wish.BookInvoice{Corrects: id, Fund: "Seeder"})
-	k.wantBilled("the surplus", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Surplus.Amount, "-400.00")
-	waiting := nodetest.Ask(k.bo.House, func(d *desk.Desk) (sum int64) {
-		for c := range d.State.Allowances.Unreviewed() {
+	k.wantBilled("the surplus", askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2024"}).Surplus.Amount, "-400.00")
+	waiting := nodetest.Ask(k.bo.House, func(v *desk.View) (sum int64) {
+		for c := range v.State.Allowances.Unreviewed() {
 			sum += c.Amount
 		}
 		return sum
@@ -317,9 +317,9 @@ func TestPaymentThatIsEnteredAfterALaterCreditNoteKeepsItsQuarter(t *testing.T) 
 		imported      bool
 	}{{"1.19", "-0.19", false}, {"1.19", "-0.19", true}, {"11.90", "-1.90", false}, {"11.90", "-1.90", true}} {
 		k := newBilling(t)
-		w := extraInvoice("10")
-		w.Day = "2024-09-10"
-		id := k.do(w)
+		cmd := extraInvoice("10")
+		cmd.Day = "2024-09-10"
+		id := k.do(cmd)
 		k.do(wish.CreditInvoice{Invoice: id, Amount: c.credit, Day: "2024-10-05"})
 		if c.imported {
 			v, _ := desk.FindInvoice(k.ana.See().State, id)
@@ -328,7 +328,7 @@ func TestPaymentThatIsEnteredAfterALaterCreditNoteKeepsItsQuarter(t *testing.T) 
 			k.do(wish.EnterBankLine{Account: "Current", Amount: "11.90", Other: "Elm", Day: "2024-09-29"})
 		}
 		due := func(from, until string) string {
-			return askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: from, Until: until, Basis: "payment"}).Due
+			return askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: from, Until: until, Basis: "payment"}).Due
 		}
 		k.wantBilled(fmt.Sprint(c), []string{due("2024-07-01", "2024-09-30"), due("2024-10-01", "2024-12-31")},
 			"[1.90 "+c.later+"]")
@@ -339,14 +339,14 @@ func TestTaxTellsZeroRatedFromUnrated(t *testing.T) {
 	k := newBilling(t)
 	k.receiveAs("2024-02-05", "900", "sales", "0%")
 	k.receiveAs("2024-02-06", "50", "sales", "%")
-	for _, w := range []wish.BookInvoice{
+	for _, cmd := range []wish.BookInvoice{
 		{Party: "Mill", Category: new("goods")}, {Party: "School", Category: new("sales"), Issued: true},
 	} {
-		w.New, w.Total, w.Day, w.Tax, w.Number = true, "30 euro", "2024-02-07", new("0"), new("1")
-		k.do(w)
+		cmd.New, cmd.Total, cmd.Day, cmd.Tax, cmd.Number = true, "30 euro", "2024-02-07", new("0"), new("1")
+		k.do(cmd)
 	}
 	k.wantBilled("the month", k.taxOf("2024-02", "invoice"), "[{0 930.00 0.00 930.00}] [{0 30.00 0.00 30.00}]")
-	r := askBank(k.ana, api.TaxSalesR, api.YearReportQ{Year: "2024"})
+	r := askBank(k.ana, api.TaxSalesRoute, api.YearReportRequest{Year: "2024"})
 	k.wantBilled("the year", []any{r.Rates, r.Other}, "[[{0 930.00 0.00 930.00}] 50.00]")
 }
 
@@ -362,7 +362,7 @@ func TestPartialRefundForAnAssetIsNoSale(t *testing.T) {
 	k.receiveAs("2024-02-05", "-1190", "equipment", "19%")
 	k.receiveAs("2024-02-10", "119", "equipment", "19%")
 	k.wantBilled("the month", k.taxOf("2024-02", "invoice"), "[] [{19 900.00 171.00 1071.00}]")
-	wantSaid(t, askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-02-01"}).Warnings[0], "tax/part-refund")
+	wantSaid(t, askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-02-01"}).Warnings[0], "tax/part-refund")
 }
 
 func TestTakingsStateTheirTaxInAnyWay(t *testing.T) {
@@ -400,10 +400,10 @@ func TestRecoveredDebtIsTaxedWhenItIsPaid(t *testing.T) {
 
 func TestImportTaxesSalesBeforeTheirFee(t *testing.T) {
 	k := newBilling(t)
-	q := api.BankImportQ{Account: "Current", Assign: []api.BankChoice{{Line: 1, Category: "sales+19%"}, {Line: 2, Other: "Ana"}},
+	q := api.BankImportRequest{Account: "Current", Assign: []api.BankChoice{{Line: 1, Category: "sales+19%"}, {Line: 2, Other: "Ana"}},
 		File: []byte("Date,Name,Gross,Fee,Net\n2024-02-13,Market,119.00,-2.00,117.00\n2024-02-14,Ana,10.00,-1.00,9.00\n")}
 	q.Layout.Signs = "keep"
-	wantSaid(t, askBank(k.ana, api.BankImportR, q).Lines[1].Doubt, "doubt/fee")
+	wantSaid(t, askBank(k.ana, api.BankImportRoute, q).Lines[1].Doubt, "doubt/fee")
 	k.countersign()
 	k.wantBilled("the month", k.taxOf("2024-02", "invoice"), "[{19 100.00 19.00 119.00}] [{0 2.00 0.00 2.00}]")
 }

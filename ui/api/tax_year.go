@@ -9,18 +9,19 @@ import (
 )
 
 // taxByQuarter returns the tax reports of a year's calendar quarters as one table. Its last rows lead from their tax on
-// sales to that of [TaxSalesA], which goes by accounting day. The result is false if the co-op charged no tax then.
+// sales to that of [TaxSalesResponse], which goes by accounting day. The result is false if the co-op charged no tax
+// then.
 func (w yearWriter) taxByQuarter() (sheet.Tab, bool) {
-	if from := w.v.State.Invoices.Tax().From; from == 0 || from > w.year.LastDay() {
+	if from := w.pr.State.Invoices.Tax().From; from == 0 || from > w.year.LastDay() {
 		return sheet.Tab{}, false
 	}
-	t := tablesIn(w.v.speaker.Language)
-	books := w.v.TaxBooks(w.unit)
+	t := tablesIn(w.pr.speaker.Language)
+	books := w.pr.TaxBooks(w.unit)
 	days := invoice.ReturnDays{Unit: w.unit, ByPayment: books.UsesPaymentDays()}
 	tab := t.table(reason.New("tax/quarters"), reason.New("tax/quarter"), describeTaxBasis(taxBasis(days)),
 		reason.New("report/tax-rate"), reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))
 	addRates := func(quarter string, name *reason.Reason, all []invoice.Taxed) {
-		for _, x := range taxedAmounts(w.v, all, w.unit) {
+		for _, x := range taxedAmounts(w.pr, all, w.unit) {
 			tab.Rows = append(tab.Rows, reportRow([]string{quarter, t.word(name)}, x.Rate, x.Net, x.Tax, x.Gross))
 		}
 	}

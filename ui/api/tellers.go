@@ -10,17 +10,18 @@ import (
 )
 
 type (
-	// TellersA describes the tellers.
-	TellersA struct {
-		Tellers     []Teller    `json:"tellers"`
-		Needs       int         `json:"needs"`            // how many of them must communicate to commit an operation
-		Provisional int         `json:"provisional"`      // number of operations that are not committed
-		Advice      *Said       `json:"advice,omitempty"` // what should be done about the tellers
-		Reseatings  []Reseating `json:"reseatings"`       // the forced changes that took effect, in order
+	// TellersResponse describes the tellers.
+	TellersResponse struct {
+		Tellers []Teller `json:"tellers"`
+		// how many of them must communicate to commit an operation
+		Needs         int            `json:"needs"`
+		Provisional   int            `json:"provisional"`      // number of operations that are not committed
+		Advice        *Localized     `json:"advice,omitempty"` // what should be done about the tellers
+		ForcedChanges []ForcedChange `json:"reseatings"`       // the forced changes that took effect, in order
 	}
 
-	// Reseating is a forced change of the tellers, signed by members.
-	Reseating struct {
+	// ForcedChange is a forced change of the tellers, signed by members.
+	ForcedChange struct {
 		ID      record.ID   `json:"id"`
 		Author  Who         `json:"author"`
 		Tellers []Seat      `json:"tellers"`
@@ -36,15 +37,15 @@ type (
 		Key    record.Key `json:"key"`
 	}
 
-	// ReseatA is a forced change of the tellers for which signatures are being collected.
-	ReseatA struct {
+	// ReseatResponse is a forced change of the tellers for which signatures are being collected.
+	ReseatResponse struct {
 		ID      *record.ID `json:"id,omitempty"` // its record, once enough members have signed
 		File    []byte     `json:"file"`         // the file to pass to the next signer
 		Tellers []Seat     `json:"tellers"`
 		Signed  []Who      `json:"signed"`
 		Missing []Who      `json:"missing"` // the voters who have not signed
 		Needs   int        `json:"needs"`   // how many signatures are needed
-		ShutOut *Said      `json:"shut_out,omitempty"`
+		ShutOut *Localized `json:"shut_out,omitempty"`
 	}
 
 	// Teller is a computer that confirms operations by committing them to the log, the minutes.
@@ -58,63 +59,65 @@ type (
 	}
 )
 
-func listTellers(v *View, _ Nothing) (TellersA, error) {
-	advice := v.Advice()
+func listTellers(pr *Presenter, _ Nothing) (TellersResponse, error) {
+	advice := pr.Advice()
 	if advice == nil {
-		advice = v.Stuck()
+		advice = pr.Stuck()
 	}
-	return TellersA{v.tellers(), v.Needs(), v.State.Provisional(), v.localize(advice), v.tellerReplacements()}, nil
+	return TellersResponse{
+		pr.tellers(), pr.Needs(), pr.State.Provisional(), pr.localize(advice), pr.tellerReplacements(),
+	}, nil
 }
 
 // tellerReplacements returns the forced changes of tellers that took effect, in order.
-func (v *View) tellerReplacements() []Reseating {
-	out := []Reseating{}
-	for _, r := range desk.Reseatings(v.State) {
-		out = append(out, Reseating{
-			ID: r.Record, Author: v.seat(r.Device).Member, Tellers: v.seats(r.Tellers), Signed: v.whos(r.Signers),
+func (pr *Presenter) tellerReplacements() []ForcedChange {
+	out := []ForcedChange{}
+	for _, r := range desk.ForcedChanges(pr.State) {
+		out = append(out, ForcedChange{
+			ID: r.Record, Author: pr.seat(r.Device).Member, Tellers: pr.seats(r.Tellers), Signed: pr.whos(r.Signers),
 			After: r.After, Took: nonNil(r.Took),
 		})
 	}
 	return out
 }
 
-func (v *View) seat(key record.Key) Seat {
-	d, _ := v.State.People.Devices.Get(key)
-	return Seat{v.who(d.Member), d.Name, key}
+func (pr *Presenter) seat(key record.Key) Seat {
+	d, _ := pr.State.People.Devices.Get(key)
+	return Seat{pr.who(d.Member), d.Name, key}
 }
 
-func (v *View) seats(keys []record.Key) []Seat {
-	return convertAll(keys, v.seat)
+func (pr *Presenter) seats(keys []record.Key) []Seat {
+	return convertAll(keys, pr.seat)
 }
 
-func (s *Server) replaceTellers(ctx context.Context, q wish.ReplaceTellers) (ReseatA, error) {
+func (s *Server) replaceTellers(ctx context.Context, q wish.ReplaceTellers) (ReseatResponse, error) {
 	return s.runTellerReplacement(ctx, q)
 }
 
-func (s *Server) signReseat(ctx context.Context, q wish.SignReseat) (ReseatA, error) {
+func (s *Server) signForcedChange(ctx context.Context, q wish.SignForcedChange) (ReseatResponse, error) {
 	return s.runTellerReplacement(ctx, q)
 }
 
-func (s *Server) runTellerReplacement(ctx context.Context, q wish.Reseating) (out ReseatA, _ error) {
-	made, err := s.node.Reseat(ctx, q)
+func (s *Server) runTellerReplacement(ctx context.Context, q wish.ForcedChangeStep) (out ReseatResponse, _ error) {
+	made, err := s.node.ForceChange(ctx, q)
 	if err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(d *desk.Desk) {
-		v := s.viewOf(d)
-		out = ReseatA{
-			ID: idOf(made.ID), File: made.File, Tellers: v.seats(made.Tellers), Signed: v.whos(made.Signed),
-			Missing: v.whos(made.Missing), Needs: made.Needs, ShutOut: v.localize(d.ShutOut),
+	err = s.node.Read(ctx, func(v *desk.View) {
+		pr := s.presenterOf(v)
+		out = ReseatResponse{
+			ID: idOf(made.ID), File: made.File, Tellers: pr.seats(made.Tellers), Signed: pr.whos(made.Signed),
+			Missing: pr.whos(made.Missing), Needs: made.Needs, ShutOut: pr.localize(v.ShutOut),
 		}
 	})
 	return out, err
 }
 
 // tellers returns the tellers according to the committed state.
-func (v *View) tellers() []Teller {
+func (pr *Presenter) tellers() []Teller {
 	out := []Teller{}
-	for _, t := range v.Tellers() {
-		at := Teller{Member: v.who(t.Device.Member), Device: t.Device.Name, Here: t.Here, Connected: t.Connected,
+	for _, t := range pr.Tellers() {
+		at := Teller{Member: pr.who(t.Device.Member), Device: t.Device.Name, Here: t.Here, Connected: t.Connected,
 			Reached: t.Reached}
 		if !t.Wrote.IsZero() {
 			at.Wrote = timeOf(t.Wrote.UnixMilli())

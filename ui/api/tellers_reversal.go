@@ -10,17 +10,17 @@ import (
 	"coop/node/wish"
 )
 
-// ReversalsR lists what this computer had shown as confirmed before the tellers' log was rewritten.
-var ReversalsR = query(listReversals, Route[Nothing, ReversalsA]{Path: "reversals",
+// ReversalsRoute lists what this computer had shown as confirmed before the tellers' log was rewritten.
+var ReversalsRoute = query(listReversals, Route[Nothing, ReversalsResponse]{Path: "reversals",
 	Does: "list the payments and decisions that lost their confirmation on this computer"})
 
-var tellerCommands = []Wish{
+var tellerCommands = []CommandSpec{
 	declareCommand[wish.RepeatProposal]("repeat-proposal", "propose a decision again that was lost in a reversal"),
 }
 
 type (
-	// ReversalsA lists the reversals that this computer has seen.
-	ReversalsA struct {
+	// ReversalsResponse lists the reversals that this computer has seen.
+	ReversalsResponse struct {
 		Reversals []Reversal `json:"reversals"` // latest first
 		Restore   []Seat     `json:"restore"`   // the tellers of an undone replacement, which members can sign again
 	}
@@ -29,7 +29,7 @@ type (
 	// confirmed again with the same outcome.
 	Reversal struct {
 		Time      time.Time          `json:"time"` // when this computer learned of it
-		What      *Said              `json:"what"`
+		What      *Localized         `json:"what"`
 		Count     int                `json:"count"` // number of operations that lost their confirmation
 		Payments  []RevertedPayment  `json:"payments"`
 		Decisions []RevertedDecision `json:"decisions"`
@@ -38,10 +38,10 @@ type (
 
 	// RevertedRecord is something that lost its confirmation.
 	RevertedRecord struct {
-		ID   record.ID `json:"id"`
-		What *Said     `json:"what"`
-		Fate string    `json:"fate"`          // pending, changed, lost or repeated
-		Why  *Said     `json:"why,omitempty"` // why its record is now rejected
+		ID   record.ID  `json:"id"`
+		What *Localized `json:"what"`
+		Fate string     `json:"fate"`          // pending, changed, lost or repeated
+		Why  *Localized `json:"why,omitempty"` // why its record is now rejected
 	}
 
 	// RevertedPayment is a payment as it was confirmed.
@@ -66,70 +66,70 @@ type (
 	}
 )
 
-func listReversals(v *View, _ Nothing) (ReversalsA, error) {
-	return ReversalsA{convertAll(v.CurrentReversals(), v.reversal), v.seats(v.UndoneTellers())}, nil
+func listReversals(pr *Presenter, _ Nothing) (ReversalsResponse, error) {
+	return ReversalsResponse{convertAll(pr.CurrentReversals(), pr.reversal), pr.seats(pr.UndoneTellers())}, nil
 }
 
-func (v *View) reversal(r desk.Reversal) Reversal {
-	out := Reversal{Time: time.UnixMilli(r.Time).UTC(), What: v.localize(r.Summary()), Count: r.Count,
+func (pr *Presenter) reversal(r desk.Reversal) Reversal {
+	out := Reversal{Time: time.UnixMilli(r.Time).UTC(), What: pr.localize(r.Summary()), Count: r.Count,
 		Payments: []RevertedPayment{}, Decisions: []RevertedDecision{}, Rejected: []RevertedRecord{}}
-	for i, fate := range v.PaymentFates(r) {
-		if p := r.Payments[i]; fate != desk.FateConfirmed && v.SeesTrade(p.From, p.To) {
-			out.Payments = append(out.Payments, v.revertedPayment(p, fate))
+	for i, fate := range pr.PaymentFates(r) {
+		if p := r.Payments[i]; fate != desk.FateConfirmed && pr.SeesTrade(p.From, p.To) {
+			out.Payments = append(out.Payments, pr.revertedPayment(p, fate))
 		}
 	}
 	listed := map[record.ID]bool{}
 	for _, p := range r.Decisions {
-		if fate := v.DecisionFate(r, p); fate != desk.FateConfirmed {
-			out.Decisions, listed[p.ID] = append(out.Decisions, v.revertedDecision(p, fate)), true
+		if fate := pr.DecisionFate(r, p); fate != desk.FateConfirmed {
+			out.Decisions, listed[p.ID] = append(out.Decisions, pr.revertedDecision(p, fate)), true
 		}
 	}
 	for _, id := range r.Others {
-		if !v.State.Minuted.Problems.Has(id) || listed[id] {
+		if !pr.State.Committed.Problems.Has(id) || listed[id] {
 			continue
 		}
-		ref, _ := v.Coop.History().Find(id)
-		if author := v.who(v.Coop.History().At(ref).Owner).ID; v.SeesTrade(author) {
-			what := reason.New("reversal/other", author, v.Says(v.Load(ref)))
-			out.Rejected = append(out.Rejected, v.revertedRecord(id, what, desk.FateLost))
+		ref, _ := pr.Coop.History().Find(id)
+		if author := pr.who(pr.Coop.History().At(ref).Owner).ID; pr.SeesTrade(author) {
+			what := reason.New("reversal/other", author, pr.Says(pr.Load(ref)))
+			out.Rejected = append(out.Rejected, pr.revertedRecord(id, what, desk.FateLost))
 		}
 	}
 	return out
 }
 
-func (v *View) revertedRecord(id record.ID, what *reason.Reason, fate desk.Fate) RevertedRecord {
-	out := RevertedRecord{ID: id, What: v.localize(what), Fate: string(fate)}
+func (pr *Presenter) revertedRecord(id record.ID, what *reason.Reason, fate desk.Fate) RevertedRecord {
+	out := RevertedRecord{ID: id, What: pr.localize(what), Fate: string(fate)}
 	// A reason can name someone else's balance.
-	if p, rejected := v.State.Problem(id); rejected && v.SeesAll() && v.Discretion() == "" {
-		out.Why = v.describeRejection(p.Reason)
+	if p, rejected := pr.State.Problem(id); rejected && pr.SeesAll() && pr.Discretion() == "" {
+		out.Why = pr.describeRejection(p.Reason)
 	}
 	return out
 }
 
 // revertedPayment offers a repair only for a payment that a member signed. Any other follows from an order, a deal or
 // the like, and is repeated there.
-func (v *View) revertedPayment(p desk.RevertedPayment, fate desk.Fate) RevertedPayment {
-	out := RevertedPayment{RevertedRecord: v.revertedRecord(p.ID, p.Describe(fate), fate), From: v.who(p.From),
-		To: v.who(p.To), Amount: v.amount(p.Amount, p.Unit), Unit: p.Unit}
-	ref, signed := v.Coop.History().Find(p.ID)
+func (pr *Presenter) revertedPayment(p desk.RevertedPayment, fate desk.Fate) RevertedPayment {
+	out := RevertedPayment{RevertedRecord: pr.revertedRecord(p.ID, p.Describe(fate), fate), From: pr.who(p.From),
+		To: pr.who(p.To), Amount: pr.amount(p.Amount, p.Unit), Unit: p.Unit}
+	ref, signed := pr.Coop.History().Find(p.ID)
 	if !signed {
 		return out
 	}
 	var body ledger.TransferBody
-	if r := v.Load(ref); r.Kind == ledger.KindTransfer && record.Unmarshal(r.Body, &body) == nil {
+	if r := pr.Load(ref); r.Kind == ledger.KindTransfer && record.Unmarshal(r.Body, &body) == nil {
 		out.Note = body.Note
 	}
-	if fate == desk.FateLost && v.State.People.Members.Has(p.From) {
-		out.Repair = map[record.ID]string{p.From: "pay", p.To: "request"}[v.Me.ID]
+	if fate == desk.FateLost && pr.State.People.Members.Has(p.From) {
+		out.Repair = map[record.ID]string{p.From: "pay", p.To: "request"}[pr.Me.ID]
 	}
 	return out
 }
 
-func (v *View) revertedDecision(p desk.RevertedDecision, fate desk.Fate) RevertedDecision {
-	out := RevertedDecision{RevertedRecord: v.revertedRecord(p.ID, p.Describe(fate), fate), Title: p.Body.Title,
-		Status: string(p.Status), Effects: convertAll(p.Body.Effects, v.effect),
-		Exists: v.State.Proposals.Proposals.Has(p.ID)}
-	if fate == desk.FateLost && v.Me.Full() {
+func (pr *Presenter) revertedDecision(p desk.RevertedDecision, fate desk.Fate) RevertedDecision {
+	out := RevertedDecision{RevertedRecord: pr.revertedRecord(p.ID, p.Describe(fate), fate), Title: p.Body.Title,
+		Status: string(p.Status), Effects: convertAll(p.Body.Effects, pr.effect),
+		Exists: pr.State.Proposals.Proposals.Has(p.ID)}
+	if fate == desk.FateLost && pr.Me.Full() {
 		out.Repair = "repeat-proposal"
 	}
 	return out

@@ -9,8 +9,8 @@ import (
 )
 
 type (
-	// Thing refers to what a task or a payment is about.
-	Thing struct {
+	// Item refers to what a task or a payment is about.
+	Item struct {
 		Kind  string    `json:"kind"` // such as deal, order, shift, meeting or expense; new kinds may be added
 		ID    record.ID `json:"id"`
 		Title string    `json:"title"`
@@ -18,9 +18,9 @@ type (
 
 	// Cause explains a payment that the rules made, such as the charge for an order.
 	Cause struct {
-		Label string `json:"label"`           // the type of payment, such as "order/charge"
-		What  *Said  `json:"what,omitempty"`  // what it is for
-		About *Thing `json:"about,omitempty"` // the deal, order or other thing that caused it
+		Label string     `json:"label"`           // the type of payment, such as "order/charge"
+		What  *Localized `json:"what,omitempty"`  // what it is for
+		About *Item      `json:"about,omitempty"` // the deal, order or other thing that caused it
 
 		// the names of what the user got, if it is their charge for an order
 		Goods *[]string `json:"goods,omitempty"`
@@ -47,30 +47,30 @@ func optionalList[T any](all []T) *[]T {
 	return &all
 }
 
-// thing returns a reference to the thing id, or nil if there is none.
-func (v *View) thing(id record.ID) *Thing {
-	if t, ok := desk.Identify(v.State, id); ok {
-		return new(Thing(t))
+// item returns a reference to the thing id, or nil if there is none.
+func (pr *Presenter) item(id record.ID) *Item {
+	if t, ok := desk.Identify(pr.State, id); ok {
+		return new(Item(t))
 	}
-	for _, r := range v.Requests {
+	for _, r := range pr.Requests {
 		if r.ID == id {
-			return &Thing{Kind: "request", ID: id, Title: desk.SaleReference(id)}
+			return &Item{Kind: "request", ID: id, Title: desk.SaleReference(id)}
 		}
 	}
 	return nil
 }
 
 // cause returns the cause of a derived payment or a gift, and nil for any other.
-func (v *View) cause(p ledger.Payment) *Cause {
-	label, what := v.PaymentCause(p)
+func (pr *Presenter) cause(p ledger.Payment) *Cause {
+	label, what := pr.PaymentCause(p)
 	if label == "" {
 		return nil
 	}
-	said := v.localize(what)
-	if v.namesPlainly {
-		if levy := v.NameLevy(p); levy != nil {
-			said.Text = v.speaker.Text(*levy)
+	said := pr.localize(what)
+	if pr.namesPlainly {
+		if levy := pr.NameLevy(p); levy != nil {
+			said.Text = pr.speaker.Text(*levy)
 		}
 	}
-	return &Cause{Label: label, What: said, About: v.thing(p.For), Goods: optionalList(v.GoodsPaidFor(p))}
+	return &Cause{Label: label, What: said, About: pr.item(p.For), Goods: optionalList(pr.GoodsPaidFor(p))}
 }

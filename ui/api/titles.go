@@ -15,14 +15,14 @@ import (
 )
 
 // AutomaticTitle returns the title for a proposal whose author typed none: a description of its effects in the
-// view's language. [View.DisplayTitle] recognizes such titles.
-func (v *View) AutomaticTitle(effects []proposal.Effect) string {
-	return v.describeEffects(v.language, effects)
+// view's language. [Presenter.DisplayTitle] recognizes such titles.
+func (pr *Presenter) AutomaticTitle(effects []proposal.Effect) string {
+	return pr.describeEffects(pr.language, effects)
 }
 
 // itemTitle returns the signed title of p, but tells a meeting's vote on an amendment from the one on its motion.
-func (v *View) itemTitle(p proposal.Proposal) string {
-	s := v.State.Proposals
+func (pr *Presenter) itemTitle(p proposal.Proposal) string {
+	s := pr.State.Proposals
 	motion, amends := s.Proposals.Get(s.AmendedBy(p.ID))
 	if !amends {
 		return p.Title
@@ -30,9 +30,9 @@ func (v *View) itemTitle(p proposal.Proposal) string {
 	unrelated := func(id record.ID) bool { return s.AmendedBy(id) != motion.ID }
 	number := slices.Index(slices.DeleteFunc(s.PollsOfMeeting(s.PollOf(p.ID).Meeting), unrelated), p.ID) + 1
 	if p.Title != motion.Title {
-		return v.label(reason.New("room/amendment-titled", number, p.Title))
+		return pr.label(reason.New("room/amendment-titled", number, p.Title))
 	}
-	return v.label(reason.New("room/amendment-to", number, p.Title))
+	return pr.label(reason.New("room/amendment-to", number, p.Title))
 }
 
 // DisplayTitle returns the title to show for a proposal. An automatic title that was signed in another language is
@@ -40,30 +40,30 @@ func (v *View) itemTitle(p proposal.Proposal) string {
 //
 // A proposal does not record that its title is automatic, so a title counts as automatic if it describes exactly
 // the proposal's effects. It no longer does after someone whom it names has changed their name.
-func (v *View) DisplayTitle(p proposal.Proposal) string {
-	if title := v.itemTitle(p); len(p.Effects) == 0 || title != p.Title {
+func (pr *Presenter) DisplayTitle(p proposal.Proposal) string {
+	if title := pr.itemTitle(p); len(p.Effects) == 0 || title != p.Title {
 		return title
 	}
-	if v.language.Tag != words.English.Tag && v.isCommandLineTitle(p) {
-		return v.AutomaticTitle(p.Effects)
+	if pr.language.Tag != words.English.Tag && pr.isCommandLineTitle(p) {
+		return pr.AutomaticTitle(p.Effects)
 	}
-	if v.languageOfTitle(p) != nil {
-		return v.AutomaticTitle(p.Effects)
+	if pr.languageOfTitle(p) != nil {
+		return pr.AutomaticTitle(p.Effects)
 	}
 	return p.Title
 }
 
 // languageOfTitle returns the language in which a proposal's title describes its effects, or nil.
-func (v *View) languageOfTitle(p proposal.Proposal) *words.Language {
+func (pr *Presenter) languageOfTitle(p proposal.Proposal) *words.Language {
 	// A signed title may have an effect's whole sentence, which calls a bylaw by its key.
-	whole := func(e proposal.Effect) *reason.Reason { return e.Says(v.State.Ledger) }
+	whole := func(e proposal.Effect) *reason.Reason { return e.Says(pr.State.Ledger) }
 	shortens := slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
 		return e.Kind == proposal.EffectBylaw || (e.Kind == proposal.EffectBudget && e.Member == record.ID{})
 	})
 	// The API's English differs from that of the pages in how it writes amounts.
 	for _, language := range append([]*words.Language{words.English}, words.Languages()...) {
-		if sameTitle(p.Title, v.describeEffects(language, p.Effects)) ||
-			(shortens && sameTitle(p.Title, v.joinEffects(language, p.Effects, whole))) {
+		if sameTitle(p.Title, pr.describeEffects(language, p.Effects)) ||
+			(shortens && sameTitle(p.Title, pr.joinEffects(language, p.Effects, whole))) {
 			return language
 		}
 	}
@@ -71,14 +71,14 @@ func (v *View) languageOfTitle(p proposal.Proposal) *words.Language {
 }
 
 // describeEffects joins the descriptions of effects into one line that fits a title.
-func (v *View) describeEffects(language *words.Language, effects []proposal.Effect) string {
-	return v.joinEffects(language, effects, v.effectTitle)
+func (pr *Presenter) describeEffects(language *words.Language, effects []proposal.Effect) string {
+	return pr.joinEffects(language, effects, pr.effectTitle)
 }
 
-func (v *View) joinEffects(
+func (pr *Presenter) joinEffects(
 	language *words.Language, effects []proposal.Effect, describe func(proposal.Effect) *reason.Reason,
 ) string {
-	speaker := v.titleSpeaker(language)
+	speaker := pr.titleSpeaker(language)
 	var parts []string
 	length := 0
 	for _, e := range effects {
@@ -86,7 +86,7 @@ func (v *View) joinEffects(
 			break
 		}
 		if e.Kind == proposal.EffectMembers { // further names would be cut off
-			e.Members = e.Members[:min(len(e.Members), v.namesInTitle(e.Members)+2)]
+			e.Members = e.Members[:min(len(e.Members), pr.namesInTitle(e.Members)+2)]
 		}
 		parts = append(parts, strings.TrimRight(speaker.Text(*describe(e)), "."))
 		length += utf8.RuneCountInString(text.Line(parts[len(parts)-1]))
@@ -99,9 +99,9 @@ func (v *View) joinEffects(
 }
 
 // namesInTitle returns how many of the people a title can name at most.
-func (v *View) namesInTitle(people []record.ID) (n int) {
+func (pr *Presenter) namesInTitle(people []record.ID) (n int) {
 	for length := 0; n < len(people) && length <= proposal.MaxTitleLen; n++ {
-		length += utf8.RuneCountInString(v.labels.Name(people[n])) + len(", ")
+		length += utf8.RuneCountInString(pr.labels.Name(people[n])) + len(", ")
 	}
 	return n
 }
@@ -109,27 +109,27 @@ func (v *View) namesInTitle(people []record.ID) (n int) {
 // titleSpeaker returns a speaker whose text is the same for every reader of a language. It never says "your
 // laptop", and it quotes other proposals by their signed titles. It names by ID what takes its title from an erasable
 // document, because a proposal's title is permanent.
-func (v *View) titleSpeaker(language *words.Language) words.Speaker {
-	speaker, ok := v.titleSpeakers[language]
+func (pr *Presenter) titleSpeaker(language *words.Language) words.Speaker {
+	speaker, ok := pr.titleSpeakers[language]
 	if ok {
 		return speaker
 	}
-	called := language.Calling(v.Nouns)
-	labels := *v.labels
+	called := language.Calling(pr.Nouns)
+	labels := *pr.labels
 	labels.Word = called.Sentence
-	speaker = coopSpeaker(v.Desk, &labels, words.Speaker{Language: called})
+	speaker = coopSpeaker(pr.View, &labels, words.Speaker{Language: called})
 	speaker.Device = func(key record.Key) string {
-		device, _ := v.State.People.Devices.Get(key)
+		device, _ := pr.State.People.Devices.Get(key)
 		return labels.Name(device.Member)
 	}
 	name := speaker.Name
 	speaker.Name = func(id record.ID) string {
-		if s := v.State; s.Listings.Has(id) || s.Comments.Has(id) || s.Deals.Deals.Has(id) {
+		if s := pr.State; s.Listings.Has(id) || s.Comments.Has(id) || s.Deals.Deals.Has(id) {
 			return id.Short()
 		}
 		return name(id)
 	}
-	v.titleSpeakers[language] = speaker
+	pr.titleSpeakers[language] = speaker
 	return speaker
 }
 
@@ -140,7 +140,7 @@ func sameTitle(a, b string) bool {
 
 // isCommandLineTitle reports whether p has one of the fixed English titles that the command line signs or suggests
 // for its effects.
-func (v *View) isCommandLineTitle(p proposal.Proposal) bool {
+func (pr *Presenter) isCommandLineTitle(p proposal.Proposal) bool {
 	last := p.Effects[len(p.Effects)-1]
 	switch {
 	case last.Kind == proposal.EffectRecover:
@@ -156,7 +156,7 @@ func (v *View) isCommandLineTitle(p proposal.Proposal) bool {
 	}
 	var names []string
 	for _, id := range last.Members {
-		names = append(names, desk.NameOf(v.State, id))
+		names = append(names, desk.NameOf(pr.State, id))
 	}
 	if len(names) == 1 {
 		return p.Title == fmt.Sprintf("Make %s a member", names[0])

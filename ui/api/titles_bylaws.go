@@ -9,8 +9,8 @@ import (
 )
 
 // effectTitle is like [proposal.Effect.Says], but uses words for the bylaws that it calls by their keys.
-func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
-	says := e.Says(v.State.Ledger)
+func (pr *Presenter) effectTitle(e proposal.Effect) *reason.Reason {
+	says := e.Says(pr.State.Ledger)
 	if e.Kind == proposal.EffectNetwork {
 		return networkTitle(proposal.BodyOf[network.Terms](e))
 	}
@@ -21,7 +21,7 @@ func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
 		return says
 	}
 	name, code, _ := strings.Cut(e.Name, "/")
-	unit, _ := v.State.People.Unit(code)
+	unit, _ := pr.State.People.Unit(code)
 	limit := reason.Amount{N: e.Amount * unit.Minor(), Unit: code}
 	switch name {
 	case "credit-limit":

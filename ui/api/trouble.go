@@ -10,8 +10,8 @@ import (
 )
 
 type (
-	// TroublesA lists the reports of conflicts and misbehaviour, latest first.
-	TroublesA struct {
+	// TroublesResponse lists the reports of conflicts and misbehaviour, latest first.
+	TroublesResponse struct {
 		Troubles []Trouble `json:"troubles"`
 		Total    int       `json:"total"`  // their number, including any that are not listed
 		Costly   int       `json:"costly"` // number of listed ones in which someone lost something
@@ -22,16 +22,16 @@ type (
 
 	// Trouble is a report of a conflict or misbehaviour.
 	Trouble struct {
-		ID      record.ID `json:"id"`
-		Kind    string    `json:"kind"`
-		Member  *Who      `json:"member,omitempty"` // who caused it; absent if no participant did
-		Device  string    `json:"device"`           // the name of their computer; empty for a software fault
-		Time    time.Time `json:"time"`             // by the author's clock
-		Minuted bool      `json:"minuted"`          // whether its record is committed
-		What    *Said     `json:"what"`             // what happened
-		Means   *Said     `json:"means"`            // what it means
-		Do      *Said     `json:"do"`               // what to do about it
-		Reason  *Said     `json:"reason,omitempty"` // why its record was rejected
+		ID        record.ID  `json:"id"`
+		Kind      string     `json:"kind"`
+		Member    *Who       `json:"member,omitempty"` // who caused it; absent if no participant did
+		Device    string     `json:"device"`           // the name of their computer; empty for a software fault
+		Time      time.Time  `json:"time"`             // by the author's clock
+		Committed bool       `json:"minuted"`          // whether its record is committed
+		What      *Localized `json:"what"`             // what happened
+		Means     *Localized `json:"means"`            // what it means
+		Do        *Localized `json:"do"`               // what to do about it
+		Reason    *Localized `json:"reason,omitempty"` // why its record was rejected
 		// number of further records of this kind and person, or voided by the same fork
 		More     int      `json:"more"`
 		Evidence []Signed `json:"evidence,omitempty"` // the records that prove it; only in a single-report response
@@ -61,22 +61,22 @@ type (
 		Time      time.Time  `json:"time"`
 		Held      bool       `json:"held"`  // false if a peer only showed its header as proof
 		Batch     int        `json:"batch"` // its batch in the minutes, or 0 if it is not committed
-		Says      *Said      `json:"says"`
-		Problem   *Said      `json:"problem,omitempty"`
+		Says      *Localized `json:"says"`
+		Problem   *Localized `json:"problem,omitempty"`
 		Header    []byte     `json:"header"`
 		Signature []byte     `json:"signature"`
 		Body      []byte     `json:"body"`
 	}
 )
 
-func listTroubles(v *View, _ Nothing) (TroublesA, error) {
-	found, of := v.Troubles()
-	out := TroublesA{Troubles: []Trouble{}, Total: of, Costly: countCostly(found), Peers: []Event{}}
+func listTroubles(pr *Presenter, _ Nothing) (TroublesResponse, error) {
+	found, of := pr.Troubles()
+	out := TroublesResponse{Troubles: []Trouble{}, Total: of, Costly: countCostly(found), Peers: []Event{}}
 	out.Attention = of - countHarmless(found)
-	out.Troubles = appendEach(out.Troubles, found, v.trouble)
-	for _, e := range v.Events {
+	out.Troubles = appendEach(out.Troubles, found, pr.trouble)
+	for _, e := range pr.Events {
 		if e.Trouble {
-			out.Peers = append(out.Peers, Event{e.Time.UTC(), v.localize(e.What), true})
+			out.Peers = append(out.Peers, Event{e.Time.UTC(), pr.localize(e.What), true})
 		}
 	}
 	return out, nil
@@ -102,57 +102,57 @@ func countHarmless(all []desk.Trouble) (n int) {
 	return n
 }
 
-func getTrouble(v *View, q IDQ) (Trouble, error) {
-	t, err := v.FindTrouble(q.ID)
+func getTrouble(pr *Presenter, q IDRequest) (Trouble, error) {
+	t, err := pr.FindTrouble(q.ID)
 	if err != nil {
 		return Trouble{}, err
 	}
-	out := v.trouble(t)
-	for _, s := range v.Signed(t.Evidence) {
-		e := v.signedRecord(s)
+	out := pr.trouble(t)
+	for _, s := range pr.Signed(t.Evidence) {
+		e := pr.signedRecord(s)
 		if t.Kind == coop.TroubleLate {
-			e.Problem = v.localize(reason.New("trouble/after-decision")) // it is valid, but not counted
+			e.Problem = pr.localize(reason.New("trouble/after-decision")) // it is valid, but not counted
 		}
 		out.Evidence = append(out.Evidence, e)
 	}
-	out.Others = appendEach(out.Others, v.Signed(t.Others), v.signedRecord)
+	out.Others = appendEach(out.Others, pr.Signed(t.Others), pr.signedRecord)
 	for _, f := range t.Fields {
 		out.Fields = append(out.Fields, Mismatch{f.Field, f.Here, f.There})
 	}
 	return out, nil
 }
 
-func (v *View) trouble(t desk.Trouble) Trouble {
-	out := Trouble{ID: t.ID, Kind: string(t.Kind), Time: t.Time.UTC(), Minuted: t.Minuted,
-		Reason: v.describeRejection(t.Reason), More: t.More, Harmless: t.Harmless}
+func (pr *Presenter) trouble(t desk.Trouble) Trouble {
+	out := Trouble{ID: t.ID, Kind: string(t.Kind), Time: t.Time.UTC(), Committed: t.Committed,
+		Reason: pr.describeRejection(t.Reason), More: t.More, Harmless: t.Harmless}
 	if t.Device != (record.Key{}) { // a software fault has no device
-		out.Member, out.Device = v.ownerOf(t.Device)
+		out.Member, out.Device = pr.ownerOf(t.Device)
 	}
 	if t.Person != (record.ID{}) {
-		who := v.who(t.Person) // also if the device was never added for them
+		who := pr.who(t.Person) // also if the device was never added for them
 		out.Member = &who
 	}
-	what, means, do := v.Explain(t)
-	out.What, out.Means, out.Do = v.localize(what), v.localize(means), v.localize(do)
+	what, means, do := pr.Explain(t)
+	out.What, out.Means, out.Do = pr.localize(what), pr.localize(means), pr.localize(do)
 	return out
 }
 
 // ownerOf returns a device's owner and name. For an unknown device it returns nil and a key prefix.
-func (v *View) ownerOf(key record.Key) (*Who, string) {
-	d, ok := v.State.People.Devices.Get(key)
+func (pr *Presenter) ownerOf(key record.Key) (*Who, string) {
+	d, ok := pr.State.People.Devices.Get(key)
 	if !ok {
 		return nil, key.Short()
 	}
-	who := v.who(d.Member)
+	who := pr.who(d.Member)
 	return &who, d.Name
 }
 
-func (v *View) signedRecord(s desk.Signed) Signed {
+func (pr *Presenter) signedRecord(s desk.Signed) Signed {
 	out := Signed{
 		ID: s.ID, Kind: s.Kind, Key: s.Record.Device, Seq: s.Seq, Time: time.UnixMilli(s.Record.Time).UTC(),
-		Held: s.Held, Batch: s.Batch, Says: v.localize(v.Says(s.Record)), Problem: v.describeRejection(s.Problem),
+		Held: s.Held, Batch: s.Batch, Says: pr.localize(pr.Says(s.Record)), Problem: pr.describeRejection(s.Problem),
 		Header: s.Raw, Signature: s.Sig[:], Body: s.Body,
 	}
-	out.Member, out.Device = v.ownerOf(s.Record.Device)
+	out.Member, out.Device = pr.ownerOf(s.Record.Device)
 	return out
 }

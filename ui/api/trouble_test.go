@@ -22,7 +22,7 @@ func TestLateVoteIsShownWithProof(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana, bo := startPairOn(t, street)
 	for _, s := range []*handlerEntry{ana, bo} {
-		if out := ask(t, s, api.TroubleL, none); len(out.Troubles) != 0 || out.Total != 0 {
+		if out := ask(t, s, api.TroublesRoute, none); len(out.Troubles) != 0 || out.Total != 0 {
 			t.Errorf("before there is trouble: %+v", out)
 		}
 	}
@@ -34,23 +34,23 @@ func TestLateVoteIsShownWithProof(t *testing.T) {
 	street.Meet(ana.House, bo.House)
 	nodetest.AwaitSame(ana.House, bo.House)
 	ana.Garbage(ana.See().Peers[0].Session, errors.New("noise"))
-	ana.Await("what a peer did", func(d *desk.Desk) bool {
-		return slices.ContainsFunc(d.Events, func(e desk.Event) bool { return e.Trouble })
+	ana.Await("what a peer did", func(v *desk.View) bool {
+		return slices.ContainsFunc(v.Events, func(e desk.Event) bool { return e.Trouble })
 	})
-	out := ask(t, ana, api.TroubleL, none)
+	out := ask(t, ana, api.TroublesRoute, none)
 	if len(out.Peers) != 1 || !strings.Contains(out.Peers[0].What.Text, "Bo") || !strings.Contains(out.Peers[0].What.Text, "noise") {
 		t.Errorf("of a peer that sent garbage is told %+v", out.Peers)
 	}
 	for _, s := range []*handlerEntry{ana, bo} {
-		out := ask(t, s, api.TroubleL, none)
-		if len(out.Troubles) != 1 || out.Total != 1 || ask(t, s, api.StatusR, api.StatusQ{}).Trouble != 1 {
+		out := ask(t, s, api.TroublesRoute, none)
+		if len(out.Troubles) != 1 || out.Total != 1 || ask(t, s, api.StatusRoute, api.StatusRequest{}).Trouble != 1 {
 			t.Fatalf("got %+v", out)
 		}
-		if status := ask(t, s, api.StatusR, api.StatusQ{}); status.Trouble != 1 || status.Attention != 0 {
+		if status := ask(t, s, api.StatusRoute, api.StatusRequest{}); status.Trouble != 1 || status.Attention != 0 {
 			t.Errorf("a late vote counts as %d problems, of which %d need attention", status.Trouble, status.Attention)
 		}
-		got := ask(t, s, api.TroubleR, api.IDQ{ID: late[:8]})
-		if got.Kind != "late" || got.Member.Name != "Bo" || got.Device != "laptop" || got.What == nil || got.Means == nil || got.Do == nil || !got.Minuted || len(got.Evidence) != 1 {
+		got := ask(t, s, api.TroubleRoute, api.IDRequest{ID: late[:8]})
+		if got.Kind != "late" || got.Member.Name != "Bo" || got.Device != "laptop" || got.What == nil || got.Means == nil || got.Do == nil || !got.Committed || len(got.Evidence) != 1 {
 			t.Fatalf("got %+v", got)
 		}
 		e := got.Evidence[0]
@@ -80,7 +80,7 @@ func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
 	ana := serve(t, h)
 	s := ana.See().State
 	want := s.Acts.Problems.Len() + s.Contents.Problems.Len() // re-seatings are told of for themselves
-	out := ask(t, ana, api.TroubleL, none)
+	out := ask(t, ana, api.TroublesRoute, none)
 	seen, records, more := map[string]bool{}, 0, 0
 	for _, got := range out.Troubles {
 		if line := got.Kind + " " + nameOf(got.Member); seen[line] && got.Kind != "fork" {
@@ -90,12 +90,12 @@ func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
 		}
 		records += 1 + got.More
 		more += got.More
-		shown := ask(t, ana, api.TroubleR, api.IDQ{ID: got.ID.String()})
+		shown := ask(t, ana, api.TroubleRoute, api.IDRequest{ID: got.ID.String()})
 		if len(shown.Others) != min(got.More, 10) {
 			t.Errorf("%s: %d others of %d are shown", got.Kind, len(shown.Others), got.More)
 		}
 		for _, other := range shown.Others {
-			if again := ask(t, ana, api.TroubleR, api.IDQ{ID: other.ID.String()}); again.ID != got.ID || other.Problem == nil {
+			if again := ask(t, ana, api.TroubleRoute, api.IDRequest{ID: other.ID.String()}); again.ID != got.ID || other.Problem == nil {
 				t.Errorf("%s, which has %+v, is shown with %s", other.ID, other.Problem, again.ID)
 			}
 		}
@@ -105,7 +105,7 @@ func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
 	}
 	records = 0
 	seen = map[string]bool{}
-	for _, p := range ask(t, ana, api.StatusR, api.StatusQ{Full: true}).Full.Problems {
+	for _, p := range ask(t, ana, api.StatusRoute, api.StatusRequest{Full: true}).Full.Problems {
 		if line := p.Kind + " " + p.Author.Name; seen[line] {
 			t.Errorf("status: %s is there twice", line)
 		} else {

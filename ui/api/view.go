@@ -16,75 +16,75 @@ import (
 	"coop/ui/words"
 )
 
-// View builds API responses from one snapshot of the node. See [desk.Desk].
+// Presenter builds API responses from one snapshot of the node. See [desk.View].
 //
 // A method belongs here if it builds a type of this package or needs the reader's language. One that only derives
 // facts belongs to the desk, or to internal/facts if no other package needs it. A file's format has its own package
 // in internal.
-type View struct {
-	*desk.Desk
+type Presenter struct {
+	*desk.View
 	Nouns   map[string]words.Nouns // the co-op's own nouns for its units and concepts, see [words.Language.Calling]
 	labels  *desk.Labels
 	speaker words.Speaker
 
 	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
-	titleSpeakers map[*words.Language]words.Speaker // cache of [View.titleSpeaker]
+	titleSpeakers map[*words.Language]words.Speaker // cache of [Presenter.titleSpeaker]
 	inTasks       bool                              // tasks leave out a vote's turnout and forecast
-	namesPlainly  bool                              // see [View.namePlainly]
+	namesPlainly  bool                              // see [Presenter.namePlainly]
 	owed          desk.OwedCache
 }
 
-// ViewOf returns a view of d that words messages with speaker. It is valid for as long as d is.
-func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
-	v := &View{Desk: d, speaker: speaker, language: speaker.Language}
-	if d.State != nil {
-		v.Nouns = nounsOf(d.State.People)
-		speaker.Language = speaker.Language.Calling(v.Nouns)
-		v.labels = d.Labels()
-		v.labels.Word = speaker.Language.Sentence
-		v.speaker = coopSpeaker(d, v.labels, speaker)
-		v.titleSpeakers = map[*words.Language]words.Speaker{}
-		signedName := v.speaker.Name
-		v.speaker.Name = func(id record.ID) string {
-			if p, ok := d.State.Proposals.Proposals.Get(id); ok {
-				return speaker.Language.Say(`"{0}"`, v.DisplayTitle(p))
+// NewPresenter returns a view of d that words messages with speaker. It is valid for as long as d is.
+func NewPresenter(v *desk.View, speaker words.Speaker) *Presenter {
+	pr := &Presenter{View: v, speaker: speaker, language: speaker.Language}
+	if v.State != nil {
+		pr.Nouns = nounsOf(v.State.People)
+		speaker.Language = speaker.Language.Calling(pr.Nouns)
+		pr.labels = v.Labels()
+		pr.labels.Word = speaker.Language.Sentence
+		pr.speaker = coopSpeaker(v, pr.labels, speaker)
+		pr.titleSpeakers = map[*words.Language]words.Speaker{}
+		signedName := pr.speaker.Name
+		pr.speaker.Name = func(id record.ID) string {
+			if p, ok := v.State.Proposals.Proposals.Get(id); ok {
+				return speaker.Language.Say(`"{0}"`, pr.DisplayTitle(p))
 			}
 			return signedName(id)
 		}
 	}
-	if d.OnPages() {
-		v.namePlainly(d)
+	if v.OnPages() {
+		pr.namePlainly(v)
 	}
-	return v
+	return pr
 }
 
-func (s *Server) viewOf(d *desk.Desk) *View {
+func (s *Server) presenterOf(v *desk.View) *Presenter {
 	speaker := s.plainSpeaker
 	if !s.process.ForPages {
-		return ViewOf(d, speaker)
+		return NewPresenter(v, speaker)
 	}
-	pages := d.Own().ForPages()
+	pages := v.Own().ForPages()
 	speaker.Screen = messageScreen(pages)
-	v := ViewOf(d, speaker)
-	v.namePlainly(pages)
-	return v
+	pr := NewPresenter(v, speaker)
+	pr.namePlainly(pages)
+	return pr
 }
 
 // coopSpeaker returns a speaker that uses the co-op's names and units.
-func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Speaker {
-	s, language := d.State, out.Language
-	out.Now = d.Now
+func coopSpeaker(v *desk.View, labels *desk.Labels, out words.Speaker) words.Speaker {
+	s, language := v.State, out.Language
+	out.Now = v.Now
 	out.Name = func(id record.ID) string { return nameOf(s, labels, language, id) }
-	out.Device = func(key record.Key) string { return deviceName(d, labels, language, key) }
+	out.Device = func(key record.Key) string { return deviceName(v, labels, language, key) }
 	out.Listed = func(key record.Key) string {
-		if len(d.Me.Devices) == 1 && d.Me.Devices[0] == key {
-			return labels.Name(d.Me.ID) // as the others in the list are named
+		if len(v.Me.Devices) == 1 && v.Me.Devices[0] == key {
+			return labels.Name(v.Me.ID) // as the others in the list are named
 		}
-		return deviceName(d, labels, language, key)
+		return deviceName(v, labels, language, key)
 	}
-	out.Remedy = d.Remedy
+	out.Remedy = v.Remedy
 	if out.Screen == nil {
-		out.Screen = messageScreen(d)
+		out.Screen = messageScreen(v)
 	}
 	out.Decimals = func(a reason.Amount) string {
 		u, _ := s.People.Unit(a.Unit)
@@ -107,9 +107,9 @@ func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Spe
 // nounsOf returns the nouns that the bylaws define.
 func nounsOf(people *member.State) map[string]words.Nouns {
 	all := map[string]words.Nouns{}
-	note := func(thing, clause string) {
+	note := func(item, clause string) {
 		if n, ok := people.Bylaws.Nouns(clause); ok {
-			all[thing] = words.Nouns(n)
+			all[item] = words.Nouns(n)
 		}
 	}
 	for _, u := range people.Units {
@@ -121,7 +121,7 @@ func nounsOf(people *member.State) map[string]words.Nouns {
 	return all
 }
 
-// nameOf returns the name of a person, or the quoted title of a proposal, a listing or a [Thing].
+// nameOf returns the name of a person, or the quoted title of a proposal, a listing or a [Item].
 func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id record.ID) string {
 	if s.People.Members.Has(id) {
 		return labels.Name(id)
@@ -132,22 +132,22 @@ func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id rec
 	if l, ok := s.Listings.Get(id); ok {
 		return language.Say(`"{0}"`, l.Title)
 	}
-	if thing, ok := desk.Identify(s, id); ok && !s.Ledger.Owners.Has(id) {
-		return language.Say(`"{0}"`, thing.Title)
+	if item, ok := desk.Identify(s, id); ok && !s.Ledger.Owners.Has(id) {
+		return language.Say(`"{0}"`, item.Title)
 	}
 	return labels.Name(id)
 }
 
 // deviceName returns how a sentence names a device: "your desk" for one of the user's, "Bo's desk" if Bo has several,
 // and otherwise "Bo".
-func deviceName(d *desk.Desk, labels *desk.Labels, language *words.Language, key record.Key) string {
-	device, ok := d.State.People.Devices.Get(key)
+func deviceName(v *desk.View, labels *desk.Labels, language *words.Language, key record.Key) string {
+	device, ok := v.State.People.Devices.Get(key)
 	if !ok {
 		return key.Short()
 	}
-	m, _ := d.State.People.Members.Get(device.Member)
+	m, _ := v.State.People.Members.Get(device.Member)
 	switch {
-	case m.ID == d.Me.ID:
+	case m.ID == v.Me.ID:
 		return language.Say("your {0}", device.Name)
 	case len(m.Devices) > 1:
 		return language.Say("{0}'s {1}", labels.Name(m.ID), device.Name)
@@ -156,21 +156,21 @@ func deviceName(d *desk.Desk, labels *desk.Labels, language *words.Language, key
 }
 
 // localize words a reason for a response. It returns nil for a nil or zero reason.
-func (v *View) localize(why *reason.Reason) *Said { return localizeReason(v.speaker, why) }
+func (pr *Presenter) localize(why *reason.Reason) *Localized { return localizeReason(pr.speaker, why) }
 
 // describeRejection words why a record was rejected. It returns nil if it was not.
-func (v *View) describeRejection(why reason.Reason) *Said { return v.localize(&why) }
+func (pr *Presenter) describeRejection(why reason.Reason) *Localized { return pr.localize(&why) }
 
 // pendingReason says what an operation waits for. It returns nil if it is committed.
-func (v *View) pendingReason(id record.ID) *Said {
-	if v.State.InMinutes(id) {
+func (pr *Presenter) pendingReason(id record.ID) *Localized {
+	if pr.State.InLog(id) {
 		return nil
 	}
-	return v.localize(v.WaitsFor(id))
+	return pr.localize(pr.WaitsFor(id))
 }
 
 // name returns the display name of a person or the treasury. See [desk.Labels].
-func (v *View) name(id record.ID) string { return v.labels.Of(id) }
+func (pr *Presenter) name(id record.ID) string { return pr.labels.Of(id) }
 
 // Who identifies a person or the treasury. Names are not unique, so programs must use the ID.
 type Who struct {
@@ -179,27 +179,27 @@ type Who struct {
 }
 
 // who accepts a member ID or an owner ID from the history. The two differ after a recovery.
-func (v *View) who(id record.ID) Who {
-	if m, ok := v.State.People.Person(id); ok {
+func (pr *Presenter) who(id record.ID) Who {
+	if m, ok := pr.State.People.Person(id); ok {
 		id = m.ID
 	}
-	return Who{id, v.name(id)}
+	return Who{id, pr.name(id)}
 }
 
 // optionalWho returns nil for a zero ID.
-func (v *View) optionalWho(id record.ID) *Who {
+func (pr *Presenter) optionalWho(id record.ID) *Who {
 	if id == (record.ID{}) {
 		return nil
 	}
-	return new(v.who(id))
+	return new(pr.who(id))
 }
 
-func (v *View) whos(ids []record.ID) []Who {
-	return convertAll(ids, v.who)
+func (pr *Presenter) whos(ids []record.ID) []Who {
+	return convertAll(ids, pr.who)
 }
 
-func (v *View) whosByName(ids []record.ID) []Who {
-	all := v.whos(ids)
+func (pr *Presenter) whosByName(ids []record.ID) []Who {
+	all := pr.whos(ids)
 	slices.SortFunc(all, compareNames)
 	return all
 }
@@ -214,30 +214,30 @@ type Amount struct {
 	Unit   string `json:"unit"`
 }
 
-func (v *View) amount(n int64, unit string) string {
-	u, _ := v.State.People.Unit(unit)
+func (pr *Presenter) amount(n int64, unit string) string {
+	u, _ := pr.State.People.Unit(unit)
 	return ledger.FormatAmount(n, u)
 }
 
 // sum formats an amount with its unit, for display.
-func (v *View) sum(n int64, unit string) string {
-	return v.speaker.Amount(reason.Amount{N: n, Unit: unit})
+func (pr *Presenter) sum(n int64, unit string) string {
+	return pr.speaker.Amount(reason.Amount{N: n, Unit: unit})
 }
 
-func (v *View) amountOf(n int64, unit string) Amount { return Amount{v.amount(n, unit), unit} }
+func (pr *Presenter) amountOf(n int64, unit string) Amount { return Amount{pr.amount(n, unit), unit} }
 
 // isMine reports whether an owner ID from the history is the user's.
-func (v *View) isMine(owner record.ID) bool { return v.isOwnedBy(owner, v.Me.ID) }
+func (pr *Presenter) isMine(owner record.ID) bool { return pr.isOwnedBy(owner, pr.Me.ID) }
 
 // isOwnedBy reports whether an owner ID from the history belongs to the member who.
-func (v *View) isOwnedBy(owner, who record.ID) bool {
-	m, ok := v.State.People.Person(owner)
+func (pr *Presenter) isOwnedBy(owner, who record.ID) bool {
+	m, ok := pr.State.People.Person(owner)
 	return ok && m.ID == who
 }
 
 // membershipStatus returns the membership status of an account's owner, or "" for the treasury and awaited people.
-func (v *View) membershipStatus(who record.ID) string {
-	if m, ok := v.State.People.Members.Get(who); ok {
+func (pr *Presenter) membershipStatus(who record.ID) string {
+	if m, ok := pr.State.People.Members.Get(who); ok {
 		return m.Status.String()
 	}
 	return ""
@@ -248,8 +248,8 @@ func (v *View) membershipStatus(who record.ID) string {
 const maxTimeAhead = 24 * time.Hour
 
 // sortableTime returns the key for sorting by time: ms, or 0 if it is too far in the future.
-func (v *View) sortableTime(ms int64) int64 {
-	if ms > v.Now.Add(maxTimeAhead).UnixMilli() {
+func (pr *Presenter) sortableTime(ms int64) int64 {
+	if ms > pr.Now.Add(maxTimeAhead).UnixMilli() {
 		return 0
 	}
 	return ms
@@ -272,12 +272,12 @@ func idOf(id record.ID) *record.ID {
 }
 
 // readKnown calls read on the event loop, provided that the user belongs to a co-op.
-func (s *Server) readKnown(ctx context.Context, read func(*desk.Desk) error) (err error) {
-	asked := s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State == nil || !d.Known {
-			err = d.NotIn
+func (s *Server) readKnown(ctx context.Context, read func(*desk.View) error) (err error) {
+	asked := s.node.Read(ctx, func(v *desk.View) {
+		if v.State == nil || !v.Known {
+			err = v.NotIn
 		} else {
-			err = read(d)
+			err = read(v)
 		}
 	})
 	return cmp.Or(asked, err)

@@ -16,8 +16,8 @@ import (
 )
 
 type (
-	// WagesA is the overview of workers' pay.
-	WagesA struct {
+	// WagesResponse is the overview of workers' pay.
+	WagesResponse struct {
 		Months   []PayMonth   `json:"months"`    // newest first
 		Rates    []PayRate    `json:"rates"`     // the one that starts last first
 		Advances []PayAdvance `json:"advances"`  // those that no booked list deducts
@@ -27,24 +27,24 @@ type (
 
 	// PayMonth sums up a month's pay list.
 	PayMonth struct {
-		ID      record.ID `json:"id"`
-		Month   string    `json:"month"`  // YYYY-MM
-		Status  string    `json:"status"` // draft, waiting or booked
-		Unit    string    `json:"unit"`
-		Cost    string    `json:"cost"`    // gross pay and the employer's contributions
-		Minuted bool      `json:"minuted"` // whether it is booked, and that is committed
+		ID        record.ID `json:"id"`
+		Month     string    `json:"month"`  // YYYY-MM
+		Status    string    `json:"status"` // draft, waiting or booked
+		Unit      string    `json:"unit"`
+		Cost      string    `json:"cost"`    // gross pay and the employer's contributions
+		Committed bool      `json:"minuted"` // whether it is booked, and that is committed
 	}
 
 	// PayRate is the gross pay of a person, of a class or, if it has neither, of everyone.
 	PayRate struct {
-		Who      *Who      `json:"who,omitempty"`
-		Class    string    `json:"class,omitempty"`
-		From     string    `json:"from"`   // YYYY-MM-DD
-		Amount   string    `json:"amount"` // zero ends the earlier rate
-		Unit     string    `json:"unit"`
-		Per      string    `json:"per"` // hour or month
-		What     *Said     `json:"what"`
-		Decision record.ID `json:"decision"`
+		Who      *Who       `json:"who,omitempty"`
+		Class    string     `json:"class,omitempty"`
+		From     string     `json:"from"`   // YYYY-MM-DD
+		Amount   string     `json:"amount"` // zero ends the earlier rate
+		Unit     string     `json:"unit"`
+		Per      string     `json:"per"` // hour or month
+		What     *Localized `json:"what"`
+		Decision record.ID  `json:"decision"`
 	}
 
 	// PayAdvance is pay that a worker received before it was due.
@@ -54,25 +54,25 @@ type (
 		Unit   string `json:"unit"`
 	}
 
-	// PayListQ names a month.
-	PayListQ struct {
+	// PayListRequest names a month.
+	PayListRequest struct {
 		Month string `json:"month"` // YYYY-MM, or the ID of its list
 	}
 
-	// PayListA is the latest version of a month's pay list, or its draft.
-	PayListA struct {
+	// PayListResponse is the latest version of a month's pay list, or its draft.
+	PayListResponse struct {
 		PayMonth
-		Version        record.ID  `json:"version"` // give it when signing, to sign only these figures
-		Slips          []PaySlip  `json:"slips"`   // by name
-		Total          PayFigures `json:"total"`
-		Deductions     string     `json:"deductions"`                // tax and contributions to transfer
-		DeductionsLeft string     `json:"deductions_left,omitempty"` // once booked, what is not transferred yet
-		DeductionsDue  string     `json:"deductions_due"`            // the same for this version, even while it waits
-		Replaces       []PaySlip  `json:"replaces,omitempty"`        // the booked slips that a correction changes
-		By             []Who      `json:"by"`                        // its signers
-		Warnings       []*Said    `json:"warnings,omitempty"`
-		MayEnter       bool       `json:"may_enter"` // whether the user may enter, correct or discard it
-		MaySign        bool       `json:"may_sign"`  // whether the user's signature would book it
+		Version        record.ID    `json:"version"` // give it when signing, to sign only these figures
+		Slips          []PaySlip    `json:"slips"`   // by name
+		Total          PayFigures   `json:"total"`
+		Deductions     string       `json:"deductions"`                // tax and contributions to transfer
+		DeductionsLeft string       `json:"deductions_left,omitempty"` // once booked, what is not transferred yet
+		DeductionsDue  string       `json:"deductions_due"`            // the same for this version, even while it waits
+		Replaces       []PaySlip    `json:"replaces,omitempty"`        // the booked slips that a correction changes
+		By             []Who        `json:"by"`                        // its signers
+		Warnings       []*Localized `json:"warnings,omitempty"`
+		MayEnter       bool         `json:"may_enter"` // whether the user may enter, correct or discard it
+		MaySign        bool         `json:"may_sign"`  // whether the user's signature would book it
 	}
 
 	// PaySlip is one worker's row of a pay list.
@@ -112,23 +112,24 @@ type (
 	}
 )
 
-func listWages(v *View, _ Nothing) (WagesA, error) {
-	s := v.State
-	out := WagesA{Months: []PayMonth{}, Rates: v.payRates(), Advances: []PayAdvance{}, Workers: v.PaidWorkers(),
-		MayEnter: v.Me.Holds(member.Treasurer)}
-	for i, m := range v.PayMonths() {
+func listWages(pr *Presenter, _ Nothing) (WagesResponse, error) {
+	s := pr.State
+	out := WagesResponse{Months: []PayMonth{}, Rates: pr.payRates(), Advances: []PayAdvance{},
+		Workers:  pr.PaidWorkers(),
+		MayEnter: pr.Me.Holds(member.Treasurer)}
+	for i, m := range pr.PayMonths() {
 		l, entered := s.Wages.Latest(wage.ListID(m))
 		if !entered {
-			l = v.PayList(m).List
+			l = pr.PayList(m).List
 		}
 		if entered || len(l.Slips) > 0 || i == 0 {
-			out.Months = append(out.Months, v.payMonth(l))
+			out.Months = append(out.Months, pr.payMonth(l))
 		}
 	}
 	for _, who := range out.Workers {
 		for _, unit := range desk.Units(s) {
 			if n := desk.AdvanceOf(s, who.ID, unit); n > 0 {
-				out.Advances = append(out.Advances, PayAdvance{who, v.amount(n, unit), unit})
+				out.Advances = append(out.Advances, PayAdvance{who, pr.amount(n, unit), unit})
 			}
 		}
 	}
@@ -136,11 +137,11 @@ func listWages(v *View, _ Nothing) (WagesA, error) {
 }
 
 // PaidWorkers returns the members and former members who have had a rate or pay, by name.
-func (v *View) PaidWorkers() []Who {
+func (pr *Presenter) PaidWorkers() []Who {
 	all := []Who{}
-	for id := range v.State.People.Members.All() {
-		if v.State.Ledger.Owners.Has(wage.AccountID(id)) {
-			all = append(all, v.who(id))
+	for id := range pr.State.People.Members.All() {
+		if pr.State.Ledger.Owners.Has(wage.AccountID(id)) {
+			all = append(all, pr.who(id))
 		}
 	}
 	slices.SortFunc(all, compareNames)
@@ -148,25 +149,25 @@ func (v *View) PaidWorkers() []Who {
 }
 
 // wageTransfers returns what the committed pay lists still call for.
-func (v *View) wageTransfers() (all []Unpaid) {
-	for _, u := range desk.UnpaidWages(v.State) {
-		if debt, _ := v.State.Minuted.Wages.Debts.Get(u.ID); u.Left < 0 && debt.Amount == -u.Total {
-			all = append(all, v.unpaid(u))
+func (pr *Presenter) wageTransfers() (all []Unpaid) {
+	for _, u := range desk.UnpaidWages(pr.State) {
+		if debt, _ := pr.State.Committed.Wages.Debts.Get(u.ID); u.Left < 0 && debt.Amount == -u.Total {
+			all = append(all, pr.unpaid(u))
 		}
 	}
 	return all
 }
 
-func (v *View) payRates() []PayRate {
+func (pr *Presenter) payRates() []PayRate {
 	all := []PayRate{}
-	for _, r := range v.State.Wages.Rates.All() {
-		out := PayRate{Class: r.Class, From: r.From.String(), Amount: v.amount(r.Amount, r.Unit), Unit: r.Unit,
-			Per: "hour", What: v.localize(r.Says()), Decision: r.Decision}
+	for _, r := range pr.State.Wages.Rates.All() {
+		out := PayRate{Class: r.Class, From: r.From.String(), Amount: pr.amount(r.Amount, r.Unit), Unit: r.Unit,
+			Per: "hour", What: pr.localize(r.Says()), Decision: r.Decision}
 		if r.Monthly {
 			out.Per = "month"
 		}
 		if r.Worker != (record.ID{}) {
-			out.Who = new(v.who(r.Worker))
+			out.Who = new(pr.who(r.Worker))
 		}
 		all = append(all, out)
 	}
@@ -174,51 +175,52 @@ func (v *View) payRates() []PayRate {
 	return all
 }
 
-func (v *View) payMonth(l wage.List) PayMonth {
+func (pr *Presenter) payMonth(l wage.List) PayMonth {
 	var cost int64
 	for _, slip := range l.Slips {
 		cost += slip.Gross + slip.Employer
 	}
-	out := PayMonth{l.ID(), desk.MonthName(l.Month()), "draft", l.Unit, v.amount(cost, l.Unit), false}
+	out := PayMonth{l.ID(), desk.MonthName(l.Month()), "draft", l.Unit, pr.amount(cost, l.Unit), false}
 	if l.Second != (record.ID{}) {
-		committed, _ := v.State.Minuted.Wages.Booked.Get(l.ID())
-		out.Status, out.Minuted = "booked", committed.Record == l.Record
+		committed, _ := pr.State.Committed.Wages.Booked.Get(l.ID())
+		out.Status, out.Committed = "booked", committed.Record == l.Record
 	} else if l.Record != (record.ID{}) {
 		out.Status = "waiting"
 	}
 	return out
 }
 
-func getPayList(v *View, q PayListQ) (PayListA, error) {
-	l, err := v.FindPayList(q.Month)
+func getPayList(pr *Presenter, q PayListRequest) (PayListResponse, error) {
+	l, err := pr.FindPayList(q.Month)
 	if err != nil {
-		return PayListA{}, err
+		return PayListResponse{}, err
 	}
-	out := PayListA{
-		PayMonth: v.payMonth(l.List), Version: l.Version(), Deductions: v.amount(l.Deductions(), l.Unit), By: []Who{},
-		Warnings: appendEach(nil, l.Doubts(), v.localize), MayEnter: v.Me.Holds(member.Treasurer),
+	out := PayListResponse{
+		PayMonth: pr.payMonth(l.List), Version: l.Version(), Deductions: pr.amount(l.Deductions(), l.Unit), By: []Who{},
+		Warnings: appendEach(nil, l.Doubts(), pr.localize), MayEnter: pr.Me.Holds(member.Treasurer),
 	}
-	out.Slips, out.Total = v.paySlips(l)
+	out.Slips, out.Total = pr.paySlips(l)
 	out.DeductionsDue = out.Deductions
 	if l.Deductions() > 0 {
-		out.DeductionsDue = v.amount(max(0, l.Deductions()-v.wagePaid(l, record.ID{})), l.Unit)
+		out.DeductionsDue = pr.amount(max(0, l.Deductions()-pr.wagePaid(l, record.ID{})), l.Unit)
 	}
 	switch out.Status {
 	case "booked":
-		out.By, out.DeductionsLeft = []Who{v.who(l.By), v.who(l.Second)}, v.amount(v.wageLeft(l, record.ID{}), l.Unit)
+		out.By, out.DeductionsLeft = []Who{pr.who(l.By), pr.who(l.Second)},
+			pr.amount(pr.wageLeft(l, record.ID{}), l.Unit)
 	case "waiting":
-		out.By, out.MaySign = []Who{v.who(l.By)}, l.MaySign(v.State.People, v.Me.ID)
-		if !hasSecondSigner(v.State.People, l.List) {
-			out.Warnings = append(out.Warnings, v.localize(reason.New("wage/no-signer")))
+		out.By, out.MaySign = []Who{pr.who(l.By)}, l.MaySign(pr.State.People, pr.Me.ID)
+		if !hasSecondSigner(pr.State.People, l.List) {
+			out.Warnings = append(out.Warnings, pr.localize(reason.New("wage/no-signer")))
 		}
-		booked, _ := v.State.Wages.Booked.Get(l.ID())
+		booked, _ := pr.State.Wages.Booked.Get(l.ID())
 		l.Slips = slices.DeleteFunc(slices.Clone(booked.Slips), func(was wage.Slip) bool {
 			return slices.Contains(l.Slips, was)
 		})
-		out.Replaces, _ = v.paySlips(l)
+		out.Replaces, _ = pr.paySlips(l)
 	}
-	if late := v.LateWarning(l.Day); late != nil && out.Status != "booked" {
-		out.Warnings = append(out.Warnings, v.localize(late))
+	if late := pr.LateWarning(l.Day); late != nil && out.Status != "booked" {
+		out.Warnings = append(out.Warnings, pr.localize(late))
 	}
 	return out, nil
 }
@@ -233,9 +235,9 @@ func hasSecondSigner(people *member.State, l wage.List) bool {
 }
 
 // wageLeft returns what is still to be transferred to a worker or, for the zero ID, of the deductions.
-func (v *View) wageLeft(l desk.PayList, worker record.ID) int64 {
+func (pr *Presenter) wageLeft(l desk.PayList, worker record.ID) int64 {
 	id := wage.DebtID(l.ID(), worker)
-	for _, o := range v.owed.In(v.State, ledger.AccountKey{Unit: l.Unit, Owner: wage.AccountID(worker)}) {
+	for _, o := range pr.owed.In(pr.State, ledger.AccountKey{Unit: l.Unit, Owner: wage.AccountID(worker)}) {
 		if o.Cause == id {
 			return o.Left
 		}
@@ -243,10 +245,10 @@ func (v *View) wageLeft(l desk.PayList, worker record.ID) int64 {
 	return 0
 }
 
-// wagePaid is like [View.wageLeft], for what has been transferred.
-func (v *View) wagePaid(l desk.PayList, worker record.ID) int64 {
-	debt, _ := v.State.Wages.Debts.Get(wage.DebtID(l.ID(), worker))
-	return max(0, debt.Amount-v.wageLeft(l, worker))
+// wagePaid is like [Presenter.wageLeft], for what has been transferred.
+func (pr *Presenter) wagePaid(l desk.PayList, worker record.ID) int64 {
+	debt, _ := pr.State.Wages.Debts.Get(wage.DebtID(l.ID(), worker))
+	return max(0, debt.Amount-pr.wageLeft(l, worker))
 }
 
 // paySums holds [PayFigures] as numbers.
@@ -260,36 +262,36 @@ func (x *paySums) add(slip wage.Slip, w desk.Work, left, paid int64) {
 	}
 }
 
-func (v *View) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
+func (pr *Presenter) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 	all, total := []PaySlip{}, paySums{}
 	for _, slip := range l.Slips {
 		row := paySums{}
 		work := l.WorkOf(slip.Worker)
-		left := v.wageLeft(l, slip.Worker)
-		paid := v.wagePaid(l, slip.Worker)
+		left := pr.wageLeft(l, slip.Worker)
+		paid := pr.wagePaid(l, slip.Worker)
 		row.add(slip, work, left, paid)
 		total.add(slip, work, left, paid)
-		out := PaySlip{ID: wage.DebtID(l.ID(), slip.Worker), Who: v.who(slip.Worker)}
-		out.PayFigures = v.payFigures(l, slip.Worker, row)
-		out.Weeks = v.payWeeks(l, slip.Worker, work)
-		m, _ := v.State.People.Members.Get(slip.Worker)
+		out := PaySlip{ID: wage.DebtID(l.ID(), slip.Worker), Who: pr.who(slip.Worker)}
+		out.PayFigures = pr.payFigures(l, slip.Worker, row)
+		out.Weeks = pr.payWeeks(l, slip.Worker, work)
+		m, _ := pr.State.People.Members.Get(slip.Worker)
 		out.Name = m.Name
 		if work.Back != 0 {
-			out.BackPay = v.amount(work.Back, l.Unit)
+			out.BackPay = pr.amount(work.Back, l.Unit)
 		}
-		credit := bank.Withdrawable(v.State.Ledger, ledger.AccountKey{Unit: l.Unit, Owner: slip.Worker})
-		if credit > 0 && (slip.Worker == v.Me.ID || v.Me.Holds(member.Treasurer)) {
-			out.Credit = v.amount(credit, l.Unit)
+		credit := bank.Withdrawable(pr.State.Ledger, ledger.AccountKey{Unit: l.Unit, Owner: slip.Worker})
+		if credit > 0 && (slip.Worker == pr.Me.ID || pr.Me.Holds(member.Treasurer)) {
+			out.Credit = pr.amount(credit, l.Unit)
 		}
 		all = append(all, out)
 	}
 	slices.SortFunc(all, func(a, b PaySlip) int { return compareNames(a.Who, b.Who) })
-	return all, v.payFigures(l, record.ID{}, total)
+	return all, pr.payFigures(l, record.ID{}, total)
 }
 
 // payWeeks takes the days of the list's month from a slip's work, so that later corrections cannot contradict it.
-func (v *View) payWeeks(l desk.PayList, worker record.ID, work desk.Work) (all []PayWeek) {
-	sheet, acts := &v.State.Hours, v.State.People.Acts
+func (pr *Presenter) payWeeks(l desk.PayList, worker record.ID, work desk.Work) (all []PayWeek) {
+	sheet, acts := &pr.State.Hours, pr.State.People.Acts
 	first, last := desk.MonthAround(l.Day)
 	listed := map[bank.Day]int64{}
 	for _, item := range work.Items {
@@ -314,8 +316,8 @@ func (v *View) payWeeks(l desk.PayList, worker record.ID, work desk.Work) (all [
 }
 
 // payFigures formats the figures of a worker or, for the zero ID, the totals.
-func (v *View) payFigures(l desk.PayList, worker record.ID, x paySums) PayFigures {
-	sum := func(n int64) string { return v.amount(n, l.Unit) }
+func (pr *Presenter) payFigures(l desk.PayList, worker record.ID, x paySums) PayFigures {
+	sum := func(n int64) string { return pr.amount(n, l.Unit) }
 	signed := func(minutes int64) Worked {
 		if minutes < 0 {
 			return Worked{minutes, "-" + desk.FormatMinutes(-minutes)}
@@ -327,7 +329,7 @@ func (v *View) payFigures(l desk.PayList, worker record.ID, x paySums) PayFigure
 		Earned: sum(x.earned), Gross: sum(x.gross), Net: sum(x.net), Employer: sum(x.employer), Advance: sum(x.advance),
 		Transfer: sum(x.net - x.advance), Paid: sum(x.paid), Due: sum(x.due),
 	}
-	if v.seesSickness(worker) {
+	if pr.seesSickness(worker) {
 		out.Leave, out.Sick = signed(x.leave), signed(x.sick)
 	}
 	if l.Second != (record.ID{}) {
@@ -337,13 +339,13 @@ func (v *View) payFigures(l desk.PayList, worker record.ID, x paySums) PayFigure
 }
 
 // warnOfWages adds the doubts about the list that a command has entered.
-func (v *View) warnOfWages(out *Made) {
-	for _, l := range v.State.Wages.Waiting.All() {
+func (pr *Presenter) warnOfWages(out *CommandResult) {
+	for _, l := range pr.State.Wages.Waiting.All() {
 		if l.Record == out.ID {
-			out.Warnings = appendEach(out.Warnings, v.PayList(l.Month()).Doubts(), v.localize)
+			out.Warnings = appendEach(out.Warnings, pr.PayList(l.Month()).Doubts(), pr.localize)
 		}
 	}
 }
 
 // OwnerName returns the name of one of the co-op's accounts. That of a pay account is in the user's language.
-func (v *View) OwnerName(o ledger.Owner) string { return v.name(o.ID) }
+func (pr *Presenter) OwnerName(o ledger.Owner) string { return pr.name(o.ID) }

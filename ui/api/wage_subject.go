@@ -17,7 +17,7 @@ func wageSubject() subject {
 		kinds: []string{"wage/"}, effects: []string{proposal.EffectPayRate},
 		tables: []subjectTable{
 			{name: "books/pay-rates", title: "Rates of pay", like: PayRate{},
-				read:      func(v *View, p *rowPage) error { return addPage(p, v.payRates(), "", nil) },
+				read:      func(pr *Presenter, p *rowPage) error { return addPage(p, pr.payRates(), "", nil) },
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Wages.Rates.Len()} }},
 			{name: "books/wages", title: "Pay lists", like: wageRow{}, read: wageRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Wages.Booked.Len()} }},
@@ -33,15 +33,15 @@ type wageRow struct {
 	PaySlip
 }
 
-func wageRows(v *View, p *rowPage) error {
+func wageRows(pr *Presenter, p *rowPage) error {
 	rank := func(l wage.List) int64 { return int64(l.Day) }
-	return eachInPage(p, v.State.Wages.Booked, rank, func(_ record.ID, booked wage.List) error {
-		l := v.PayList(booked.Month())
+	return eachInPage(p, pr.State.Wages.Booked, rank, func(_ record.ID, booked wage.List) error {
+		l := pr.PayList(booked.Month())
 		l.List = booked
-		slips, _ := v.paySlips(l)
+		slips, _ := pr.paySlips(l)
 		for _, slip := range slips {
 			slip.Credit = ""
-			p.add(wageRow{desk.MonthName(l.Month()), l.Unit, []Who{v.who(l.By), v.who(l.Second)}, slip})
+			p.add(wageRow{desk.MonthName(l.Month()), l.Unit, []Who{pr.who(l.By), pr.who(l.Second)}, slip})
 		}
 		return nil
 	})
@@ -66,7 +66,7 @@ func (r PayRate) cells() []cell {
 }
 
 // Rows returns the list as a table for the payroll office, with decimal hours and with headings in a language.
-func (l PayListA) Rows(language *words.Language) [][]sheet.Cell {
+func (l PayListResponse) Rows(language *words.Language) [][]sheet.Cell {
 	var header []sheet.Cell
 	for _, name := range []*reason.Reason{
 		reason.New("wage/head-month"), reason.New("report/name"), reason.New("wage/head-hours"),

@@ -18,8 +18,8 @@ import (
 	"coop/ui/words"
 )
 
-func (k bookkeeping) payList(month string) api.PayListA {
-	return askBank(k.ana, api.PayListR, api.PayListQ{Month: month})
+func (k bookkeeping) payList(month string) api.PayListResponse {
+	return askBank(k.ana, api.PayListRoute, api.PayListRequest{Month: month})
 }
 
 // slips returns each slip's name, hours, gross pay and advance, and what is left to transfer.
@@ -88,7 +88,7 @@ func TestSalaryFollowsTheDaysOfItsRates(t *testing.T) {
 		"Bo 0:00 3000.00 0.00 0.00, Bo 0:00 3000.00 0.00 3000.00")
 
 	var missing []string
-	for _, gap := range askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Missing {
+	for _, gap := range askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Missing {
 		if gap.Kind == "pay" {
 			missing = append(missing, fmt.Sprint(gap.What.Args[0])[5:])
 		}
@@ -126,7 +126,7 @@ func TestPayAndAdvancesAreUnsettled(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	open := func() string {
-		u := askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"})
+		u := askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"})
 		return fmt.Sprint(u.IsSettled(), u.Pay, u.Advances)
 	}
 	euros := func(n string) []api.Amount { return []api.Amount{{Amount: n, Unit: "euro"}} }
@@ -136,7 +136,7 @@ func TestPayAndAdvancesAreUnsettled(t *testing.T) {
 	k.wantBilled("the warning", k.payList("2020-01").Warnings[0].Code, "wage/advance-waits")
 	k.countersign()
 	k.wantBilled("the advance", open(), fmt.Sprintf("false [] %v", euros("20.00")))
-	unlisted := func() []api.Amount { return askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).UnlistedPay }
+	unlisted := func() []api.Amount { return askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).UnlistedPay }
 	k.wantBilled("the hours", unlisted(), fmt.Sprint(euros("90.00")))
 	k.bookPay("2020-01")
 	k.wantBilled("the hours once booked", unlisted(), "[]")
@@ -151,13 +151,13 @@ func TestOnlyTheWorkerAndTreasurersSeeSickness(t *testing.T) {
 	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-01-01"})
 	entry := k.do(wish.AddHours{Who: "Bo", Hours: "6", Day: "2020-01-10", Kind: "sick", Note: "Flu"})
 	seenBy := func(me member.Member) string {
-		d := k.ana.See()
-		d.Me = me
-		v := api.ViewOf(d, words.Speaker{Language: words.English})
-		e, _ := api.HoursEntryR.Answer(v, api.IDQ{ID: entry})
-		found, _ := api.HoursR.Answer(v, api.HoursQ{Search: "flu"})
-		month, _ := api.HoursMonthR.Answer(v, api.HoursMonthQ{Month: "2020-01"})
-		list, _ := api.PayListR.Answer(v, api.PayListQ{Month: "2020-01"})
+		v := k.ana.See()
+		v.Me = me
+		pr := api.NewPresenter(v, words.Speaker{Language: words.English})
+		e, _ := api.HoursEntryRoute.Answer(pr, api.IDRequest{ID: entry})
+		found, _ := api.HoursRoute.Answer(pr, api.HoursRequest{Search: "flu"})
+		month, _ := api.HoursMonthRoute.Answer(pr, api.HoursMonthRequest{Month: "2020-01"})
+		list, _ := api.PayListRoute.Answer(pr, api.PayListRequest{Month: "2020-01"})
 		return fmt.Sprint([]any{
 			e.Kind + e.Note, len(found.Entries), month.Workers[0].Sick.Minutes, list.Slips[0].Sick.Minutes,
 			month.Total.Sick.Minutes, list.Total.Sick.Minutes, month.Total.Absence.Minutes,
@@ -198,7 +198,7 @@ func TestSalaryEndsWithTheDeparture(t *testing.T) {
 	bo := k.bo.See().Me.ID
 	k.boLeaves()
 	wantStrings(t, k.slips("2020-01"), "Bo (left) 0:00 2000.00 0.00")
-	later := func(d *desk.Desk) int64 { return d.PayList(year.MonthOf(d.Today()) + 2).WorkOf(bo).Earned }
+	later := func(v *desk.View) int64 { return v.PayList(year.MonthOf(v.Today()) + 2).WorkOf(bo).Earned }
 	k.wantBilled("a later month", nodetest.Ask(k.ana.House, later), "0")
 }
 
@@ -267,7 +267,7 @@ func TestFurtherPaydaysTakeTheirHours(t *testing.T) {
 	k.do(wish.AddHours{Who: "Bo", Hours: "4", Day: "2020-01-13"})
 	k.wantBilled("the warning", k.payList("2020-01").Warnings[0].Code, "wage/further")
 	lacksHours := func() bool {
-		gaps := askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Missing
+		gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Missing
 		return slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.What.Code == "gap/pay-hours" })
 	}
 	k.wantBilled("the year lacks hours", lacksHours(), "true")
@@ -294,11 +294,11 @@ func TestLeaveEndsWithTheDeparture(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "10 euro", From: "2020-01-01"})
-	bo, today := k.bo.See().Me.ID, nodetest.Ask(k.ana.House, (*desk.Desk).Today)
+	bo, today := k.bo.See().Me.ID, nodetest.Ask(k.ana.House, (*desk.View).Today)
 	k.do(wish.AddHours{Who: "Bo", Hours: "2", Kind: "leave", Day: (today - 2).String()})
 	k.do(wish.AddHours{Who: "Bo", Hours: "4", Kind: "leave", Day: (today + 40).String()})
-	owed := func(d *desk.Desk) []int64 {
-		return []int64{desk.UnlistedPayOf(d, bo, "euro"), d.PayList(year.MonthOf(today + 40)).WorkOf(bo).Earned}
+	owed := func(v *desk.View) []int64 {
+		return []int64{desk.UnlistedPayOf(v, bo, "euro"), v.PayList(year.MonthOf(today + 40)).WorkOf(bo).Earned}
 	}
 	k.wantBilled("before", nodetest.Ask(k.ana.House, owed), "[6000 4000]")
 	k.boLeaves()
@@ -308,8 +308,8 @@ func TestLeaveEndsWithTheDeparture(t *testing.T) {
 func (k bookkeeping) boLeaves() {
 	bo := k.bo.See().Me.ID
 	k.bo.Does(wish.Leave{Coop: k.bo.See().State.People.Name})
-	k.ana.Await("Bo has left", func(d *desk.Desk) bool {
-		m, _ := d.State.People.Members.Get(bo)
+	k.ana.Await("Bo has left", func(v *desk.View) bool {
+		m, _ := v.State.People.Members.Get(bo)
 		return m.Gone()
 	})
 }
@@ -322,7 +322,7 @@ func TestOneDebitPaysAWholeList(t *testing.T) {
 	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "100 euro", Monthly: true, Who: "Bo", From: "2020-01-01"})
 	for _, month := range []string{"2020-01", "2020-02"} {
 		k.bookPay(month, wish.WageFigures{Who: "Bo", Net: "80", Employer: "10"})
-		withFee := k.importLines(k.ana, api.BankImportQ{DryRun: true, MatchCategories: true, Layout: keepSigns},
+		withFee := k.importLines(k.ana, api.BankImportRequest{DryRun: true, MatchCategories: true, Layout: keepSigns},
 			month+"-28,-115.00,Payroll Office,,Wages\n").Lines[0]
 		k.wantBilled("as spending", withFee.Doubt.Code, "doubt/unpaid")
 		row := month + "-28,-110.00,Wagepoint,Payroll,"
@@ -406,14 +406,14 @@ func TestLateHoursCostTheYearInWhichTheyWereWorked(t *testing.T) {
 	k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2021-01-05"})
 	spending := func() (all []string) {
 		for _, y := range []string{"2020", "2021"} {
-			all = append(all, askBank(k.ana, api.YearReportR, api.YearReportQ{Year: y}).Surplus.Amount)
+			all = append(all, askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: y}).Surplus.Amount)
 		}
 		return all
 	}
 	unsigned := func() bool {
-		gaps := nodetest.Ask(k.ana.House, func(d *desk.Desk) []desk.Gap {
-			y, _ := d.FindYear("2020")
-			return d.YearGaps(y)
+		gaps := nodetest.Ask(k.ana.House, func(v *desk.View) []desk.Gap {
+			y, _ := v.FindYear("2020")
+			return v.YearGaps(y)
 		})
 		return slices.ContainsFunc(gaps, func(g desk.Gap) bool { return g.What.Code == "gap/pay-unsigned" })
 	}
@@ -461,6 +461,6 @@ func TestYearEndNamesPaidHoursThatMovedOut(t *testing.T) {
 	entry := k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2020-12-30"})
 	k.bookPay("2020-12")
 	k.do(wish.CorrectHours{Entry: entry, Day: "2021-01-04"})
-	gaps := askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Missing
+	gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Missing
 	k.wantBilled("named", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.What.Code == "gap/pay-moved" }), "true")
 }

@@ -6,76 +6,76 @@ import (
 )
 
 // addWarnings says what is doubtful or unfinished about a command that succeeded.
-func (v *View) addWarnings(out *Made) {
-	if p, ok := v.State.Proposals.Proposals.Get(out.ID); ok {
-		if excess := describeExcess(v, p); excess != nil {
+func (pr *Presenter) addWarnings(out *CommandResult) {
+	if p, ok := pr.State.Proposals.Proposals.Get(out.ID); ok {
+		if excess := describeExcess(pr, p); excess != nil {
 			out.Warnings = append(out.Warnings, excess)
 		}
-		out.Warnings = appendEach(out.Warnings, facts.Cautions(v.Desk, p), v.localize)
-		poll := v.State.Proposals.PollOf(p.ID)
-		if says, most := v.describeLeftOut(p, poll); most && poll.Declared.Applies {
+		out.Warnings = appendEach(out.Warnings, facts.Cautions(pr.View, p), pr.localize)
+		poll := pr.State.Proposals.PollOf(p.ID)
+		if says, most := pr.describeLeftOut(p, poll); most && poll.Declared.Applies {
 			out.Warnings = append(out.Warnings, says)
 		}
-		if slow := v.SlowVoters(p, poll); slow != nil {
-			out.Warnings = append(out.Warnings, v.localize(slow))
+		if slow := pr.SlowVoters(p, poll); slow != nil {
+			out.Warnings = append(out.Warnings, pr.localize(slow))
 		}
 		for _, e := range p.Effects {
-			if upgrade := describeUpgrade(v, e); upgrade != nil {
+			if upgrade := describeUpgrade(pr, e); upgrade != nil {
 				out.Warnings = append(out.Warnings, upgrade.Warnings...)
 			}
 		}
 	}
-	v.warnOfWages(out)
-	v.warnOfCreditNote(out)
-	if in, ok := v.State.Invoices.Invoices.Get(out.ID); ok {
-		if doubt := v.InvoiceDoubt(in, true); doubt != nil {
-			out.Warnings = append(out.Warnings, v.localize(doubt))
+	pr.warnOfWages(out)
+	pr.warnOfCreditNote(out)
+	if in, ok := pr.State.Invoices.Invoices.Get(out.ID); ok {
+		if doubt := pr.InvoiceDoubt(in, true); doubt != nil {
+			out.Warnings = append(out.Warnings, pr.localize(doubt))
 		}
 	}
-	if b, ok := v.State.Funds.Bills.Get(out.ID); ok {
-		if doubt := v.DayWarning(v.BillDay(b)); doubt != nil {
-			out.Warnings = append(out.Warnings, v.localize(doubt))
+	if b, ok := pr.State.Funds.Bills.Get(out.ID); ok {
+		if doubt := pr.DayWarning(pr.BillDay(b)); doubt != nil {
+			out.Warnings = append(out.Warnings, pr.localize(doubt))
 		}
 	}
-	if refused := v.RefusedApproval(out.ID); refused != nil {
-		out.Warnings = append(out.Warnings, v.localize(refused))
+	if refused := pr.RefusedApproval(out.ID); refused != nil {
+		out.Warnings = append(out.Warnings, pr.localize(refused))
 	}
-	if late := v.PostedLate(out.ID); late != nil {
-		out.Warnings = append(out.Warnings, v.localize(late))
+	if late := pr.PostedLate(out.ID); late != nil {
+		out.Warnings = append(out.Warnings, pr.localize(late))
 	}
 	for _, id := range out.IDs {
-		if closed := facts.ChangesClosedTax(v.Desk, id); closed != nil {
-			out.Warnings = append(out.Warnings, v.localize(closed))
+		if closed := facts.ChangesClosedTax(pr.View, id); closed != nil {
+			out.Warnings = append(out.Warnings, pr.localize(closed))
 			break
 		}
 	}
-	out.Warnings = append(out.Warnings, v.workWarnings(out.IDs)...)
-	for _, what := range facts.LossesOf(v.Desk, out.ID) {
-		out.Warnings = append(out.Warnings, v.localize(what))
+	out.Warnings = append(out.Warnings, pr.workWarnings(out.IDs)...)
+	for _, what := range facts.LossesOf(pr.View, out.ID) {
+		out.Warnings = append(out.Warnings, pr.localize(what))
 	}
-	if period, waits := facts.PeriodAwaitingWitness(v.Desk, out.ID); waits {
+	if period, waits := facts.PeriodAwaitingWitness(pr.View, out.ID); waits {
 		out.NeedsWitness = true
-		out.Warnings = append(out.Warnings, v.localize(reason.New("period/needs-witness", uint32(period))))
+		out.Warnings = append(out.Warnings, pr.localize(reason.New("period/needs-witness", uint32(period))))
 	}
 }
 
 // warnOfCreditNote says that the invoice of a credit note is assumed.
-func (v *View) warnOfCreditNote(out *Made) {
-	all := &v.State.Invoices
+func (pr *Presenter) warnOfCreditNote(out *CommandResult) {
+	all := &pr.State.Invoices
 	note, _ := all.Invoices.Get(out.ID)
 	if note.Direct.Total >= 0 || all.Bills.Has(note.ID) || all.DebtOf(note.ID) != note.ID {
 		return
 	}
 	for of := range all.From(note.Supplier) {
 		if all.CanReduce(note, of) {
-			out.Warnings = append(out.Warnings, v.localize(reason.New("invoice/unnamed")))
+			out.Warnings = append(out.Warnings, pr.localize(reason.New("invoice/unnamed")))
 			return
 		}
 	}
 }
 
 // NotCredited returns the warning that an approved payment from the network was refused nevertheless, or nil.
-func (m Made) NotCredited() *Said {
+func (m CommandResult) NotCredited() *Localized {
 	for _, w := range m.Warnings {
 		if w.Code == "outside/not-credited" {
 			return w

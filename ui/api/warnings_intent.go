@@ -13,39 +13,39 @@ import (
 )
 
 // doubtIntent says why a valid command may not do what its user meant, or returns nil.
-func (v *View) doubtIntent(w wish.Wish) *reason.Reason {
-	switch w := w.(type) {
+func (pr *Presenter) doubtIntent(cmd wish.Command) *reason.Reason {
+	switch cmd := cmd.(type) {
 	case wish.PostponeItem:
-		if m, err := desk.FindMeeting(v.State, w.Meeting); w.Meeting != "" && err == nil &&
-			v.MeetingEnd(m) < v.Now.UnixMilli() {
+		if m, err := desk.FindMeeting(pr.State, cmd.Meeting); cmd.Meeting != "" && err == nil &&
+			pr.MeetingEnd(m) < pr.Now.UnixMilli() {
 			return reason.New("room/moved-to-past", m.Title)
 		}
 	case wish.EnterBankLine:
-		if !w.Out && w.Categories != nil {
-			return v.doubtAssetSale(*w.Categories)
+		if !cmd.Out && cmd.Categories != nil {
+			return pr.doubtAssetSale(*cmd.Categories)
 		}
 	case wish.AddCatalogueArticle:
-		return doubtPriceBasis(w.CatalogueFields)
+		return doubtPriceBasis(cmd.CatalogueFields)
 	case wish.EditCatalogueArticle:
-		return doubtPriceBasis(w.CatalogueFields)
+		return doubtPriceBasis(cmd.CatalogueFields)
 	case wish.SendMessage:
-		if to, err := desk.FindAccount(v.State, w.To); err == nil {
-			return v.ReplyWarning(to)
+		if to, err := desk.FindAccount(pr.State, cmd.To); err == nil {
+			return pr.ReplyWarning(to)
 		}
 	case wish.CastBallot:
-		return v.doubtSharedVote(w.Proposal)
+		return pr.doubtSharedVote(cmd.Proposal)
 	}
 	return nil
 }
 
 // doubtAssetSale warns of taxed money that comes in for an asset. The tax report can only guess whether it is a sale.
-func (v *View) doubtAssetSale(categories []string) *reason.Reason {
+func (pr *Presenter) doubtAssetSale(categories []string) *reason.Reason {
 	taxed := slices.ContainsFunc(categories, func(typed string) bool {
-		rate, _ := desk.FindIncludedRate(v.State, typed)
+		rate, _ := desk.FindIncludedRate(pr.State, typed)
 		return rate > 0
 	})
 	for _, typed := range categories {
-		if c, rate, _ := desk.FindTaxedCategory(v.State, typed); c.Kind == category.Asset && (taxed || rate > 0) {
+		if c, rate, _ := desk.FindTaxedCategory(pr.State, typed); c.Kind == category.Asset && (taxed || rate > 0) {
 			return reason.New("tax/asset-sale")
 		}
 	}
@@ -65,42 +65,42 @@ func doubtPriceBasis(f wish.CatalogueFields) *reason.Reason {
 
 // doubtsBefore returns the doubts about a command that only the state before it shows. Afterwards, every slip would
 // equal a payment, for example. The command itself reports any error.
-func (s *Server) doubtsBefore(ctx context.Context, w wish.Wish) (all []*reason.Reason) {
-	var find func(*desk.Desk) []*reason.Reason
-	switch w := w.(type) {
+func (s *Server) doubtsBefore(ctx context.Context, cmd wish.Command) (all []*reason.Reason) {
+	var find func(*desk.View) []*reason.Reason
+	switch cmd := cmd.(type) {
 	case wish.EnterSlips:
-		find = func(d *desk.Desk) []*reason.Reason { return doubtEntered(d, w) }
+		find = func(v *desk.View) []*reason.Reason { return doubtEntered(v, cmd) }
 	case wish.AcceptSlips:
-		find = func(d *desk.Desk) []*reason.Reason { return doubtAccepted(d, w.Payments...) }
+		find = func(v *desk.View) []*reason.Reason { return doubtAccepted(v, cmd.Payments...) }
 	case wish.Accept:
-		find = func(d *desk.Desk) []*reason.Reason { return doubtAccepted(d, w.Payment) }
+		find = func(v *desk.View) []*reason.Reason { return doubtAccepted(v, cmd.Payment) }
 	case wish.ReceiveDeal:
-		find = func(d *desk.Desk) []*reason.Reason {
-			if x, err := desk.FindDeal(d.State, w.Deal); err == nil {
-				return d.DealWarnings(x)
+		find = func(v *desk.View) []*reason.Reason {
+			if x, err := desk.FindDeal(v.State, cmd.Deal); err == nil {
+				return v.DealWarnings(x)
 			}
 			return nil
 		}
 	case wish.CorrectBookEntry:
-		find = func(d *desk.Desk) []*reason.Reason { return facts.ReopensYear(d, w.Entry) }
+		find = func(v *desk.View) []*reason.Reason { return facts.ReopensYear(v, cmd.Entry) }
 	case wish.ReverseBookEntry:
-		find = func(d *desk.Desk) []*reason.Reason { return facts.ReopensYear(d, w.Entry) }
+		find = func(v *desk.View) []*reason.Reason { return facts.ReopensYear(v, cmd.Entry) }
 	case wish.RecordTaxReturn:
-		find = w.Doubts
+		find = cmd.Doubts
 	case wish.ProposeJournal:
-		find = w.Doubts
+		find = cmd.Doubts
 	case wish.CollectOrder:
-		find = w.Doubts
+		find = cmd.Doubts
 	case wish.EditCatalogueArticle:
-		find = w.Doubts
+		find = cmd.Doubts
 	case wish.RemoveCatalogueArticles:
-		find = w.Doubts
+		find = cmd.Doubts
 	default:
 		return nil
 	}
-	_ = s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State != nil {
-			all = find(d)
+	_ = s.node.Read(ctx, func(v *desk.View) {
+		if v.State != nil {
+			all = find(v)
 		}
 	})
 	return all

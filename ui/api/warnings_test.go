@@ -29,7 +29,7 @@ func TestLineWithoutALimitHasNoMaxPrice(t *testing.T) {
 	ana.do(t, wish.FillBasket{Order: id, Lines: []wish.BasketLine{
 		{Code: "Flour", Count: "1"}, {Code: "Rye", Count: "1", MaxPrice: "2.20"},
 	}})
-	shares := ask(t, ana, api.OrderR, api.OrderQ{ID: id}).Mine.Shares
+	shares := ask(t, ana, api.OrderRoute, api.OrderRequest{ID: id}).Mine.Shares
 	if len(shares) != 2 || shares[0].MaxPrice != "" || !shares[0].NoLimit || shares[1].MaxPrice != "2.20" || shares[1].NoLimit {
 		t.Errorf("got %+v", shares)
 	}

@@ -33,28 +33,29 @@ type (
 		Record      record.ID  `json:"record"`
 		Time        time.Time  `json:"time"`
 		Note        string     `json:"note,omitempty"`         // after a withdrawal, its reason
-		Waits       *Said      `json:"waits,omitempty"`        // what its confirmation is waiting for
+		Waits       *Localized `json:"waits,omitempty"`        // what its confirmation is waiting for
 		CancelledBy *record.ID `json:"cancelled_by,omitempty"` // the record that changed the figures or withdrew it
 		Withdrawn   bool       `json:"withdrawn,omitempty"`    // whether the auditor took it back
 
-		Lacks      *[]string `json:"lacks,omitempty"`       // the kinds of what was still to do when they signed
-		OwnEntries int       `json:"own_entries,omitempty"` // how many of the year's entries they had signed themselves
-		Remarks    *[]*Said  `json:"remarks,omitempty"`     // says both in words
+		Lacks *[]string `json:"lacks,omitempty"` // the kinds of what was still to do when they signed
+		// how many of the year's entries they had signed themselves
+		OwnEntries int           `json:"own_entries,omitempty"`
+		Remarks    *[]*Localized `json:"remarks,omitempty"` // says both in words
 	}
 
-	// YearsA lists the current financial year and the earlier ones that have entries, latest first.
-	YearsA struct {
+	// YearsResponse lists the current financial year and the earlier ones that have entries, latest first.
+	YearsResponse struct {
 		Years []FinancialYear `json:"years"`
 	}
 
-	// YearQ requests a financial year.
-	YearQ struct {
+	// YearRequest requests a financial year.
+	YearRequest struct {
 		// its name or ID; default: the latest that has ended and is not final, or else the current one
 		Year string `json:"year,omitempty"`
 	}
 
-	// YearA is a financial year as an auditor sees it.
-	YearA struct {
+	// YearResponse is a financial year as an auditor sees it.
+	YearResponse struct {
 		FinancialYear
 		Missing     []YearGap       `json:"missing"`
 		Totals      []YearTotals    `json:"totals"`             // for each unit that is in use
@@ -74,9 +75,9 @@ type (
 	YearGap struct {
 		// reconcile, unsigned, suspense, transfer, category, entry, claim, cost, order, period, pending or duplicate
 		Kind  string     `json:"kind"`
-		What  *Said      `json:"what"`
+		What  *Localized `json:"what"`
 		ID    *record.ID `json:"id,omitempty"`    // the account, entry, claim, invoice, order or period
-		About *Thing     `json:"about,omitempty"` // describes that
+		About *Item      `json:"about,omitempty"` // describes that
 		Unit  string     `json:"unit,omitempty"`  // for the kind category
 	}
 
@@ -94,18 +95,18 @@ type (
 
 	// ProposedAccounts describes the accounts that a proposal adopts.
 	ProposedAccounts struct {
-		Year    string   `json:"year"`
-		Warning *Said    `json:"warning,omitempty"` // why they cannot or should not be adopted as proposed
-		Remarks *[]*Said `json:"remarks,omitempty"` // those of its signatures
+		Year    string        `json:"year"`
+		Warning *Localized    `json:"warning,omitempty"` // why they cannot or should not be adopted as proposed
+		Remarks *[]*Localized `json:"remarks,omitempty"` // those of its signatures
 	}
 )
 
-func (v *View) financialYear(y year.Year) FinancialYear {
-	adoption, _ := v.State.Years.AdoptionOf(y)
+func (pr *Presenter) financialYear(y year.Year) FinancialYear {
+	adoption, _ := pr.State.Years.AdoptionOf(y)
 	return FinancialYear{
-		ID: desk.YearID(v.State, y), Name: y.Name(), First: y.FirstDay().String(), Last: y.LastDay().String(),
-		Status: string(v.State.YearEnv().Status(y)), Ended: v.CheckYearOver(y) == nil,
-		Signatures: v.standingSignatures(y), Decision: v.decision(adoption.Decision),
+		ID: desk.YearID(pr.State, y), Name: y.Name(), First: y.FirstDay().String(), Last: y.LastDay().String(),
+		Status: string(pr.State.YearEnv().Status(y)), Ended: pr.CheckYearOver(y) == nil,
+		Signatures: pr.standingSignatures(y), Decision: pr.decision(adoption.Decision),
 	}
 }
 
@@ -122,74 +123,76 @@ var lackNames = map[string]*reason.Reason{
 }
 
 // standingSignatures returns the signatures of a year that stand, with their reservations.
-func (v *View) standingSignatures(y year.Year) []YearSignature {
-	all := v.yearSignatures(v.State.Years.SignaturesOf(y))
+func (pr *Presenter) standingSignatures(y year.Year) []YearSignature {
+	all := pr.yearSignatures(pr.State.Years.SignaturesOf(y))
 	for i := range all {
 		s := &all[i]
-		var remarks []*Said
-		lacks := v.State.YearEnv().Lacks(y, s.Auditor.ID)
+		var remarks []*Localized
+		lacks := pr.State.YearEnv().Lacks(y, s.Auditor.ID)
 		for _, kind := range lacks {
 			if name := lackNames[kind]; name != nil {
-				remarks = append(remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
+				remarks = append(remarks, pr.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
 			}
 		}
 		if slices.ContainsFunc(lacks, func(kind string) bool { return lackNames[kind] == nil }) {
 			name := reason.New("lack/other")
-			remarks = append(remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
+			remarks = append(remarks, pr.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
 		}
-		if s.OwnEntries = v.OwnEntries(y, s.Auditor.ID); s.OwnEntries > 0 {
-			remarks = append(remarks, v.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))
+		if s.OwnEntries = pr.OwnEntries(y, s.Auditor.ID); s.OwnEntries > 0 {
+			remarks = append(remarks, pr.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))
 		}
 		s.Lacks, s.Remarks = optionalList(lacks), optionalList(remarks)
 	}
 	return all
 }
 
-func (v *View) yearSignatures(signatures []year.Signature) []YearSignature {
+func (pr *Presenter) yearSignatures(signatures []year.Signature) []YearSignature {
 	all := []YearSignature{}
 	for _, s := range signatures {
 		all = append(all, YearSignature{
-			Auditor: v.who(s.Auditor), Record: s.Record, Time: time.UnixMilli(s.Time).UTC(), Note: s.Note,
-			Waits: v.pendingReason(s.Record), CancelledBy: idOf(s.CancelledBy), Withdrawn: s.Withdrawn,
+			Auditor: pr.who(s.Auditor), Record: s.Record, Time: time.UnixMilli(s.Time).UTC(), Note: s.Note,
+			Waits: pr.pendingReason(s.Record), CancelledBy: idOf(s.CancelledBy), Withdrawn: s.Withdrawn,
 		})
 	}
 	return all
 }
 
-func listYears(v *View, _ Nothing) (out YearsA, err error) {
-	out.Years = appendEach(out.Years, v.State.YearEnv().UpTo(v.Today()), v.financialYear)
+func listYears(pr *Presenter, _ Nothing) (out YearsResponse, err error) {
+	out.Years = appendEach(out.Years, pr.State.YearEnv().UpTo(pr.Today()), pr.financialYear)
 	return out, nil
 }
 
-func getYear(v *View, q YearQ) (out YearA, err error) {
-	y := v.YearToClose()
+func getYear(pr *Presenter, q YearRequest) (out YearResponse, err error) {
+	y := pr.YearToClose()
 	if q.Year != "" {
-		y, err = v.FindYear(q.Year)
+		y, err = pr.FindYear(q.Year)
 	}
 	if err != nil {
 		return out, err
 	}
-	e, signed := v.State.YearEnv(), v.State.Years.HasSigned(v.Me.ID, y)
-	out = YearA{
-		FinancialYear: v.financialYear(y), Missing: []YearGap{}, Totals: yearTotals(v, y), Digest: e.Digest(y),
-		Needs: v.State.People.Bylaws.Number(member.Auditors), Cancelled: v.yearSignatures(v.State.Years.CancelledOf(y)),
-		Proposal: v.decision(v.AdoptionProposal(y)), MaySign: !signed && v.MaySignYear(y) == nil,
+	e, signed := pr.State.YearEnv(), pr.State.Years.HasSigned(pr.Me.ID, y)
+	out = YearResponse{
+		FinancialYear: pr.financialYear(y), Missing: []YearGap{}, Totals: yearTotals(pr, y), Digest: e.Digest(y),
+		Needs:     pr.State.People.Bylaws.Number(member.Auditors),
+		Cancelled: pr.yearSignatures(pr.State.Years.CancelledOf(y)),
+		Proposal:  pr.decision(pr.AdoptionProposal(y)), MaySign: !signed && pr.MaySignYear(y) == nil,
 		MayWithdraw: signed && e.Status(y) != year.Final,
 	}
-	out.MayAdopt = v.Me.Full() && v.MayAdoptYear(y) && out.Proposal == nil
+	out.MayAdopt = pr.Me.Full() && pr.MayAdoptYear(y) && out.Proposal == nil
 	gap := func(g desk.Gap) YearGap {
-		return YearGap{g.Kind, v.localize(g.What), idOf(g.About), v.thing(g.About), g.Unit}
+		return YearGap{g.Kind, pr.localize(g.What), idOf(g.About), pr.item(g.About), g.Unit}
 	}
-	out.Missing, out.Duplicates = appendEach(out.Missing, v.YearGaps(y), gap), appendEach(nil, v.YearDuplicates(y), gap)
-	out.Uncleared = appendEach(nil, v.YearUncleared(y), gap)
+	out.Missing, out.Duplicates = appendEach(out.Missing, pr.YearGaps(y), gap),
+		appendEach(nil, pr.YearDuplicates(y), gap)
+	out.Uncleared = appendEach(nil, pr.YearUncleared(y), gap)
 	return out, nil
 }
 
-func yearTotals(v *View, y year.Year) []YearTotals {
+func yearTotals(pr *Presenter, y year.Year) []YearTotals {
 	all := []YearTotals{}
-	for _, unit := range desk.Units(v.State) {
-		r := report.BooksOf(&v.State.Acts, unit).Annual(y)
-		amount := func(f report.Figure) string { return v.amount(f.Amount, unit) }
+	for _, unit := range desk.Units(pr.State) {
+		r := report.BooksOf(&pr.State.Acts, unit).Annual(y)
+		amount := func(f report.Figure) string { return pr.amount(f.Amount, unit) }
 		if len(r.Assets.Parts)+len(r.Liabilities.Parts)+len(r.Income.Parts)+len(r.Spending.Parts) > 0 {
 			all = append(all, YearTotals{
 				Unit: unit, Income: amount(r.Income), Spending: amount(r.Spending), Surplus: amount(r.Surplus),
@@ -202,21 +205,21 @@ func yearTotals(v *View, y year.Year) []YearTotals {
 }
 
 // proposedAccounts returns what voters should know about an effect that adopts accounts, or nil for any other.
-func proposedAccounts(v *View, effect proposal.Effect) *ProposedAccounts {
+func proposedAccounts(pr *Presenter, effect proposal.Effect) *ProposedAccounts {
 	if effect.Kind != proposal.EffectAccounts {
 		return nil
 	}
-	b, e := proposal.BodyOf[year.AdoptBody](effect), v.State.YearEnv()
+	b, e := proposal.BodyOf[year.AdoptBody](effect), pr.State.YearEnv()
 	out := &ProposedAccounts{Year: b.Year().Name()}
-	var remarks []*Said
-	for _, s := range v.standingSignatures(b.Year()) {
+	var remarks []*Localized
+	for _, s := range pr.standingSignatures(b.Year()) {
 		if s.Remarks != nil {
 			remarks = append(remarks, *s.Remarks...)
 		}
 	}
 	out.Remarks = optionalList(remarks)
-	if err := cmp.Or(v.CheckYearOver(b.Year()), e.MayAdopt(b)); err != nil && e.Status(b.Year()) != year.Final {
-		out.Warning = v.localize(reason.Of(err))
+	if err := cmp.Or(pr.CheckYearOver(b.Year()), e.MayAdopt(b)); err != nil && e.Status(b.Year()) != year.Final {
+		out.Warning = pr.localize(reason.Of(err))
 	}
 	return out
 }

@@ -17,12 +17,12 @@ import (
 )
 
 type (
-	// OpeningSheetA is the preview of an opening balance sheet.
-	OpeningSheetA struct {
+	// OpeningSheetResponse is the preview of an opening balance sheet.
+	OpeningSheetResponse struct {
 		OpeningSheet
 		Proposes wish.ProposeOpening `json:"proposes"` // the command, with a title and the categories' English names
 		// what was guessed or skipped, and the balances that exceed a limit or may count twice
-		Warnings []*Said `json:"warnings,omitempty"`
+		Warnings []*Localized `json:"warnings,omitempty"`
 	}
 
 	// OpeningSheet is the balance sheet with which the books begin, or a correction of some of its lines.
@@ -46,60 +46,62 @@ type (
 	}
 )
 
-func (s *Server) previewOpening(ctx context.Context, w wish.ProposeOpening) (out OpeningSheetA, err error) {
-	err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
-		out, err = s.viewOf(d).PreviewOpening(w)
+func (s *Server) previewOpening(ctx context.Context, cmd wish.ProposeOpening) (out OpeningSheetResponse, err error) {
+	err = s.readKnown(ctx, func(v *desk.View) (err error) {
+		out, err = s.presenterOf(v).PreviewOpening(cmd)
 		return err
 	})
 	return out, err
 }
 
 // PreviewOpening returns the balance sheet that w would propose.
-func (v *View) PreviewOpening(w wish.ProposeOpening) (OpeningSheetA, error) {
-	w, warnings, err := v.ReadOpening(w)
+func (pr *Presenter) PreviewOpening(cmd wish.ProposeOpening) (OpeningSheetResponse, error) {
+	cmd, warnings, err := pr.ReadOpening(cmd)
 	if err != nil {
-		return OpeningSheetA{}, err
+		return OpeningSheetResponse{}, err
 	}
-	w.Title = cmp.Or(w.Title, heading(v.speaker, reason.New("opening/title")))
-	b, err := w.Preview(&wish.Author{Desk: v.Desk})
+	cmd.Title = cmp.Or(cmd.Title, heading(pr.speaker, reason.New("opening/title")))
+	b, err := cmd.Preview(&wish.Author{View: pr.View})
 	if err != nil {
-		return OpeningSheetA{}, err
+		return OpeningSheetResponse{}, err
 	}
-	out := OpeningSheetA{v.openingSheet(b, true), w, appendEach(warnings, wish.OpeningWarnings(v.Desk, b), v.localize)}
-	out.Equity = v.openingEquity(b)
+	out := OpeningSheetResponse{
+		pr.openingSheet(b, true), cmd, appendEach(warnings, wish.OpeningWarnings(pr.View, b), pr.localize),
+	}
+	out.Equity = pr.openingEquity(b)
 	return out, nil
 }
 
 // ReadOpening is like [wish.ProposeOpening.ReadTable], and also gives categories their English names.
-func (v *View) ReadOpening(w wish.ProposeOpening) (wish.ProposeOpening, []*Said, error) {
-	w, warnings, err := w.ReadTable(v.Desk)
-	names, english := wish.NewOpeningNames(v.Desk), map[string]string{}
-	for _, c := range v.State.Categories.All() {
-		english[text.Fold(v.localize(c.Title()).Text)] = names.Typed(names.Of(year.OpeningItem{Category: c.Code}))
+func (pr *Presenter) ReadOpening(cmd wish.ProposeOpening) (wish.ProposeOpening, []*Localized, error) {
+	cmd, warnings, err := cmd.ReadTable(pr.View)
+	names, english := wish.NewOpeningNames(pr.View), map[string]string{}
+	for _, c := range pr.State.Categories.All() {
+		english[text.Fold(pr.localize(c.Title()).Text)] = names.Typed(names.Of(year.OpeningItem{Category: c.Code}))
 	}
-	w.Lines = slices.Clone(w.Lines)
-	for i, l := range w.Lines {
+	cmd.Lines = slices.Clone(cmd.Lines)
+	for i, l := range cmd.Lines {
 		if names.Meanings(l) == nil {
-			w.Lines[i].Name = cmp.Or(english[text.Fold(text.Line(l.Name))], l.Name)
+			cmd.Lines[i].Name = cmp.Or(english[text.Fold(text.Line(l.Name))], l.Name)
 		}
 	}
-	return w, appendEach(nil, warnings, v.localize), err
+	return cmd, appendEach(nil, warnings, pr.localize), err
 }
 
 // openingEquity returns what an undecided sheet leaves for the treasury, or "" if the user may not see that.
-func (v *View) openingEquity(b year.OpeningBody) string {
-	if !v.Sees(v.State.People.Coop) {
+func (pr *Presenter) openingEquity(b year.OpeningBody) string {
+	if !pr.Sees(pr.State.People.Coop) {
 		return ""
 	}
-	return v.amount(wish.OpeningEquity(v.Desk, b), b.Unit)
+	return pr.amount(wish.OpeningEquity(pr.View, b), b.Unit)
 }
 
 // EnglishCategory returns the English name of the category that has this name in the user's language, unless an
 // account has it. Any other name stays as it is.
-func (v *View) EnglishCategory(typed string) string {
-	if _, err := wish.FindOpeningItem(v.Desk, typed); err != nil {
-		for _, c := range v.State.Categories.All() {
-			if text.Same(v.localize(c.Title()).Text, text.Line(typed)) {
+func (pr *Presenter) EnglishCategory(typed string) string {
+	if _, err := wish.FindOpeningItem(pr.View, typed); err != nil {
+		for _, c := range pr.State.Categories.All() {
+			if text.Same(pr.localize(c.Title()).Text, text.Line(typed)) {
 				return c.Name
 			}
 		}
@@ -109,33 +111,33 @@ func (v *View) EnglishCategory(typed string) string {
 
 // openingSheet lists a person's or a supplier's debt among the assets. Only a sheet that is undecided can be compared
 // with what is stated now.
-func (v *View) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
+func (pr *Presenter) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
 	out := OpeningSheet{Day: b.Day.String(), Unit: b.Unit, Assets: []OpeningRow{}, Liabilities: []OpeningRow{}}
 	for _, i := range b.Items {
-		if !v.Sees(i.Account) || (!undecided && !v.SeesBalance(i.Account)) {
+		if !pr.Sees(i.Account) || (!undecided && !pr.SeesBalance(i.Account)) {
 			continue
 		}
 		row := OpeningRow{Class: string(i.Class)}
 		was := i
 		sign := int64(1)
 		if i.Category != "" {
-			row.Category = new(v.category(i.Category))
+			row.Category = new(pr.category(i.Category))
 			row.Name = row.Category.Name
 		} else {
-			row.Who = new(v.who(i.Account))
+			row.Who = new(pr.who(i.Account))
 			row.Name = row.Who.Name
 		}
-		value, asset := wish.OpeningValue(v.Desk, i)
+		value, asset := wish.OpeningValue(pr.View, i)
 		if !asset && value < 0 {
 			asset, sign = true, -1
 		}
-		row.Amount = v.amount(sign*value, b.Unit)
+		row.Amount = pr.amount(sign*value, b.Unit)
 		if i.Class != "" {
 			row.Shares = i.Amount
 		}
-		if _, was.Amount = v.State.Years.Opened(b.Unit, i); undecided && was.Amount != 0 && was.Amount != i.Amount {
-			before, _ := wish.OpeningValue(v.Desk, was)
-			row.Replaces = v.amount(sign*before, b.Unit)
+		if _, was.Amount = pr.State.Years.Opened(b.Unit, i); undecided && was.Amount != 0 && was.Amount != i.Amount {
+			before, _ := wish.OpeningValue(pr.View, was)
+			row.Replaces = pr.amount(sign*before, b.Unit)
 		}
 		if asset {
 			out.Assets = append(out.Assets, row)
@@ -147,16 +149,16 @@ func (v *View) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
 }
 
 // proposedOpening returns the balance sheet of an effect that states one, or nil.
-func proposedOpening(v *View, e proposal.Effect) *OpeningSheet {
+func proposedOpening(pr *Presenter, e proposal.Effect) *OpeningSheet {
 	if e.Kind != proposal.EffectOpening {
 		return nil
 	}
-	isThis := func(o proposal.Effect) bool { return bytes.Equal(o.Card, e.Card) }
-	open, b := v.Open(), proposal.BodyOf[year.OpeningBody](e)
+	isThis := func(o proposal.Effect) bool { return bytes.Equal(o.Body, e.Body) }
+	open, b := pr.Open(), proposal.BodyOf[year.OpeningBody](e)
 	at := slices.IndexFunc(open, func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, isThis) })
-	out := v.openingSheet(b, at >= 0)
+	out := pr.openingSheet(b, at >= 0)
 	if at >= 0 {
-		out.Equity = v.openingEquity(withOtherParts(b, open[at], open))
+		out.Equity = pr.openingEquity(withOtherParts(b, open[at], open))
 	}
 	return &out
 }
@@ -187,17 +189,18 @@ func withOtherParts(b year.OpeningBody, p *proposal.Proposal, open []*proposal.P
 }
 
 // StatedOpening returns the day and the lines of the opening balance sheet that is in force, as a form takes them.
-func (v *View) StatedOpening() (w wish.ProposeOpening) {
-	b, names := wish.StatedOpening(v.Desk, v.accountingUnit()), wish.NewOpeningNames(v.Desk)
+func (pr *Presenter) StatedOpening() (cmd wish.ProposeOpening) {
+	b, names := wish.StatedOpening(pr.View, pr.accountingUnit()), wish.NewOpeningNames(pr.View)
 	for _, i := range b.Items {
-		l := wish.OpeningLine{Name: names.Typed(names.Of(i)), Balance: v.amount(i.Amount, b.Unit)}
+		l := wish.OpeningLine{Name: names.Typed(names.Of(i)), Balance: pr.amount(i.Amount, b.Unit)}
 		if i.Class != "" {
 			l.Balance, l.Shares, l.Class = "", strconv.FormatInt(i.Amount, 10), string(i.Class)
 		}
-		if n := len(w.Lines) - 1; i.Class != "" && n >= 0 && w.Lines[n].Name == l.Name && w.Lines[n].Shares == "" {
-			l.Balance, w.Lines = w.Lines[n].Balance, w.Lines[:n]
+		n := len(cmd.Lines) - 1
+		if i.Class != "" && n >= 0 && cmd.Lines[n].Name == l.Name && cmd.Lines[n].Shares == "" {
+			l.Balance, cmd.Lines = cmd.Lines[n].Balance, cmd.Lines[:n]
 		}
-		w.Day, w.Lines = b.Day.String(), append(w.Lines, l)
+		cmd.Day, cmd.Lines = b.Day.String(), append(cmd.Lines, l)
 	}
-	return w
+	return cmd
 }

@@ -3,7 +3,7 @@ package api
 import "coop/node/wish"
 
 // yearCommands lists the commands for financial years.
-var yearCommands = []Wish{
+var yearCommands = []CommandSpec{
 	declareCommand[wish.SignYear]("sign-year", "approve the accounts of a financial year, as an auditor"),
 	declareCommand[wish.WithdrawYearSignature]("withdraw-year-signature", "take back that approval"),
 	declareCommand[wish.ProposeOpening]("propose-opening", "propose the opening balance sheet"),
@@ -11,9 +11,10 @@ var yearCommands = []Wish{
 
 // The endpoints for financial years.
 var (
-	YearsR = query(listYears, Route[Nothing, YearsA]{Path: "years", Does: "list the financial years"})
-	YearR  = query(getYear, Route[YearQ, YearA]{Path: "year",
+	YearsRoute = query(listYears, Route[Nothing, YearsResponse]{Path: "years", Does: "list the financial years"})
+	YearRoute  = query(getYear, Route[YearRequest, YearResponse]{Path: "year",
 		Does: "get a financial year, with its totals and what its accounts still lack"})
-	OpeningSheetR = call((*Server).previewOpening, Route[wish.ProposeOpening, OpeningSheetA]{Path: "year/opening",
-		Acts: true, Does: "preview an opening balance sheet, which signs nothing"})
+	OpeningSheetRoute = call((*Server).previewOpening,
+		Route[wish.ProposeOpening, OpeningSheetResponse]{Path: "year/opening",
+			Acts: true, Does: "preview an opening balance sheet, which signs nothing"})
 )

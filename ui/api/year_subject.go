@@ -13,8 +13,8 @@ func yearSubject() subject {
 	}
 }
 
-func yearRows(v *View, p *rowPage) error {
-	return addPage(p, convertAll(v.State.Years.Signed(), v.financialYear), "", nil)
+func yearRows(pr *Presenter, p *rowPage) error {
+	return addPage(p, convertAll(pr.State.Years.Signed(), pr.financialYear), "", nil)
 }
 
 func (y FinancialYear) cells() []cell {

@@ -81,9 +81,9 @@ func BenchmarkTargetTyping(b *testing.B) {
 // manyOffers is a command that creates listings.
 type manyOffers int
 
-func (n manyOffers) Statements(a *wish.Author) (all []wish.Statement, err error) {
+func (n manyOffers) Records(a *wish.Author) (all []wish.Unsigned, err error) {
 	for i := range int(n) {
-		all = append(all, must(offer(fmt.Sprint("Bread ", i)).Statements(a))...)
+		all = append(all, must(offer(fmt.Sprint("Bread ", i)).Records(a))...)
 	}
 	return all, nil
 }

@@ -102,11 +102,11 @@ func (b *Bridge) report(err error) {
 }
 
 // read runs f in the node's event loop, with the view of the user's pages.
-func (b *Bridge) read(f func(*api.View) error) (err error) {
-	asked := b.cfg.Node.Read(context.Background(), func(d *desk.Desk) {
-		err = d.NotIn
-		if d.State != nil && d.Known {
-			err = f(api.ViewOf(d.ForPages(), words.Speaker{Language: words.English}))
+func (b *Bridge) read(f func(*api.Presenter) error) (err error) {
+	asked := b.cfg.Node.Read(context.Background(), func(v *desk.View) {
+		err = v.NotIn
+		if v.State != nil && v.Known {
+			err = f(api.NewPresenter(v.ForPages(), words.Speaker{Language: words.English}))
 		}
 	})
 	if asked != nil {
@@ -155,9 +155,9 @@ func (b *Bridge) sweep() error {
 		return nil
 	}
 	var gone []key
-	err := b.read(func(v *api.View) error {
+	err := b.read(func(pr *api.Presenter) error {
 		for k := range b.store.held {
-			if !isVisible(v, k) {
+			if !isVisible(pr, k) {
 				gone = append(gone, k)
 			}
 		}

@@ -34,64 +34,64 @@ type content struct {
 }
 
 // isVisible reports whether the user's pages list a document.
-func isVisible(v *api.View, k key) bool {
+func isVisible(pr *api.Presenter, k key) bool {
 	switch section, name := k.split(); section {
 	case listings:
-		return v.State.Listings.Has(k.id()) && !isHidden(v, k.id())
+		return pr.State.Listings.Has(k.id()) && !isHidden(pr, k.id())
 	case drafts:
-		if v.SeesAll() && v.Discretion() == "" {
-			return v.State.Texts.Has(k.id())
+		if pr.SeesAll() && pr.Discretion() == "" {
+			return pr.State.Texts.Has(k.id())
 		}
-		return desk.Derive(v.Desk, "bridge shows "+name, stampOf(v, k), func() bool {
-			_, err := api.DraftR.Answer(v, api.IDQ{ID: name})
+		return desk.Derive(pr.View, "bridge shows "+name, stampOf(pr, k), func() bool {
+			_, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: name})
 			return err == nil
 		})
 	case proposals:
-		return v.State.Proposals.Proposals.Has(k.id())
+		return pr.State.Proposals.Proposals.Has(k.id())
 	}
 	return true
 }
 
-func isHidden(v *api.View, id record.ID) bool {
-	return v.State.Hidden.Has(id) || v.State.Erasures.Has(id) || slices.Contains(v.Hidden, id)
+func isHidden(pr *api.Presenter, id record.ID) bool {
+	return pr.State.Hidden.Has(id) || pr.State.Erasures.Has(id) || slices.Contains(pr.Hidden, id)
 }
 
 // stampOf returns a comparable value that changes whenever the content of a document may have. It is much cheaper.
-func stampOf(v *api.View, k key) any {
-	s := v.State
-	viewer := [...]any{s.People.Members.Identity(), v.SeesAll(), v.Discretion(), fmt.Sprint(s.People.HelpedBy(v.Me))}
+func stampOf(pr *api.Presenter, k key) any {
+	s := pr.State
+	viewer := [...]any{s.People.Members.Identity(), pr.SeesAll(), pr.Discretion(), fmt.Sprint(s.People.HelpedBy(pr.Me))}
 	switch section, _ := k.split(); section {
 	case listings, drafts:
-		return [...]any{viewer, fmt.Sprint(v.Coop.Library().Version(k.id()))}
+		return [...]any{viewer, fmt.Sprint(pr.Coop.Library().Version(k.id()))}
 	case months:
-		return [...]any{viewer, s.Ledger.Payments.Identity(), s.Minuted.Ledger.Payments.Identity()}
+		return [...]any{viewer, s.Ledger.Payments.Identity(), s.Committed.Ledger.Payments.Identity()}
 	case proposals:
 		return s.Frontier
 	}
 	return [...]any{
 		viewer, s.People.Name, s.Listings.Len(), s.Erased.Len(), s.Erasures.Identity(), s.Hidden.Identity(),
-		fmt.Sprint(v.Hidden), s.Texts.Len(), s.Proposals.Proposals.Identity(), s.Ledger.Payments.Identity(),
+		fmt.Sprint(pr.Hidden), s.Texts.Len(), s.Proposals.Proposals.Identity(), s.Ledger.Payments.Identity(),
 	}
 }
 
 // listDocuments returns the keys of all that the index lists.
-func listDocuments(v *api.View) (all []key) {
-	for id := range v.State.Listings.All() {
-		if !isHidden(v, id) {
+func listDocuments(pr *api.Presenter) (all []key) {
+	for id := range pr.State.Listings.All() {
+		if !isHidden(pr, id) {
 			all = append(all, keyOf(listings, id.String()))
 		}
 	}
-	for id := range v.State.Texts.All() {
-		if k := keyOf(drafts, id.String()); isVisible(v, k) {
+	for id := range pr.State.Texts.All() {
+		if k := keyOf(drafts, id.String()); isVisible(pr, k) {
 			all = append(all, k)
 		}
 	}
-	for id := range v.State.Proposals.Proposals.All() {
+	for id := range pr.State.Proposals.Proposals.All() {
 		all = append(all, keyOf(proposals, id.String()))
 	}
 	active := map[key]bool{}
-	for _, p := range v.State.Ledger.Payments.All() {
-		if v.SeesTrade(p.From, p.To, p.By) {
+	for _, p := range pr.State.Ledger.Payments.All() {
+		if pr.SeesTrade(p.From, p.To, p.By) {
 			active[keyOf(months, monthOf(p.Time))] = true
 		}
 	}
@@ -101,35 +101,35 @@ func listDocuments(v *api.View) (all []key) {
 func monthOf(unixMillis int64) string { return time.UnixMilli(unixMillis).UTC().Format("2006-01") }
 
 // contentOf returns the content of any document but the index. Its label credits the edits after those of last.
-func contentOf(v *api.View, k key, last shown) (c content, err error) {
-	c.label.Time = v.Now.Unix()
+func contentOf(pr *api.Presenter, k key, last shown) (c content, err error) {
+	c.label.Time = pr.Now.Unix()
 	section, name := k.split()
 	switch section {
 	case listings:
-		c.fields, err = listingFields(v, k.id())
+		c.fields, err = listingFields(pr, k.id())
 	case drafts:
-		c.fields, err = draftFields(v, k.id())
+		c.fields, err = draftFields(pr, k.id())
 	case proposals:
-		c.fields, err = proposalFields(v, k.id())
+		c.fields, err = proposalFields(pr, k.id())
 	case months:
-		c.fillMonth(v, name)
+		c.fillMonth(pr, name)
 	}
 	if text, ok := c.fields[textField].(string); ok {
 		c.text = &engine.Text{Value: text}
 		delete(c.fields, textField)
 	}
 	if err == nil && (section == listings || section == drafts) {
-		c.fillEdits(v, k.id(), last.Version)
-		c.fillText(v, k.id(), last)
+		c.fillEdits(pr, k.id(), last.Version)
+		c.fillText(pr, k.id(), last)
 	}
 	return c, err
 }
 
 // fillText adds the merged text, as an editor shows it, and the splices since last.
-func (c *content) fillText(v *api.View, id record.ID, last shown) {
-	library := v.Coop.Library()
+func (c *content) fillText(pr *api.Presenter, id record.ID, last shown) {
+	library := pr.Coop.Library()
 	value, _ := library.Value(id)
-	c.shown = shown{Version: c.label.Version, TextVersion: c.label.Version, OwnEdit: library.Usage(v.Device, id).Last}
+	c.shown = shown{Version: c.label.Version, TextVersion: c.label.Version, OwnEdit: library.Usage(pr.Device, id).Last}
 	c.text = &engine.Text{Value: value.Text(textField)}
 	spliced, _ := library.Splices(id, last.TextVersion, nil, textField) // without them, the engine guesses
 	for _, s := range spliced {
@@ -138,9 +138,9 @@ func (c *content) fillText(v *api.View, id record.ID, last shown) {
 	c.label.Own = c.OwnEdit != last.OwnEdit && len(spliced) > 0
 }
 
-func listingFields(v *api.View, id record.ID) (engine.Fields, error) {
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: id.String()})
-	stored, _ := v.State.Listings.Get(id)
+func listingFields(pr *api.Presenter, id record.ID) (engine.Fields, error) {
+	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: id.String()})
+	stored, _ := pr.State.Listings.Get(id)
 	return engine.Fields{
 		"@schema": listing.SchemaName, "id": id, "owner": l.Owner, "mine": l.Mine, "conflicts": orEmpty(l.Apart),
 		"kind": l.Kind, "status": l.Status, "title": l.Title, "category": l.Category, "price": l.Price,
@@ -157,15 +157,15 @@ func photoNames(l listing.Listing) []string {
 	return names
 }
 
-func draftFields(v *api.View, id record.ID) (engine.Fields, error) {
-	d, err := api.DraftR.Answer(v, api.IDQ{ID: id.String()})
+func draftFields(pr *api.Presenter, id record.ID) (engine.Fields, error) {
+	d, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	return engine.Fields{
 		"@schema": "draft", "id": id, "owner": d.Owner, "title": d.Title, "conflicts": orEmpty(d.Apart),
 	}, err
 }
 
-func proposalFields(v *api.View, id record.ID) (engine.Fields, error) {
-	p, err := api.ProposalR.Answer(v, api.IDQ{ID: id.String()})
+func proposalFields(pr *api.Presenter, id record.ID) (engine.Fields, error) {
+	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	votes := []engine.Fields{}
 	for _, vote := range p.Votes {
 		votes = append(votes, engine.Fields{
@@ -176,17 +176,17 @@ func proposalFields(v *api.View, id record.ID) (engine.Fields, error) {
 	return engine.Fields{
 		"@schema": "proposal", "id": id, "title": p.DisplayTitle, "text": p.Text, "draft": p.TextID, "author": p.Author,
 		"type": p.Type, "rule": p.Rule, "opened": p.Opened, "closes_at": p.ClosesAt, "decided": p.Decided,
-		"status": p.Status, "confirmed": p.Minuted, "votes": votes, "result": p.Result,
+		"status": p.Status, "confirmed": p.Committed, "votes": votes, "result": p.Result,
 	}, err
 }
 
-func (c *content) fillMonth(v *api.View, month string) {
+func (c *content) fillMonth(pr *api.Presenter, month string) {
 	payments := engine.Fields{}
-	for id, stored := range v.State.Ledger.Payments.All() {
+	for id, stored := range pr.State.Ledger.Payments.All() {
 		if monthOf(stored.Time) != month {
 			continue
 		}
-		p, err := api.PaymentR.Answer(v, api.IDQ{ID: id.String()})
+		p, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: id.String()})
 		if err != nil {
 			c.withheld = append(c.withheld, id)
 			continue
@@ -194,16 +194,17 @@ func (c *content) fillMonth(v *api.View, month string) {
 		c.payments = append(c.payments, id)
 		payments[id.String()] = engine.Fields{
 			"from": p.From, "to": p.To, "amount": p.Amount, "unit": p.Unit, "note": p.Note, "time": p.Time,
-			"request": p.Asked, "status": p.Status, "confirmed": p.Minuted,
+			"request": p.Asked, "status": p.Status, "confirmed": p.Committed,
 		}
 	}
 	c.fields = engine.Fields{"@schema": "month", "month": month, "payments": payments}
 }
 
-func (c *content) fillEdits(v *api.View, id record.ID, since []record.ID) {
-	h, edits := v.Coop.History(), v.Coop.Library().History(id)
-	c.label.Version = v.Coop.Library().Version(id)
-	c.fields["version"], c.fields["edits"] = c.label.Version, describeEdits(v, edits[max(0, len(edits)-maxShownEdits):])
+func (c *content) fillEdits(pr *api.Presenter, id record.ID, since []record.ID) {
+	h, edits := pr.Coop.History(), pr.Coop.Library().History(id)
+	c.label.Version = pr.Coop.Library().Version(id)
+	c.fields["version"], c.fields["edits"] = c.label.Version,
+		describeEdits(pr, edits[max(0, len(edits)-maxShownEdits):])
 	for _, head := range since {
 		if last, ok := h.Find(head); ok { // references grow in the order of arrival
 			edits = slices.DeleteFunc(edits, func(ref history.Ref) bool { return ref <= last })
@@ -214,18 +215,18 @@ func (c *content) fillEdits(v *api.View, id record.ID, since []record.ID) {
 		at := h.At(ref)
 		c.label.Time = time.UnixMilli(at.Time).Unix()
 		if !authors[at.Owner] {
-			authors[at.Owner], c.label.Authors = true, append(c.label.Authors, authorOf(v, at.Owner).Name)
+			authors[at.Owner], c.label.Authors = true, append(c.label.Authors, authorOf(pr, at.Owner).Name)
 		}
 	}
 }
 
 // describeEdits returns the author and the time of each edit, by its ID.
-func describeEdits(v *api.View, edits []history.Ref) engine.Fields {
+func describeEdits(pr *api.Presenter, edits []history.Ref) engine.Fields {
 	out, authors := engine.Fields{}, map[record.ID]api.Who{}
 	for _, ref := range edits {
-		at := v.Coop.History().At(ref)
+		at := pr.Coop.History().At(ref)
 		if _, known := authors[at.Owner]; !known {
-			authors[at.Owner] = authorOf(v, at.Owner)
+			authors[at.Owner] = authorOf(pr, at.Owner)
 		}
 		signed := time.UnixMilli(min(max(at.Time, 0), record.MaxTime)).UTC()
 		out[at.ID.String()] = engine.Fields{"author": authors[at.Owner], "time": signed}
@@ -233,9 +234,9 @@ func describeEdits(v *api.View, edits []history.Ref) engine.Fields {
 	return out
 }
 
-func authorOf(v *api.View, owner record.ID) api.Who {
-	m, _ := v.State.People.Person(owner)
-	return api.Who{ID: m.ID, Name: v.Labels().Name(m.ID)}
+func authorOf(pr *api.Presenter, owner record.ID) api.Who {
+	m, _ := pr.State.People.Person(owner)
+	return api.Who{ID: m.ID, Name: pr.Labels().Name(m.ID)}
 }
 
 // orEmpty returns a copy of items that encodes as a list even if it is empty.

@@ -27,14 +27,14 @@ type docCopy struct {
 	journal   *journal
 	clients   map[*client]bool
 	lenBytes  int
-	stamp     any       // see [stampOf]; nil if the copy must be refreshed
-	unsettled bool      // whether it has changes that are neither accepted nor refused
-	failure   *api.Said // why they cannot be settled now
+	stamp     any            // see [stampOf]; nil if the copy must be refreshed
+	unsettled bool           // whether it has changes that are neither accepted nor refused
+	failure   *api.Localized // why they cannot be settled now
 	writing
 }
 
 // waiting returns why a copy's changes cannot be signed now, or nil.
-func (c *docCopy) waiting() *api.Said { return cmp.Or(c.blocked, c.failure) }
+func (c *docCopy) waiting() *api.Localized { return cmp.Or(c.blocked, c.failure) }
 
 // hasUnsaved reports whether a copy has changes that are neither signed nor refused.
 func (c *docCopy) hasUnsaved() bool {
@@ -119,7 +119,7 @@ func (b *Bridge) save(c *docCopy, changes []byte) error {
 // receive applies an app's sync message to a copy.
 func (b *Bridge) receive(c *docCopy, from *client, m message) error {
 	if c.lenBytes > maxCopyBytes && c.waiting() != nil {
-		return &api.Error{Said: *c.waiting()}
+		return &api.Error{Localized: *c.waiting()}
 	}
 	c.clients[from] = true
 	r, err := b.call(c, engine.Request{Op: engine.Receive, Peer: from.number, Data: m.Data})
@@ -204,7 +204,7 @@ func (b *Bridge) settle(c *docCopy, withFields bool) error {
 		}
 		return r, err
 	}
-	err := b.cfg.Node.Latch.Pass()
+	err := b.cfg.Node.KeyLock.Pass()
 	if err == nil && c.blocked == nil {
 		_, err = b.sign(c.journal, ask, nil)
 	}
@@ -212,7 +212,7 @@ func (b *Bridge) settle(c *docCopy, withFields bool) error {
 	c.unsettled = err != nil || c.blocked != nil || isDeferred
 	c.failure = nil
 	if err != nil {
-		c.failure = &api.AsError(err).Said
+		c.failure = &api.AsError(err).Localized
 	}
 	if c.waiting() != nil {
 		b.session.signed[c.key] = b.cfg.Now()
@@ -242,9 +242,9 @@ func (b *Bridge) refreshAll() error {
 		return nil
 	}
 	var stale []*docCopy
-	err := b.read(func(v *api.View) error {
+	err := b.read(func(pr *api.Presenter) error {
 		for k, c := range b.copies {
-			if c.stamp != stampOf(v, k) {
+			if c.stamp != stampOf(pr, k) {
 				stale = append(stale, c)
 			}
 		}
@@ -264,13 +264,13 @@ func (b *Bridge) refresh(c *docCopy) error {
 	var now content
 	var stamp any
 	j, visible := c.journal, false
-	err := b.read(func(v *api.View) (err error) {
-		j.resolveIntent(v) // or the copy would show a signed edit beside the changes that it came from
-		stamp, visible = stampOf(v, c.key), isVisible(v, c.key)
+	err := b.read(func(pr *api.Presenter) (err error) {
+		j.resolveIntent(pr) // or the copy would show a signed edit beside the changes that it came from
+		stamp, visible = stampOf(pr, c.key), isVisible(pr, c.key)
 		if c.key == indexKey {
-			now = b.indexContent(v)
+			now = b.indexContent(pr)
 		} else if visible {
-			now, err = contentOf(v, c.key, j.shown)
+			now, err = contentOf(pr, c.key, j.shown)
 		}
 		return err
 	})
@@ -312,21 +312,21 @@ func (b *Bridge) refresh(c *docCopy) error {
 }
 
 // indexContent returns the content of the index, and notes which document each URL stands for.
-func (b *Bridge) indexContent(v *api.View) content {
+func (b *Bridge) indexContent(pr *api.Presenter) content {
 	s := b.session
-	if stamp := stampOf(v, indexKey); stamp != s.indexStamp {
+	if stamp := stampOf(pr, indexKey); stamp != s.indexStamp {
 		s.indexStamp, s.keys = stamp, map[string]key{b.store.documentID(indexKey, s.coop): indexKey}
 		s.index = engine.Fields{
-			"@schema": "index", "id": s.coop, "name": v.State.People.Name, "me": authorOf(v, v.Owner()),
+			"@schema": "index", "id": s.coop, "name": pr.State.People.Name, "me": authorOf(pr, pr.Owner()),
 			listings: engine.Fields{}, drafts: engine.Fields{}, proposals: engine.Fields{}, months: engine.Fields{},
 		}
-		for _, k := range listDocuments(v) {
+		for _, k := range listDocuments(pr) {
 			id := b.store.documentID(k, s.coop)
 			section, name := k.split()
 			s.keys[id], s.index[section].(engine.Fields)[name] = k, urlScheme+id
 		}
 	}
-	return content{fields: maps.Clone(s.index), label: engine.Label{Time: v.Now.Unix()}}
+	return content{fields: maps.Clone(s.index), label: engine.Label{Time: pr.Now.Unix()}}
 }
 
 // retire discards a copy after signing what apps have been told has arrived.

@@ -19,21 +19,21 @@ import (
 
 // checkWritable returns why the user's pages offer no way to change a field, or nil.
 func (p *planner) checkWritable(field string) error {
-	if p.view.Me.ID == (record.ID{}) {
+	if p.pr.Me.ID == (record.ID{}) {
 		return reason.New("automerge/read-only", shorten(field))
 	}
 	named := func(f document.Field) bool { return f.Name == field }
 	switch {
 	case p.section == listings && slices.ContainsFunc(listing.Schema().Fields, named):
-		if l, _ := p.view.State.Listings.Get(p.doc); authorOf(p.view, l.Owner).ID != p.view.Me.ID {
+		if l, _ := p.pr.State.Listings.Get(p.doc); authorOf(p.pr, l.Owner).ID != p.pr.Me.ID {
 			return reason.New("field/of-another", field)
 		}
 		return nil
 	case p.section == drafts && field == textField:
 		return nil
 	case p.section == drafts && field == "title":
-		d, err := api.DraftR.Answer(p.view, api.IDQ{ID: p.doc.String()})
-		if d.Proposal == nil && !p.view.State.Meetings.Drafts.Has(p.doc) {
+		d, err := api.DraftRoute.Answer(p.pr, api.IDRequest{ID: p.doc.String()})
+		if d.Proposal == nil && !p.pr.State.Meetings.Drafts.Has(p.doc) {
 			return err
 		}
 	case p.section == proposals && field == textField:
@@ -58,7 +58,7 @@ func (p *planner) makeEdits() {
 		ops, err := p.fieldOps(field, p.values[field])
 		if err == nil && len(ops) > 0 {
 			e := document.Edit{Doc: p.doc, Base: into.Base, Ops: ops}
-			err = p.library.CheckEdit(p.view.Device, p.view.Owner(), e)
+			err = p.library.CheckEdit(p.pr.Device, p.pr.Owner(), e)
 		}
 		if err == nil {
 			into.Ops = append(into.Ops, ops...)
@@ -68,15 +68,15 @@ func (p *planner) makeEdits() {
 	}
 }
 
-// statements returns the plan's records.
-func (p plan) statements() (all []wish.Statement) {
+// records returns the plan's records.
+func (p plan) records() (all []wish.Unsigned) {
 	kind := document.KindEdit
 	if p.section == drafts {
 		kind = document.KindEditText
 	}
 	// The lists come last, because their base becomes part of that of every later edit.
 	for _, e := range combine(slices.Concat([]document.Edit{p.scalars}, p.text.Parts(), []document.Edit{p.lists})) {
-		all = append(all, wish.Statement{Kind: kind, Body: e.Encode()})
+		all = append(all, wish.Unsigned{Kind: kind, Body: e.Encode()})
 	}
 	return all
 }
@@ -84,7 +84,7 @@ func (p plan) statements() (all []wish.Statement) {
 // editOn returns an empty edit of a version, which it names only where docs/protocol/documents.md requires that.
 func (p *planner) editOn(base []record.ID) document.Edit {
 	lacks := func(head record.ID) bool { return !slices.Contains(base, head) }
-	if slices.ContainsFunc(p.latest, lacks) || p.view.Coop.HollowOf(p.view.Owner()) {
+	if slices.ContainsFunc(p.latest, lacks) || p.pr.Coop.HasHeaderOnly(p.pr.Owner()) {
 		return document.Edit{Doc: p.doc, Base: base}
 	}
 	return document.Edit{Doc: p.doc}
@@ -114,7 +114,7 @@ func (p *planner) checkText(before, after string) error {
 			return err
 		}
 	}
-	if err := p.view.Me.MayWrite(document.KindEditText); err != nil {
+	if err := p.pr.Me.MayWrite(document.KindEditText); err != nil {
 		return err
 	}
 	length := utf8.RuneCountInString(after)
@@ -129,22 +129,22 @@ var unchanged = []string{"document/nothing-changed", "title/same", "listing/clos
 
 // fieldOps returns the operations that give a field of the latest version its new value.
 func (p *planner) fieldOps(field string, value any) ([]document.Op, error) {
-	w, err := p.command(field, value)
+	cmd, err := p.command(field, value)
 	if err != nil {
 		return nil, err
 	}
-	statements, err := p.author.Permitted(w)
+	records, err := p.author.Permitted(cmd)
 	if err != nil && slices.Contains(unchanged, reason.Of(err).Code) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
-	e, err := document.DecodeEdit(statements[0].Body)
+	e, err := document.DecodeEdit(records[0].Body)
 	return slices.DeleteFunc(e.Ops, func(op document.Op) bool { return op.Field != field }), err
 }
 
 // command returns the command that sets one field. Deleting a field empties it.
-func (p *planner) command(field string, value any) (wish.Wish, error) {
+func (p *planner) command(field string, value any) (wish.Command, error) {
 	if value == nil && field == "expires" {
 		value = 0
 	} else if value == nil {

@@ -45,7 +45,7 @@ func TestEditIsSignedOnTheVersionThatTheAppSaw(t *testing.T) {
 	watcher.await("18 euro")
 	a.connect()
 	a.await(`"value":"15"`, `"value":"18"`, `"problems":[]`)
-	eventually(t, func() any { return ask(bo, api.DraftR, id).Text }, " / ")
+	eventually(t, func() any { return ask(bo, api.DraftRoute, id).Text }, " / ")
 	merged := mergedText(ana, id)
 	a.await(textIs(merged))
 	watcher.await(textIs(merged))
@@ -87,8 +87,8 @@ func TestKeysAreSignedAsTheyWereTyped(t *testing.T) {
 	a := r.open(drafts, id)
 	a.splice(4, 0, "na") // which a comparison of strings would put later, and into a whole word
 	awaitDraft(t, r.House, id, "🌾 bananana banana")
-	ops := nodetest.Ask(r.House, func(d *desk.Desk) []document.Op {
-		return must(document.DecodeEdit(d.Load(d.Coop.Library().History(id)[1]).Body)).Ops
+	ops := nodetest.Ask(r.House, func(v *desk.View) []document.Op {
+		return must(document.DecodeEdit(v.Load(v.Coop.Library().History(id)[1]).Body)).Ops
 	})
 	if want := []document.Op{document.Splice("text", 4, 0, "na")}; !slices.Equal(ops, want) {
 		t.Errorf("the record has %+v, want %+v", ops, want)
@@ -151,7 +151,7 @@ func TestFieldsAreSignedAtOnceAndThenInBatches(t *testing.T) {
 	r.step.Store(0)
 	id := r.Does(barn)
 	a, watcher := r.open(drafts, id), r.open(drafts, id)
-	title := func() any { return ask(r.House, api.DraftR, id).Title }
+	title := func() any { return ask(r.House, api.DraftRoute, id).Title }
 	a.set("S", "title")
 	eventually(t, title, `"S"`)
 	for _, typed := range []string{"Sh", "She", "Shed"} {
@@ -181,7 +181,7 @@ func TestAssigningAWholeTextKeepsWhatOthersWrote(t *testing.T) {
 		rewrite(r.House, id, step.from, step.to)
 		a.connect()
 		awaitDraft(t, r.House, id, step.afterBoth)
-		a.await(textIs(step.afterBoth), ask(r.House, api.DraftR, id).Version[0].String(), `"problems":[]`)
+		a.await(textIs(step.afterBoth), ask(r.House, api.DraftRoute, id).Version[0].String(), `"problems":[]`)
 	}
 }
 
@@ -243,7 +243,7 @@ func TestCrashNeitherLosesNorRepeatsAnEdit(t *testing.T) {
 		"before signing the title": func(b *Bridge, c *docCopy) {
 			runs := must(b.call(c, engine.Request{Op: engine.Runs, Settled: c.journal.Settled})).Runs
 			var p plan
-			check(b.read(func(v *api.View) error { p = makePlan(v, c.key, runs); return nil }))
+			check(b.read(func(pr *api.Presenter) error { p = makePlan(pr, c.key, runs); return nil }))
 			p.latest = nil // which stops it after it has stored the intent
 			_, _ = b.execute(c.journal, p)
 		},
@@ -302,12 +302,12 @@ func TestEditsWaitWhileTheKeysAreLocked(t *testing.T) {
 	id := r.Does(barn)
 	a := r.open(drafts, id)
 	const passphrase = "eleven geese cross the yard"
-	check(r.Latch.Protect(keys.GuardPassphrase, passphrase, ""))
-	check(r.Latch.Lock())
+	check(r.KeyLock.Protect(keys.GuardPassphrase, passphrase, ""))
+	check(r.KeyLock.Lock())
 	a.replace("old", "red")
 	a.await(keys.Locked, "red barn")
 	awaitDraft(t, r.House, id, barn.Text)
-	check(r.Latch.Unlock(passphrase))
+	check(r.KeyLock.Unlock(passphrase))
 	a.await(`"waiting":null`)
 	awaitDraft(t, r.House, id, barnWith("old", "red"))
 }

@@ -17,26 +17,26 @@ import (
 func (b *Bridge) Export(ctx context.Context, typed string) ([]byte, error) {
 	var steps document.Steps
 	notes := engine.Fields{}
-	err := b.read(func(v *api.View) error {
-		id, err := desk.FindDocument(v.State, typed)
+	err := b.read(func(pr *api.Presenter) error {
+		id, err := desk.FindDocument(pr.State, typed)
 		if err != nil {
 			return err
 		}
-		if steps, err = v.Coop.Library().Steps(id); err != nil {
+		if steps, err = pr.Coop.Library().Steps(id); err != nil {
 			return err
 		}
-		notes["edits"] = describeEdits(v, v.Coop.Library().History(id))
-		if p, none := desk.FindProposal(v.State, typed); none == nil {
-			notes["proposal"], err = proposalFields(v, p.ID)
-		} else if d, _ := api.DraftR.Answer(v, api.IDQ{ID: id.String()}); d.Proposal != nil {
-			notes["proposal"], err = proposalFields(v, d.Proposal.ID)
+		notes["edits"] = describeEdits(pr, pr.Coop.Library().History(id))
+		if p, none := desk.FindProposal(pr.State, typed); none == nil {
+			notes["proposal"], err = proposalFields(pr, p.ID)
+		} else if d, _ := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()}); d.Proposal != nil {
+			notes["proposal"], err = proposalFields(pr, d.Proposal.ID)
 		}
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	file, err := b.cfg.Node.Oracle.Export(ctx, steps)
+	file, err := b.cfg.Node.Checker.Export(ctx, steps)
 	if err != nil {
 		return nil, err
 	}
@@ -61,10 +61,10 @@ func (b *Bridge) Import(ctx context.Context, typed string, file []byte) (out Imp
 		return out, reason.New("automerge/too-large", MaxInputBytes>>20)
 	}
 	var k key
-	err = b.read(func(v *api.View) error {
-		id, err := desk.FindDocument(v.State, typed)
+	err = b.read(func(pr *api.Presenter) error {
+		id, err := desk.FindDocument(pr.State, typed)
 		k = keyOf(drafts, id.String())
-		if v.State.Listings.Has(id) {
+		if pr.State.Listings.Has(id) {
 			k = keyOf(listings, id.String())
 		}
 		return err
@@ -73,9 +73,9 @@ func (b *Bridge) Import(ctx context.Context, typed string, file []byte) (out Imp
 		err = b.locked(func() error { return b.signFile(k, file, &out) })
 	}
 	if err == nil {
-		err = b.read(func(v *api.View) error {
-			l, _ := api.ListingR.Answer(v, api.IDQ{ID: k.id().String()}) // it is one of the two
-			d, _ := api.DraftR.Answer(v, api.IDQ{ID: k.id().String()})
+		err = b.read(func(pr *api.Presenter) error {
+			l, _ := api.ListingRoute.Answer(pr, api.IDRequest{ID: k.id().String()}) // it is one of the two
+			d, _ := api.DraftRoute.Answer(pr, api.IDRequest{ID: k.id().String()})
 			out.Conflicts = out.Conflicts || len(l.Apart)+len(d.Apart) > 0
 			return nil
 		})
@@ -137,5 +137,5 @@ func (b *Bridge) addSplices(p *plan, splices []engine.Splice) error {
 	for _, s := range splices {
 		p.text.Ops = append(p.text.Ops, document.Splice(textField, s.At, s.Del, s.Text))
 	}
-	return b.read(func(v *api.View) error { return v.Coop.Library().CheckEdit(v.Device, v.Owner(), p.text) })
+	return b.read(func(pr *api.Presenter) error { return pr.Coop.Library().CheckEdit(pr.Device, pr.Owner(), p.text) })
 }

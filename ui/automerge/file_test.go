@@ -44,7 +44,7 @@ func TestImportMergesEachEditOnce(t *testing.T) {
 	load(fresh, 0)
 	out := load(editFile(fresh, "old", "red"), 1)
 	if !out.Conflicts {
-		t.Errorf("there is no conflict in %q", ask(ana, api.DraftR, id).Text)
+		t.Errorf("there is no conflict in %q", ask(ana, api.DraftRoute, id).Text)
 	}
 	joined := regexp.MustCompile(`for \d+`).FindString(jsonOf(contentOfFile(out.File)))
 	if load(editFile(out.File, joined, "for 60"), 1).Conflicts {
@@ -87,9 +87,9 @@ func TestExportAddsAuthorsAndVotesToTheReleasedFile(t *testing.T) {
 	r := newRig(t, alone(t))
 	id := r.Does(wish.OpenProposal{Title: "Flour", Text: "Buy it."})
 	r.Votes(id, proposal.Yes)
-	client, q := api.Direct(r.bridge.Handler(api.New(r.Node, words.English, api.Process{}))), api.IDQ{ID: id.String()}
-	file := must(api.Ask(t.Context(), client, ExportR, q)).Automerge
-	if !bytes.HasPrefix(file, must(api.Ask(t.Context(), client, api.DocumentR, q)).Automerge) {
+	client, q := api.Direct(r.bridge.Handler(api.New(r.Node, words.English, api.Process{}))), api.IDRequest{ID: id.String()}
+	file := must(api.Call(t.Context(), client, ExportR, q)).Automerge
+	if !bytes.HasPrefix(file, must(api.Call(t.Context(), client, api.DocumentRoute, q)).Automerge) {
 		t.Error("the file does not start with the changes of the records")
 	}
 	eventually(t, func() any { return contentOfFile(file) }, `"name":"Ana"},"time":"2`, `"option":"yes"`, `"cast":1`)

@@ -74,7 +74,7 @@ func TestForbiddenEditIsUndoneAndExplained(t *testing.T) {
 	a.set("closed", "status")
 	a.set("2,5 euro", "price")
 	a.connect()
-	eventually(t, func() any { return ask(bo, api.ListingR, own) }, `"status":"closed"`, `"price":"2.5`)
+	eventually(t, func() any { return ask(bo, api.ListingRoute, own) }, `"status":"closed"`, `"price":"2.5`)
 }
 
 func TestOnlyLocalAppsWithTheTokenConnect(t *testing.T) {
@@ -181,7 +181,7 @@ func TestRemovingTheCoopRemovesTheCopies(t *testing.T) {
 	dir := r.dir()
 	r.open(drafts, r.Does(barn))
 	r.bridge.Close()
-	r.Home.RemoveOnClose()
+	r.DataDir.RemoveOnClose()
 	r.Close()
 	if _, err := os.Stat(dir); err == nil {
 		t.Error("the folder remains")

@@ -110,8 +110,8 @@ func TestStockClientAndTwoMembersEditADraft(t *testing.T) {
 	r.step.Store(int64(minRest))
 	js.do("replace", url, "month", "year")
 	street.Meet(ana, bo, cleo)
-	eventually(t, func() any { return ask(ana, api.DraftR, id) }, "year", "mill")
-	text := ask(ana, api.DraftR, id).Text
+	eventually(t, func() any { return ask(ana, api.DraftRoute, id) }, "year", "mill")
+	text := ask(ana, api.DraftRoute, id).Text
 	want := "We 👩‍🌾 all 🌾 buy the red 🏠 barn for 15 / 18 euro a year. Two keys 🔑 are at the mill 🇪🇸."
 	if strings.Replace(text, "18 / 15", "15 / 18", 1) != want {
 		t.Errorf("the text is %q", text)
@@ -161,9 +161,9 @@ func TestStockClientAndTwoDevicesEditAListingAtRandom(t *testing.T) {
 				js.do("replace", url, "Fresh", "Fresh 🐔")
 				continue
 			}
-			w := wish.EditListing{ID: id.String()}
-			check(convert(engine.Fields{field: value, "tags": append(orEmpty(ask(h, api.ListingR, id).Tags), tag)}, &w))
-			h.Does(w)
+			cmd := wish.EditListing{ID: id.String()}
+			check(convert(engine.Fields{field: value, "tags": append(orEmpty(ask(h, api.ListingRoute, id).Tags), tag)}, &cmd))
+			h.Does(cmd)
 		}
 		if round%3 == 1 {
 			r.crash(func(*Bridge) {})
@@ -177,9 +177,9 @@ func TestStockClientAndTwoDevicesEditAListingAtRandom(t *testing.T) {
 		for _, i := range random.Perm(len(steps)) {
 			steps[i]()
 		}
-		eventually(t, func() any { return ask(all[2], api.ListingR, id) }, tags...)
+		eventually(t, func() any { return ask(all[2], api.ListingRoute, id) }, tags...)
 		nodetest.AwaitSame(all...)
-		l := ask(all[1], api.ListingR, id)
+		l := ask(all[1], api.ListingRoute, id)
 		var shown engine.Fields
 		check(convert(l, &shown))
 		js.await(url, jsonOf(l.Tags), textIs("Fresh"+strings.Repeat(" 🐔", round+1)+"."), `"problems":[]`)
@@ -198,11 +198,11 @@ func TestExampleFollowsTheCoop(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	r := newRig(t, ana).serve()
 	js := runScript(t, "follow.js", r.at.Socket, r.at.Index)
-	for want, w := range map[string]wish.Wish{
+	for want, cmd := range map[string]wish.Command{
 		"Honey": offer("Honey"), "Flour": wish.OpenProposal{Title: "Flour"},
 		"wheel": wish.Pay{Who: "Ana", Amount: "1 hour", Note: "wheel"},
 	} {
-		rest[0].Does(w)
+		rest[0].Does(cmd)
 		eventually(t, func() (doc any) { check(js.out.Decode(&doc)); return doc }, want)
 	}
 }

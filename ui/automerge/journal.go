@@ -85,10 +85,10 @@ func (j *journal) noteShown(c content) error {
 }
 
 // resolveIntent settles the runs of the intent if it was signed, and otherwise drops it.
-func (j *journal) resolveIntent(v *api.View) {
+func (j *journal) resolveIntent(pr *api.Presenter) {
 	if in := j.Intent; in != nil {
-		own := ownEdits(v, j.key.id())
-		if len(own) > in.Earlier && sha256.Sum256(v.Load(own[in.Earlier]).Body) == in.Body {
+		own := ownEdits(pr, j.key.id())
+		if len(own) > in.Earlier && sha256.Sum256(pr.Load(own[in.Earlier]).Body) == in.Body {
 			j.add(in.outcome)
 		}
 		j.Intent = nil
@@ -96,9 +96,9 @@ func (j *journal) resolveIntent(v *api.View) {
 }
 
 // ownEdits returns this device's records of a document, oldest first.
-func ownEdits(v *api.View, doc record.ID) []history.Ref {
-	byOthers := func(ref history.Ref) bool { return v.Coop.History().At(ref).Device != v.Device }
-	return slices.DeleteFunc(v.Coop.Library().History(doc), byOthers)
+func ownEdits(pr *api.Presenter, doc record.ID) []history.Ref {
+	byOthers := func(ref history.Ref) bool { return pr.Coop.History().At(ref).Device != pr.Device }
+	return slices.DeleteFunc(pr.Coop.Library().History(doc), byOthers)
 }
 
 // sign settles the runs of a document that ask reaches, and returns the new records. If review is not nil, it sees
@@ -107,7 +107,7 @@ func (b *Bridge) sign(
 	j *journal, ask func(engine.Request) (engine.Reply, error), review func(*plan) error,
 ) (signed []record.ID, err error) {
 	for range maxPlans {
-		if err := b.read(func(v *api.View) error { j.resolveIntent(v); return nil }); err != nil {
+		if err := b.read(func(pr *api.Presenter) error { j.resolveIntent(pr); return nil }); err != nil {
 			return signed, err
 		}
 		r, err := ask(engine.Request{Op: engine.Runs, Settled: j.Settled})
@@ -115,7 +115,7 @@ func (b *Bridge) sign(
 			return signed, err
 		}
 		var p plan
-		err = b.read(func(v *api.View) error { p = makePlan(v, j.key, r.Runs); return nil })
+		err = b.read(func(pr *api.Presenter) error { p = makePlan(pr, j.key, r.Runs); return nil })
 		if err == nil && review != nil {
 			err = review(&p)
 		}
@@ -136,15 +136,15 @@ func (b *Bridge) sign(
 
 // execute signs a plan, and settles its runs.
 func (b *Bridge) execute(j *journal, p plan) (ids []record.ID, err error) {
-	statements := p.statements()
-	if len(statements) == 0 {
+	records := p.records()
+	if len(records) == 0 {
 		j.add(p.outcome)
 		if len(p.Untyped) > 0 { // the writer saves it next
 			return nil, nil
 		}
 		return nil, j.save()
 	}
-	j.Intent = &intent{p.outcome, p.earlier, sha256.Sum256(statements[0].Body)}
+	j.Intent = &intent{p.outcome, p.earlier, sha256.Sum256(records[0].Body)}
 	if err := j.save(); err != nil {
 		return nil, err
 	}
@@ -157,10 +157,10 @@ func (b *Bridge) execute(j *journal, p plan) (ids []record.ID, err error) {
 
 const codeChanged = "document/changed-meanwhile"
 
-// Statements makes a plan a command, which is refused if the document has changed since it was made.
-func (p plan) Statements(a *wish.Author) ([]wish.Statement, error) {
+// Records makes a plan a command, which is refused if the document has changed since it was made.
+func (p plan) Records(a *wish.Author) ([]wish.Unsigned, error) {
 	if !slices.Equal(a.Coop.Library().Version(p.doc), p.latest) {
 		return nil, reason.New(codeChanged)
 	}
-	return p.statements(), nil
+	return p.records(), nil
 }

@@ -51,7 +51,7 @@ func (b *Bridge) hasKeeper() bool {
 func (b *Bridge) Start() (at Address, err error) {
 	b.switching.Lock()
 	defer b.switching.Unlock()
-	if err := b.cfg.Node.Latch.Pass(); err != nil {
+	if err := b.cfg.Node.KeyLock.Pass(); err != nil {
 		return at, err
 	}
 	wasOn := b.keeper != nil

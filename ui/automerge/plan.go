@@ -42,12 +42,12 @@ const (
 	codeFormatting = "automerge/formatting"
 )
 
-func newProblem(v *api.View, field string, value any, head string, why error) problem {
+func newProblem(pr *api.Presenter, field string, value any, head string, why error) problem {
 	if b, _ := json.Marshal(value); len(b) > maxProblemBytes {
 		value = nil
 	}
-	said := v.Error(why)
-	return problem{shorten(field), value, head, v.Now.UTC(), said.Code, said.Text, said.Hint, why}
+	said := pr.Error(why)
+	return problem{shorten(field), value, head, pr.Now.UTC(), said.Code, said.Text, said.Hint, why}
 }
 
 // A plan has the edits that settle some runs.
@@ -66,7 +66,7 @@ type plan struct {
 // A planner combines runs into one edit. It lives within one pass of the node's loop.
 type planner struct {
 	plan
-	view    *api.View
+	pr      *api.Presenter
 	author  *wish.Author
 	library *document.Library
 	own     []record.ID // this device's last edit, which the protocol makes part of every base
@@ -77,18 +77,18 @@ type planner struct {
 }
 
 // makePlan settles as many of the runs as can share a base version, and at least one.
-func makePlan(v *api.View, k key, runs []engine.Run) plan {
+func makePlan(pr *api.Presenter, k key, runs []engine.Run) plan {
 	p := planner{
-		view: v, author: &wish.Author{Desk: v.Desk}, library: v.Coop.Library(),
+		pr: pr, author: &wish.Author{View: pr.View}, library: pr.Coop.Library(),
 		values: engine.Fields{}, heads: map[string]string{},
 	}
 	p.section, _ = k.split()
-	own := ownEdits(v, k.id())
+	own := ownEdits(pr, k.id())
 	p.doc = k.id()
 	p.latest = p.library.Version(k.id())
 	p.earlier = len(own)
 	if len(own) > 0 {
-		p.own = []record.ID{v.Coop.History().ID(own[len(own)-1])}
+		p.own = []record.ID{pr.Coop.History().ID(own[len(own)-1])}
 	}
 	for _, r := range runs {
 		if !p.addRun(r) {
@@ -215,7 +215,7 @@ func (p *planner) currentList(field string) []string {
 	if items, changed := p.values[field].([]string); changed {
 		return items
 	}
-	l, _ := p.view.State.Listings.Get(p.doc)
+	l, _ := p.pr.State.Listings.Get(p.doc)
 	if field == "tags" {
 		return l.Tags
 	}
@@ -223,7 +223,7 @@ func (p *planner) currentList(field string) []string {
 }
 
 func (p *planner) note(field string, value any, head string, why error) {
-	p.Problems = append(p.Problems, newProblem(p.view, field, value, head, why))
+	p.Problems = append(p.Problems, newProblem(p.pr, field, value, head, why))
 }
 
 // convert gives a decoded JSON value a Go type.

@@ -90,7 +90,7 @@ func newRig(t testing.TB, h *nodetest.House) *rig {
 	return r
 }
 
-func (r *rig) dir() string { return r.Home.AutomergeDir() }
+func (r *rig) dir() string { return r.DataDir.AutomergeDir() }
 
 func (r *rig) create() {
 	now := func() time.Time {
@@ -141,7 +141,7 @@ func (r *rig) hold(k key) {
 	r.step.Store(0)
 	r.bridge.mu.Lock()
 	defer r.bridge.mu.Unlock()
-	r.bridge.copies[k].failure = &api.Said{}
+	r.bridge.copies[k].failure = &api.Localized{}
 	r.bridge.session.signed[k] = r.bridge.cfg.Now()
 }
 
@@ -166,14 +166,14 @@ func alone(t testing.TB) *nodetest.House {
 	return nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 }
 
-func ask[A any](h *nodetest.House, route api.Route[api.IDQ, A], id record.ID) A {
-	return nodetest.Ask(h, func(d *desk.Desk) A {
-		return must(route.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: id.String()}))
+func ask[A any](h *nodetest.House, route api.Route[api.IDRequest, A], id record.ID) A {
+	return nodetest.Ask(h, func(v *desk.View) A {
+		return must(route.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id.String()}))
 	})
 }
 
 func countEdits(h *nodetest.House, doc record.ID) int {
-	return nodetest.Ask(h, func(d *desk.Desk) int { return len(d.Coop.Library().History(doc)) - 1 })
+	return nodetest.Ask(h, func(v *desk.View) int { return len(v.Coop.Library().History(doc)) - 1 })
 }
 
 func offer(title string) wish.AddListing {
@@ -182,21 +182,21 @@ func offer(title string) wish.AddListing {
 
 // rewrite edits a draft as its page does.
 func rewrite(h *nodetest.House, id record.ID, from, to string) {
-	d := ask(h, api.DraftR, id)
+	d := ask(h, api.DraftRoute, id)
 	h.Does(wish.EditText{Draft: id.String(), Base: d.Version, Text: strings.Replace(d.Text, from, to, 1)})
 }
 
 // mergedText returns a document's text as editors show it.
 func mergedText(h *nodetest.House, id record.ID) string {
-	return nodetest.Ask(h, func(d *desk.Desk) string {
-		value, _ := d.Coop.Library().Value(id)
+	return nodetest.Ask(h, func(v *desk.View) string {
+		value, _ := v.Coop.Library().Value(id)
 		return value.Text("text")
 	})
 }
 
 func awaitDraft(t testing.TB, h *nodetest.House, id record.ID, text string) {
 	t.Helper()
-	eventually(t, func() any { return ask(h, api.DraftR, id) }, textIs(text))
+	eventually(t, func() any { return ask(h, api.DraftRoute, id) }, textIs(text))
 }
 
 // app is a client in Go with one document.

@@ -15,10 +15,10 @@ import (
 // The routes by which commands reach the bridge on the node's socket. They are no part of the public API.
 var (
 	ServeR  = api.Stream[api.Nothing, Address]{Path: "internal/automerge/serve"}
-	StartR  = api.Taken[api.Nothing, Address]{Path: "internal/automerge/start"}
-	StopR   = api.Taken[api.Nothing, Stopped]{Path: "internal/automerge/stop"}
-	ExportR = api.Route[api.IDQ, api.DocumentA]{Path: "internal/automerge/export"}
-	ImportR = api.Taken[api.IDQ, Imported]{Path: "internal/automerge/import"}
+	StartR  = api.Upload[api.Nothing, Address]{Path: "internal/automerge/start"}
+	StopR   = api.Upload[api.Nothing, Stopped]{Path: "internal/automerge/stop"}
+	ExportR = api.Route[api.IDRequest, api.DocumentResponse]{Path: "internal/automerge/export"}
+	ImportR = api.Upload[api.IDRequest, Imported]{Path: "internal/automerge/import"}
 )
 
 // Stopped is the answer of [StopR].
@@ -50,7 +50,7 @@ func (b *Bridge) Handler(next http.Handler) http.Handler {
 			b.respond(w, r, Stopped{WasOn: wasOn}, err)
 		case api.Base + ExportR.Path:
 			file, err := b.Export(r.Context(), r.URL.Query().Get("id"))
-			b.respond(w, r, api.DocumentA{Automerge: file}, err)
+			b.respond(w, r, api.DocumentResponse{Automerge: file}, err)
 		case api.Base + ImportR.Path:
 			var out Imported
 			file, err := io.ReadAll(io.LimitReader(r.Body, MaxInputBytes+1))
@@ -70,7 +70,8 @@ func (b *Bridge) respond(w http.ResponseWriter, r *http.Request, out any, err er
 		language := cmp.Or(api.TerminalLanguage(r.Header.Get(api.LanguageHeader)), words.English)
 		speaker := words.Speaker{Language: language}
 		said := api.ErrorIn(err, speaker)
-		_ = b.cfg.Node.Read(r.Context(), func(d *desk.Desk) { said = api.ViewOf(d, speaker).Error(err) }) // adds names
+		// adds names
+		_ = b.cfg.Node.Read(r.Context(), func(v *desk.View) { said = api.NewPresenter(v, speaker).Error(err) })
 		out = map[string]*api.Error{"error": said}
 		w.WriteHeader(http.StatusConflict)
 	}

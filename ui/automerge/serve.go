@@ -96,12 +96,12 @@ func (b *Bridge) Serve(ctx context.Context, announce func(Address)) error {
 
 // begin makes s the bridge's session.
 func (b *Bridge) begin(s *session) error {
-	known := b.read(func(v *api.View) error {
-		s.coop = v.State.People.Coop
-		s.me = v.Me.ID
+	known := b.read(func(pr *api.Presenter) error {
+		s.coop = pr.State.People.Coop
+		s.me = pr.Me.ID
 		return nil
 	})
-	if err := cmp.Or(b.engine.checkAvailable(), known, b.cfg.Node.Latch.Pass()); err != nil {
+	if err := cmp.Or(b.engine.checkAvailable(), known, b.cfg.Node.KeyLock.Pass()); err != nil {
 		return err
 	}
 	if err := b.openStore(); err != nil {
@@ -127,7 +127,9 @@ func (b *Bridge) begin(s *session) error {
 
 // makeNotice returns the sync message that gives any document the field "closed".
 func (b *Bridge) makeNotice(why error) ([]byte, error) {
-	r, err := b.engine.call(engine.Request{Op: engine.Announce, Fields: engine.Fields{"closed": api.AsError(why).Said}})
+	r, err := b.engine.call(engine.Request{
+		Op: engine.Announce, Fields: engine.Fields{"closed": api.AsError(why).Localized},
+	})
 	return r.Message, err
 }
 
@@ -210,7 +212,7 @@ func (b *Bridge) findDocument(from *client, documentID string) (k key, err error
 		return "", nil
 	}
 	if b.session.keys[documentID] == "" {
-		err = b.read(func(v *api.View) error { b.indexContent(v); return nil })
+		err = b.read(func(pr *api.Presenter) error { b.indexContent(pr); return nil })
 	}
 	return b.session.keys[documentID], err
 }

@@ -34,7 +34,7 @@ var refusals = []string{
 type writing struct {
 	arrived []engine.Splice // what others have changed in the writer's text, and the engine has not been told
 	isOwn   bool            // whether the user wrote some of that
-	blocked *api.Said       // why the session cannot take or sign the typing now
+	blocked *api.Localized  // why the session cannot take or sign the typing now
 
 	isUnstored bool // whether the queue has typing that the journal's file lacks
 	typedAt    time.Time
@@ -54,9 +54,9 @@ func (b *Bridge) exchange(c *docCopy) error {
 	for err == nil && len(j.Untyped) > 0 {
 		err = b.typeRuns(c)
 	}
-	var blocked *api.Said
+	var blocked *api.Localized
 	if err != nil {
-		blocked = &api.AsError(err).Said
+		blocked = &api.AsError(err).Localized
 	}
 	hasMoved := err == nil && !slices.Equal(j.Writer.Kept.Version, j.TextVersion)
 	if hasMoved || (blocked == nil) != (c.blocked == nil) {
@@ -200,10 +200,10 @@ func (b *Bridge) nextTyping(c *docCopy) (engine.Typing, error) {
 // concurrent insertions differently until the next checkpoint, so positions in such a base would be wrong.
 func (b *Bridge) isReordered(c *docCopy, base *engine.Text) bool {
 	var deletes, inserts bool
-	b.report(b.read(func(v *api.View) error {
-		library := v.Coop.Library()
+	b.report(b.read(func(pr *api.Presenter) error {
+		library := pr.Coop.Library()
 		version := slices.Clone(base.Version)
-		if own := library.Usage(v.Device, c.key.id()).Last; own != (record.ID{}) {
+		if own := library.Usage(pr.Device, c.key.id()).Last; own != (record.ID{}) {
 			version = append(version, own)
 		}
 		if value, err := library.ValueAt(c.key.id(), version); err == nil { // otherwise the session uses the latest
@@ -267,8 +267,8 @@ func (b *Bridge) closeWriter(c *docCopy) {
 
 func (b *Bridge) noteTextProblem(c *docCopy, text, head string, why error) error {
 	c.stamp = nil
-	return b.read(func(v *api.View) error {
-		c.journal.add(outcome{Problems: []problem{newProblem(v, textField, text, head, why)}})
+	return b.read(func(pr *api.Presenter) error {
+		c.journal.add(outcome{Problems: []problem{newProblem(pr, textField, text, head, why)}})
 		return nil
 	})
 }

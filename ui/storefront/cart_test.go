@@ -13,14 +13,14 @@ import (
 	"coop/ui/api"
 )
 
-func farmShop() api.PublicSiteA {
+func farmShop() api.PublicSiteResponse {
 	closes := time.Date(2099, 1, 7, 19, 0, 0, 0, time.UTC)
 	p := api.PublicProduct{Unit: "euro", Decimals: 2, Step: 1, Ordered: true, Producer: "Mill Farm", ClosesAt: closes,
 		Pickup: closes.Add(44 * time.Hour)}
 	bread, cheese := p, p
 	bread.Key, bread.Title, bread.Category, bread.Price, bread.Minor, bread.Left = "bread", "Bread", "Bakery", "4.50", 450, new(int64(2))
 	cheese.Key, cheese.Title, cheese.Category, cheese.Price, cheese.Minor, cheese.Weighed = "cheese", "Cheese", "Dairy", "20.00", 2000, true
-	return api.PublicSiteA{Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
+	return api.PublicSiteResponse{Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
 		Products: []api.PublicProduct{bread, cheese}}
 }
 

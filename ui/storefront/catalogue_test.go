@@ -47,7 +47,7 @@ func TestOrderThatIsSentTwiceIsTakenOnce(t *testing.T) {
 	shop, form := host.Handler(farmShop(), nil), customer+"&token="+tokenOf(nil)
 	call(t, shop, "POST", "/order", "q-bread=1"+form, 303)
 	call(t, shop, "POST", "/order", "q-bread=1"+form, 303)
-	call(t, host.Handler(api.PublicSiteA{Hosted: true}, nil), "POST", "/order", "q-bread=1"+form, 303)
+	call(t, host.Handler(api.PublicSiteResponse{Hosted: true}, nil), "POST", "/order", "q-bread=1"+form, 303)
 	call(t, shop, "POST", "/order", "q-cheese=500"+form, 303)
 	if taken != 2 {
 		t.Errorf("took %d orders, want one of bread and one of cheese", taken)

@@ -42,12 +42,12 @@ func (h Host) cancel(r *http.Request, key string) bool {
 }
 
 // Hosted is [Host.Handler] for a host that only takes orders.
-func Hosted(content api.PublicSiteA, photos Photos, take func(*http.Request, Request) error) http.Handler {
+func Hosted(content api.PublicSiteResponse, photos Photos, take func(*http.Request, Request) error) http.Handler {
 	return Host{Take: take}.Handler(content, photos)
 }
 
 // Handler returns the site with its cart, its order form and its receipts.
-func (h Host) Handler(content api.PublicSiteA, photos Photos) http.Handler {
+func (h Host) Handler(content api.PublicSiteResponse, photos Photos) http.Handler {
 	s := New(content, photos)
 	if !content.Hosted {
 		return s

@@ -22,12 +22,12 @@ const (
 	customer = "&name=Zelda&contact=z@example.org"
 )
 
-func bakery() api.PublicSiteA {
+func bakery() api.PublicSiteResponse {
 	free := func(from, until int, count int64) api.FreeTime {
 		at := func(hour int) time.Time { return time.Date(2099, 1, 5, hour, 0, 0, 0, time.UTC) }
 		return api.FreeTime{From: at(from), Until: at(until), Count: count}
 	}
-	return api.PublicSiteA{
+	return api.PublicSiteResponse{
 		Address: "https://shop.example.org", Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
 		Contact: "Call 555 0100", Legal: markup, Tagline: markup,
 		Products: []api.PublicProduct{

@@ -32,7 +32,7 @@ func BenchmarkTargetBankYears(b *testing.B) {
 	balance, reference := 0, reconcile.Reference(bo.See().Me.ID)
 	for week := 1; week <= 260; week++ {
 		var file strings.Builder
-		q := api.BankImportQ{Names: true}
+		q := api.BankImportRequest{Names: true}
 		file.WriteString("Date,Amount,Balance,Name,Text\n")
 		for i := range 30 {
 			amount, name, text := 20+i, fmt.Sprint("Household ", i), reference
@@ -46,7 +46,7 @@ func BenchmarkTargetBankYears(b *testing.B) {
 		}
 		q.File = []byte(file.String())
 		imports = append(imports, timed(func() {
-			if _, err := api.Ask(b.Context(), client, api.BankImportR, q); err != nil {
+			if _, err := api.Call(b.Context(), client, api.BankImportRoute, q); err != nil {
 				b.Fatal(err)
 			}
 		}))

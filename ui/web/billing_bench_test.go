@@ -30,18 +30,18 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 	for i := range clients {
 		h.Does(wish.SaveClient{Client: fmt.Sprint("Client ", i), New: true, Rate: "28.50", Address: new("2 Elm Road")})
 	}
-	d := h.See()
+	v := h.See()
 	var through string
 	for m := range months {
 		if m > 0 {
 			h.Does(wish.IssueInvoices{Through: through})
 		}
-		first, last := desk.MonthAround(bank.DayOf(d.Now.AddDate(0, m-months, 1-d.Now.Day())))
+		first, last := desk.MonthAround(bank.DayOf(v.Now.AddDate(0, m-months, 1-v.Now.Day())))
 		var lines []hours.Line
 		for day := first; day <= last; day++ {
-			for id := range d.State.People.Members.All() {
-				if client := fmt.Sprint("Client ", len(lines)%clients); id != d.Me.ID && day%7 < 5 {
-					purpose := hours.Purpose{Client: order.SupplierID(d.State.People.Coop, client)}
+			for id := range v.State.People.Members.All() {
+				if client := fmt.Sprint("Client ", len(lines)%clients); id != v.Me.ID && day%7 < 5 {
+					purpose := hours.Purpose{Client: order.SupplierID(v.State.People.Coop, client)}
 					lines = append(lines, hours.Line{Worker: id, Day: day, Minutes: 380, Purpose: purpose})
 				}
 			}

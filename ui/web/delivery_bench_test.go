@@ -23,7 +23,7 @@ func BenchmarkTargetDeliveryMarks(b *testing.B) {
 		c.Does(wish.AddListing{Listing: webtest.ListingCalled(fmt.Sprint("Bread ", i))})
 	}
 	ana := webtest.OpenAsMember(b, c.House)
-	views := [2]func(*api.View){func(v *api.View) { v.Me.Devices = nil }, func(*api.View) {}} // without and with marks
+	views := [2]func(*api.Presenter){func(pr *api.Presenter) { pr.Me.Devices = nil }, func(*api.Presenter) {}} // without and with marks
 	var took [2][]time.Duration
 	var marks [2]int
 	for b.Loop() {

@@ -130,7 +130,7 @@ func TestDiscreetPagesHideALeaversBalance(t *testing.T) {
 	cy.Does(wish.Pay{Who: "treasury", Amount: "3 hour"})
 	cy.Does(wish.Leave{Coop: cy.See().State.People.Name})
 	for h, want := range map[*nodetest.House]bool{ana: true, bo: false} {
-		h.Await("the balance", func(d *desk.Desk) bool { return len(desk.AllUnpaid(d.State)) == 1 })
+		h.Await("the balance", func(v *desk.View) bool { return len(desk.AllUnpaid(v.State)) == 1 })
 		if strings.Contains(webtest.OpenAsMember(t, h).Get("/books/bank"), "balance of a former member") != want {
 			t.Errorf("the page should show the balance: %v", want)
 		}

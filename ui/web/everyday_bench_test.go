@@ -30,7 +30,7 @@ func BenchmarkTargetEverydayPages(b *testing.B) {
 				}
 			})
 			payment := c.Does(wish.Pay{Who: "Member 17", Amount: "1"})
-			if s := c.See().State; s.InMinutes(payment) || s.Problems().Len() > 0 {
+			if s := c.See().State; s.InLog(payment) || s.Problems().Len() > 0 {
 				b.Fatalf("want a pending payment, and got %d rejected records", s.Problems().Len())
 			}
 			ana := webtest.OpenAsMember(b, c.House)

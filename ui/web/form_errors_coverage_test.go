@@ -41,8 +41,8 @@ var actionsWithoutInput = []string{
 // noFolders is the letterbox of a computer on which no path exists.
 type noFolders struct{}
 
-func (noFolders) Choose(path string) error     { return reason.New("letterbox/no-folder", path) }
-func (noFolders) Status() (api.FolderA, error) { return api.FolderA{}, nil }
+func (noFolders) Choose(path string) error            { return reason.New("letterbox/no-folder", path) }
+func (noFolders) Status() (api.FolderResponse, error) { return api.FolderResponse{}, nil }
 
 // TestRejectedFormsMarkTheWrongField sends each form that signs no record with a wrong value, and checks which field is marked.
 // TestEveryFormSignsOnce checks the others. It fails if the route tables have an action that neither covers.
@@ -54,7 +54,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 	webtest.PassOpen("Bank", ana, others[0])
 	nodetest.Decide([]string{"bylaw:host-name=coop.example.org"}, ana, others[0])
 	member, newcomer := webtest.OpenAsMember(t, ana), webtest.NewBeginner(t, street, ana)
-	member.Server.Attach(ana.Node, api.Process{Letterbox: noFolders{}})
+	member.Server.Attach(ana.Node, api.Process{SharedFolder: noFolders{}})
 	long, actions, covered := strings.Repeat("x", 5000), webtest.Actions(), map[string]bool{}
 	shop := webtest.NewPublicShop(t)
 	seller, request := webtest.OpenAsMember(t, shop.Ana), shop.Request(t, "Zoe")

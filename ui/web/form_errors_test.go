@@ -70,7 +70,7 @@ func TestFormsDropTheFragment(t *testing.T) {
 // TestErrorWithoutArgumentsCausesNoPanic checks that a message without arguments, which a peer may send, causes no panic.
 func TestErrorWithoutArgumentsCausesNoPanic(t *testing.T) {
 	for code := range words.Window.Says {
-		webtest.Site().SuspectFields(api.Said{Code: code})
+		webtest.Site().SuspectFields(api.Localized{Code: code})
 	}
 }
 

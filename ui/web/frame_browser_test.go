@@ -59,14 +59,14 @@ type reviewedForm struct {
 	path, field, text string // where it is, and what to type into which field
 	sign              string // the action that signs
 	result            string // the template of the result
-	count             func(*desk.Desk) int
+	count             func(*desk.View) int
 }
 
 var (
 	paying = reviewedForm{"/money/pay?to=Bo&unit=euro", "amount", "4.40", "sign", "payment",
-		func(d *desk.Desk) int { return len(d.State.Ledger.Pending(d.Me.ID)) }}
+		func(v *desk.View) int { return len(v.State.Ledger.Pending(v.Me.ID)) }}
 	proposing = reviewedForm{"/decisions/new?what=poll", "title", "A bell for the door", "open", "decision",
-		func(d *desk.Desk) int { return len(d.Open()) }}
+		func(v *desk.View) int { return len(v.Open()) }}
 )
 
 // review fills in the form and waits for its review.

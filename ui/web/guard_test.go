@@ -86,7 +86,7 @@ func TestOnlyTheUsersBrowserIsAdmitted(t *testing.T) {
 			}
 		}
 	}
-	if n := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.State.Listings.Len() }); n != 0 {
+	if n := nodetest.Ask(ana.House, func(v *desk.View) int { return v.State.Listings.Len() }); n != 0 {
 		t.Errorf("strangers posted %d listings", n)
 	}
 }
@@ -108,7 +108,7 @@ func TestFormSentTwiceTakesEffectOnce(t *testing.T) {
 	for _, p := range []*webtest.User{ana, ana, restarted} {
 		p.Post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
 	}
-	if n := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.State.Listings.Len() }); n != 1 {
+	if n := nodetest.Ask(ana.House, func(v *desk.View) int { return v.State.Listings.Len() }); n != 1 {
 		t.Errorf("there are %d offers", n)
 	}
 }
@@ -152,7 +152,7 @@ var invalidTexts = append([]string{
 
 // kindsWithoutText lists the kinds of record that contain no free text.
 var kindsWithoutText = []string{coop.KindErase,
-	member.KindInvite, member.KindUninvite, member.KindRevoke, member.KindSeatPass, member.KindReseat, member.KindLeave,
+	member.KindInvite, member.KindUninvite, member.KindRevoke, member.KindSeatPass, member.KindForcedChange, member.KindLeave,
 	proposal.KindWithdraw, proposal.KindClose, coop.KindAck, member.KindSpare,
 }
 

@@ -32,8 +32,8 @@ type guestCoop struct {
 	payment, order    string
 }
 
-func (c guestCoop) do(h *nodetest.House, w wish.Wish) string {
-	id := h.Does(w)
+func (c guestCoop) do(h *nodetest.House, cmd wish.Command) string {
+	id := h.Does(cmd)
 	nodetest.AwaitSame(c.ana, c.bo, c.chi, c.gil)
 	return id.String()
 }
@@ -114,17 +114,17 @@ func (c guestCoop) everyAddress(t *testing.T, member *webtest.User) (all []strin
 				"/money/statement?save=csv&unit="+unit+"&who="+webtest.IDOf(h))
 		}
 	}
-	queue = append(queue, nodetest.Ask(c.ana, func(d *desk.Desk) (paths []string) {
-		for ref := range history.Ref(d.Coop.History().Len()) {
-			if at := d.Coop.History().At(ref); at.Kind != "ack" {
+	queue = append(queue, nodetest.Ask(c.ana, func(v *desk.View) (paths []string) {
+		for ref := range history.Ref(v.Coop.History().Len()) {
+			if at := v.Coop.History().At(ref); at.Kind != "ack" {
 				for _, page := range []string{"/records/", "/payments/", "/erase/", "/entries/", "/deals/"} {
 					paths = append(paths, page+at.ID.String())
 				}
 			}
 		}
-		for id := range d.State.Listings.All() {
+		for id := range v.State.Listings.All() {
 			paths = append(paths, "/calendar?listing="+id.String(),
-				"/calendar?month="+d.Now.AddDate(0, 0, 1).Format("2006-01")+"&listing="+id.String())
+				"/calendar?month="+v.Now.AddDate(0, 0, 1).Format("2006-01")+"&listing="+id.String())
 		}
 		return paths
 	})...)
@@ -166,8 +166,8 @@ func TestGuestSeesNobodyElsesMoney(t *testing.T) {
 			t.Errorf("no page shows %q to a member, so the test proves nothing about it", mark)
 		}
 	}
-	balances := nodetest.Ask(c.ana, func(d *desk.Desk) (all []string) {
-		accounts, _ := api.AccountsR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.AccountQ{})
+	balances := nodetest.Ask(c.ana, func(v *desk.View) (all []string) {
+		accounts, _ := api.AccountsRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.AccountRequest{})
 		for _, b := range accounts.Balances {
 			if !strings.HasSuffix(b.Balance, ".00") {
 				all = append(all, strings.TrimPrefix(b.Balance, "-"))
@@ -208,7 +208,7 @@ func TestGuestSeesTheAccountsThatTheyUse(t *testing.T) {
 
 	// Commands and JSON are unchanged.
 	client := api.Direct(api.New(c.gil.Node, words.English, api.Process{}))
-	if p, err := api.Ask(t.Context(), client, api.PaymentR, api.IDQ{ID: c.payment}); err != nil || p.Note != "HUSH therapy" {
+	if p, err := api.Call(t.Context(), client, api.PaymentRoute, api.IDRequest{ID: c.payment}); err != nil || p.Note != "HUSH therapy" {
 		t.Errorf("the API answers %+v, %v", p, err)
 	}
 

@@ -508,8 +508,8 @@ func TestPriceIsTypedInTheUsersLanguage(t *testing.T) {
 		typed, shown, kept := price[0], price[1], price[2]
 		offer := webtest.PagePath(ana.Post("/offers/new", "kind", "offer", "title", "T", "price", typed))
 		webtest.WantText(t, ana.Get(offer), shown)
-		l := nodetest.Ask(ana.House, func(d *desk.Desk) listing.Listing {
-			l, _ := desk.FindListing(d.State, offer[len("/offers/"):])
+		l := nodetest.Ask(ana.House, func(v *desk.View) listing.Listing {
+			l, _ := desk.FindListing(v.State, offer[len("/offers/"):])
 			return l
 		})
 		if got := l.Price.String(); got != kept {

@@ -98,7 +98,7 @@ func TestSharedFiguresSayWhoHasSynced(t *testing.T) {
 	a, poll := webtest.OpenAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	street.Part(ana)
-	ana.Await("she is alone", func(d *desk.Desk) bool { return !d.Apart().IsZero() })
+	ana.Await("she is alone", func(v *desk.View) bool { return !v.Apart().IsZero() })
 	ana.Sleep(48 * time.Hour)
 	for _, path := range []string{
 		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + webtest.IDOf(others[0]),

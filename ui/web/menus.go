@@ -49,35 +49,35 @@ var sidePages = map[string][]kit.SidePage{
 
 // pagesInUse names the pages that are listed only while a condition holds, or while they are open. The search always
 // finds them, and [kit.SetupPath] leads to those that a co-op can start to use.
-var pagesInUse = map[string]func(*api.View) bool{
+var pagesInUse = map[string]func(*api.Presenter) bool{
 	"/orders": buysInBulk,
-	"/shop":   func(v *api.View) bool { return v.State.Shop.Items.Len()+v.State.Shop.Bookings.Len() > 0 },
-	"/shifts": func(v *api.View) bool { return v.State.Shifts.Shifts.Len() > 0 },
+	"/shop":   func(pr *api.Presenter) bool { return pr.State.Shop.Items.Len()+pr.State.Shop.Bookings.Len() > 0 },
+	"/shifts": func(pr *api.Presenter) bool { return pr.State.Shifts.Shifts.Len() > 0 },
 
-	"/rounds": func(v *api.View) bool { return v.State.Funds.Rounds.Len() > 0 },
+	"/rounds": func(pr *api.Presenter) bool { return pr.State.Funds.Rounds.Len() > 0 },
 
 	"/top-up":       hasBank,
-	"/owed":         func(v *api.View) bool { return v.State.Orders.Debts.Len() > 0 },
-	"/bills":        func(v *api.View) bool { return v.State.Funds.Bills.Len() > 0 },
+	"/owed":         func(pr *api.Presenter) bool { return pr.State.Orders.Debts.Len() > 0 },
+	"/bills":        func(pr *api.Presenter) bool { return pr.State.Funds.Bills.Len() > 0 },
 	"/money/levies": chargesLevies,
-	"/shares":       func(v *api.View) bool { return v.State.Books.Classes.Len() > 0 },
-	"/dividends":    func(v *api.View) bool { return v.State.Books.Dividends.Len() > 0 },
-	"/hours":        func(v *api.View) bool { return v.State.Hours.Entries.Len() > 0 },
+	"/shares":       func(pr *api.Presenter) bool { return pr.State.Books.Classes.Len() > 0 },
+	"/dividends":    func(pr *api.Presenter) bool { return pr.State.Books.Dividends.Len() > 0 },
+	"/hours":        func(pr *api.Presenter) bool { return pr.State.Hours.Entries.Len() > 0 },
 
-	"/agreement": func(v *api.View) bool { return v.Me.Status == member.StatusAssociate },
-	"/boards":    func(v *api.View) bool { return v.State.People.Boards.Len() > 0 },
+	"/agreement": func(pr *api.Presenter) bool { return pr.Me.Status == member.StatusAssociate },
+	"/boards":    func(pr *api.Presenter) bool { return pr.State.People.Boards.Len() > 0 },
 	"/classes":   hasClasses,
 	"/probation": hasClasses,
 
-	"/storefront": func(v *api.View) bool { _, open := v.State.Sales.Storefront(); return open },
+	"/storefront": func(pr *api.Presenter) bool { _, open := pr.State.Sales.Storefront(); return open },
 
-	kit.SetupPath: func(v *api.View) bool { return v.State.People.IsOfficer(v.Me) },
+	kit.SetupPath: func(pr *api.Presenter) bool { return pr.State.People.IsOfficer(pr.Me) },
 }
 
-func buysInBulk(v *api.View) bool { return v.State.Orders.Suppliers.Len() > 0 }
-func hasBank(v *api.View) bool    { return len(v.TopUpUnits()) > 0 }
-func hasClasses(v *api.View) bool { return v.State.People.Classes.Len() > 0 }
+func buysInBulk(pr *api.Presenter) bool { return pr.State.Orders.Suppliers.Len() > 0 }
+func hasBank(pr *api.Presenter) bool    { return len(pr.TopUpUnits()) > 0 }
+func hasClasses(pr *api.Presenter) bool { return pr.State.People.Classes.Len() > 0 }
 
-func chargesLevies(v *api.View) bool {
-	return v.State.Ledger.Levies.Len() > 0 || v.State.People.ClassOf(v.Me.ID).Dues > 0
+func chargesLevies(pr *api.Presenter) bool {
+	return pr.State.Ledger.Levies.Len() > 0 || pr.State.People.ClassOf(pr.Me.ID).Dues > 0
 }

@@ -41,16 +41,16 @@ type foodCoop struct {
 }
 
 // enrolHouseholds has the teller execute some commands, stops its node, and adds the households.
-func enrolHouseholds(b *testing.B, first ...wish.Wish) *foodCoop {
+func enrolHouseholds(b *testing.B, first ...wish.Command) *foodCoop {
 	return enrol(b, households, first...)
 }
 
-func enrol(b *testing.B, households int, first ...wish.Wish) *foodCoop {
+func enrol(b *testing.B, households int, first ...wish.Command) *foodCoop {
 	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro"), b: b,
 		random: rand.New(rand.NewPCG(1, 1)), lines: basketLines}
 	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000000"}, c.House)
-	for _, w := range first {
-		c.Does(w)
+	for _, cmd := range first {
+		c.Does(cmd)
 	}
 	c.order = webtest.LatestOrder(c.House).ID
 	people := c.See().State.People
@@ -61,7 +61,7 @@ func enrol(b *testing.B, households int, first ...wish.Wish) *foodCoop {
 	if err != nil {
 		b.Fatal(err)
 	}
-	c.teller = &flood.Pen{Key: c.Home.Device(), Last: c.last}
+	c.teller = &flood.Pen{Key: c.DataDir.Device(), Last: c.last}
 	c.pens = flood.Enrol(people, c.teller.Key, 1, households+1,
 		func(kind string, body []byte) { c.write(c.teller, kind, body) })
 	c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
@@ -193,9 +193,9 @@ func BenchmarkTargetImportIntoOrder(b *testing.B) {
 
 // storedBytes returns the size of all records that a node holds.
 func storedBytes(h *nodetest.House) int {
-	return nodetest.Ask(h, func(d *desk.Desk) (size int) {
-		for ref := range history.Ref(d.Coop.History().Len()) {
-			size += len(d.Load(ref).Encode())
+	return nodetest.Ask(h, func(v *desk.View) (size int) {
+		for ref := range history.Ref(v.Coop.History().Len()) {
+			size += len(v.Load(ref).Encode())
 		}
 		return size
 	})

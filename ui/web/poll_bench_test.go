@@ -26,7 +26,7 @@ func (c *foodCoop) appendRecords(write func()) {
 	if err != nil {
 		c.b.Fatal(err)
 	}
-	c.teller, c.batch = &flood.Pen{Key: c.Home.Device(), Last: c.last}, nil
+	c.teller, c.batch = &flood.Pen{Key: c.DataDir.Device(), Last: c.last}, nil
 	write()
 	if err := c.Store.Append(c.batch); err != nil {
 		c.b.Fatal(err)

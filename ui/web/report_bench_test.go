@@ -33,7 +33,7 @@ func busyCoop(b *testing.B, unit string) *nodetest.House {
 	if err != nil {
 		b.Fatal(err)
 	}
-	c.teller = &flood.Pen{Key: c.Home.Device(), Last: c.last}
+	c.teller = &flood.Pen{Key: c.DataDir.Device(), Last: c.last}
 	c.pens = flood.Enrol(people, c.teller.Key, 1, members,
 		func(kind string, body []byte) { c.write(c.teller, kind, body) })
 	c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
@@ -55,7 +55,7 @@ func busyCoop(b *testing.B, unit string) *nodetest.House {
 		b.Fatal(err)
 	}
 	c.Reopen()
-	if entries := c.See().State.Minuted.Ledger.Entries.Len(); entries != 2*payments {
+	if entries := c.See().State.Committed.Ledger.Entries.Len(); entries != 2*payments {
 		b.Fatalf("%d payments are confirmed", entries/2)
 	}
 	return c.House
@@ -68,10 +68,10 @@ func BenchmarkTargetReports(b *testing.B) {
 	house.Reopen() // from the cache, as after any restart
 	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
 	for _, format := range []string{"hledger", "csv"} {
-		b.Run("accounts-"+format, benchmarkDownload(client, api.AccountsFileR, api.AccountsFileQ{Format: format}))
+		b.Run("accounts-"+format, benchmarkDownload(client, api.AccountsFileRoute, api.AccountsFileRequest{Format: format}))
 	}
 	for _, format := range []string{"hledger", "beancount"} {
-		b.Run(format, benchmarkDownload(client, api.LedgerFileR, api.LedgerFileQ{Format: format}))
+		b.Run(format, benchmarkDownload(client, api.LedgerFileRoute, api.LedgerFileRequest{Format: format}))
 	}
 	b.Run("year", func(b *testing.B) {
 		ana := webtest.OpenAsMember(b, house)
@@ -110,7 +110,7 @@ func BenchmarkTargetOverview(b *testing.B) {
 	}
 }
 
-func benchmarkDownload[Q any](client *api.Client, route api.Given[Q], q Q) func(*testing.B) {
+func benchmarkDownload[Q any](client *api.Client, route api.Download[Q], q Q) func(*testing.B) {
 	return func(b *testing.B) {
 		heap := &heapWatcher{}
 		runtime.GC()

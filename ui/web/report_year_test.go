@@ -56,8 +56,8 @@ func (y *treasurersYear) submit(tab webtest.Tab, do string, fields ...string) {
 // pass has everyone vote for the proposal that Ana has just opened.
 func (y *treasurersYear) pass() {
 	y.t.Helper()
-	open := func(d *desk.Desk) (id string) {
-		for _, p := range d.Open() {
+	open := func(v *desk.View) (id string) {
+		for _, p := range v.Open() {
 			id = p.ID.String()
 		}
 		return id
@@ -162,7 +162,7 @@ func (y *treasurersYear) writeOffDee() {
 	y.houses = y.houses[:3]
 	y.dee.Open("/computer")
 	y.submit(y.dee, "leave", "coop", "Willow Street")
-	y.ana.Await("Dee has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 3 })
+	y.ana.Await("Dee has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 3 })
 	y.ana.Open("/books/leavers")
 	y.ana.Click("Propose to write off €5.00")
 	y.propose()
@@ -198,7 +198,7 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 
 	y.ana.Open(y.account)
 	y.ana.WantText("€606.10 Reconciled through")
-	y.ana.Await("the dividend", func(d *desk.Desk) bool { return d.State.Minuted.Books.Dividends.Len() > 0 })
+	y.ana.Await("the dividend", func(v *desk.View) bool { return v.State.Committed.Books.Dividends.Len() > 0 })
 	nodetest.AwaitSame(y.houses...)
 	y.chi.Open("/books?unit=euro&from=")
 	webtest.Run(t, ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))

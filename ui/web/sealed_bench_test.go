@@ -16,10 +16,10 @@ import (
 // manyMessages is a command that sends 50 messages to a person.
 type manyMessages string
 
-func (to manyMessages) Statements(a *wish.Author) (all []wish.Statement, err error) {
+func (to manyMessages) Records(a *wish.Author) (all []wish.Unsigned, err error) {
 	for i := 0; i < 50 && err == nil; i++ {
-		var one []wish.Statement
-		one, err = wish.SendMessage{To: string(to), Text: fmt.Sprint("Could you bring the ladder on day ", i)}.Statements(a)
+		var one []wish.Unsigned
+		one, err = wish.SendMessage{To: string(to), Text: fmt.Sprint("Could you bring the ladder on day ", i)}.Records(a)
 		all = append(all, one...)
 	}
 	return all, err
@@ -61,7 +61,7 @@ func BenchmarkTargetMessages(b *testing.B) {
 		median := func(all []time.Duration) float64 { slices.Sort(all); return all[len(all)/2].Seconds() }
 		target.AtMost(b, 100*(median(took[1])/median(took[0])-1), "home-%-slower", 10)
 
-		messages := nodetest.Ask(ana, func(d *desk.Desk) []*desk.Message { return d.Messages(d.Correspondents()[0]) })
+		messages := nodetest.Ask(ana, func(v *desk.View) []*desk.Message { return v.Messages(v.Correspondents()[0]) })
 		page := 0
 		webtest.WithinMilliseconds(b, "conversation", 30, 11, func() {
 			page++
@@ -72,10 +72,10 @@ func BenchmarkTargetMessages(b *testing.B) {
 		phone := nodetest.JoinByPhone(b, street, ana.DeviceCode(0), "phone")
 		webtest.WithinMilliseconds(b, "new-device", 5000, 1, func() {
 			street.Meet(ana, phone)
-			phone.Await("the keys", func(d *desk.Desk) bool { return d.State != nil && d.State.Deliveries.Len() >= 5 })
+			phone.Await("the keys", func(v *desk.View) bool { return v.State != nil && v.State.Deliveries.Len() >= 5 })
 		})
-		if nodetest.Ask(phone, func(d *desk.Desk) bool {
-			return slices.ContainsFunc(messages, func(m *desk.Message) bool { _, err := d.Unseal(m.ID); return err != nil })
+		if nodetest.Ask(phone, func(v *desk.View) bool {
+			return slices.ContainsFunc(messages, func(m *desk.Message) bool { _, err := v.Unseal(m.ID); return err != nil })
 		}) {
 			b.Error("the new device cannot open every message")
 		}

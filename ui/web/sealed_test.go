@@ -115,20 +115,20 @@ func everyFile(t *testing.T, h *nodetest.House) map[string]string {
 		return string(all)
 	}
 	var drive bytes.Buffer
-	if err := h.Courier().Write(t.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
+	if err := h.FileSyncer().Write(t.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	phrase, _ := keys.ParsePhrase(h.Phrase())
 	files := map[string]string{
-		"sync file": decrypt(drive.Bytes(), h.Home.Device()), "backup": decrypt(h.Backup(), phrase.Root()),
+		"sync file": decrypt(drive.Bytes(), h.DataDir.Device()), "backup": decrypt(h.Backup(), phrase.Root()),
 	}
-	return nodetest.Ask(h, func(d *desk.Desk) map[string]string {
-		for ref := range history.Ref(d.Coop.History().Len()) {
-			files["records"] += string(d.Load(ref).Body)
+	return nodetest.Ask(h, func(v *desk.View) map[string]string {
+		for ref := range history.Ref(v.Coop.History().Len()) {
+			files["records"] += string(v.Load(ref).Body)
 		}
-		files["reminders"] = fmt.Sprint(d.Reminders(func(r reason.Reason) string { return r.Error() }))
+		files["reminders"] = fmt.Sprint(v.Reminders(func(r reason.Reason) string { return r.Error() }))
 		for _, table := range api.Tables() {
-			rows, _ := api.TableR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.TableQ{Name: table.Name})
+			rows, _ := api.TableRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.TableRequest{Name: table.Name})
 			encoded, _ := json.Marshal(rows)
 			files["table "+table.Name] = string(encoded)
 		}

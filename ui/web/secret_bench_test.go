@@ -87,7 +87,7 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 			c.write(c.teller, coop.KindAck, nil)
 		})
 		var drive bytes.Buffer
-		if err := c.Courier().Write(b.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
+		if err := c.FileSyncer().Write(b.Context(), &drive, filesync.Order{}, func(int) {}); err != nil {
 			b.Fatal(err)
 		}
 		c.Close()
@@ -96,7 +96,7 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 		webtest.ReportMilliseconds(b, "idle-page", 11, func() { ana.Get(at) })
 		began, done := time.Now(), make(chan error, 1)
 		go func() {
-			_, err := reader.Courier().Read(b.Context(), &drive, "", false)
+			_, err := reader.FileSyncer().Read(b.Context(), &drive, "", false)
 			done <- err
 		}()
 		var took []float64

@@ -41,7 +41,7 @@ func TestSubjectsDeclareTheirPages(t *testing.T) {
 		for path := range s.SecretForms {
 			named = append(named, path)
 		}
-		for _, subject := range s.Things {
+		for _, subject := range s.Items {
 			named = append(named, subject.Path+"{id}")
 		}
 		for path := range s.Parts {

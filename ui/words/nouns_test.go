@@ -44,8 +44,8 @@ func TestOwnNounsReplaceUnitNames(t *testing.T) {
 	if got := l.Sentence("offer") + l.Sentence("Offer") + l.Sentence("Offers") + l.Sentence("Needs"); got != "giftGiftGiftsNeeds" {
 		t.Errorf("got %q", got)
 	}
-	wishes := words.Window.Calling(map[string]words.Nouns{"Need": {One: "wish", Many: "wishes"}})
-	if got := wishes.Sentence("need") + wishes.Sentence("Request") + wishes.Sentence("Requests"); got != "wishWishWishes" {
+	commands := words.Window.Calling(map[string]words.Nouns{"Need": {One: "wish", Many: "wishes"}})
+	if got := commands.Sentence("need") + commands.Sentence("Request") + commands.Sentence("Requests"); got != "wishWishWishes" {
 		t.Errorf("got %q", got)
 	}
 	if l.Short("2", "hour") != "Std." || l.Short("2", "loaf") != "loaves" {

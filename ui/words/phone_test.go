@@ -19,7 +19,7 @@ func TestPhonesAreNotCalledComputers(t *testing.T) {
 		}
 	}
 	english := words.Speaker{Language: words.PhoneLanguages()[0]}
-	if got, want := english.Say(*reason.New("app/listen", "this computer", "x")), (words.Said{
+	if got, want := english.Say(*reason.New("app/listen", "this computer", "x")), (words.Localized{
 		Text:   "can't listen on this computer: x",
 		Hint:   "check that the address is this phone's, and that no other program uses the port",
 		Status: words.Failed,

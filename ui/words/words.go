@@ -70,16 +70,16 @@ type Speaker struct {
 	Screen func(reason.Reason) reason.Reason  // replaces a message that has a figure which the reader may not see
 }
 
-// Said is a message in words.
-type Said struct {
+// Localized is a message in words.
+type Localized struct {
 	Text   string
 	Hint   string
 	Status Status
 }
 
 // Say words a message with its hint and status.
-func (s Speaker) Say(r reason.Reason) Said {
-	return Said{Text: s.Text(r), Hint: s.hint(r), Status: cmp.Or(English.Says[r.Code].Status, Refused)}
+func (s Speaker) Say(r reason.Reason) Localized {
+	return Localized{Text: s.Text(r), Hint: s.hint(r), Status: cmp.Or(English.Says[r.Code].Status, Refused)}
 }
 
 // Text words a message without its hint.

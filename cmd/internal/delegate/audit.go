@@ -31,7 +31,7 @@ type cursor struct {
 // advance returns the steps on one side whose counterpart is missing or differs. It reports whether there are more,
 // which may only be so because this computer is behind on the other side.
 func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bool) {
-	state := on.State.Minuted
+	state := on.State.Committed
 	end := c.next + maxBatch
 	for _, paid := range state.Ledger.Statement(on.account, c.next) {
 		if c.next == end {
@@ -78,15 +78,15 @@ func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
 	other := p.home
 	id := key
 	if paid.From == p.link.Account {
-		second, _ := p.hub.State.Minuted.Network.Outcomes.Get(key)
+		second, _ := p.hub.State.Committed.Network.Outcomes.Get(key)
 		on = p.home
 		other = p.hub
 		id = second.Record
 	}
-	cause, _ := other.State.Minuted.Ledger.Payments.Get(id)
+	cause, _ := other.State.Committed.Ledger.Payments.Get(id)
 	n, exact := outside.Rescale(cause.Amount, other.scale, on.scale)
 	at := outside.Address(cause.For)
-	wasReceived := other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner
+	wasReceived := other.State.Committed.Network.Steps.Has(id) && cause.To == other.account.Owner
 	sameAmount := exact && n == paid.Amount
 	reachesCoop := at.In(paid.To) && paid.For == cause.For
 	reachesPayee := paid.From == p.link.Account && p.isPayee(paid.To, outside.At(cause.From, at.Code()))
@@ -104,7 +104,7 @@ func (p *pass) isPayee(account record.ID, from outside.Address) bool {
 
 // settled returns an account's confirmed balance without the money that it only holds on its way.
 func settled(on, other side) int64 {
-	l := on.State.Minuted.Ledger
+	l := on.State.Committed.Ledger
 	balance := l.Account(on.account).Balance
 	for paid := range on.open() {
 		if fate, taken := other.fate(on.nextKey(paid)); !taken || fate.Refusal != "" {
@@ -116,7 +116,7 @@ func settled(on, other side) int64 {
 
 // compare updates the findings in r. It repairs nothing.
 func (a *audit) compare(p *pass, r *network.Report) {
-	if scope := [...]record.ID{p.link.Account, p.home.State.Reseated, p.hub.State.Reseated}; scope != a.scope {
+	if scope := [...]record.ID{p.link.Account, p.home.State.ForcedBy, p.hub.State.ForcedBy}; scope != a.scope {
 		*a = audit{scope: scope}
 	}
 	here, hubBehind := a.home.advance(p, p.home, p.hub)
@@ -125,7 +125,7 @@ func (a *audit) compare(p *pass, r *network.Report) {
 	if !p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order) {
 		hubBehind = true // another delegate has reported a later state of the network
 	}
-	home := p.home.State.Minuted
+	home := p.home.State.Committed
 	if !hubBehind && !homeBehind {
 		mirrored, _ := outside.Rescale(settled(p.hub, p.home), p.hub.scale, p.home.scale)
 		r.Unbooked = -mirrored - settled(p.home, p.hub)
@@ -150,7 +150,7 @@ func latest[T any](all []T) []T { return all[max(0, len(all)-network.MaxListed):
 
 // report tells the co-op what this computer sees in the network, if that has changed.
 func (p *pass) report(a *audit) {
-	hub := p.hub.State.Minuted
+	hub := p.hub.State.Committed
 	was, _ := p.home.State.Network.Reports.Get(p.home.Device)
 	r := was
 	peers := outside.Peers(hub)
@@ -164,9 +164,9 @@ func (p *pass) report(a *audit) {
 	}
 	r.Votes = nil
 	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
-	err := p.hub.node.Read(p.ctx, func(d *desk.Desk) {
-		for _, open := range d.Open() {
-			if d.AwaitsVote(*open) {
+	err := p.hub.node.Read(p.ctx, func(v *desk.View) {
+		for _, open := range v.Open() {
+			if v.AwaitsVote(*open) {
 				r.Votes = latest(append(r.Votes, open.Title))
 			}
 		}

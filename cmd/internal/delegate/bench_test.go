@@ -36,7 +36,7 @@ func BenchmarkTargetArrival(b *testing.B) {
 		payee := hill.person("Dan")
 		before := hundredths(hill.officer, payee)
 		valley.delegates[0].home.Does(wish.Pay{Who: hill.address("Dan"), Amount: "0.1"})
-		hill.officer.Await("the payment", func(*desk.Desk) bool { return hundredths(hill.officer, payee) > before })
+		hill.officer.Await("the payment", func(*desk.View) bool { return hundredths(hill.officer, payee) > before })
 		valley, hill = hill, valley
 	}
 	target.MeanTime(b, b.N, 2*time.Second)
@@ -82,7 +82,7 @@ func BenchmarkTargetStep(b *testing.B) {
 	}
 }
 
-func isConfirmed(d *desk.Desk) bool { return d.State.Provisional() == 0 }
+func isConfirmed(v *desk.View) bool { return v.State.Provisional() == 0 }
 
 // largeNetwork returns a delegate who is the teller on both sides, and an address. The other co-ops book by hand.
 func largeNetwork(b *testing.B) (c *computer, payee string) {
@@ -115,7 +115,7 @@ func largeNetwork(b *testing.B) (c *computer, payee string) {
 	first := record.Marshal(ledger.TransferBody{To: link.Account, Unit: "hour", Amount: 1, For: record.ID(outside.At(xID, "00000"))})
 	finish := func(h *house) {
 		id, all := h.See().Me.ID, signed{}
-		h.Await("a batch", func(s *desk.Desk) bool {
+		h.Await("a batch", func(s *desk.View) bool {
 			all = nil
 			for p := range s.State.Network.Open(s.State.Ledger, id) {
 				if p.To == id {

@@ -29,21 +29,21 @@ func (r *ring) makeSole(b *bank) *computer {
 
 // finishByHand returns the code of the error with which a computer refuses a manual step, or "".
 func (c *computer) finishByHand(t *testing.T, payment record.ID, returns bool) string {
-	process := api.Process{ReadNetwork: func(ctx context.Context, _ string, _ record.ID, read func(*desk.Desk)) error {
+	process := api.Process{ReadNetwork: func(ctx context.Context, _ string, _ record.ID, read func(*desk.View)) error {
 		return c.hub.Read(ctx, read)
 	}}
-	w := wish.FinishNetworkPayment{Payment: payment.String(), Return: returns}
-	if _, err := api.Direct(api.New(c.home.Node, words.English, process)).Do(t.Context(), w); err != nil {
+	cmd := wish.FinishNetworkPayment{Payment: payment.String(), Return: returns}
+	if _, err := api.Direct(api.New(c.home.Node, words.English, process)).Do(t.Context(), cmd); err != nil {
 		return api.AsError(err).Code
 	}
 	return ""
 }
 
-func (r *ring) wantNews(code string, houses ...*house) {
+func (r *ring) wantNotifications(code string, houses ...*house) {
 	r.t.Helper()
 	for _, h := range houses {
-		all := nodetest.Ask(h, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all })
-		if !slices.ContainsFunc(all, func(n desk.News) bool { return n.What.Code == code }) {
+		all := nodetest.Ask(h, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all })
+		if !slices.ContainsFunc(all, func(n desk.Notification) bool { return n.What.Code == code }) {
 			r.t.Errorf("%s lacks the notification %s", h.Name, code)
 		}
 	}
@@ -59,27 +59,27 @@ func TestSoleCoordinatorIsPaidAndRefunded(t *testing.T) {
 		t.Helper()
 		r.settle()
 		r.wantTask(task, dan, eve)
-		w := wish.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String(), Decline: decline}
-		hill.officer.Refuses(w, "outside/not-approver")
-		dan.Does(w)
+		cmd := wish.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String(), Decline: decline}
+		hill.officer.Refuses(cmd, "outside/not-approver")
+		dan.Does(cmd)
 		r.settle()
 	}
 	paid := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "2"})
 	answer("task/network-request", false)
 	r.wantEnd(valley, paid, "")
-	r.wantNews("news/network-approved", eve)
-	r.wantNews("news/network", hill.officer)
+	r.wantNotifications("news/network-approved", eve)
+	r.wantNotifications("news/network", hill.officer)
 
 	lost := hill.officer.Does(wish.Pay{Who: valley.address("Nobody"), Amount: "1"})
 	r.settle()
-	r.wantNews("news/network-bounced", hill.officer)
+	r.wantNotifications("news/network-bounced", hill.officer)
 	answer("task/network-refund", false)
 	r.wantEnd(hill, lost, network.NoAddress)
 
 	doubted := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "3"})
 	answer("task/network-request", true)
 	r.wantEnd(valley, doubted, network.Closed)
-	r.wantNews("news/network-declined", hill.officer)
+	r.wantNotifications("news/network-declined", hill.officer)
 	r.wantBalance(hill, "Olga", 200)
 	r.wantBalance(valley, "Olga", -200)
 	r.checkMirrors()
@@ -92,7 +92,7 @@ func TestApprovalAboveTheMaximumBalanceIsReported(t *testing.T) {
 	r.makeSole(hill)
 	hill.pass(wish.OpenProposal{Title: "Maximum balance", Effects: []string{"bylaw:max-balance/hour=3"}})
 	dan := hill.delegates[0].home
-	approve := func(amount string) (paid record.ID, warning *api.Said) {
+	approve := func(amount string) (paid record.ID, warning *api.Localized) {
 		t.Helper()
 		paid = valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: amount})
 		r.settle()
@@ -112,7 +112,7 @@ func TestApprovalAboveTheMaximumBalanceIsReported(t *testing.T) {
 	}
 	t.Log(warning.Text)
 	r.wantEnd(valley, paid, network.OverLimit)
-	r.wantNews("outside/not-credited", hill.officer, dan)
+	r.wantNotifications("outside/not-credited", hill.officer, dan)
 	r.wantBalance(hill, "Olga", 200)
 }
 
@@ -171,9 +171,9 @@ func TestEachPaymentEndsOnceWithASoleCoordinator(t *testing.T) {
 	answers, manual := 0, map[string]int{}
 	answer := func(h *house, odds int) {
 		for _, request := range networkOf(t, h).Requests {
-			w := wish.AnswerNetworkRequest{Request: request.ID.String(), Decline: !request.Refund && dice.IntN(4) == 0}
+			cmd := wish.AnswerNetworkRequest{Request: request.ID.String(), Decline: !request.Refund && dice.IntN(4) == 0}
 			if dice.IntN(odds) == 0 {
-				h.Does(w)
+				h.Does(cmd)
 				answers++
 			}
 		}
@@ -213,7 +213,7 @@ func TestEachPaymentEndsOnceWithASoleCoordinator(t *testing.T) {
 	}
 	want := [2]map[string]int64{{}, {}}
 	for _, p := range sent {
-		step, _ := r.banks[p.from].officer.See().State.Minuted.Network.Steps.Get(p.id)
+		step, _ := r.banks[p.from].officer.See().State.Committed.Network.Steps.Get(p.id)
 		if step.Refusal == "" {
 			want[p.from]["Olga"] -= p.n
 			want[1-p.from][p.payee] += p.n
@@ -238,7 +238,7 @@ func TestDelegateIsToldOfAChangedVote(t *testing.T) {
 	r.exchange()
 	dan.Votes(id, "yes")
 	r.exchange()
-	if got := ask(t, eve, api.ProposalR, api.IDQ{ID: id.String()}).Cautions; len(got) != 1 {
+	if got := ask(t, eve, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions; len(got) != 1 {
 		t.Errorf("before voting, Eve is told %v", got)
 	}
 	made, err := client(eve).Do(t.Context(), wish.Vote{Proposal: id.String(), Option: "no"})
@@ -247,5 +247,5 @@ func TestDelegateIsToldOfAChangedVote(t *testing.T) {
 		t.Errorf("after voting, Eve is told %v", made.Warnings)
 	}
 	r.exchange()
-	r.wantNews("news/network-vote", dan)
+	r.wantNotifications("news/network-vote", dan)
 }

@@ -105,7 +105,7 @@ func TestEachPaymentEndsOnce(t *testing.T) {
 		if t.Log("lost races:", lost); lost[network.KindOnce] == 0 || lost[network.KindFinish] == 0 {
 			t.Error("some step was never signed twice")
 		}
-		for _, shown := range nodetest.Ask(h, func(d *desk.Desk) []desk.Trouble { all, _ := d.Troubles(); return all }) {
+		for _, shown := range nodetest.Ask(h, func(v *desk.View) []desk.Trouble { all, _ := v.Troubles(); return all }) {
 			if shown.Harmless && shown.Reason.Code == network.Done {
 				t.Errorf("%s sees a lost race as a problem", h.Name)
 			}
@@ -197,7 +197,7 @@ func TestCopyRenewedTwiceIsNoConflict(t *testing.T) {
 		time.Sleep(2 * time.Millisecond)
 	}
 	r.settle()
-	if all := ask(t, hill.seat, api.StatusR, api.StatusQ{}).TasksOf(desk.TaskSettle); len(all) > 0 {
+	if all := ask(t, hill.seat, api.StatusRoute, api.StatusRequest{}).TasksOf(desk.TaskSettle); len(all) > 0 {
 		t.Errorf("Hill is asked to choose between %v", all[0].Listing.Apart)
 	}
 }

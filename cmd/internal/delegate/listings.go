@@ -60,21 +60,21 @@ func (m *mirror) update(p *pass, from, to side) bool {
 		m.posted = map[record.ID]int{}
 		m.done[0] = listingsKey{hour: key[0].hour}
 	}
-	var all []wish.Statement
+	var all []wish.Unsigned
 	posted := map[record.ID]bool{}
 	for id, v := range p.versions(from, to) {
-		statements, post, behind := v.plan(to, from.State.Records)
+		records, post, behind := v.plan(to, from.State.Records)
 		alreadyPosted := post != nil && m.posted[id] == post.AsOf
 		if alreadyPosted || behind {
 			key = waiting
 		} else if post != nil {
 			if ops, err := post.Draft().Create(); err == nil { // else no honest program wrote the original
 				body := document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
-				all = append(all, wish.Statement{Kind: document.KindCreate, Body: body})
+				all = append(all, wish.Unsigned{Kind: document.KindCreate, Body: body})
 				posted[id] = true
 			}
 		}
-		all = append(all, statements...)
+		all = append(all, records...)
 		if len(all) >= maxBatch {
 			break
 		}
@@ -159,7 +159,7 @@ func sharedFields(l listing.Listing) listing.Listing {
 
 // plan returns the erasures and renewals that a version needs, and a copy to post or nil. asOf is the number of
 // records on the other side. It also reports whether it leaves the version to someone who had more.
-func (v version) plan(on side, asOf int) (all []wish.Statement, post *outside.Copy, behind bool) {
+func (v version) plan(on side, asOf int) (all []wish.Unsigned, post *outside.Copy, behind bool) {
 	own := func(c outside.Copy) bool { return desk.OwnerOf(on.State, c.Listing) == on.Me.ID }
 	var best outside.Copy
 	othersShow := false
@@ -188,13 +188,13 @@ func (v version) plan(on side, asOf int) (all []wish.Statement, post *outside.Co
 	case shown && !v.outlasts(best):
 	case shown && best.Owner == on.State.People.OwnerOf(on.Device):
 		renew := document.Edit{Doc: best.ID, Ops: []document.Op{document.PutInt("expires", v.wanted.Expires)}}
-		all = append(all, wish.Statement{Kind: document.KindEdit, Body: renew.Encode()})
+		all = append(all, wish.Unsigned{Kind: document.KindEdit, Body: renew.Encode()})
 	case !shown || time.UnixMilli(best.Expires).Sub(on.Now) < copiesLast/3: // its owner has had time to renew it
 		post = v.wanted
 	}
 	for _, c := range v.copies {
 		if c.ID != best.ID && own(c) {
-			all = append(all, wish.Statement{Kind: coop.KindErase, Body: record.Marshal(coop.EraseBody{Doc: c.ID})})
+			all = append(all, wish.Unsigned{Kind: coop.KindErase, Body: record.Marshal(coop.EraseBody{Doc: c.ID})})
 		}
 	}
 	return all, post, behind

@@ -58,14 +58,14 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	slip := wish.Slip{Day: time.Now().Format(time.DateOnly), From: cake.For, Amount: "6", Note: moor.mark}
 	for _, slip.To = range []string{hill.address("Dan"), valley.address("Pia")} { // beyond the offline limit together
 		sheet := wish.EnterSlips{Slips: []wish.Slip{slip}}
-		if got := ask(t, moor.officer, api.SlipsPreviewR, sheet).Slips[0].To.Name; got != slip.To {
+		if got := ask(t, moor.officer, api.SlipsPreviewRoute, sheet).Slips[0].To.Name; got != slip.To {
 			t.Errorf("the review names %q, want %q", got, slip.To)
 		}
 		moor.officer.Does(sheet)
 	}
 	r.settle()
 	r.wantMessages(hill.officer, "Valley · Lesson\n\nCall 555")
-	if nodetest.Ask(hill.officer, func(d *desk.Desk) bool { return d.ReplyWarning(d.Correspondents()[0]) == nil }) {
+	if nodetest.Ask(hill.officer, func(v *desk.View) bool { return v.ReplyWarning(v.Correspondents()[0]) == nil }) {
 		t.Error("nothing says that a reply would not reach Valley")
 	}
 	r.wantEnd(valley, lost, network.NoAddress)
@@ -115,7 +115,7 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 // wantExchanges checks a bank's hours exchanged, number of exchanges and number of people in them.
 func (r *ring) wantExchanges(b *bank, want string) {
 	r.t.Helper()
-	c := ask(r.t, b.officer, api.ReportR, api.ReportQ{}).Circulation
+	c := ask(r.t, b.officer, api.ReportRoute, api.ReportRequest{}).Circulation
 	if got := fmt.Sprintln(c.Exchanged, c.Exchanges, c.Participants); got != want+"\n" {
 		r.t.Errorf("%s reports %q, want %q", b.name, got, want)
 	}
@@ -150,7 +150,7 @@ func (r *ring) chargeDues(b *bank) {
 
 func (r *ring) wantListings(b *bank, want ...string) []api.Listing {
 	r.t.Helper()
-	all := ask(r.t, b.officer, api.ListingsR, api.ListingsQ{}).Listings
+	all := ask(r.t, b.officer, api.ListingsRoute, api.ListingsRequest{}).Listings
 	var got []string
 	for _, l := range all {
 		got = append(got, l.Title+" "+l.Party().Name)
@@ -167,9 +167,9 @@ func (r *ring) wantListings(b *bank, want ...string) []api.Listing {
 
 func (r *ring) wantMessages(h *house, want ...string) {
 	r.t.Helper()
-	got := nodetest.Ask(h, func(d *desk.Desk) (texts []string) {
-		for _, m := range d.Messages(record.ID{}) {
-			text, _ := d.Unseal(m.ID)
+	got := nodetest.Ask(h, func(v *desk.View) (texts []string) {
+		for _, m := range v.Messages(record.ID{}) {
+			text, _ := v.Unseal(m.ID)
 			texts = append(texts, text)
 		}
 		return texts
@@ -181,7 +181,7 @@ func (r *ring) wantMessages(h *house, want ...string) {
 
 func (r *ring) wantEnd(b *bank, payment record.ID, want network.Refusal) {
 	r.t.Helper()
-	if step, _ := b.officer.See().State.Minuted.Network.Steps.Get(payment); !step.Finished || step.Refusal != want {
+	if step, _ := b.officer.See().State.Committed.Network.Steps.Get(payment); !step.Finished || step.Refusal != want {
 		r.t.Errorf("the payment is %+v, want it finished with %q", step, want)
 	}
 }
@@ -196,7 +196,7 @@ func (r *ring) checkSecrets() {
 				must(r.t, err)
 				all = append(all, stored.Body...)
 			}
-			dir := h.Home.Dir()
+			dir := h.DataDir.Dir()
 			h.Close()
 			must(r.t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 				if err != nil || !entry.Type().IsRegular() {
@@ -225,7 +225,7 @@ func (r *ring) checkWithHledger() {
 	}
 	balance := func(h *house, account string) float64 {
 		var journal bytes.Buffer
-		_, err := api.Fetch(r.t.Context(), client(h), api.LedgerFileR, api.LedgerFileQ{}, &journal)
+		_, err := api.Fetch(r.t.Context(), client(h), api.LedgerFileRoute, api.LedgerFileRequest{}, &journal)
 		must(r.t, err)
 		c := exec.Command("hledger", "-f", "-", "balance", "--no-total", account)
 		c.Stdin, c.Env = &journal, append(os.Environ(), "LC_ALL=C.UTF-8")

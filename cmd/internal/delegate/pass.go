@@ -16,7 +16,7 @@ import (
 
 // A side is a snapshot of one of the two nodes.
 type side struct {
-	*desk.Desk // only its State and plain fields may be used
+	*desk.View // only its State and plain fields may be used
 	node       *node.Node
 	account    ledger.AccountKey // the outside account, or the co-op's in the network
 	scale      uint32
@@ -25,7 +25,7 @@ type side struct {
 
 // snapshot reads a node's side. It fails if the node is broken, or has not joined.
 func snapshot(ctx context.Context, n *node.Node) (s side, err error) {
-	err = n.Read(ctx, func(d *desk.Desk) { s = side{Desk: d, node: n, current: d.State != nil && d.Reachable()} })
+	err = n.Read(ctx, func(v *desk.View) { s = side{View: v, node: n, current: v.State != nil && v.Reachable()} })
 	switch {
 	case err != nil:
 	case s.Broken != nil:
@@ -57,7 +57,7 @@ func (c *Carrier) begin(ctx context.Context) (p *pass, err error) {
 	if p.hub, err = snapshot(ctx, c.hub); err != nil {
 		return nil, err
 	}
-	p.link, _ = p.home.State.Minuted.Network.Link()
+	p.link, _ = p.home.State.Committed.Network.Link()
 	if p.hub.Me.ID != p.link.Terms.ID || !p.hub.State.People.IsNetwork() {
 		return nil, reason.New("outside/not-here")
 	}
@@ -67,7 +67,7 @@ func (c *Carrier) begin(ctx context.Context) (p *pass, err error) {
 	p.home.scale = uint32(here.Scale)
 	p.hub.account = ledger.AccountKey{Unit: there.Code, Owner: p.hub.Me.ID}
 	p.hub.scale = uint32(there.Scale)
-	p.unitErr = outside.CheckUnit(p.home.State.Minuted, there.Code)
+	p.unitErr = outside.CheckUnit(p.home.State.Committed, there.Code)
 	return p, nil
 }
 
@@ -86,19 +86,19 @@ func (p *pass) do(on side, c wish.Upkeep) error {
 	return err
 }
 
-func (p *pass) write(on side, all ...wish.Statement) error {
-	return p.do(on, func(*wish.Author) ([]wish.Statement, error) { return all, nil })
+func (p *pass) write(on side, all ...wish.Unsigned) error {
+	return p.do(on, func(*wish.Author) ([]wish.Unsigned, error) { return all, nil })
 }
 
 func (p *pass) sign(on side, kind string, body any) error {
-	return p.write(on, wish.Statement{Kind: kind, Body: record.MarshalFields(body)})
+	return p.write(on, wish.Unsigned{Kind: kind, Body: record.MarshalFields(body)})
 }
 
 // isTied reports whether the membership in the network is confirmed to belong to this co-op. If it belongs to none
 // yet, a delegate claims it.
 func (p *pass) isTied() bool {
 	own := network.Home{Coop: ledger.PartyOf(network.KindHome, p.home.State.People.Coop), Scale: p.home.scale}
-	home, claimed := p.hub.State.Minuted.Network.Homes.Get(p.hub.Me.ID)
+	home, claimed := p.hub.State.Committed.Network.Homes.Get(p.hub.Me.ID)
 	if claimed && home.Coop != own.Coop {
 		p.err = reason.New("outside/other-home")
 	} else if p.isDelegate() && !p.hub.State.Network.Homes.Has(p.hub.Me.ID) {

@@ -13,7 +13,7 @@ import (
 // open iterates over the confirmed steps to the side's account that are not confirmed as finished.
 func (s side) open() iter.Seq[ledger.Payment] {
 	return func(yield func(ledger.Payment) bool) {
-		for p := range s.State.Minuted.Network.Open(s.State.Minuted.Ledger, s.account.Owner) {
+		for p := range s.State.Committed.Network.Open(s.State.Committed.Ledger, s.account.Owner) {
 			if p.To == s.account.Owner && !yield(p) {
 				return
 			}
@@ -22,7 +22,7 @@ func (s side) open() iter.Seq[ledger.Payment] {
 }
 
 func (s side) step(id record.ID) network.Step {
-	step, _ := s.State.Minuted.Network.Steps.Get(id)
+	step, _ := s.State.Committed.Network.Steps.Get(id)
 	return step
 }
 
@@ -36,7 +36,7 @@ func (s side) nextKey(p ledger.Payment) record.ID {
 
 // fate returns what is confirmed of the step that the side's account pays under a key. A refused one is finished.
 func (s side) fate(key record.ID) (_ network.Step, taken bool) {
-	o, taken := s.State.Minuted.Network.Outcomes.Get(network.Key(s.account.Owner, key))
+	o, taken := s.State.Committed.Network.Outcomes.Get(network.Key(s.account.Owner, key))
 	if o.Refusal != "" {
 		return network.Step{Finished: true, Refusal: o.Refusal}, true
 	}
@@ -70,7 +70,7 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			if !exact {
 				b.Refusal = network.NoFit
 			}
-			givenBack := from.State.Minuted.Ledger.Unreturned(paid) < paid.Amount // by a decision
+			givenBack := from.State.Committed.Ledger.Unreturned(paid) < paid.Amount // by a decision
 			if givenBack || p.isRefundRequested(paid) || p.unitErr != nil {
 				b.Refusal = network.Closed
 			}
@@ -104,7 +104,8 @@ func plausibleDay(day int64, on side) int64 {
 
 // secondStep returns the payee and the address for the step that follows first, or a refusal.
 func (p *pass) secondStep(first ledger.Payment) network.OnceBody {
-	peers := append(outside.Peers(p.hub.State.Minuted), outside.Peers(p.home.State.Minuted)...) // another may be ahead
+	// another may be ahead
+	peers := append(outside.Peers(p.hub.State.Committed), outside.Peers(p.home.State.Committed)...)
 	peer, known := peers.Find(outside.Address(first.For))
 	if !known || peer.ID == p.hub.Me.ID {
 		return network.OnceBody{Refusal: network.NoAddress}

@@ -22,7 +22,7 @@ func (p *pass) relayQuestions(done map[record.ID]bool) {
 	}
 	for _, m := range p.unseal(p.home, done, approved) {
 		text := strings.TrimPrefix(m.text, outside.Approved)
-		peers := outside.Peers(p.hub.State.Minuted)
+		peers := outside.Peers(p.hub.State.Committed)
 		if at, _, err := peers.ReadQuestion(text); err == nil {
 			peer, _ := peers.Find(at)
 			done[m.ID] = p.send(p.hub, peer.ID, outside.Relayed(p.hub.Me.ID, m.About), text)
@@ -34,7 +34,7 @@ func (p *pass) relayQuestions(done map[record.ID]bool) {
 		return m.To == p.hub.Me.ID && m.About != record.ID{} && p.hub.Now.Sub(m.Time).Abs() >= turn
 	}
 	for _, m := range p.unseal(p.hub, done, received) {
-		at, text, err := outside.Peers(p.hub.State.Minuted).ReadQuestion(m.text)
+		at, text, err := outside.Peers(p.hub.State.Committed).ReadQuestion(m.text)
 		owner, known := outside.Owner(&p.home.State.Acts, at.Code())
 		if err != nil || !known { // it can never be delivered
 			done[m.ID] = true
@@ -55,17 +55,17 @@ func (p *pass) unseal(on side, done map[record.ID]bool, wanted func(*desk.Messag
 	if on.State.Sealed.Len() == 0 {
 		return nil
 	}
-	_ = on.node.Read(p.ctx, func(d *desk.Desk) { // the next pass reports a node that has stopped
+	_ = on.node.Read(p.ctx, func(v *desk.View) { // the next pass reports a node that has stopped
 		from := map[record.ID]int{}
-		for _, m := range d.Messages(record.ID{}) {
-			if d.Now.Sub(m.Time).Abs() > outside.QuestionsLast || !wanted(m) {
+		for _, m := range v.Messages(record.ID{}) {
+			if v.Now.Sub(m.Time).Abs() > outside.QuestionsLast || !wanted(m) {
 				continue
 			}
 			from[m.From]++
 			if from[m.From] > maxBatch || done[m.ID] {
 				continue
 			}
-			if text, err := d.Unseal(m.ID); err == nil {
+			if text, err := v.Unseal(m.ID); err == nil {
 				all = append(all, message{*m, text})
 			}
 		}
@@ -76,7 +76,7 @@ func (p *pass) unseal(on side, done map[record.ID]bool, wanted func(*desk.Messag
 // send writes a private message, unless there is one about the same ID or nobody could read it. It reports whether
 // that is settled.
 func (p *pass) send(on side, to, about record.ID, text string) bool {
-	err := p.do(on, func(a *wish.Author) ([]wish.Statement, error) {
+	err := p.do(on, func(a *wish.Author) ([]wish.Unsigned, error) {
 		for _, t := range a.State.Sealed.All() {
 			if t.Header.About == about {
 				return nil, nil
@@ -89,7 +89,7 @@ func (p *pass) send(on side, to, about record.ID, text string) bool {
 		body, err := seal.Text(a.Coop, a.Device, sealed.Address{
 			Purpose: sealed.Message, To: to, About: about, People: readers, Roles: a.MessageRoles(to, nil),
 		}, text)
-		return []wish.Statement{{Kind: document.KindCreate, Body: body}}, err
+		return []wish.Unsigned{{Kind: document.KindCreate, Body: body}}, err
 	})
 	return err == nil
 }

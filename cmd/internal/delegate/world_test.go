@@ -106,8 +106,8 @@ func (r *ring) addDevice(b *bank, name string) *house {
 }
 
 // pass has the voters support a proposal until it has passed.
-func pass(w wish.Wish, voters ...*house) {
-	id := voters[0].Does(w)
+func pass(cmd wish.Command, voters ...*house) {
+	id := voters[0].Does(cmd)
 	for _, h := range voters {
 		if nodetest.AwaitSame(voters...); h.See().State.Proposals.Undecided.Has(id) {
 			h.Votes(id, "yes")
@@ -116,7 +116,7 @@ func pass(w wish.Wish, voters ...*house) {
 	nodetest.AwaitSame(voters...)
 }
 
-func (b *bank) pass(w wish.Wish) { pass(w, b.homes()...) }
+func (b *bank) pass(cmd wish.Command) { pass(cmd, b.homes()...) }
 
 func (b *bank) homes() []*house { return []*house{b.officer, b.delegates[0].home, b.delegates[1].home} }
 func (b *bank) hubs() []*house  { return []*house{b.seat, b.delegates[0].hub, b.delegates[1].hub} }
@@ -125,12 +125,14 @@ func client(h *house) *api.Client { return api.Direct(api.New(h.Node, words.Engl
 
 func ask[Q, A any](t testing.TB, h *house, r api.Route[Q, A], q Q) A {
 	t.Helper()
-	a, err := api.Ask(t.Context(), client(h), r, q)
+	a, err := api.Call(t.Context(), client(h), r, q)
 	must(t, err)
 	return a
 }
 
-func networkOf(t testing.TB, h *house) api.NetworkA { return ask(t, h, api.NetworkR, api.WhoQ{}) }
+func networkOf(t testing.TB, h *house) api.NetworkResponse {
+	return ask(t, h, api.NetworkRoute, api.WhoRequest{})
+}
 
 // person returns the ID of someone in the bank, by their first name.
 func (b *bank) person(first string) record.ID {
@@ -147,7 +149,7 @@ func (b *bank) link() network.Link {
 
 // hundredths returns a confirmed balance.
 func hundredths(h *house, owner record.ID) int64 {
-	s := h.See().State.Minuted
+	s := h.See().State.Committed
 	balance := s.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: owner}).Balance
 	n, _ := outside.Rescale(balance, uint32(s.People.Units[0].Scale), 2)
 	return n
@@ -159,8 +161,8 @@ func (r *ring) drive(from, to *house) {
 		return
 	}
 	var file bytes.Buffer
-	must(r.t, from.Courier().Write(r.t.Context(), &file, filesync.Order{Readers: [][]record.ID{{}}}, func(int) {}))
-	_, err := to.Courier().Read(r.t.Context(), &file, "", false)
+	must(r.t, from.FileSyncer().Write(r.t.Context(), &file, filesync.Order{Readers: [][]record.ID{{}}}, func(int) {}))
+	_, err := to.FileSyncer().Read(r.t.Context(), &file, "", false)
 	must(r.t, err)
 }
 
@@ -265,16 +267,16 @@ func (r *ring) wantTask(code string, houses ...*house) {
 		has := func(l desk.TaskList) bool {
 			return slices.ContainsFunc(l.Tasks, func(t desk.Task) bool { return t.What.Code == code })
 		}
-		if !slices.ContainsFunc(nodetest.Ask(h, (*desk.Desk).Tasks), has) {
+		if !slices.ContainsFunc(nodetest.Ask(h, (*desk.View).Tasks), has) {
 			r.t.Errorf("%s lacks the task %s", h.Name, code)
 		}
 	}
 }
 
 // signed is a command that signs whatever the rules allow, as a changed program would.
-type signed []wish.Statement
+type signed []wish.Unsigned
 
-func (s signed) Statements(*wish.Author) ([]wish.Statement, error) { return s, nil }
+func (s signed) Records(*wish.Author) ([]wish.Unsigned, error) { return s, nil }
 
 func act(kind string, body any) signed { return signed{{Kind: kind, Body: record.MarshalFields(body)}} }
 

@@ -39,7 +39,7 @@ func (i *Instance) CarryOnline() ([]successor.Item, error) {
 		if err != nil {
 			return nil, err
 		}
-		peers, err := api.Ask(i.ctx, i.Client(), api.SyncR, api.SyncQ{})
+		peers, err := api.Call(i.ctx, i.Client(), api.SyncRoute, api.SyncRequest{})
 		settled := peers.Equal == peers.Peers && !slices.ContainsFunc(left, isImminent)
 		if err != nil || settled || time.Now().After(end) {
 			return left, err

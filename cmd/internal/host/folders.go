@@ -63,21 +63,21 @@ func IsRunning(dir string) bool {
 
 // A Filler creates a co-op in a data folder, or prepares the folder to join one.
 // It returns the recovery phrase if it created one.
-type Filler func(*keys.Home, *store.Store) (words string, err error)
+type Filler func(*keys.DataDir, *store.Store) (words string, err error)
 
 // Fill calls fill with the folder's store. It refuses a folder that has records
 // but has lost its secrets, because they may still be restored.
-func Fill(home *keys.Home, fill Filler) (words string, err error) {
-	s, err := store.Open(home.StoreDir())
+func Fill(dataDir *keys.DataDir, fill Filler) (words string, err error) {
+	s, err := store.Open(dataDir.StoreDir())
 	if err != nil {
 		return "", err
 	}
 	defer s.Close()
-	if home.Refilling() || (home.Empty() && s.Count() > 0) {
-		return "", keys.Missing(filepath.Dir(home.StoreDir()))
+	if dataDir.Refilling() || (dataDir.Empty() && s.Count() > 0) {
+		return "", keys.Missing(filepath.Dir(dataDir.StoreDir()))
 	}
-	if words, err = fill(home, s); err == nil {
-		_ = keys.MarkRulesChecked(home.Dir()) // no older program has used it; without the mark, it is only checked
+	if words, err = fill(dataDir, s); err == nil {
+		_ = keys.MarkRulesChecked(dataDir.Dir()) // no older program has used it; without the mark, it is only checked
 	}
 	return words, err
 }
@@ -89,12 +89,12 @@ func AppendTo(s *store.Store) func(*record.Record) error {
 
 // founder returns the Filler that creates a co-op.
 func (h *Host) founder(in start.FoundAs) Filler {
-	return func(home *keys.Home, s *store.Store) (string, error) {
-		return start.Found(home, AppendTo(s), in, h.Now())
+	return func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+		return start.Found(dataDir, AppendTo(s), in, h.Now())
 	}
 }
 
 // joiner returns the Filler that prepares to join a co-op.
 func (h *Host) joiner(in start.JoinAs) Filler {
-	return func(home *keys.Home, _ *store.Store) (string, error) { return start.Join(home, in, h.Now()) }
+	return func(dataDir *keys.DataDir, _ *store.Store) (string, error) { return start.Join(dataDir, in, h.Now()) }
 }

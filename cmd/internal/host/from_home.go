@@ -31,7 +31,7 @@ func (n Network) chooseFromHome(ctx context.Context, to *node.Node) error {
 	choice := reach.Choice{Home: n.FromHome, FirstNodes: n.DHT}
 	if n.FromHome != nil {
 		choice.On = *n.FromHome
-	} else if err := to.Read(ctx, func(d *desk.Desk) { choice.On = d.FromHome().On }); err != nil {
+	} else if err := to.Read(ctx, func(v *desk.View) { choice.On = v.FromHome().On }); err != nil {
 		return err
 	}
 	return to.SetFromHome(ctx, choice)

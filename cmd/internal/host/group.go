@@ -59,12 +59,12 @@ func (g *Group) Start(dir string, network Network, unlock Unlocker) (*Instance, 
 	return g.start(g.ctx, dir, network, unlock, g.serveUI)
 }
 
-func (g *Group) serveUI(home *keys.Home) (*webUI, error) {
-	dir, err := filepath.Abs(home.Dir())
+func (g *Group) serveUI(dataDir *keys.DataDir) (*webUI, error) {
+	dir, err := filepath.Abs(dataDir.Dir())
 	if err != nil {
 		return nil, err
 	}
-	return g.host.serveUI(home, computer{group: g, dir: dir})
+	return g.host.serveUI(dataDir, computer{group: g, dir: dir})
 }
 
 // Open returns a link into the web UI of a data folder. If no process runs the
@@ -117,7 +117,7 @@ func (g *Group) Open(ctx context.Context, dir, passphrase string) (string, error
 
 // openRunning returns a link into the web UI of the process that runs a data folder.
 func (g *Group) openRunning(ctx context.Context, dir string) (string, error) {
-	out, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.OpenR, api.OpenQ{})
+	out, err := api.Call(ctx, api.Dial(keys.Socket(dir)), api.OpenRoute, api.OpenRequest{})
 	g.NoteOpenError(dir, err)
 	return out.Address, err
 }

@@ -104,10 +104,10 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 		return nil, nil, err
 	}
 	process := api.Process{
-		Remove: func() { h.removeOnClose(f.home) }, SyncNetwork: h.networkSync(f, unlock),
+		Remove: func() { h.removeOnClose(f.dataDir) }, SyncNetwork: h.networkSync(f, unlock),
 		ReadNetwork: h.networkReader(f, unlock),
 		Examine: func(context.Context) *reason.Reason {
-			return cmp.Or(p2p.Taken(allInterfaces(f.home.Secrets().Port)), reason.New("network/off"))
+			return cmp.Or(p2p.Taken(allInterfaces(f.dataDir.Secrets().Port)), reason.New("network/off"))
 		},
 	}
 	return api.Direct(f.bridge.Handler(api.New(f.node, words.English, process))), f.close, nil
@@ -141,32 +141,32 @@ func awaitLock(ctx context.Context, dir string, open func() error) error {
 
 // OpenKeys locks a data folder and opens its keys, without starting a node. It
 // creates the folder if necessary.
-func OpenKeys(ctx context.Context, dir string, unlock Unlocker) (home *keys.Home, err error) {
+func OpenKeys(ctx context.Context, dir string, unlock Unlocker) (dataDir *keys.DataDir, err error) {
 	err = awaitLock(ctx, dir, func() error {
-		home, err = tryOpenKeys(dir, unlock)
+		dataDir, err = tryOpenKeys(dir, unlock)
 		return err
 	})
-	return home, err
+	return dataDir, err
 }
 
-func tryOpenKeys(dir string, unlock Unlocker) (*keys.Home, error) {
-	home, err := keys.Open(dir)
+func tryOpenKeys(dir string, unlock Unlocker) (*keys.DataDir, error) {
+	dataDir, err := keys.Open(dir)
 	if unlock == nil || !reason.Is(err, keys.Locked) {
-		return home, err
+		return dataDir, err
 	}
 	err = unlock(func(passphrase string) (err error) {
-		home, err = keys.OpenWith(dir, passphrase)
+		dataDir, err = keys.OpenWith(dir, passphrase)
 		return err
 	})
-	return home, err
+	return dataDir, err
 }
 
 // A folder is an open data folder with its node.
 type folder struct {
-	home   *keys.Home
-	store  *store.Store
-	node   *node.Node
-	bridge *automerge.Bridge
+	dataDir *keys.DataDir
+	store   *store.Store
+	node    *node.Node
+	bridge  *automerge.Bridge
 
 	observer Observer // told if the disk is full when the store closes
 }
@@ -182,10 +182,10 @@ func (f folder) close() {
 	}
 	if f.store != nil {
 		if err := f.store.Close(); reason.Is(err, store.Full) {
-			f.observer.Failed(f.home.Dir(), reason.New("store/closed-full", f.home.Dir()))
+			f.observer.Failed(f.dataDir.Dir(), reason.New("store/closed-full", f.dataDir.Dir()))
 		}
 	}
-	f.home.Close()
+	f.dataDir.Close()
 }
 
 // open opens a data folder for writing.
@@ -208,7 +208,7 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	}
 	f.observer = h.Observer
 	stop := h.reportSlowKeyring(dir)
-	f.home, err = tryOpenKeys(dir, unlock)
+	f.dataDir, err = tryOpenKeys(dir, unlock)
 	stop()
 	if err != nil {
 		return f, err
@@ -219,37 +219,37 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 			f = folder{}
 		}
 	}()
-	if f.home.Empty() {
-		return f, explainEmpty(dir, f.home)
+	if f.dataDir.Empty() {
+		return f, explainEmpty(dir, f.dataDir)
 	}
 	if allowReadOnly {
-		f.store, err = h.OpenStore(f.home)
+		f.store, err = h.OpenStore(f.dataDir)
 	} else {
 		h.sayWhatStops(dir)
-		f.store, err = store.Open(f.home.StoreDir())
+		f.store, err = store.Open(f.dataDir.StoreDir())
 	}
 	if err != nil {
 		return f, err
 	}
 	cfg := node.Config{
-		Home: f.home, Store: f.store, Now: h.Now, Log: h.Log, Agent: h.Agent, Automerge: h.Automerge,
+		DataDir: f.dataDir, Store: f.store, Now: h.Now, Log: h.Log, Agent: h.Agent, Automerge: h.Automerge,
 		StagedMost: h.MaxStagedBytes, PhotosMost: h.MaxPhotoBytes, Unlisted: h.Unlisted, Reading: h.Observer.Replaying,
 	}
 	rand.Read(cfg.Seed[:]) // never fails
 	if f.node, err = openNode(cfg); err == nil {
 		f.bridge = automerge.New(automerge.Config{
-			Node: f.node, Dir: f.home.AutomergeDir(), Engine: h.Engine, Now: h.Now, Log: h.Log,
+			Node: f.node, Dir: f.dataDir.AutomergeDir(), Engine: h.Engine, Now: h.Now, Log: h.Log,
 		})
 	}
 	return f, err
 }
 
 // OpenStore opens a folder's store, for reading only if the disk is full or read-only.
-func (h *Host) OpenStore(home *keys.Home) (*store.Store, error) {
-	h.sayWhatStops(home.Dir())
-	s, err := store.Open(home.StoreDir())
+func (h *Host) OpenStore(dataDir *keys.DataDir) (*store.Store, error) {
+	h.sayWhatStops(dataDir.Dir())
+	s, err := store.Open(dataDir.StoreDir())
 	if reason.Is(err, store.Full) || reason.Is(err, store.ReadOnly) {
-		if s, err = store.OpenFixed(home.StoreDir(), err); err == nil {
+		if s, err = store.OpenFixed(dataDir.StoreDir(), err); err == nil {
 			h.Observer.ReadOnly(s.Fixed())
 		}
 	}
@@ -257,14 +257,14 @@ func (h *Host) OpenStore(home *keys.Home) (*store.Store, error) {
 }
 
 // explainEmpty tells a folder that never had a co-op from one that lost its secrets.
-func explainEmpty(dir string, home *keys.Home) error {
-	if home.Refilling() {
+func explainEmpty(dir string, dataDir *keys.DataDir) error {
+	if dataDir.Refilling() {
 		return keys.Missing(dir)
 	}
-	if _, err := os.Stat(home.StoreDir()); err != nil {
+	if _, err := os.Stat(dataDir.StoreDir()); err != nil {
 		return reason.New(NoCoop, dir)
 	}
-	s, err := store.Open(home.StoreDir())
+	s, err := store.Open(dataDir.StoreDir())
 	if err != nil {
 		return err
 	}
@@ -277,13 +277,13 @@ func explainEmpty(dir string, home *keys.Home) error {
 
 // removeOnClose has a data folder deleted when its node has stopped, and
 // uninstalls its login service.
-func (h *Host) removeOnClose(home *keys.Home) {
-	home.RemoveOnClose()
-	s, err := h.Session.Service(home.Dir())
+func (h *Host) removeOnClose(dataDir *keys.DataDir) {
+	dataDir.RemoveOnClose()
+	s, err := h.Session.Service(dataDir.Dir())
 	if err == nil && s.Installed() {
 		err = s.Remove(context.Background(), false) // not stopped, because it may be this very process
 	}
 	if err != nil {
-		h.Log.Warn("the login service was not removed", "home", home.Dir(), "error", err)
+		h.Log.Warn("the login service was not removed", "home", dataDir.Dir(), "error", err)
 	}
 }

@@ -65,10 +65,10 @@ func found(t *testing.T, h *Host, name string) (dir string) {
 	t.Helper()
 	dir, err := h.FreeDir()
 	must(t, err)
-	home, err := OpenKeys(t.Context(), dir, nil)
+	dataDir, err := OpenKeys(t.Context(), dir, nil)
 	must(t, err)
-	defer home.Close()
-	_, err = Fill(home, h.founder(start.FoundAs{Name: name, As: "Ana", Device: "laptop"}))
+	defer dataDir.Close()
+	_, err = Fill(dataDir, h.founder(start.FoundAs{Name: name, As: "Ana", Device: "laptop"}))
 	must(t, err)
 	return dir
 }
@@ -85,7 +85,7 @@ func statusOf(t *testing.T, h *Host, dir string) api.Status {
 	c, done, err := h.Connect(t.Context(), dir, nil)
 	must(t, err)
 	defer done()
-	s, err := api.Ask(t.Context(), c, api.StatusR, api.StatusQ{})
+	s, err := api.Call(t.Context(), c, api.StatusRoute, api.StatusRequest{})
 	must(t, err)
 	return s
 }
@@ -142,10 +142,10 @@ func TestFolderWithoutSecretsIsNotEmpty(t *testing.T) {
 	missing := reason.Of(keys.Missing(dir)).Code
 	_, _, err = h.Connect(t.Context(), dir, nil)
 	wantCode(t, err, missing)
-	home, err := OpenKeys(t.Context(), dir, nil)
+	dataDir, err := OpenKeys(t.Context(), dir, nil)
 	if err == nil {
-		defer home.Close()
-		_, err = Fill(home, h.founder(start.FoundAs{Name: "Elm", As: "Bo"}))
+		defer dataDir.Close()
+		_, err = Fill(dataDir, h.founder(start.FoundAs{Name: "Elm", As: "Bo"}))
 	}
 	wantCode(t, err, missing)
 }
@@ -171,7 +171,7 @@ func TestMovedFolderLosesNothing(t *testing.T) {
 	pay(t, i.Client())
 	must(t, os.Rename(dir, dir+"-moved"))
 	time.Sleep(100 * time.Millisecond) // the store checks its place at most this often
-	s, err := api.Ask(t.Context(), i.Client(), api.StatusR, api.StatusQ{})
+	s, err := api.Call(t.Context(), i.Client(), api.StatusRoute, api.StatusRequest{})
 	if must(t, err); s.Broken == nil || s.Broken.Code != "store/moved" {
 		t.Errorf("the status says %+v, want store/moved", s.Broken)
 	}

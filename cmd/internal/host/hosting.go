@@ -49,7 +49,7 @@ func (i *Instance) startPublic() (err error) {
 	if i.hosting.Name == "" {
 		return nil
 	}
-	if i.Public, err = hosting.Listen(i.home.Dir(), i.hosting); err != nil {
+	if i.Public, err = hosting.Listen(i.dataDir.Dir(), i.hosting); err != nil {
 		return err
 	}
 	i.cleanup = append(i.cleanup, i.Public.Close)
@@ -137,9 +137,9 @@ func (i *Instance) keepComparingApp() {
 		case <-time.After(firstAppCheck):
 		}
 		address := ""
-		err := i.Node.Read(i.ctx, func(d *desk.Desk) {
-			if d.Me.Full() {
-				address = d.State.People.Bylaws.Text(member.AppAddress)
+		err := i.Node.Read(i.ctx, func(v *desk.View) {
+			if v.Me.Full() {
+				address = v.State.People.Bylaws.Text(member.AppAddress)
 			}
 		})
 		switch {

@@ -32,7 +32,7 @@ func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
 	var latest atomic.Pointer[health.Report]
 	latest.Store(new(health.Report))
 	i.Net.ServeHealth(func(from replica.SessionID, _ []byte) ([]byte, error) {
-		asker := func(d *desk.Desk) (member.Device, error) { return authorizedPeer(d, from) }
+		asker := func(v *desk.View) (member.Device, error) { return authorizedPeer(v, from) }
 		if _, err := readJoined(ctx, i.Node, asker); err != nil {
 			return nil, err
 		}
@@ -41,7 +41,7 @@ func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
 	var missing, renewed time.Time // when a certificate last could not be had, and when a renewal was last tried
 	for {
 		r := reminders.Health()
-		free, err := files.Free(i.home.Dir())
+		free, err := files.Free(i.dataDir.Dir())
 		r.DiskLow = err == nil && free < lowDiskBytes
 		if r.NoCertificate = time.Since(missing) < certificateInterval; !r.NoCertificate {
 			if r.Expires, err = i.Public.Overdue(ctx, i.host.Now()); err != nil {

@@ -45,7 +45,7 @@ type Instance struct {
 	hosting hosting.Settings
 	mailbox *customer.Mailbox // nil unless this is an always-on node
 	host    *Host
-	home    *keys.Home
+	dataDir *keys.DataDir
 	ui      *webUI
 	handler http.Handler
 	ctx     context.Context
@@ -55,25 +55,27 @@ type Instance struct {
 // Start runs the node of a data folder. Its web UI shows no other folders; for
 // that, use a [Group].
 func (h *Host) Start(ctx context.Context, dir string, network Network, unlock Unlocker) (*Instance, error) {
-	return h.start(ctx, dir, network, unlock, func(home *keys.Home) (*webUI, error) { return h.serveUI(home, nil) })
+	return h.start(ctx, dir, network, unlock, func(dataDir *keys.DataDir) (*webUI, error) {
+		return h.serveUI(dataDir, nil)
+	})
 }
 
 // start is like Start, with the web UI that serveUI returns. The instance closes it.
 func (h *Host) start(
-	ctx context.Context, dir string, network Network, unlock Unlocker, serveUI func(*keys.Home) (*webUI, error),
+	ctx context.Context, dir string, network Network, unlock Unlocker, serveUI func(*keys.DataDir) (*webUI, error),
 ) (_ *Instance, err error) {
 	f, err := h.open(ctx, dir, unlock)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(ctx)
-	i := &Instance{Node: f.node, host: h, home: f.home, ctx: ctx, cleanup: []func(){f.close, stop}}
+	i := &Instance{Node: f.node, host: h, dataDir: f.dataDir, ctx: ctx, cleanup: []func(){f.close, stop}}
 	defer func() {
 		if err != nil {
 			i.Close()
 		}
 	}()
-	if i.ui, err = serveUI(f.home); err != nil {
+	if i.ui, err = serveUI(f.dataDir); err != nil {
 		return nil, err
 	}
 	i.cleanup = append(i.cleanup, i.ui.close)
@@ -93,15 +95,16 @@ func (h *Host) start(
 		return nil, err
 	}
 	i.startReminders()
-	letterbox, err := i.startLetterbox(network.Folder)
+	sharedFolder, err := i.startSharedFolder(network.Folder)
 	if err != nil {
 		return nil, err
 	}
 	process := api.Process{
 		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
-		Hosting: i, Letterbox: letterbox, SyncNetwork: h.networkSync(f, nil), ReadNetwork: h.networkReader(f, nil),
+		Hosting: i, SharedFolder: sharedFolder, SyncNetwork: h.networkSync(f, nil),
+		ReadNetwork: h.networkReader(f, nil),
 		Remove: func() {
-			h.removeOnClose(f.home)
+			h.removeOnClose(f.dataDir)
 			stop()
 		},
 	}
@@ -139,7 +142,7 @@ func (i *Instance) startNetwork(given Network) (err error) {
 	if len(n.Listen) == 0 {
 		n.Listen = allInterfaces(i.ownPort())
 	}
-	secrets := i.home.Secrets()
+	secrets := i.dataDir.Secrets()
 	i.Net, err = p2p.New(i.ctx, p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: i.Node, Listen: n.Listen, MDNS: !n.NoMDNS,
 		Log: i.host.Log, Addrs: i.Node.KnownAddrs, Relay: n.Relay, Announce: n.Announce,
@@ -158,7 +161,7 @@ func (i *Instance) startNetwork(given Network) (err error) {
 // ownPort returns the port of the data folder, or 0 if none is free. It is chosen once and then kept, because peers
 // remember it.
 func (i *Instance) ownPort() int {
-	if port := i.home.Secrets().Port; port != 0 {
+	if port := i.dataDir.Secrets().Port; port != 0 {
 		return port
 	}
 	l, err := net.Listen("tcp", ":0")
@@ -167,7 +170,7 @@ func (i *Instance) ownPort() int {
 	}
 	l.Close()
 	port := l.Addr().(*net.TCPAddr).Port
-	if err := i.home.SetPort(port); err != nil {
+	if err := i.dataDir.SetPort(port); err != nil {
 		i.host.Log.Warn("the port was not saved", "error", err)
 	}
 	return port
@@ -192,16 +195,16 @@ func (i *Instance) Maintain(report func(canSign bool)) {
 		canSign := false
 		person := ""
 		coop := ""
-		err := i.Node.Read(i.ctx, func(d *desk.Desk) {
-			if canSign = d.Broken == nil && d.Joined && d.Me.ID != (record.ID{}); canSign {
-				person, coop = d.Me.Name, d.State.People.Name
+		err := i.Node.Read(i.ctx, func(v *desk.View) {
+			if canSign = v.Broken == nil && v.Joined && v.Me.ID != (record.ID{}); canSign {
+				person, coop = v.Me.Name, v.State.People.Name
 			}
 		})
 		if err != nil {
 			return // the node is stopping
 		}
 		if canSign {
-			if err := i.home.Call(person, coop); err != nil {
+			if err := i.dataDir.Call(person, coop); err != nil {
 				i.host.Log.Warn("the data folder keeps its old label", "error", err)
 			}
 			i.applyReminderRequest()
@@ -236,8 +239,8 @@ const anyLoopbackPort = "127.0.0.1:0"
 
 // serveUI starts the web UI of a data folder. It uses the same port as last time
 // if that is free, because people keep bookmarks. The computer may be nil.
-func (h *Host) serveUI(home *keys.Home, c web.Computer) (*webUI, error) {
-	saved := home.Window()
+func (h *Host) serveUI(dataDir *keys.DataDir, c web.Computer) (*webUI, error) {
+	saved := dataDir.Window()
 	l, err := web.Listen(fmt.Sprintf("127.0.0.1:%d", saved.Port))
 	if err != nil {
 		l, err = web.Listen(anyLoopbackPort)
@@ -247,7 +250,7 @@ func (h *Host) serveUI(home *keys.Home, c web.Computer) (*webUI, error) {
 	}
 	if port := l.Addr().(*net.TCPAddr).Port; port != saved.Port {
 		saved.Port = port
-		if err := home.SetWindow(saved); err != nil {
+		if err := dataDir.SetWindow(saved); err != nil {
 			h.Log.Warn("the port of the pages was not saved", "error", err)
 		}
 	}

@@ -2,9 +2,9 @@ package host
 
 import "coop/cmd/internal/sharedfolder"
 
-// startLetterbox syncs through the shared folder, if there is one. A chosen path replaces the remembered one.
-func (i *Instance) startLetterbox(chosen *string) (*sharedfolder.Box, error) {
-	box, err := sharedfolder.Open(i.Node, i.home.Dir())
+// startSharedFolder syncs through the shared folder, if there is one. A chosen path replaces the remembered one.
+func (i *Instance) startSharedFolder(chosen *string) (*sharedfolder.Syncer, error) {
+	box, err := sharedfolder.Open(i.Node, i.dataDir.Dir())
 	if err == nil && chosen != nil {
 		err = box.Choose(*chosen)
 	}

@@ -25,10 +25,10 @@ var groupNodes sync.Map
 func hubDirs(ctx context.Context, n *node.Node, dir string) (dirs []string, err error) {
 	var link network.Link
 	linked, works := false, false
-	err = n.Read(ctx, func(d *desk.Desk) {
-		if d.State != nil {
-			link, linked = d.State.Network.Link()
-			works = d.OverseesNetwork() || slices.Contains(link.Former, d.Me.ID) // who still has copies to erase
+	err = n.Read(ctx, func(v *desk.View) {
+		if v.State != nil {
+			link, linked = v.State.Network.Link()
+			works = v.OverseesNetwork() || slices.Contains(link.Former, v.Me.ID) // who still has copies to erase
 		}
 	})
 	switch {
@@ -45,7 +45,7 @@ func hubDirs(ctx context.Context, n *node.Node, dir string) (dirs []string, err 
 // networkSync returns [api.Process.SyncNetwork] for an open folder.
 func (h *Host) networkSync(f folder, unlock Unlocker) func(context.Context) error {
 	return func(ctx context.Context) error {
-		dirs, err := hubDirs(ctx, f.node, f.home.Dir())
+		dirs, err := hubDirs(ctx, f.node, f.dataDir.Dir())
 		if err != nil {
 			return err
 		}
@@ -61,7 +61,7 @@ func (h *Host) networkSync(f folder, unlock Unlocker) func(context.Context) erro
 
 // start is [Host.start] for a node of the group. If its user is or becomes a delegate, it also runs the network.
 func (g *Group) start(
-	ctx context.Context, dir string, n Network, unlock Unlocker, serveUI func(*keys.Home) (*webUI, error),
+	ctx context.Context, dir string, n Network, unlock Unlocker, serveUI func(*keys.DataDir) (*webUI, error),
 ) (*Instance, error) {
 	path, err := filepath.Abs(dir)
 	if err != nil {
@@ -178,7 +178,7 @@ func (s *hubStarter) followSeat(ctx context.Context, hub *node.Node) {
 	changed, err := hub.Follow(ctx)
 	for err == nil {
 		var seat desk.Seat
-		if err = hub.Read(ctx, func(d *desk.Desk) { seat = seatIn(d) }); err != nil {
+		if err = hub.Read(ctx, func(v *desk.View) { seat = seatIn(v) }); err != nil {
 			return
 		}
 		if seat.Waits {
@@ -197,7 +197,7 @@ func (s *hubStarter) followSeat(ctx context.Context, hub *node.Node) {
 // seatPause keeps a busy network from costing its co-op's node much work.
 const seatPause = 250 * time.Millisecond
 
-func seatIn(hub *desk.Desk) desk.Seat {
+func seatIn(hub *desk.View) desk.Seat {
 	switch {
 	case !hub.Known:
 		return desk.Seat{Waits: true}
@@ -205,7 +205,7 @@ func seatIn(hub *desk.Desk) desk.Seat {
 		return desk.Seat{}
 	}
 	return desk.Seat{
-		Network: hub.State.People.Name, ID: hub.Me.ID, IsMember: hub.Me.Full(), Applicants: len(hub.AtDoor()),
+		Network: hub.State.People.Name, ID: hub.Me.ID, IsMember: hub.Me.Full(), Applicants: len(hub.PendingJoins()),
 	}
 }
 

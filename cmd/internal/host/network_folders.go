@@ -55,16 +55,16 @@ func (h *Host) useNode(ctx context.Context, dir string, unlock Unlocker, use fun
 // networkReader returns [api.Process.ReadNetwork] for an open folder.
 func (h *Host) networkReader(
 	f folder, unlock Unlocker,
-) func(context.Context, string, record.ID, func(*desk.Desk)) error {
-	return func(ctx context.Context, name string, seat record.ID, read func(*desk.Desk)) error {
+) func(context.Context, string, record.ID, func(*desk.View)) error {
+	return func(ctx context.Context, name string, seat record.ID, read func(*desk.View)) error {
 		readIfSame := func(hub *node.Node) error {
-			return hub.Read(ctx, func(d *desk.Desk) {
-				if d.State != nil && d.State.People.IsNetwork() && d.State.People.Members.Has(seat) {
-					read(d)
+			return hub.Read(ctx, func(v *desk.View) {
+				if v.State != nil && v.State.People.IsNetwork() && v.State.People.Members.Has(seat) {
+					read(v)
 				}
 			})
 		}
-		dirs, err := namedDirs(f.home.Dir(), name)
+		dirs, err := namedDirs(f.dataDir.Dir(), name)
 		for _, dir := range dirs {
 			if err := h.useNode(ctx, dir, unlock, readIfSame); err != nil {
 				return err
@@ -109,12 +109,12 @@ func (c computer) addNetwork(ctx context.Context, fill Filler) (*node.Node, erro
 		return nil, reason.New("window/none")
 	}
 	_, dir := seatDirs(c.dir)
-	home, err := OpenKeys(ctx, dir, c.group.unlock)
+	dataDir, err := OpenKeys(ctx, dir, c.group.unlock)
 	if err != nil {
 		return nil, err
 	}
-	_, err = Fill(home, fill)
-	home.Close()
+	_, err = Fill(dataDir, fill)
+	dataDir.Close()
 	if err != nil {
 		return nil, err
 	}

@@ -11,10 +11,10 @@ import (
 )
 
 // awaitNetwork polls a node's description of its network.
-func awaitNetwork(t *testing.T, c *api.Client, is func(api.NetworkA) bool) (a api.NetworkA) {
+func awaitNetwork(t *testing.T, c *api.Client, is func(api.NetworkResponse) bool) (a api.NetworkResponse) {
 	t.Helper()
 	for end := time.Now().Add(time.Minute); !is(a); time.Sleep(50 * time.Millisecond) {
-		if a, _ = api.Ask(t.Context(), c, api.NetworkR, api.WhoQ{}); time.Now().After(end) {
+		if a, _ = api.Call(t.Context(), c, api.NetworkRoute, api.WhoRequest{}); time.Now().After(end) {
 			t.Fatalf("the network stays at %+v", a)
 		}
 	}
@@ -27,14 +27,14 @@ func TestDelegatesCoopStartsAndStopsItsNetwork(t *testing.T) {
 	valley := found(t, h, "Valley")
 	ring, err := h.FreeDir()
 	must(t, err)
-	home, err := OpenKeys(t.Context(), ring, nil)
+	dataDir, err := OpenKeys(t.Context(), ring, nil)
 	must(t, err)
-	_, err = Fill(home, h.founder(start.FoundAs{Name: "Ring", As: "Valley", Template: "network"}))
-	home.Close()
+	_, err = Fill(dataDir, h.founder(start.FoundAs{Name: "Ring", As: "Valley", Template: "network"}))
+	dataDir.Close()
 	must(t, err)
 	hub, done, err := h.Connect(t.Context(), ring, nil)
 	must(t, err)
-	code := awaitNetwork(t, hub, func(a api.NetworkA) bool { return a.Code != "" }).Code
+	code := awaitNetwork(t, hub, func(a api.NetworkResponse) bool { return a.Code != "" }).Code
 	done()
 
 	i, err := h.NewGroup(t.Context(), nil, nil).Start(valley, loopback, nil)
@@ -48,7 +48,7 @@ func TestDelegatesCoopStartsAndStopsItsNetwork(t *testing.T) {
 	must(t, err)
 	_, err = i.Client().Do(t.Context(), wish.Vote{Proposal: made.ID.String(), Option: "yes"})
 	must(t, err)
-	awaitNetwork(t, i.Client(), func(a api.NetworkA) bool { return a.Address != "" })
+	awaitNetwork(t, i.Client(), func(a api.NetworkResponse) bool { return a.Address != "" })
 }
 
 func TestSampleNetworkPaysAndReturns(t *testing.T) {
@@ -57,7 +57,7 @@ func TestSampleNetworkPaysAndReturns(t *testing.T) {
 	defer c.close()
 	must(t, err)
 	alex := c.people[0].client
-	shared, err := api.Ask(t.Context(), alex, api.ListingsR, api.ListingsQ{Owner: "City Hours"})
+	shared, err := api.Call(t.Context(), alex, api.ListingsRoute, api.ListingsRequest{Owner: "City Hours"})
 	if err != nil || len(shared.Listings) != 2 {
 		t.Fatalf("the other bank shares %v: %v", shared.Listings, err)
 	}
@@ -65,7 +65,7 @@ func TestSampleNetworkPaysAndReturns(t *testing.T) {
 		_, err = alex.Do(t.Context(), wish.Pay{Who: to, Amount: "1"})
 		must(t, err)
 	}
-	awaitNetwork(t, alex, func(a api.NetworkA) bool {
+	awaitNetwork(t, alex, func(a api.NetworkResponse) bool {
 		return len(a.Payments) == 2 && a.Payments[0].Status == "returned" && a.Payments[1].Status == "paid"
 	})
 }

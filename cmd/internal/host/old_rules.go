@@ -46,7 +46,7 @@ func mustUpgrade(ctx context.Context, dir string) (bool, error) {
 	if IsRunning(dir) {
 		ctx, cancel := context.WithTimeout(ctx, maxBuildWait)
 		defer cancel()
-		status, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.StatusR, api.StatusQ{})
+		status, err := api.Call(ctx, api.Dial(keys.Socket(dir)), api.StatusRoute, api.StatusRequest{})
 		return status.Me != nil && status.Rules < desk.WorkingRules, err
 	}
 	s, err := store.OpenFixed(keys.StoreDir(dir), errOnlyLooking)

@@ -24,12 +24,12 @@ func foundEarlier(t *testing.T, h *Host, rules int64) (dir string) {
 	t.Helper()
 	dir, err := h.FreeDir()
 	must(t, err)
-	home, err := OpenKeys(t.Context(), dir, nil)
+	dataDir, err := OpenKeys(t.Context(), dir, nil)
 	must(t, err)
-	defer home.Close()
-	_, err = Fill(home, h.founder(start.FoundAs{Name: "Willow", As: "Ana", Rules: rules}))
+	defer dataDir.Close()
+	_, err = Fill(dataDir, h.founder(start.FoundAs{Name: "Willow", As: "Ana", Rules: rules}))
 	must(t, err)
-	must(t, home.Call("Ana", "Willow"))
+	must(t, dataDir.Call("Ana", "Willow"))
 	must(t, os.Remove(filepath.Join(dir, "rules-checked")))
 	return dir
 }

@@ -24,7 +24,7 @@ type relayAddrs struct {
 
 // withSavedRelay returns n as a relay if the folder is one, and with that relay's addresses unless n has its own.
 func (i *Instance) withSavedRelay(n Network) Network {
-	if n.EndRelay || !i.home.Secrets().Relay {
+	if n.EndRelay || !i.dataDir.Secrets().Relay {
 		return n
 	}
 	n.Relay = true
@@ -65,14 +65,14 @@ func (i *Instance) saveRelay(n Network) error {
 			return err
 		}
 	}
-	return i.home.SetRelay(true)
+	return i.dataDir.SetRelay(true)
 }
 
 func (i *Instance) forgetRelay() error {
 	if err := os.Remove(i.relayPath()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return i.home.SetRelay(false)
+	return i.dataDir.SetRelay(false)
 }
 
 // setRelay turns relaying on or off, now and after restarts.
@@ -83,4 +83,4 @@ func (i *Instance) setRelay(on bool) error {
 	return i.Net.SetRelay(on)
 }
 
-func (i *Instance) relayPath() string { return filepath.Join(i.home.Dir(), relayFile) }
+func (i *Instance) relayPath() string { return filepath.Join(i.dataDir.Dir(), relayFile) }

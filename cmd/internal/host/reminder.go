@@ -29,12 +29,12 @@ func (i *Instance) startReminders() {
 	ctx, stop := context.WithCancel(i.ctx)
 	var running sync.WaitGroup
 	i.cleanup = append(i.cleanup, running.Wait, stop)
-	folder := remind.Folder(keys.RemindersDir(i.home.Dir()))
+	folder := remind.Folder(keys.RemindersDir(i.dataDir.Dir()))
 	if i.Public != nil {
 		origin := strings.TrimSuffix(i.Public.URL(), "/")
 		source := hostedCoop{i.Node, i.hosting.Name, i.mailbox}
 		service := remind.Open(remind.Config{Folder: folder, Origin: origin, Source: source, Now: i.host.Now,
-			Log: i.host.Log, Pusher: push.NewSender(i.home.Secrets().Network, origin)})
+			Log: i.host.Log, Pusher: push.NewSender(i.dataDir.Secrets().Network, origin)})
 		i.Public.Handle(remind.Path, service)
 		i.Net.ServeReminders(func(from replica.SessionID, request []byte) ([]byte, error) {
 			device, err := source.deviceOf(ctx, from)
@@ -66,7 +66,7 @@ func notification(n remind.Notification, ui *webUI) desktop.Notification {
 
 // applyReminderRequest turns on the desktop's reminders if [remind.Folder.RequestDesktop] has asked for them.
 func (i *Instance) applyReminderRequest() {
-	err := remind.Folder(keys.RemindersDir(i.home.Dir())).ApplyDesktopRequest(func(language string) error {
+	err := remind.Folder(keys.RemindersDir(i.dataDir.Dir())).ApplyDesktopRequest(func(language string) error {
 		return i.Node.Reminders.Change(i.ctx, reminder.Change{Desktop: new(true), Language: language})
 	})
 	if err != nil {
@@ -75,23 +75,23 @@ func (i *Instance) applyReminderRequest() {
 }
 
 func (i *Instance) ownReminders(ctx context.Context, l *words.Language) (remind.List, error) {
-	return readJoined(ctx, i.Node, func(d *desk.Desk) (remind.List, error) { return listReminders(d, l), nil })
+	return readJoined(ctx, i.Node, func(v *desk.View) (remind.List, error) { return listReminders(v, l), nil })
 }
 
-func listReminders(d *desk.Desk, l *words.Language) remind.List {
-	items := api.ViewOf(d, words.Speaker{Language: l}).ReminderItems()
-	people := d.State.People
-	return remind.List{Coop: people.Name, Member: d.Me.Name, Items: items, App: people.Bylaws.Text(member.AppAddress)}
+func listReminders(v *desk.View, l *words.Language) remind.List {
+	items := api.NewPresenter(v, words.Speaker{Language: l}).ReminderItems()
+	people := v.State.People
+	return remind.List{Coop: people.Name, Member: v.Me.Name, Items: items, App: people.Bylaws.Text(member.AppAddress)}
 }
 
 // readJoined returns what read makes of a node's view. It fails unless the node is in its co-op.
-func readJoined[T any](ctx context.Context, n *node.Node, read func(*desk.Desk) (T, error)) (none T, _ error) {
+func readJoined[T any](ctx context.Context, n *node.Node, read func(*desk.View) (T, error)) (none T, _ error) {
 	var out T
 	var failed error
-	if err := n.Read(ctx, func(d *desk.Desk) {
-		failed = d.NotIn
-		if d.State != nil && d.Joined {
-			out, failed = read(d)
+	if err := n.Read(ctx, func(v *desk.View) {
+		failed = v.NotIn
+		if v.State != nil && v.Joined {
+			out, failed = read(v)
 		}
 	}); err != nil {
 		return none, err
@@ -108,31 +108,31 @@ type hostedCoop struct {
 
 // checkAppointed fails unless the members have made this node their always-on node, and its records are current. With
 // a full disk, for example, it would remind people of what they have done long ago.
-func (c hostedCoop) checkAppointed(d *desk.Desk) error {
-	if people := d.State.People; !people.IsArchive(d.Device) || people.Bylaws.Text(member.HostName) != c.name {
+func (c hostedCoop) checkAppointed(v *desk.View) error {
+	if people := v.State.People; !people.IsArchive(v.Device) || people.Bylaws.Text(member.HostName) != c.name {
 		return errors.New("this is not the co-op's always-on node")
 	}
-	if current, ok := d.AlwaysOn(); ok && current.ID != d.Me.ID {
+	if current, ok := v.AlwaysOn(); ok && current.ID != v.Me.ID {
 		return errors.New("another machine has taken over the name")
 	}
-	if d.Broken != nil {
-		return d.Broken
+	if v.Broken != nil {
+		return v.Broken
 	}
 	return nil
 }
 
 // deviceOf returns the authorized device at the other end of a session, if this node may serve its reminders.
 func (c hostedCoop) deviceOf(ctx context.Context, session replica.SessionID) (member.Device, error) {
-	return readJoined(ctx, c.node, func(d *desk.Desk) (member.Device, error) {
-		device, err := authorizedPeer(d, session)
-		return device, cmp.Or(err, c.checkAppointed(d))
+	return readJoined(ctx, c.node, func(v *desk.View) (member.Device, error) {
+		device, err := authorizedPeer(v, session)
+		return device, cmp.Or(err, c.checkAppointed(v))
 	})
 }
 
-func authorizedPeer(d *desk.Desk, session replica.SessionID) (member.Device, error) {
-	for _, p := range d.Peers {
-		if p.Session == session && d.State.People.Stands(p.Device) {
-			device, _ := d.State.People.Devices.Get(p.Device)
+func authorizedPeer(v *desk.View, session replica.SessionID) (member.Device, error) {
+	for _, p := range v.Peers {
+		if p.Session == session && v.State.People.Stands(p.Device) {
+			device, _ := v.State.People.Devices.Get(p.Device)
 			return device, nil
 		}
 	}
@@ -140,19 +140,19 @@ func authorizedPeer(d *desk.Desk, session replica.SessionID) (member.Device, err
 }
 
 func (c hostedCoop) Devices(ctx context.Context, id record.ID) ([]record.Key, error) {
-	return readJoined(ctx, c.node, func(d *desk.Desk) ([]record.Key, error) {
-		m, _ := d.State.People.Members.Get(id)
-		removed := func(device record.Key) bool { return !d.State.People.Stands(device) }
-		return slices.DeleteFunc(slices.Clone(m.Devices), removed), c.checkAppointed(d)
+	return readJoined(ctx, c.node, func(v *desk.View) ([]record.Key, error) {
+		m, _ := v.State.People.Members.Get(id)
+		removed := func(device record.Key) bool { return !v.State.People.Stands(device) }
+		return slices.DeleteFunc(slices.Clone(m.Devices), removed), c.checkAppointed(v)
 	})
 }
 
 func (c hostedCoop) List(
 	ctx context.Context, device record.Key, ignored []record.ID, l *words.Language,
 ) (remind.List, error) {
-	return readJoined(ctx, c.node, func(d *desk.Desk) (remind.List, error) {
-		theirs := d.OfDevice(device, ignored)
+	return readJoined(ctx, c.node, func(v *desk.View) (remind.List, error) {
+		theirs := v.OfDevice(device, ignored)
 		theirs.Requests = c.mailbox.Waiting(theirs.Me.Devices)
-		return listReminders(theirs, l), c.checkAppointed(d)
+		return listReminders(theirs, l), c.checkAppointed(v)
 	})
 }

@@ -30,7 +30,7 @@ func openNode(cfg node.Config) (*node.Node, error) {
 	defer debug.SetGCPercent(debug.SetGCPercent(replayGCPercent))
 	n, err := node.Open(cfg)
 	if err == nil { // the first read waits for the records, and later ones report any failure
-		_ = n.Read(context.Background(), func(*desk.Desk) {})
+		_ = n.Read(context.Background(), func(*desk.View) {})
 	}
 	return n, err
 }

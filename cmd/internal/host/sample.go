@@ -130,7 +130,7 @@ func (c computer) serveSample(s *runningSample) error {
 		server := web.NewChoice(c.group.host.Log) // its cookies end with the browser
 		server.AttachSample(p.node, api.Process{Down: s.stop, Remove: s.stop})
 		s.windows[i] = newWebUI(l, server, sampleComputer{
-			computer: computer{group: c.group, dir: p.home.Dir(), onOpen: c.onOpen},
+			computer: computer{group: c.group, dir: p.dataDir.Dir(), onOpen: c.onOpen},
 			origin:   c, sample: s, window: i,
 		})
 	}
@@ -162,8 +162,8 @@ func removeAbandonedSamples() {
 		if info, err := os.Lstat(dir); err != nil || (runtime.GOOS != "windows" && info.Mode() != os.ModeDir|0o700) {
 			continue // a link, or a folder that another user could have made
 		}
-		if home, err := keys.Open(filepath.Join(dir, "0")); err == nil {
-			home.Close()
+		if dataDir, err := keys.Open(filepath.Join(dir, "0")); err == nil {
+			dataDir.Close()
 			os.RemoveAll(dir)
 		}
 	}

@@ -46,7 +46,7 @@ const maxQueuedGossip = 256
 
 // attach gives a node a port, which starts offline.
 func (n *sampleNetwork) attach(f folder) (*samplePort, error) {
-	key := record.NewPrivate(f.home.Secrets().Transport).Public()
+	key := record.NewPrivate(f.dataDir.Secrets().Transport).Public()
 	p := &samplePort{network: n, node: f.node, identity: wire.TransportIdentity(key)}
 	return p, f.node.Attach(p)
 }

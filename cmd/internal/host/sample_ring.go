@@ -64,7 +64,7 @@ func (c *sampleCoop) startInRing(ctx context.Context, language string) error {
 
 // join has a co-op vote for the membership that the network has given to seat.
 func (c *sampleCoop) join(ctx context.Context, seat *samplePerson) error {
-	membership, err := api.Ask(ctx, seat.client, api.NetworkR, api.WhoQ{})
+	membership, err := api.Call(ctx, seat.client, api.NetworkRoute, api.WhoRequest{})
 	if err != nil {
 		return err
 	}

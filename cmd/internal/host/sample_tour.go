@@ -35,9 +35,9 @@ func (c sampleComputer) WasPlayed(ctx context.Context) bool { return c.sample.to
 func (s *runningSample) tourWasPlayed(ctx context.Context) (played bool) {
 	tour := s.coop.story.Tour
 	for _, p := range s.coop.people[:len(s.windows)] {
-		_ = p.node.Read(ctx, func(d *desk.Desk) { // a node that has stopped shows nothing
-			poll, _ := desk.FindProposal(d.State, tour.Poll)
-			request, _ := desk.FindPayment(d.State, tour.Request)
+		_ = p.node.Read(ctx, func(v *desk.View) { // a node that has stopped shows nothing
+			poll, _ := desk.FindProposal(v.State, tour.Poll)
+			request, _ := desk.FindPayment(v.State, tour.Request)
 			played = played || poll.Status != proposal.StatusOpen || request.Status != ledger.StatusPending
 		})
 	}
@@ -99,9 +99,9 @@ func (c *sampleCoop) awaitSameRecords(ctx context.Context) {
 		frontiers := map[[32]byte]bool{}
 		connected := true
 		for _, p := range c.people {
-			err := p.node.Read(ctx, func(d *desk.Desk) {
-				frontiers[d.State.Frontier] = true
-				for _, peer := range d.Peers {
+			err := p.node.Read(ctx, func(v *desk.View) {
+				frontiers[v.State.Frontier] = true
+				for _, peer := range v.Peers {
 					connected = connected && peer.Live
 				}
 			})

@@ -34,7 +34,7 @@ type sampleCoop struct {
 	host    *Host
 	dir     string
 	story   *sample.Coop
-	founder *keys.Home // the first folder, which stays locked until its node starts
+	founder *keys.DataDir // the first folder, which stays locked until its node starts
 	people  []*samplePerson
 	ring    *sampleRing // the other co-ops of its network; may be nil
 }
@@ -101,19 +101,19 @@ func (c *sampleCoop) start(ctx context.Context, n int) error {
 
 // startNode fills the data folder of the i-th person, and starts their node offline.
 func (c *sampleCoop) startNode(ctx context.Context, i int, network *sampleNetwork) error {
-	home, err := OpenKeys(ctx, c.folderOf(i), nil)
+	dataDir, err := OpenKeys(ctx, c.folderOf(i), nil)
 	if err != nil {
 		return err
 	}
-	_, err = Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
+	_, err = Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
 		if i > 0 {
-			if err := home.Create(c.story.Secrets(i)); err != nil {
+			if err := dataDir.Create(c.story.Secrets(i)); err != nil {
 				return "", err
 			}
 		}
 		return "", s.Append(c.story.Records)
 	})
-	home.Close()
+	dataDir.Close()
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (c *sampleCoop) startNode(ctx context.Context, i int, network *sampleNetwor
 	if err != nil {
 		return err
 	}
-	f.home.RemoveOnClose()
+	f.dataDir.RemoveOnClose()
 	p := &samplePerson{folder: f, client: api.Direct(api.New(f.node, words.English, api.Process{}))}
 	c.people[i] = p
 	if p.port, err = network.attach(f); err != nil {
@@ -133,10 +133,10 @@ func (c *sampleCoop) startNode(ctx context.Context, i int, network *sampleNetwor
 // settleIn hides the checklist of first steps, and leaves only the notifications of the last records unread.
 func (p *samplePerson) settleIn(ctx context.Context, records int) error {
 	const unread = 48
-	if _, err := api.Ask(ctx, p.client, api.SeeR, api.SeeQ{Place: max(records-unread, 0)}); err != nil {
+	if _, err := api.Call(ctx, p.client, api.SeeRoute, api.SeeRequest{Place: max(records-unread, 0)}); err != nil {
 		return err
 	}
-	status, err := api.Ask(ctx, p.client, api.StatusR, api.StatusQ{})
+	status, err := api.Call(ctx, p.client, api.StatusRoute, api.StatusRequest{})
 	if status.Checklist != nil {
 		return p.node.Dismiss(ctx, status.Checklist.Dismiss.String())
 	}

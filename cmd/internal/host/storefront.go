@@ -30,7 +30,7 @@ type publicSite struct {
 	orders  *hosting.Quota
 	mailbox *customer.Mailbox // nil unless this is an always-on node
 
-	content api.PublicSiteA              // what handler shows; only refresh uses it
+	content api.PublicSiteResponse       // what handler shows; only refresh uses it
 	handler atomic.Pointer[http.Handler] // nil while the co-op has no storefront
 }
 
@@ -89,21 +89,21 @@ func (s *publicSite) refresh(ctx context.Context) error {
 	return nil
 }
 
-func (s *publicSite) read(ctx context.Context) (api.PublicSiteA, bool, error) {
-	var content api.PublicSiteA
+func (s *publicSite) read(ctx context.Context) (api.PublicSiteResponse, bool, error) {
+	var content api.PublicSiteResponse
 	var failed error
-	err := s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State == nil {
+	err := s.node.Read(ctx, func(v *desk.View) {
+		if v.State == nil {
 			return
 		}
-		if front, open := d.State.Minuted.Sales.Storefront(); open {
-			v := api.ViewOf(d, words.Speaker{Language: words.English})
-			content, failed = api.PublicSiteR.Answer(v, api.Nothing{})
-			content.Hosted = content.Hosted && front.Host == d.Me.ID
+		if front, open := v.State.Committed.Sales.Storefront(); open {
+			pr := api.NewPresenter(v, words.Speaker{Language: words.English})
+			content, failed = api.PublicSiteRoute.Answer(pr, api.Nothing{})
+			content.Hosted = content.Hosted && front.Host == v.Me.ID
 		}
 	})
 	if err != nil {
-		return api.PublicSiteA{}, false, err
+		return api.PublicSiteResponse{}, false, err
 	}
 	return content, failed == nil && content.Name != "", failed
 }
@@ -139,9 +139,9 @@ func (s *publicSite) readReceipts(r *http.Request, key string) (parts []customer
 		parts = s.mailbox.Receipts(key)
 	}
 	if parts != nil {
-		shown, _ = readJoined(r.Context(), s.node, func(d *desk.Desk) (all []api.PublicReceipt, _ error) {
+		shown, _ = readJoined(r.Context(), s.node, func(v *desk.View) (all []api.PublicReceipt, _ error) {
 			for _, part := range parts {
-				all = append(all, api.ViewOf(d, words.Speaker{Language: words.English}).Receipt(part))
+				all = append(all, api.NewPresenter(v, words.Speaker{Language: words.English}).Receipt(part))
 			}
 			return all, nil
 		})

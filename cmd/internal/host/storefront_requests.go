@@ -23,18 +23,18 @@ const letterTimeout = 12 * time.Second
 // serveRequests lets sellers fetch and answer their customers' requests from an always-on node.
 func (i *Instance) serveRequests() {
 	var err error
-	if i.mailbox, err = customer.OpenMailbox(keys.MailboxDir(i.home.Dir()), i.emailCustomer); err != nil {
+	if i.mailbox, err = customer.OpenMailbox(keys.MailboxDir(i.dataDir.Dir()), i.emailCustomer); err != nil {
 		i.host.Log.Warn("some customers' requests were skipped", "error", err)
 	}
 	i.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		_ = i.Node.Read(i.ctx, func(d *desk.Desk) { // it is not current if the node has stopped
-			l, current = api.ViewOf(d, words.Speaker{Language: words.English}).UpdateLetter(u)
+		_ = i.Node.Read(i.ctx, func(v *desk.View) { // it is not current if the node has stopped
+			l, current = api.NewPresenter(v, words.Speaker{Language: words.English}).UpdateLetter(u)
 		})
 		return l, current
 	})
 	i.mailbox.FindSellersWith(func(seller record.ID) []record.Key {
-		devices, _ := readJoined(i.ctx, i.Node, func(d *desk.Desk) ([]record.Key, error) {
-			return d.SellersDevices(seller), nil
+		devices, _ := readJoined(i.ctx, i.Node, func(v *desk.View) ([]record.Key, error) {
+			return v.SellersDevices(seller), nil
 		})
 		return devices // none if the node has stopped
 	})
@@ -58,11 +58,11 @@ func (i *Instance) serveRequests() {
 // takeRequest stores an order from the public form.
 func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error {
 	who := desk.Customer{Name: r.Name, Contact: r.Contact, Note: r.Note}
-	sealed, err := readJoined(ctx, i.Node, func(d *desk.Desk) ([]customer.Envelope, error) {
-		if err := (hostedCoop{name: i.hosting.Name}).checkAppointed(d); err != nil {
+	sealed, err := readJoined(ctx, i.Node, func(v *desk.View) ([]customer.Envelope, error) {
+		if err := (hostedCoop{name: i.hosting.Name}).checkAppointed(v); err != nil {
 			return nil, err // no seller would ever fetch it
 		}
-		return customer.Seal(d, desk.Request{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
+		return customer.Seal(v, desk.Request{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
 	})
 	if err != nil {
 		return err
@@ -74,10 +74,10 @@ func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error 
 func (i *Instance) emailCustomer(l customer.Letter) bool {
 	ctx, cancel := context.WithTimeout(i.ctx, letterTimeout)
 	defer cancel()
-	account, unreadable := remind.Folder(keys.RemindersDir(i.home.Dir())).Account()
-	shop, err := readJoined(ctx, i.Node, func(d *desk.Desk) (string, error) {
-		front, _ := d.State.Sales.Storefront()
-		return cmp.Or(front.Details.Name, d.State.People.Name), nil
+	account, unreadable := remind.Folder(keys.RemindersDir(i.dataDir.Dir())).Account()
+	shop, err := readJoined(ctx, i.Node, func(v *desk.View) (string, error) {
+		front, _ := v.State.Sales.Storefront()
+		return cmp.Or(front.Details.Name, v.State.People.Name), nil
 	})
 	message := mail.Message{FromName: shop, To: l.To, Subject: l.Subject, Body: l.Body, Date: i.host.Now()}
 	return cmp.Or(unreadable, err) == nil && account != mail.Account{} && account.Send(ctx, message) == nil

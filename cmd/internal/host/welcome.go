@@ -21,25 +21,25 @@ func (g *Group) StartOrWelcome(
 	if keys.Taken(dir) { // opening it here would need its passphrase twice
 		return g.Start(dir, network, unlock)
 	}
-	home, err := OpenKeys(g.ctx, dir, unlock)
+	dataDir, err := OpenKeys(g.ctx, dir, unlock)
 	if err != nil {
 		return nil, err
 	}
-	if !home.Empty() { // another command has filled it just now
-		home.Close()
+	if !dataDir.Empty() { // another command has filled it just now
+		dataDir.Close()
 		return g.Start(dir, network, unlock)
 	}
-	ui, err := g.serveUI(home)
+	ui, err := g.serveUI(dataDir)
 	if err != nil {
-		home.Close()
+		dataDir.Close()
 		return nil, err
 	}
-	s := &setup{host: g.host, home: home, filled: make(chan struct{}), started: make(chan struct{})}
+	s := &setup{host: g.host, dataDir: dataDir, filled: make(chan struct{}), started: make(chan struct{})}
 	err = s.await(g.ctx, ui, func() { welcome(ui.address(invite)) })
-	home.Close()
+	dataDir.Close()
 	var i *Instance
 	if err == nil {
-		i, err = g.start(g.ctx, dir, network, unlock, func(*keys.Home) (*webUI, error) { return ui, nil })
+		i, err = g.start(g.ctx, dir, network, unlock, func(*keys.DataDir) (*webUI, error) { return ui, nil })
 	}
 	if err != nil {
 		ui.close()
@@ -52,8 +52,8 @@ func (g *Group) StartOrWelcome(
 // A setup fills an empty data folder from the welcome page. It implements
 // [web.Beginner].
 type setup struct {
-	host *Host
-	home *keys.Home
+	host    *Host
+	dataDir *keys.DataDir
 
 	mu      sync.Mutex    // serializes attempts to fill the folder
 	filled  chan struct{} // closed when the folder has a co-op
@@ -66,7 +66,7 @@ func (s *setup) await(ctx context.Context, ui *webUI, ready func()) error {
 	ui.Begin(s)
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	l, err := api.Listen(keys.Socket(s.home.Dir()))
+	l, err := api.Listen(keys.Socket(s.dataDir.Dir()))
 	if err != nil {
 		return err
 	}
@@ -92,9 +92,9 @@ func (s *setup) Join(ctx context.Context, in start.JoinAs) error {
 
 func (s *setup) Restore(ctx context.Context, from io.Reader, words string) error {
 	return s.complete(ctx, func() error {
-		_, err := start.Restore(s.home, from, words, "")
+		_, err := start.Restore(s.dataDir, from, words, "")
 		if err == nil {
-			start.LoanPhrase(s.home)
+			start.LoanPhrase(s.dataDir)
 		}
 		return err
 	})
@@ -102,7 +102,7 @@ func (s *setup) Restore(ctx context.Context, from io.Reader, words string) error
 
 func (s *setup) fill(ctx context.Context, fill Filler) error {
 	return s.complete(ctx, func() error {
-		_, err := Fill(s.home, fill)
+		_, err := Fill(s.dataDir, fill)
 		return err
 	})
 }

@@ -76,13 +76,13 @@ func (b *bankAccount) confirmEntries() {
 	if b.err != nil {
 		return
 	}
-	var w wish.ConfirmBankEntries
-	d, _ := b.view(carmen)
-	for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
-		w.Entries = append(w.Entries, s.ID.String())
+	var cmd wish.ConfirmBankEntries
+	v, _ := b.view(carmen)
+	for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
+		cmd.Entries = append(cmd.Entries, s.ID.String())
 	}
-	if w.Entries != nil {
-		b.do(carmen, w)
+	if cmd.Entries != nil {
+		b.do(carmen, cmd)
 	}
 }
 
@@ -112,9 +112,9 @@ func (c *Coop) enterSmallInvoice(supplier, total, category string) {
 
 // bookBetween moves an amount from one category to another, with two signatures.
 func (c *Coop) bookBetween(from, to, amount, description string) {
-	w := wish.AddBookEntry{From: from, To: to, Amount: amount}
-	w.Description = &description
-	c.do(carmen, wish.ReviewBookEntry{ID: c.do(alex, w)})
+	cmd := wish.AddBookEntry{From: from, To: to, Amount: amount}
+	cmd.Description = &description
+	c.do(carmen, wish.ReviewBookEntry{ID: c.do(alex, cmd)})
 }
 
 // claimExpense has someone claim an expense, which others approve.

@@ -28,8 +28,8 @@ func (c *Coop) voters(id string) (names []string) {
 }
 
 // decide opens a proposal, has the members vote yes until it has passed, and returns its ID.
-func (c *Coop) decide(author string, w wish.Wish) string {
-	id := c.do(author, w)
+func (c *Coop) decide(author string, cmd wish.Command) string {
+	id := c.do(author, cmd)
 	for _, name := range c.voters(id) {
 		if c.findProposal(id).Status == proposal.StatusOpen {
 			c.do(name, wish.Vote{Proposal: id, Option: "yes"})

@@ -54,13 +54,13 @@ func (f *foodCoop) openOrder(isLast bool) {
 
 // fillBasket orders a few articles at random.
 func (f *foodCoop) fillBasket(name string) {
-	w := wish.FillBasket{Order: f.order, Add: true}
+	cmd := wish.FillBasket{Order: f.order, Add: true}
 	articles := f.articles()
 	for _, i := range f.random.Perm(len(articles))[:3+f.random.IntN(2)] {
 		count := 1 + f.random.IntN(articles[i].most)
-		w.Lines = append(w.Lines, wish.BasketLine{Code: articles[i].code, Count: strconv.Itoa(count)})
+		cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: articles[i].code, Count: strconv.Itoa(count)})
 	}
-	f.do(name, w)
+	f.do(name, cmd)
 }
 
 // deliver settles the week's order. Someone also buys from the shelf.

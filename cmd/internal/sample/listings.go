@@ -24,7 +24,7 @@ func (c *Coop) post(owner, picture, kind, price, category, title string) string 
 
 // addPhoto stores one of the pictures in the founder's folder, from where other nodes fetch it. It returns its name.
 func (c *Coop) addPhoto(picture string) string {
-	store, err := photos.Open(c.home.PhotosDir(), 0)
+	store, err := photos.Open(c.dataDir.PhotosDir(), 0)
 	if err != nil {
 		c.err = cmp.Or(c.err, err)
 		return ""

@@ -30,11 +30,11 @@ func Hill(c *Coop) {
 // JoinNetwork continues a story with the decision to join a network, which has given the co-op a membership code. Its
 // first two people become its delegates.
 func (c *Coop) JoinNetwork(code string) error {
-	w := wish.ProposeNetwork{Code: code, Limit: "20"}
+	cmd := wish.ProposeNetwork{Code: code, Limit: "20"}
 	for _, p := range c.people[:min(2, len(c.people))] {
-		w.Delegates = append(w.Delegates, p.name)
+		cmd.Delegates = append(cmd.Delegates, p.name)
 	}
-	c.decide(c.people[0].name, w)
+	c.decide(c.people[0].name, cmd)
 	return c.err
 }
 

@@ -18,16 +18,16 @@ func (c *Coop) found(day time.Time, in start.FoundAs) {
 	c.now = day
 	in.As = cmp.Or(in.As, alex)
 	in.Device = deviceName
-	if _, c.err = start.Found(c.home, c.add, in, c.now); c.err == nil {
-		c.addPerson(in.As, c.home.Device())
+	if _, c.err = start.Found(c.dataDir, c.add, in, c.now); c.err == nil {
+		c.addPerson(in.As, c.dataDir.Device())
 	}
 }
 
-// A statement is a command that signs one given record. The usual commands for invitations need a network.
-type statement wish.Statement
+// A prepared is a command that signs one given record. The usual commands for invitations need a network.
+type prepared wish.Unsigned
 
-func (s statement) Statements(*wish.Author) ([]wish.Statement, error) {
-	return []wish.Statement{wish.Statement(s)}, nil
+func (s prepared) Records(*wish.Author) ([]wish.Unsigned, error) {
+	return []wish.Unsigned{wish.Unsigned(s)}, nil
 }
 
 // admit has the founder invite people and approve their join requests, which makes them guests.
@@ -38,15 +38,15 @@ func (c *Coop) admit(names ...string) {
 	founder := c.people[0]
 	invite := newKey()
 	expires := c.now.AddDate(0, 0, 1).UnixMilli()
-	c.do(founder.name, statement{
+	c.do(founder.name, prepared{
 		Kind: member.KindInvite, Body: member.NewInvite(invite.Public(), uint32(len(names)), expires, false),
 	})
 	for _, name := range names {
 		device := newKey()
-		terms := member.CardTerms{Coop: c.state.History().Coop(), Name: name, DeviceName: deviceName}
-		card, err := member.NewCard(terms, invite, newKey(), device)
+		terms := member.JoinRequestTerms{Coop: c.state.History().Coop(), Name: name, DeviceName: deviceName}
+		request, err := member.NewJoinRequest(terms, invite, newKey(), device)
 		c.err = cmp.Or(c.err, err)
-		c.do(founder.name, statement{Kind: member.KindAdmit, Body: member.Admit(card, founder.device)})
+		c.do(founder.name, prepared{Kind: member.KindAdmit, Body: member.Admit(request, founder.device)})
 		c.addPerson(name, device)
 	}
 }

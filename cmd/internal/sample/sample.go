@@ -40,7 +40,7 @@ type Coop struct {
 	Records []*record.Record // in causal order
 	Tour    Tour
 
-	home     *keys.Home // the founder's data folder
+	dataDir  *keys.DataDir // the founder's data folder
 	language string
 	state    *coop.Coop
 	people   []*person // in the order of their admission
@@ -53,8 +53,8 @@ type Coop struct {
 
 // Play plays a story in a language, so that it ends before now. It writes the founder's keys and the story's photos
 // into home, which must be empty.
-func Play(story Story, home *keys.Home, language string, now time.Time) (*Coop, error) {
-	c := &Coop{home: home, language: language, today: lastDay(now.Local()), random: rand.New(rand.NewPCG(1, 2))}
+func Play(story Story, dataDir *keys.DataDir, language string, now time.Time) (*Coop, error) {
+	c := &Coop{dataDir: dataDir, language: language, today: lastDay(now.Local()), random: rand.New(rand.NewPCG(1, 2))}
 	c.state = coop.New(c.load)
 	c.state.UseZones(zone.Find)
 	story(c)
@@ -66,7 +66,7 @@ func (c *Coop) load(ref history.Ref) *record.Record { return c.Records[ref] }
 
 // Secrets returns the contents of a data folder for the i-th person whom the founder admitted, counting from 1.
 func (c *Coop) Secrets(i int) keys.Secrets {
-	founder := c.home.Secrets()
+	founder := c.dataDir.Secrets()
 	return keys.Secrets{
 		Coop: founder.Coop, Network: founder.Network, Kept: keys.Kept{Joined: true},
 		Device: c.people[i].device.Seed(), Transport: newKey().Seed(),

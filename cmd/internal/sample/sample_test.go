@@ -17,12 +17,12 @@ var stories = map[string]sample.Story{"food": sample.Food, "worker": sample.Work
 
 // checkStory plays a story, and checks that its records are in the past and that a second state machine confirms them.
 func checkStory(t *testing.T, story sample.Story, language string, now time.Time) {
-	home, err := keys.Open(t.TempDir())
+	dataDir, err := keys.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer home.Close()
-	c, err := sample.Play(story, home, language, now)
+	defer dataDir.Close()
+	c, err := sample.Play(story, dataDir, language, now)
 	if err != nil {
 		t.Fatalf("at %v in %s: %v", now, language, err)
 	}

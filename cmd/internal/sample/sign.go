@@ -34,36 +34,36 @@ func (c *Coop) addPerson(name string, device *record.Private) {
 }
 
 // view returns what a person's node would show.
-func (c *Coop) view(name string) (*desk.Desk, *person) {
+func (c *Coop) view(name string) (*desk.View, *person) {
 	for _, p := range c.people {
 		if p.name != name {
 			continue
 		}
-		d := &desk.Desk{
+		v := &desk.View{
 			Coop: c.state, State: c.state.State(), Device: p.device.Public(), Now: c.now, Load: c.load,
-			Keyring: p.keyring, Lately: &desk.Lately{},
-			Here: desk.Here{Joined: true, Known: true, Synced: c.now, HasPhoto: func(record.ID) bool { return true }},
+			Keyring: p.keyring, Cache: &desk.NotificationCache{},
+			Local: desk.Local{Joined: true, Known: true, Synced: c.now, HasPhoto: func(record.ID) bool { return true }},
 		}
-		d.Me, _ = d.State.People.Author(d.Device)
-		return d, p
+		v.Me, _ = v.State.People.Author(v.Device)
+		return v, p
 	}
 	panic("sample: nobody is called " + name)
 }
 
 // do executes a command as a person, and has the teller confirm it. It returns the ID of the command's last record.
-func (c *Coop) do(name string, w wish.Wish) string {
+func (c *Coop) do(name string, cmd wish.Command) string {
 	if c.err != nil {
 		return ""
 	}
 	c.now = c.now.Add(commandTime)
-	d, p := c.view(name)
+	v, p := c.view(name)
 	held := func(record.ID) int64 { return c.now.UnixMilli() }
-	statements, err := (&wish.Author{Desk: d, Key: p.device, Held: held}).Permitted(w)
+	records, err := (&wish.Author{View: v, Key: p.device, Held: held}).Permitted(cmd)
 	if err != nil {
-		c.err = fmt.Errorf("%T by %s on %s: %w", w, name, c.now.Format(time.DateOnly), err)
+		c.err = fmt.Errorf("%T by %s on %s: %w", cmd, name, c.now.Format(time.DateOnly), err)
 	}
 	var id record.ID
-	for _, s := range statements {
+	for _, s := range records {
 		if s.Naming != nil {
 			s.Body = s.Naming(id)
 		}
@@ -110,7 +110,7 @@ func (c *Coop) add(r *record.Record) error {
 func (c *Coop) confirm() {
 	teller := c.people[0]
 	for c.err == nil && c.state.Provisional() > 0 {
-		if _, due := c.state.Minutes().Due(teller.device.Public()); !due {
+		if _, due := c.state.Log().Due(teller.device.Public()); !due {
 			return
 		}
 		c.sign(teller, coop.KindAck, c.state.AckBody())

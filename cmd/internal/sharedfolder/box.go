@@ -26,12 +26,12 @@ const (
 	// is plugged in, and changes on a network share.
 	pollInterval = 2 * time.Second
 
-	// maxLastWrite limits the write with which a [Box] stops.
+	// maxLastWrite limits the write with which a [Syncer] stops.
 	maxLastWrite = 20 * time.Second
 )
 
-// A Box keeps one node in sync with the folder that its user has chosen. It is safe for concurrent use.
-type Box struct {
+// A Syncer keeps one node in sync with the folder that its user has chosen. It is safe for concurrent use.
+type Syncer struct {
 	node    *node.Node
 	dataDir string
 	chosen  chan struct{} // signals a new choice
@@ -45,9 +45,9 @@ type Box struct {
 	state desk.Folder
 }
 
-// Open returns the box of a node whose data folder is dataDir. It does nothing until [Box.Start].
-func Open(n *node.Node, dataDir string) (*Box, error) {
-	b := &Box{node: n, dataDir: dataDir, chosen: make(chan struct{}, 1)}
+// Open returns the box of a node whose data folder is dataDir. It does nothing until [Syncer.Start].
+func Open(n *node.Node, dataDir string) (*Syncer, error) {
+	b := &Syncer{node: n, dataDir: dataDir, chosen: make(chan struct{}, 1)}
 	path, err := files.Read(filepath.Join(dataDir, settingName), maxPathBytes)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -62,23 +62,23 @@ func unread(path string) desk.Folder { return desk.Folder{Path: path, Busy: path
 
 // Status reports the chosen folder, and why the latest attempt to sync through it failed, if it did. The node's views
 // have the details.
-func (b *Box) Status() (api.FolderA, error) {
+func (b *Syncer) Status() (api.FolderResponse, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.state.Failure != nil {
-		return api.FolderA{Path: b.state.Path}, b.state.Failure
+		return api.FolderResponse{Path: b.state.Path}, b.state.Failure
 	}
-	return api.FolderA{Path: b.state.Path}, nil
+	return api.FolderResponse{Path: b.state.Path}, nil
 }
 
-func (b *Box) path() string {
+func (b *Syncer) path() string {
 	status, _ := b.Status()
 	return status.Path
 }
 
 // Choose makes the box use the folder that the user has typed, now and after restarts. An empty text stops it, and
 // leaves the files as they are. A new folder must exist, but the one in use may be on a drive that is not plugged in.
-func (b *Box) Choose(typed string) error {
+func (b *Syncer) Choose(typed string) error {
 	dir := cleanPath(typed)
 	if dir == b.path() {
 		return nil
@@ -103,7 +103,7 @@ func (b *Box) Choose(typed string) error {
 }
 
 // setState passes a state on to the node. The caller holds b.publishing.
-func (b *Box) setState(ctx context.Context, state desk.Folder) {
+func (b *Syncer) setState(ctx context.Context, state desk.Folder) {
 	b.mu.Lock()
 	b.state = state
 	b.mu.Unlock()
@@ -111,7 +111,7 @@ func (b *Box) setState(ctx context.Context, state desk.Folder) {
 }
 
 // keepPlace saves p if it is new. The caller holds b.publishing.
-func (b *Box) keepPlace(p place) {
+func (b *Syncer) keepPlace(p place) {
 	if p != b.place && p.save(b.dataDir) == nil { // otherwise the next pass tries again
 		b.place = p
 	}
@@ -149,7 +149,7 @@ func checkFolder(dir string) error {
 
 // Start syncs in the background until stop is called, which must happen before the node is closed. Stopping writes the
 // changes that were still waiting for their minute.
-func (b *Box) Start() (stop func()) {
+func (b *Syncer) Start() (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	b.publishing.Lock()
 	b.setState(ctx, unread(b.path()))
@@ -162,7 +162,7 @@ func (b *Box) Start() (stop func()) {
 	}
 }
 
-func (b *Box) run(ctx context.Context) {
+func (b *Syncer) run(ctx context.Context) {
 	var f *folder
 	for {
 		var poll <-chan time.Time
@@ -187,7 +187,7 @@ func (b *Box) run(ctx context.Context) {
 }
 
 // pass syncs once, and publishes the folder's state before each slow step and at the end.
-func (b *Box) pass(ctx context.Context, f *folder) {
+func (b *Syncer) pass(ctx context.Context, f *folder) {
 	f.announce = func() { b.publish(ctx, f, nil) }
 	err := f.sync(ctx)
 	if ctx.Err() == nil {
@@ -196,7 +196,7 @@ func (b *Box) pass(ctx context.Context, f *folder) {
 }
 
 // current returns the state of the chosen folder, which is f unless the choice has changed. It returns nil for none.
-func (b *Box) current(f *folder) *folder {
+func (b *Syncer) current(f *folder) *folder {
 	b.publishing.Lock()
 	defer b.publishing.Unlock()
 	switch dir := b.path(); {
@@ -211,7 +211,7 @@ func (b *Box) current(f *folder) *folder {
 }
 
 // publish makes the state of f known, unless a folder has been chosen meanwhile.
-func (b *Box) publish(ctx context.Context, f *folder, failure error) {
+func (b *Syncer) publish(ctx context.Context, f *folder, failure error) {
 	state := f.describe(failure)
 	b.publishing.Lock()
 	defer b.publishing.Unlock()

@@ -192,7 +192,7 @@ func (m *member) attach(size int) (isWith func(*member) bool) {
 	file, attached := m.Uploads("quote.pdf", nodetest.PDF(size))
 	m.Does(wish.Attach{To: m.Does(wish.OpenProposal{Title: "Roof"}).String(), Attached: attached})
 	return func(other *member) bool {
-		return nodetest.Ask(other.House, func(d *desk.Desk) bool { return d.HasAttachment(file) })
+		return nodetest.Ask(other.House, func(v *desk.View) bool { return v.HasAttachment(file) })
 	}
 }
 
@@ -206,7 +206,7 @@ func TestRecordsAreWrittenBeforeManyPhotos(t *testing.T) {
 	if size := len(ana.contents()); size > maxQuickPhotoBytes+1<<20 || ana.status().State != api.FolderWriting {
 		t.Errorf("the first file has %d bytes, and the folder is %q", size, ana.status().State)
 	}
-	quick, err := ana.Courier().Read(t.Context(), bytes.NewReader(ana.contents()), "", true)
+	quick, err := ana.FileSyncer().Read(t.Context(), bytes.NewReader(ana.contents()), "", true)
 	check(t, err)
 	if !slices.ContainsFunc(quick.Holds, func(id record.ID) bool { return ana.isInPast(payment, id) }) {
 		t.Error("the first file lacks the payment")
@@ -220,16 +220,16 @@ func TestRecordsAreWrittenBeforeManyPhotos(t *testing.T) {
 }
 
 func (m *member) isInPast(earlier, later record.ID) bool {
-	return nodetest.Ask(m.House, func(d *desk.Desk) bool {
-		refs := find(d.Coop.History(), []record.ID{earlier, later})
-		return d.Coop.History().InPast(refs[0], refs[1])
+	return nodetest.Ask(m.House, func(v *desk.View) bool {
+		refs := find(v.Coop.History(), []record.ID{earlier, later})
+		return v.Coop.History().InPast(refs[0], refs[1])
 	})
 }
 
 func TestAdviceAssumesADriveUntilAProgramIsSeenToCopyTheFolder(t *testing.T) {
 	dir, all := neverMet(t, "Bo")
 	ana, bo := all[0], all[1]
-	suggested := func() int { return nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.SuggestedDays(7) }) }
+	suggested := func() int { return nodetest.Ask(ana.House, func(v *desk.View) int { return v.SuggestedDays(7) }) }
 	for _, want := range []int{15, 0} { // both run at once on two occasions
 		sleep(2*time.Hour, all...)
 		ana.look()
@@ -258,14 +258,14 @@ func TestDailyDriveNeedsNoLongerVotes(t *testing.T) {
 			m.look()
 		}
 	}
-	if days := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.SuggestedDays(7) }); days != 0 {
+	if days := nodetest.Ask(ana.House, func(v *desk.View) int { return v.SuggestedDays(7) }); days != 0 {
 		t.Errorf("Ana is advised %d days", days)
 	}
 	bo.pay("Ana")
 	for wait, want := range map[time.Duration]bool{3 * day: false, 5 * day: true} {
-		alarmed := nodetest.Ask(bo.House, func(d *desk.Desk) bool {
-			d.Now = d.Now.Add(wait)
-			return d.Advice() != nil
+		alarmed := nodetest.Ask(bo.House, func(v *desk.View) bool {
+			v.Now = v.Now.Add(wait)
+			return v.Advice() != nil
 		})
 		if alarmed != want {
 			t.Errorf("after %v, Bo is alarmed: %v", wait, alarmed)

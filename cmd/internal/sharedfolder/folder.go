@@ -21,7 +21,7 @@ const minTrip = 10 * time.Minute
 // A folder is a node's view of the files in one folder. One goroutine uses it.
 type folder struct {
 	node     *node.Node
-	courier  filesync.Courier
+	syncer   filesync.Syncer
 	chosen   string // the path that the user chose
 	dataDir  string // the node's data folder, or ""
 	announce func() // is called before a step that may take long
@@ -65,7 +65,7 @@ type visit struct {
 }
 
 func newFolder(n *node.Node, dir string) *folder {
-	return &folder{node: n, courier: n.UnattendedCourier(), chosen: dir, announce: func() {}, visit: newVisit(dir)}
+	return &folder{node: n, syncer: n.UnattendedFileSyncer(), chosen: dir, announce: func() {}, visit: newVisit(dir)}
 }
 
 func newVisit(dir string) visit {
@@ -159,15 +159,15 @@ func (f *folder) flush(ctx context.Context) error {
 // observe updates f.local.
 func (f *folder) observe(ctx context.Context) error {
 	before := f.local
-	err := f.node.Read(ctx, func(d *desk.Desk) {
-		coop := f.courier.Home.Secrets().Coop
+	err := f.node.Read(ctx, func(v *desk.View) {
+		coop := f.syncer.DataDir.Secrets().Coop
 		f.local = localState{
-			now: d.Now, coop: coop, ownName: api.BundleName(coop, d.Device), records: d.Coop.History().Len(),
-			canSign: d.Broken == nil,
+			now: v.Now, coop: coop, ownName: api.BundleName(coop, v.Device), records: v.Coop.History().Len(),
+			canSign: v.Broken == nil,
 		}
-		if d.State != nil {
-			f.local.pending = d.Coop.Provisional() > 0
-			f.local.recovering = slices.SortedFunc(maps.Keys(f.courier.Recovering()), record.Key.Compare)
+		if v.State != nil {
+			f.local.pending = v.Coop.Provisional() > 0
+			f.local.recovering = slices.SortedFunc(maps.Keys(f.syncer.Recovering()), record.Key.Compare)
 		}
 	})
 	if f.local.records != before.records || !slices.Equal(f.local.recovering, before.recovering) {

@@ -80,7 +80,7 @@ func (m *member) look() (wrote bool) {
 	return !bytes.Equal(before, m.contents())
 }
 
-// pass syncs once and tells the node the result, as a [Box] does.
+// pass syncs once and tells the node the result, as a [Syncer] does.
 func (m *member) pass() error {
 	m.t.Helper()
 	failure := m.folder.sync(m.t.Context())
@@ -89,10 +89,10 @@ func (m *member) pass() error {
 }
 
 // status returns the folder as pages and programs see it.
-func (m *member) status() api.FolderA {
+func (m *member) status() api.FolderResponse {
 	m.t.Helper()
 	client := api.Direct(api.New(m.Node, words.English, api.Process{}))
-	status, err := api.Ask(m.t.Context(), client, api.StatusR, api.StatusQ{})
+	status, err := api.Call(m.t.Context(), client, api.StatusRoute, api.StatusRequest{})
 	check(m.t, err)
 	return *status.Folder
 }
@@ -126,8 +126,8 @@ func sleep(d time.Duration, all ...*member) {
 }
 
 func (m *member) has(id record.ID) bool {
-	return nodetest.Ask(m.House, func(d *desk.Desk) bool {
-		_, held := d.Coop.History().Find(id)
+	return nodetest.Ask(m.House, func(v *desk.View) bool {
+		_, held := v.Coop.History().Find(id)
 		return held
 	})
 }
@@ -139,7 +139,7 @@ func (m *member) offer(title string) record.ID {
 
 // recordsInFile returns the number of records in the member's file.
 func (m *member) recordsInFile() int {
-	came, err := m.Courier().Read(m.t.Context(), bytes.NewReader(m.contents()), "", true)
+	came, err := m.FileSyncer().Read(m.t.Context(), bytes.NewReader(m.contents()), "", true)
 	check(m.t, err)
 	return came.Known + came.Records
 }
@@ -212,7 +212,7 @@ func TestTellersWhoNeverMeetConfirmAPayment(t *testing.T) {
 				for _, m := range all {
 					m.restart()
 					m.visit()
-					if m.has(payment) && nodetest.Ask(m.House, func(d *desk.Desk) int { return d.Coop.Provisional() }) == 0 {
+					if m.has(payment) && nodetest.Ask(m.House, func(v *desk.View) int { return v.Coop.Provisional() }) == 0 {
 						confirmed++
 					}
 					m.Close()
@@ -320,7 +320,7 @@ func TestRemovedDevicesFileIsDeletedOnce(t *testing.T) {
 	settle(all...)
 	street.Meet(ana.House, bo.House)
 	nodetest.AwaitSame(ana.House, bo.House)
-	bo.Does(wish.RevokeDevice{Device: lost.Home.Device().Public().String()})
+	bo.Does(wish.RevokeDevice{Device: lost.DataDir.Device().Public().String()})
 	nodetest.AwaitSame(ana.House, bo.House)
 	lost.offer("Jam")
 	settle(lost, ana, bo)
@@ -354,10 +354,10 @@ func TestFolderDoesNotEndASoleTellersWait(t *testing.T) {
 	bo.Votes(id, proposal.Yes)
 	bo.visit()
 	isOpen := func() bool {
-		return nodetest.Ask(ana.House, func(d *desk.Desk) bool { return d.State.Proposals.Unclosed(id) })
+		return nodetest.Ask(ana.House, func(v *desk.View) bool { return v.State.Proposals.Unclosed(id) })
 	}
-	deadline := nodetest.Ask(ana.House, func(d *desk.Desk) time.Time {
-		p, _ := d.State.Proposals.Proposals.Get(id)
+	deadline := nodetest.Ask(ana.House, func(v *desk.View) time.Time {
+		p, _ := v.State.Proposals.Proposals.Get(id)
 		return time.UnixMilli(p.ClosesAt)
 	})
 	sleep(deadline.Sub(ana.Now())+day, ana, bo, cy)
@@ -397,7 +397,7 @@ func TestDriveIsUsedWhenItAppears(t *testing.T) {
 	}
 	check(t, box.Choose(dir)) // as a start with the same flag does
 	check(t, os.Rename(dir+"-unplugged", dir))
-	bo.Await("the listing", func(d *desk.Desk) bool { return d.State.Listings.Has(jam) })
+	bo.Await("the listing", func(v *desk.View) bool { return v.State.Listings.Has(jam) })
 	bread := bo.offer("Bread")
 	stop()
 	if ana.visit(); !ana.has(bread) {

@@ -92,9 +92,9 @@ func (f *folder) mayRetry(known *file) bool {
 func (f *folder) readClosedGaps(ctx context.Context) error {
 	for range len(f.files) {
 		var ready []string
-		err := f.node.Read(ctx, func(d *desk.Desk) {
+		err := f.node.Read(ctx, func(v *desk.View) {
 			for name, file := range f.files {
-				if file.hasGap() && holdsAll(d.Coop.History(), file.came.Omits) {
+				if file.hasGap() && holdsAll(v.Coop.History(), file.came.Omits) {
 					ready = append(ready, name)
 				}
 			}
@@ -129,7 +129,7 @@ func (f *folder) read(ctx context.Context, name string, info os.FileInfo) error 
 		result.unreadable = errors.As(err, new(*fs.PathError))
 	default:
 		result.came = *came
-		result.awaitsKey = came.Card != nil && !f.local.canSign
+		result.awaitsKey = came.JoinRequest != nil && !f.local.canSign
 	}
 	// A half-copied file does not say what its writer has, but the previous version did.
 	if known := f.files[name]; known != nil && !result.came.Said && !result.isForOthers() {
@@ -147,7 +147,7 @@ func (f *folder) importFile(ctx context.Context, name string) (*filesync.Came, e
 		return nil, err
 	}
 	defer from.Close()
-	return f.courier.Read(ctx, from, "", false)
+	return f.syncer.Read(ctx, from, "", false)
 }
 
 // holdsAll reports whether h has all of ids.

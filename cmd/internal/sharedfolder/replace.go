@@ -61,7 +61,7 @@ func (f *folder) readBack(ctx context.Context) error {
 		own.written = true
 	}
 	f.busy = f.photosDue
-	return f.node.Read(ctx, func(d *desk.Desk) { f.records = f.findUnsaved(d.Coop.History()).first })
+	return f.node.Read(ctx, func(v *desk.View) { f.records = f.findUnsaved(v.Coop.History()).first })
 }
 
 // replace writes and flushes the file. If space is short, the records go before the photos.
@@ -78,7 +78,7 @@ func (f *folder) replace(ctx context.Context, o filesync.Order, maxPhotoBytes in
 	room := roomForPhotos(f.dir)
 	budget := photoBudget{left: min(room, maxPhotoBytes)}
 	o.Fits = budget.take
-	err := replaceFile(path, func(to io.Writer) error { return f.courier.Write(ctx, to, o, func(int) {}) })
+	err := replaceFile(path, func(to io.Writer) error { return f.syncer.Write(ctx, to, o, func(int) {}) })
 	if isFull(err) {
 		room = 0
 		budget = photoBudget{}
@@ -98,7 +98,7 @@ func (f *folder) replace(ctx context.Context, o filesync.Order, maxPhotoBytes in
 // deletes that one first.
 func (f *folder) replaceInLittleSpace(ctx context.Context, path string, o filesync.Order) error {
 	var contents bytes.Buffer
-	if err := f.courier.Write(ctx, &contents, o, func(int) {}); err != nil {
+	if err := f.syncer.Write(ctx, &contents, o, func(int) {}); err != nil {
 		return err
 	}
 	write := func(to io.Writer) error {

@@ -61,16 +61,16 @@ func newVillages(t *testing.T, byHand bool) *villages {
 }
 
 func (m *member) fileName() string {
-	return api.BundleName(m.Home.Secrets().Coop, m.Home.Device().Public())
+	return api.BundleName(m.DataDir.Secrets().Coop, m.DataDir.Device().Public())
 }
 
 // syncByHand imports the other files in dir and saves the member's own, as the page for USB drives has people do.
 func syncByHand(m *member, dir string) {
 	m.t.Helper()
 	own := filepath.Join(dir, m.fileName())
-	others, err := List(own, m.Home.Secrets().Coop)
+	others, err := List(own, m.DataDir.Secrets().Coop)
 	check(m.t, err)
-	page := m.Courier()
+	page := m.FileSyncer()
 	page.KeepWaiting = true
 	for _, path := range others {
 		from, err := os.Open(path)
@@ -79,7 +79,7 @@ func syncByHand(m *member, dir string) {
 		check(m.t, from.Close())
 	}
 	check(m.t, files.Replace(own, 0o644, func(to io.Writer) error {
-		return m.Courier().Write(m.t.Context(), to, filesync.Order{}, func(int) {})
+		return m.FileSyncer().Write(m.t.Context(), to, filesync.Order{}, func(int) {})
 	}))
 }
 
@@ -91,20 +91,20 @@ func (v *villages) meet(street *nodetest.Street, neighbours ...*member) {
 	}
 	for _, h := range houses[1:] {
 		street.Meet(houses[0], h)
-		h.Await("its neighbour", func(d *desk.Desk) bool { return d.Connected(houses[0].Home.Device().Public()) })
+		h.Await("its neighbour", func(v *desk.View) bool { return v.Connected(houses[0].DataDir.Device().Public()) })
 	}
 	for _, h := range houses[1:] { // unlike AwaitSame, this does not wait for a teller
-		h.Await("its neighbour's records", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Equal })
+		h.Await("its neighbour's records", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
 	}
-	houses[0].Await("its neighbours' records", func(d *desk.Desk) bool {
-		return !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return !p.Equal })
+	houses[0].Await("its neighbours' records", func(v *desk.View) bool {
+		return !slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return !p.Equal })
 	})
 	if street == v.near {
 		nodetest.AwaitSame(houses...)
 	}
 	for _, h := range houses {
 		street.Part(h)
-		h.Await("no peers", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+		h.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	}
 }
 
@@ -137,9 +137,9 @@ func (v *villages) note(format string, args ...any) {
 // propose opens a vote and notes the warning, if there is one.
 func (v *villages) propose(m *member, title string, days int) record.ID {
 	id := m.Does(wish.OpenProposal{Title: title, Days: days})
-	v.note("%s opens %s: %s", m.Name, title, nodetest.Ask(m.House, func(d *desk.Desk) string {
-		p, _ := d.State.Proposals.Proposals.Get(id)
-		if warning := d.SlowVoters(p, d.State.Proposals.PollOf(id)); warning != nil {
+	v.note("%s opens %s: %s", m.Name, title, nodetest.Ask(m.House, func(v *desk.View) string {
+		p, _ := v.State.Proposals.Proposals.Get(id)
+		if warning := v.SlowVoters(p, v.State.Proposals.PollOf(id)); warning != nil {
 			return fmt.Sprintf("allow %d days", warning.Args[len(warning.Args)-1].Number())
 		}
 		return "no warning"
@@ -184,7 +184,7 @@ func (v *villages) liveAMonth() []string {
 			}
 		}
 		for _, m := range all {
-			if nodetest.Says(nodetest.Ask(m.House, (*desk.Desk).Advice), "reseat/") {
+			if nodetest.Says(nodetest.Ask(m.House, (*desk.View).Advice), "reseat/") {
 				v.note("%s is told to replace the teller", m.Name)
 			}
 		}
@@ -195,14 +195,14 @@ func (v *villages) liveAMonth() []string {
 
 // outcome returns the status of a proposal and the number of votes that count.
 func (m *member) outcome(id record.ID) string {
-	return nodetest.Ask(m.House, func(d *desk.Desk) string {
-		p, known := d.State.Minuted.Proposals.Proposals.Get(id)
+	return nodetest.Ask(m.House, func(v *desk.View) string {
+		p, known := v.State.Committed.Proposals.Proposals.Get(id)
 		if !known {
 			return "not yet"
 		}
 		votes := 0
 		for _, voter := range p.Voters {
-			if _, voted := d.State.Minuted.Proposals.Voted(id, voter); voted {
+			if _, voted := v.State.Committed.Proposals.Voted(id, voter); voted {
 				votes++
 			}
 		}

@@ -63,7 +63,7 @@ func (f *folder) writeIfDue(ctx context.Context) error {
 		return nil
 	}
 	var p plan
-	if err := f.node.Read(ctx, func(d *desk.Desk) { p = f.plan(d) }); err != nil {
+	if err := f.node.Read(ctx, func(v *desk.View) { p = f.plan(v) }); err != nil {
 		return err
 	}
 	f.records = p.unsaved.first
@@ -83,7 +83,7 @@ func (f *folder) writeIfDue(ctx context.Context) error {
 	case hourly:
 		f.finished = now
 		if f.local.pending {
-			_ = f.courier.Do(ctx, func() error { f.courier.Finish(); return nil }) // a full disk is reported elsewhere
+			_ = f.syncer.Do(ctx, func() error { f.syncer.Finish(); return nil }) // a full disk is reported elsewhere
 			return f.writeAfterFinish(ctx)
 		}
 	}
@@ -105,16 +105,16 @@ func (f *folder) writeAfterFinish(ctx context.Context) error {
 }
 
 // plan compares the files with the node's state. It runs in the event loop.
-func (f *folder) plan(d *desk.Desk) plan {
+func (f *folder) plan(v *desk.View) plan {
 	p := plan{order: filesync.Order{AskForPhotos: true}}
-	h := d.Coop.History()
-	readers, removed := f.findDevices(d)
+	h := v.Coop.History()
+	readers, removed := f.findDevices(v)
 	f.devices = readers
 	statesNeeds := map[record.Key]bool{}
 	for name, file := range f.files {
 		device, reads := readers[name]
 		file.omitsNews = reads && !holdsAll(h, file.came.Omits)
-		if removed[name] && !reads && file.came.Card == nil {
+		if removed[name] && !reads && file.came.JoinRequest == nil {
 			p.removed = append(p.removed, name)
 		}
 		if !reads || f.local.now.Sub(file.modified) >= staleAfter {
@@ -128,7 +128,7 @@ func (f *folder) plan(d *desk.Desk) plan {
 	}
 	if len(p.order.Readers) > 0 { // a file for nobody in particular has all records, which is large enough
 		p.order.Photos = true
-		for _, far := range d.DistantDevices(func(device record.Key) bool { return statesNeeds[device] }) {
+		for _, far := range v.DistantDevices(func(device record.Key) bool { return statesNeeds[device] }) {
 			p.order.Distant = append(p.order.Distant, []record.ID{far.Holds})
 		}
 	}
@@ -163,22 +163,22 @@ func (f *folder) exported() int {
 }
 
 // findDevices returns the other authorized devices by the names of their files, and the names for removed devices.
-func (f *folder) findDevices(d *desk.Desk) (readers map[string]record.Key, removed map[string]bool) {
+func (f *folder) findDevices(v *desk.View) (readers map[string]record.Key, removed map[string]bool) {
 	readers = map[string]record.Key{}
 	removed = map[string]bool{}
-	if d.State == nil || !d.Joined {
+	if v.State == nil || !v.Joined {
 		return readers, removed
 	}
 	for _, device := range f.local.recovering {
 		readers[api.BundleName(f.local.coop, device)] = device
 	}
-	for device := range d.State.People.Devices.All() {
+	for device := range v.State.People.Devices.All() {
 		name := api.BundleName(f.local.coop, device)
 		switch {
 		case name == f.local.ownName:
-		case !d.Coop.Stands(device):
+		case !v.Coop.Stands(device):
 			removed[name] = true
-		case d.State.People.Stands(device):
+		case v.State.People.Stands(device):
 			readers[name] = device
 		}
 	}
@@ -243,6 +243,6 @@ func (f *folder) anyFile(is func(*file) bool) bool {
 // heldBlobs returns those of ids that are stored here.
 func (f *folder) heldBlobs(ids []record.ID) []record.ID {
 	return slices.DeleteFunc(ids, func(id record.ID) bool {
-		return f.courier.Photos.Give(wire.Want{Blobs: []record.ID{id}}).None()
+		return f.syncer.Photos.Give(wire.Want{Blobs: []record.ID{id}}).None()
 	})
 }

@@ -182,9 +182,9 @@ func (s *State) HoldsMoneyOf(who record.ID) bool {
 // Promised returns the total of the requests that a person would have to pay, and that are in s but
 // not in minuted, the committed state from which s derives. These reserve nothing yet, so
 // [ledger.State.Provisional] does not count them.
-func (s *State) Promised(minuted *State, who record.ID, unit string) (sum int64) {
+func (s *State) Promised(committed *State, who record.ID, unit string) (sum int64) {
 	for d := range s.OpenOf(who, s.Next()) {
-		if d.Number < minuted.Next() {
+		if d.Number < committed.Next() {
 			break
 		}
 		if d.Status == Requested && d.Requester == who && !d.Provides && d.Unit == unit {

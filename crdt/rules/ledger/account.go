@@ -168,20 +168,20 @@ func (s *State) Latest(from Number) iter.Seq[Payment] {
 // payments that are in s but not in minuted, the committed ledger from which s
 // derives. New reservations for anything else count too, and money that was
 // reserved in minuted does not count again when a derived payment spends it.
-func (s *State) Provisional(minuted *State, who record.ID, unit string) int64 {
+func (s *State) Provisional(committed *State, who record.ID, unit string) int64 {
 	k := AccountKey{Unit: unit, Owner: who}
 	transfers := int64(0)
-	other := s.otherReserved(k) - minuted.otherReserved(k)
+	other := s.otherReserved(k) - committed.otherReserved(k)
 	count := func(p Payment) {
 		switch {
-		case p.Asked || p.payer() != k || minuted.Payments.Has(p.ID):
+		case p.Asked || p.payer() != k || committed.Payments.Has(p.ID):
 		case s.Labels.Has(p.ID):
 			other = addCapped(other, p.Amount)
 		default:
 			transfers = addCapped(transfers, p.Amount)
 		}
 	}
-	for _, p := range s.Statement(k, minuted.Account(k).Entries) {
+	for _, p := range s.Statement(k, committed.Account(k).Entries) {
 		count(p)
 	}
 	for _, p := range s.Pending(who) {

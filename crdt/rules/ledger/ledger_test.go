@@ -862,8 +862,8 @@ func TestProvisionalSumsUncommittedSpending(t *testing.T) {
 	w := newWorld()
 	w.must(t, bo, ledger.KindTransfer, cents(coop, 1))
 	pending := w.must(t, bo, ledger.KindTransfer, cents(ana, 10))
-	minuted := w.State
-	w.State = minuted.Clone()
+	committed := w.State
+	w.State = committed.Clone()
 	w.must(t, ana, ledger.KindAccept, ledger.AnswerBody{ID: pending}) // the payment itself is committed
 	w.must(t, bo, ledger.KindTransfer, cents(coop, 100))
 	w.must(t, bo, ledger.KindTransfer, cents(chi, 1000))
@@ -878,7 +878,7 @@ func TestProvisionalSumsUncommittedSpending(t *testing.T) {
 		unit string
 		want int64
 	}{{bo, "euro", 1100}, {bo, "bread", 7}, {ana, "euro", 200}, {chi, "euro", 0}} {
-		if got := w.Provisional(minuted, tt.who, tt.unit); got != tt.want {
+		if got := w.Provisional(committed, tt.who, tt.unit); got != tt.want {
 			t.Errorf("got %d %s, want %d", got, tt.unit, tt.want)
 		}
 	}

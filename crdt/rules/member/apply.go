@@ -9,7 +9,7 @@ import (
 )
 
 // The kinds of membership operation. Their bodies come from [NewFounding], [NewInvite],
-// [NewUninvite], [Card.Encode] (introduce), [Admit], [NewRename], [DeviceCard.Encode], [NewRevoke]
+// [NewUninvite], [JoinRequest.Encode] (introduce), [Admit], [NewRename], [DeviceGrant.Encode], [NewRevoke]
 // and [State.NewSeatPass]. A leave operation has an empty body.
 const (
 	KindFound     = "coop/found"
@@ -220,7 +220,7 @@ func (s *State) uninvite(by Member, r *record.Record) error {
 // unknown, because whoever forwards the request may not have received it yet. A later request from
 // the same person replaces an earlier one.
 func (s *State) introduce(by Member, r *record.Record) error {
-	c, err := record.Parse(r, ParseCard)
+	c, err := record.Parse(r, ParseJoinRequest)
 	if err != nil {
 		return err
 	}
@@ -232,7 +232,7 @@ func (s *State) introduce(by Member, r *record.Record) error {
 			return err
 		}
 	}
-	s.Carried.Put(c.Member(), Carried{Card: c, By: by.ID, Record: r.ID})
+	s.Carried.Put(c.Member(), Carried{Request: c, By: by.ID, Record: r.ID})
 	s.noteCarried(by, c.Member())
 	return nil
 }
@@ -252,7 +252,7 @@ func (s *State) noteCarried(by Member, who record.ID) {
 
 // checkNewcomer returns an error if c is not a valid join request for this co-op. It does not check
 // the invite.
-func (s *State) checkNewcomer(c Card) error {
+func (s *State) checkNewcomer(c JoinRequest) error {
 	switch {
 	case c.Coop != s.Coop:
 		return reason.New("card/other-coop", c.Name)
@@ -271,7 +271,7 @@ func (s *State) checkNewcomer(c Card) error {
 
 // mayReturn returns an error if the known person m cannot be readmitted with c. An expulsion must
 // first be reversed by a decision, so that returning is no easier than being expelled.
-func (s *State) mayReturn(m Member, c Card) error {
+func (s *State) mayReturn(m Member, c JoinRequest) error {
 	switch {
 	case s.Lenient:
 		return nil // nobody leaves a lenient state
@@ -297,7 +297,7 @@ func (s *State) checkDeviceFree(device record.Key) error {
 }
 
 // checkInviteUsable returns an error if c's invite cannot admit anyone. It does not check expiry.
-func (s *State) checkInviteUsable(c Card) error {
+func (s *State) checkInviteUsable(c JoinRequest) error {
 	i, ok := s.Invites.Get(c.Invite)
 	if !ok {
 		return reason.New("invite/unknown", c.Invite)
@@ -316,7 +316,7 @@ func (s *State) checkInviteUsable(c Card) error {
 
 // CheckInvite returns an error if c cannot be admitted now. The state machine has no clock, so the
 // caller must check whether the invite has expired.
-func (s *State) CheckInvite(c Card) error {
+func (s *State) CheckInvite(c JoinRequest) error {
 	if err := s.checkNewcomer(c); err != nil {
 		return err
 	}
@@ -328,7 +328,7 @@ func (s *State) admit(by Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
-	c := a.Card
+	c := a.Request
 	if !s.maySponsor(by) {
 		return reason.New("member/no-sponsor", by.ID)
 	}
@@ -427,7 +427,7 @@ func (s *State) remove(m Member, status Status) {
 }
 
 func (s *State) deviceAdd(by Member, r *record.Record) error {
-	c, err := record.Parse(r, ParseDeviceCard)
+	c, err := record.Parse(r, ParseDeviceGrant)
 	if err != nil {
 		return err
 	}

@@ -65,13 +65,13 @@ func TestRevokedInviteAdmitsNobody(t *testing.T) {
 	refuse(t, w.act(deviceOf("Ana"), member.KindUninvite, body("i")), "invite/revoked-before", key("i"))
 	w.must(w.SetOffice(w.id("Ana"), member.Sponsor, false))
 	w.must(w.act(deviceOf("Ana"), member.KindUninvite, body("j")))
-	refuse(t, w.admit("Chi", w.card("Eli", "i")), "invite/revoked", "Eli")
+	refuse(t, w.admit("Chi", w.joinRequest("Eli", "i")), "invite/revoked", "Eli")
 }
 
 func TestAdmissionNeedsSponsorAndInvite(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 2)))
-	chi := w.card("Chi", "i")
+	chi := w.joinRequest("Chi", "i")
 	w.must(w.admit("Bo", chi))
 	m := w.get("Chi")
 	if m.Status != member.StatusAssociate || m.Name != "Chi" || m.SponsoredBy != w.id("Bo") || m.Offices != nil || m.Root != chi.Root {
@@ -87,45 +87,45 @@ func TestAdmissionNeedsSponsorAndInvite(t *testing.T) {
 	if i, _ := w.Invites.Get(key("i").Public()); i.Used != 1 {
 		t.Errorf("got %d uses, want 1: a Problem uses no invite", i.Used)
 	}
-	w.must(w.admit("Ana", w.card("Dee", "i")))
-	refuse(t, w.admit("Ana", w.card("Eli", "i")), member.UsedUp, "Eli", 2, 2)
-	refuse(t, w.admit("Chi", w.card("Eli", "i")), "member/no-sponsor", w.id("Chi"))
-	refuse(t, w.admit("Ana", w.card("Eli", "unheard")), "invite/unknown", key("unheard"))
+	w.must(w.admit("Ana", w.joinRequest("Dee", "i")))
+	refuse(t, w.admit("Ana", w.joinRequest("Eli", "i")), member.UsedUp, "Eli", 2, 2)
+	refuse(t, w.admit("Chi", w.joinRequest("Eli", "i")), "member/no-sponsor", w.id("Chi"))
+	refuse(t, w.admit("Ana", w.joinRequest("Eli", "unheard")), "invite/unknown", key("unheard"))
 	refuse(t, w.act(deviceOf("Ana"), member.KindAdmit, nil), "act/unreadable")
 }
 
 func TestAdmitRefusesInvalidRequests(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 9)))
-	type terms = *member.CardTerms
-	card := func(change func(terms), root, device *record.Private) member.Card {
-		signed := w.cardTerms("Chi")
+	type terms = *member.JoinRequestTerms
+	request := func(change func(terms), root, device *record.Private) member.JoinRequest {
+		signed := w.joinRequestTerms("Chi")
 		change(&signed)
-		c, err := member.NewCard(signed, key("i"), root, device)
+		c, err := member.NewJoinRequest(signed, key("i"), root, device)
 		w.must(err)
 		return c
 	}
 	same := func(terms) {}
-	recovery, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("r"), key("d"))
+	recovery, err := member.NewRecoveryRequest(recoveryTerms(w, "Bo"), key("r"), key("d"))
 	w.must(err)
 	tests := map[string]struct {
-		card member.Card
-		says string
+		request member.JoinRequest
+		says    string
 	}{
-		"another co-op":     {card(func(c terms) { c.Coop = record.ID{9} }, key("r"), key("d")), "card/other-coop"},
-		"another agreement": {card(func(c terms) { c.Agreement[0]++ }, key("r"), key("d")), "card/other-agreement"},
-		"same person":       {card(same, rootOf("Bo"), key("d")), formatReason("member/admitted-before", "Chi", w.id("Bo"))},
-		"same device":       {card(same, key("r"), deviceOf("Bo")), formatReason("device/added-before", deviceOf("Bo"), w.id("Bo"))},
+		"another co-op":     {request(func(c terms) { c.Coop = record.ID{9} }, key("r"), key("d")), "card/other-coop"},
+		"another agreement": {request(func(c terms) { c.Agreement[0]++ }, key("r"), key("d")), "card/other-agreement"},
+		"same person":       {request(same, rootOf("Bo"), key("d")), formatReason("member/admitted-before", "Chi", w.id("Bo"))},
+		"same device":       {request(same, key("r"), deviceOf("Bo")), formatReason("device/added-before", deviceOf("Bo"), w.id("Bo"))},
 		"a recovery":        {recovery, "card/recovers(Bo)"},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			refuse(t, w.admit("Ana", tt.card), tt.says)
-			refuse(t, w.act(deviceOf("Ana"), member.KindIntroduce, tt.card.Encode()), tt.says)
-			refuse(t, w.CheckInvite(tt.card), tt.says)
+			refuse(t, w.admit("Ana", tt.request), tt.says)
+			refuse(t, w.act(deviceOf("Ana"), member.KindIntroduce, tt.request.Encode()), tt.says)
+			refuse(t, w.CheckInvite(tt.request), tt.says)
 		})
 	}
-	flipped(member.Admit(w.card("Chi", "i"), deviceOf("Ana")), func(at int, b []byte) {
+	flipped(member.Admit(w.joinRequest("Chi", "i"), deviceOf("Ana")), func(at int, b []byte) {
 		c := w.clone()
 		if c.act(deviceOf("Ana"), member.KindAdmit, b) == nil {
 			t.Errorf("byte %d changed: admitted", at)
@@ -151,18 +151,18 @@ func TestInviteLivesWithItsIssuer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := found(t, "Ana", "Bo", "Chi", "Dee")
 			w.must(w.act(deviceOf("Bo"), member.KindInvite, invite("i", 1)))
-			w.must(w.CheckInvite(w.card("Eli", "i")))
+			w.must(w.CheckInvite(w.joinRequest("Eli", "i")))
 			w.must(remove(w))
-			refuse(t, w.admit("Ana", w.card("Eli", "i")), "invite/by-no-sponsor", "Eli", w.id("Bo"))
+			refuse(t, w.admit("Ana", w.joinRequest("Eli", "i")), "invite/by-no-sponsor", "Eli", w.id("Bo"))
 		})
 	}
 }
 
 func TestForwardedRequestsAreLimitedPerMember(t *testing.T) {
 	w := found(t, "Ana", "Bo")
-	w.must(w.act(deviceOf("Bo"), member.KindIntroduce, w.card("Dee", "i").Encode()))
+	w.must(w.act(deviceOf("Bo"), member.KindIntroduce, w.joinRequest("Dee", "i").Encode()))
 	for i := range member.MaxCarried + 1 {
-		w.must(w.act(deviceOf("Ana"), member.KindIntroduce, w.card(fmt.Sprint("No. ", i), "i").Encode()))
+		w.must(w.act(deviceOf("Ana"), member.KindIntroduce, w.joinRequest(fmt.Sprint("No. ", i), "i").Encode()))
 	}
 	if w.Carried.Len() != member.MaxCarried+1 || w.Carried.Has(w.id("No. 0")) || !w.Carried.Has(w.id("Dee")) {
 		t.Errorf("%d cards wait, want Bo's and Ana's latest", w.Carried.Len())
@@ -173,33 +173,33 @@ func TestForwardingAdmitsNobody(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Chi")
 	before := w.Members.Len()
-	card := w.card("Dee", "i")
-	w.must(w.act(deviceOf("Chi"), member.KindIntroduce, card.Encode()))
+	request := w.joinRequest("Dee", "i")
+	w.must(w.act(deviceOf("Chi"), member.KindIntroduce, request.Encode()))
 	got, ok := w.Carried.Get(w.id("Dee"))
-	if !ok || got.Card != card || got.By != w.id("Chi") {
+	if !ok || got.Request != request || got.By != w.id("Chi") {
 		t.Errorf("got %+v, %v", got, ok)
 	}
-	if w.Members.Len() != before || w.Devices.Has(card.Device) {
+	if w.Members.Len() != before || w.Devices.Has(request.Device) {
 		t.Error("introducing somebody must admit nobody")
 	}
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 1)))
-	again := w.card("Dee", "i")
+	again := w.joinRequest("Dee", "i")
 	w.must(w.act(deviceOf("Ana"), member.KindIntroduce, again.Encode()))
 	if got, _ := w.Carried.Get(w.id("Dee")); got.By != w.id("Ana") {
 		t.Error("the later card must replace the earlier")
 	}
-	w.must(w.admit("Ana", card))
+	w.must(w.admit("Ana", request))
 	if w.Carried.Has(w.id("Dee")) {
 		t.Error("Dee was admitted and still waits")
 	}
-	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, w.card("Eli", "i").Encode()), member.UsedUp, "Eli", 1, 1)
-	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, card.Encode()), "member/admitted-before", "Dee", w.id("Dee"))
+	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, w.joinRequest("Eli", "i").Encode()), member.UsedUp, "Eli", 1, 1)
+	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, request.Encode()), "member/admitted-before", "Dee", w.id("Dee"))
 	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, []byte{1}), "act/unreadable")
 }
 
 func TestDeviceAddNeedsValidRequest(t *testing.T) {
 	w := found(t, "Ana", "Bo")
-	tablet := w.deviceCard("Ana", "tablet").Encode()
+	tablet := w.deviceGrant("Ana", "tablet").Encode()
 	refuse(t, w.act(deviceOf("Bo"), member.KindDeviceAdd, tablet), "device/by-another", w.id("Bo"), w.id("Ana"))
 	w.must(w.act(deviceOf("Ana"), member.KindDeviceAdd, tablet))
 	if m, err := w.Author(key("tablet").Public()); err != nil || m.ID != w.id("Ana") {
@@ -211,11 +211,11 @@ func TestDeviceAddNeedsValidRequest(t *testing.T) {
 		t.Errorf("got %d devices, want 3, the last the desk", len(got))
 	}
 	refuse(t, w.act(key("thief"), member.KindDeviceAdd, []byte{1}), "act/unreadable")
-	refuse(t, w.add(key("thief"), w.deviceCard("Zoe", "thief")), "device/unknown-root", rootOf("Zoe"))
-	taken, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: "mine"}, rootOf("Bo"), key("tablet"))
+	refuse(t, w.add(key("thief"), w.deviceGrant("Zoe", "thief")), "device/unknown-root", rootOf("Zoe"))
+	taken, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.Coop, Name: "mine"}, rootOf("Bo"), key("tablet"))
 	w.must(err)
 	refuse(t, w.add(deviceOf("Bo"), taken), "device/added-before", key("tablet"), w.id("Ana"))
-	other, err := member.SignDeviceCard(member.DeviceTerms{Coop: record.ID{9}, Name: "phone"}, rootOf("Ana"), key("phone"))
+	other, err := member.SignDeviceGrant(member.DeviceTerms{Coop: record.ID{9}, Name: "phone"}, rootOf("Ana"), key("phone"))
 	w.must(err)
 	refuse(t, w.add(deviceOf("Ana"), other), "card/other-coop", "phone")
 	refuse(t, w.add(key("phone"), other), "card/other-coop", "phone")
@@ -224,7 +224,7 @@ func TestDeviceAddNeedsValidRequest(t *testing.T) {
 // TestStrangerSubmitsOnlyOwnRequest checks that an unknown device may submit only its own card.
 func TestStrangerSubmitsOnlyOwnRequest(t *testing.T) {
 	w := found(t, "Ana", "Bo")
-	refuse(t, w.add(key("thief"), w.deviceCard("Ana", "tablet")), "device/unknown", key("thief"))
+	refuse(t, w.add(key("thief"), w.deviceGrant("Ana", "tablet")), "device/unknown", key("thief"))
 	refuse(t, w.act(key("thief"), member.KindLeave, nil), "device/unknown", key("thief"))
 }
 
@@ -233,7 +233,7 @@ func TestDevicesAreLimited(t *testing.T) {
 	for i := 1; i < member.MaxDevices; i++ {
 		w.addDevice("Ana", fmt.Sprintf("device %d", i))
 	}
-	refuse(t, w.add(deviceOf("Ana"), w.deviceCard("Ana", "one more")), "device/too-many", w.id("Ana"), member.MaxDevices)
+	refuse(t, w.add(deviceOf("Ana"), w.deviceGrant("Ana", "one more")), "device/too-many", w.id("Ana"), member.MaxDevices)
 }
 
 func TestRevokedDeviceCannotAct(t *testing.T) {
@@ -249,9 +249,9 @@ func TestRevokedDeviceCannotAct(t *testing.T) {
 		t.Error("the tablet stands still")
 	}
 	refuse(t, revoke(deviceOf("Ana"), key("tablet")), "device/revoked-before", key("tablet"))
-	refuse(t, w.act(key("tablet"), member.KindIntroduce, w.card("Chi", "i").Encode()), "device/revoked", key("tablet"))
-	refuse(t, w.add(deviceOf("Ana"), w.deviceCard("Ana", "tablet")), "device/added-before", key("tablet"), w.id("Ana"))
-	refuse(t, w.add(key("tablet"), w.deviceCard("Ana", "tablet")), "device/revoked", key("tablet"))
+	refuse(t, w.act(key("tablet"), member.KindIntroduce, w.joinRequest("Chi", "i").Encode()), "device/revoked", key("tablet"))
+	refuse(t, w.add(deviceOf("Ana"), w.deviceGrant("Ana", "tablet")), "device/added-before", key("tablet"), w.id("Ana"))
+	refuse(t, w.add(key("tablet"), w.deviceGrant("Ana", "tablet")), "device/revoked", key("tablet"))
 
 	// The last device can be revoked too, because the root key can add another.
 	w.join("Chi")
@@ -281,10 +281,10 @@ func TestLeavingEndsRolesAndVote(t *testing.T) {
 	refuse(t, w.act(deviceOf("Bo"), member.KindLeave, nil), "member/teller", w.id("Bo"))
 	refuse(t, w.act(deviceOf("Chi"), member.KindLeave, []byte{1}), "act/unreadable")
 	w.must(w.act(deviceOf("Chi"), member.KindLeave, nil))
-	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, w.card("Dee", "i").Encode()), "member/left", w.id("Chi"))
-	refuse(t, w.add(key("phone"), w.deviceCard("Chi", "phone")), "member/left", w.id("Chi"))
+	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, w.joinRequest("Dee", "i").Encode()), "member/left", w.id("Chi"))
+	refuse(t, w.add(key("phone"), w.deviceGrant("Chi", "phone")), "member/left", w.id("Chi"))
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 1)))
-	refuse(t, w.admit("Ana", w.card("Chi", "i")), "device/added-before", deviceOf("Chi"), w.id("Chi"))
+	refuse(t, w.admit("Ana", w.joinRequest("Chi", "i")), "device/added-before", deviceOf("Chi"), w.id("Chi"))
 	w.must(w.SetTellers([]record.Key{deviceOf("Ana").Public()}))
 	removals := w.Removals
 	w.must(w.act(deviceOf("Bo"), member.KindLeave, nil))
@@ -299,7 +299,7 @@ func TestLeavingEndsRolesAndVote(t *testing.T) {
 // admission returns Ana's admission of the person with this root key and a new device.
 func (w *world) admission(root *record.Private, name, device, invite string) []byte {
 	w.t.Helper()
-	c, err := member.NewCard(w.cardTerms(name), key(invite), root, key(device))
+	c, err := member.NewJoinRequest(w.joinRequestTerms(name), key(invite), root, key(device))
 	w.must(err)
 	return member.Admit(c, deviceOf("Ana"))
 }
@@ -341,11 +341,11 @@ func TestFormerMemberRejoinsAsGuest(t *testing.T) {
 	w.addDevice("Bo", "bo's new phone")
 
 	// An expelled person needs a decision first, and then an invitation.
-	card, err := member.NewCard(w.cardTerms("Dee"), key("i"), rootOf("Dee"), key("dee's new laptop"))
+	request, err := member.NewJoinRequest(w.joinRequestTerms("Dee"), key("i"), rootOf("Dee"), key("dee's new laptop"))
 	w.must(err)
-	dee := member.Admit(card, deviceOf("Ana"))
+	dee := member.Admit(request, deviceOf("Ana"))
 	refuse(t, w.act(deviceOf("Ana"), member.KindAdmit, dee), "member/expelled", w.id("Dee"))
-	refuse(t, w.act(deviceOf("Ana"), member.KindIntroduce, card.Encode()), "member/expelled", w.id("Dee"))
+	refuse(t, w.act(deviceOf("Ana"), member.KindIntroduce, request.Encode()), "member/expelled", w.id("Dee"))
 	refuse(t, w.Readmit(w.id("Chi")), "member/not-expelled", w.id("Chi"))
 	w.must(w.Readmit(w.id("Dee")))
 	refuse(t, w.act(deviceOf("Dee"), member.KindLeave, nil), "member/left", w.id("Dee"))
@@ -358,7 +358,7 @@ func TestFormerMemberRejoinsAsGuest(t *testing.T) {
 func TestRecoveredPersonRejoinsWithNewRoot(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.SetTellers([]record.Key{deviceOf("Ana").Public()}))
-	c, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("new root"), key("new laptop"))
+	c, err := member.NewRecoveryRequest(recoveryTerms(w, "Bo"), key("new root"), key("new laptop"))
 	w.must(err)
 	w.must(w.Recover(w.id("Bo"), c.Encode()))
 	w.must(w.act(key("new laptop"), member.KindLeave, nil))
@@ -620,8 +620,8 @@ func TestAdvanceCountsStrangers(t *testing.T) {
 	w.must(w.Advance(record.ID{2}, deviceOf("Dee").Public(), 2))
 	refuse(t, w.Advance(record.ID{1}, deviceOf("Dee").Public(), 2), "device/forked", deviceOf("Dee"))
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 1)))
-	refuse(t, w.admit("Ana", w.card("Dee", "i")), "device/forked", deviceOf("Dee"))
-	fork, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: "phone"}, rootOf("Ana"), deviceOf("Dee"))
+	refuse(t, w.admit("Ana", w.joinRequest("Dee", "i")), "device/forked", deviceOf("Dee"))
+	fork, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.Coop, Name: "phone"}, rootOf("Ana"), deviceOf("Dee"))
 	w.must(err)
 	refuse(t, w.add(deviceOf("Ana"), fork), "device/forked", deviceOf("Dee"))
 }
@@ -635,10 +635,10 @@ func TestLenientStateRemovesNobody(t *testing.T) {
 	w.must(w.Expel(w.id("Chi"), member.MinRemain))
 	w.must(w.act(deviceOf("Ana"), member.KindRevoke, member.NewRevoke(key("tablet").Public())))
 	w.fork(t, deviceOf("Dee").Public())
-	c, err := member.NewRecoveryCard(recoveryTerms(w, "Chi"), key("r"), key("d"))
+	c, err := member.NewRecoveryRequest(recoveryTerms(w, "Chi"), key("r"), key("d"))
 	w.must(err)
 	w.must(w.Recover(w.id("Chi"), c.Encode()))
-	w.must(w.add(key("late"), w.deviceCard("Chi", "late"))) // by the old root
+	w.must(w.add(key("late"), w.deviceGrant("Chi", "late"))) // by the old root
 	for _, k := range []*record.Private{deviceOf("Bo"), deviceOf("Chi"), deviceOf("Dee"), key("tablet"), key("d"), key("late")} {
 		if !w.Stands(k.Public()) {
 			t.Errorf("%s was put out", k.Public().Short())

@@ -6,8 +6,8 @@ import (
 	"coop/crdt/record"
 )
 
-// CardTerms is the signed part of a [Card]. Every key that it names must sign it.
-type CardTerms struct {
+// JoinRequestTerms is the signed part of a [JoinRequest]. Every key that it names must sign it.
+type JoinRequestTerms struct {
 	_          struct{} `cbor:",toarray"`
 	Coop       record.ID
 	Recovers   record.ID  // the member who lost their keys, or zero for a newcomer
@@ -19,54 +19,57 @@ type CardTerms struct {
 	Agreement  [32]byte // SHA-256 of the accepted agreement, or zero if none
 }
 
-// Card is a signed join request or, if Recovers is set, a recovery request (docs/protocol/invites.md 16.2). All
-// signatures cover the encoded [CardTerms].
-type Card struct {
+// JoinRequest is a signed join request or, if Recovers is set, a recovery request (docs/protocol/invites.md 16.2). All
+// signatures cover the encoded [JoinRequestTerms].
+type JoinRequest struct {
 	_ struct{} `cbor:",toarray"`
-	CardTerms
+	JoinRequestTerms
 	InviteSig record.Sig // zero for a recovery
 	RootSig   record.Sig
 	DeviceSig record.Sig
 }
 
 // Member returns the ID that a newcomer with this card will have.
-func (c CardTerms) Member() record.ID { return MemberID(c.Coop, c.Root) }
+func (c JoinRequestTerms) Member() record.ID { return MemberID(c.Coop, c.Root) }
 
-// NewCard fills in the keys of t and signs it as a join request.
-func NewCard(t CardTerms, invite, root, device *record.Private) (Card, error) {
+// NewJoinRequest fills in the keys of t and signs it as a join request.
+func NewJoinRequest(t JoinRequestTerms, invite, root, device *record.Private) (JoinRequest, error) {
 	t.Invite, t.Root, t.Device = invite.Public(), root.Public(), device.Public()
 	c := t.sign(root, device)
-	c.InviteSig = invite.Sign(record.DomainCard, record.Marshal(t))
+	c.InviteSig = invite.Sign(record.DomainJoinRequest, record.Marshal(t))
 	return c, c.check()
 }
 
-// NewRecoveryCard fills in the keys of t and signs it as a request by the member t.Recovers to
+// NewRecoveryRequest fills in the keys of t and signs it as a request by the member t.Recovers to
 // continue with a new root and device.
-func NewRecoveryCard(t CardTerms, root, device *record.Private) (Card, error) {
+func NewRecoveryRequest(t JoinRequestTerms, root, device *record.Private) (JoinRequest, error) {
 	t.Invite, t.Root, t.Device = record.Key{}, root.Public(), device.Public()
 	c := t.sign(root, device)
 	return c, c.check()
 }
 
-func (t CardTerms) sign(root, device *record.Private) Card {
+func (t JoinRequestTerms) sign(root, device *record.Private) JoinRequest {
 	b := record.Marshal(t)
-	return Card{CardTerms: t, RootSig: root.Sign(record.DomainCard, b), DeviceSig: device.Sign(record.DomainCard, b)}
+	return JoinRequest{
+		JoinRequestTerms: t, RootSig: root.Sign(record.DomainJoinRequest, b),
+		DeviceSig: device.Sign(record.DomainJoinRequest, b),
+	}
 }
 
 // Encode returns the canonical encoding of c, which is the body of a [KindIntroduce] operation.
-func (c Card) Encode() []byte { return record.Marshal(c) }
+func (c JoinRequest) Encode() []byte { return record.Marshal(c) }
 
-// ParseCard decodes and validates a card, including its signatures.
-func ParseCard(b []byte) (Card, error) {
-	return parse[Card](KindIntroduce, b)
+// ParseJoinRequest decodes and validates a card, including its signatures.
+func ParseJoinRequest(b []byte) (JoinRequest, error) {
+	return parse[JoinRequest](KindIntroduce, b)
 }
 
-func (c Card) check() error {
-	if err := c.CardTerms.check(); err != nil {
+func (c JoinRequest) check() error {
+	if err := c.JoinRequestTerms.check(); err != nil {
 		return err
 	}
-	terms := record.Marshal(c.CardTerms)
-	signed := func(k record.Key, sig record.Sig) bool { return k.Verify(record.DomainCard, terms, sig) }
+	terms := record.Marshal(c.JoinRequestTerms)
+	signed := func(k record.Key, sig record.Sig) bool { return k.Verify(record.DomainJoinRequest, terms, sig) }
 	if c.Recovers != (record.ID{}) && c.InviteSig != (record.Sig{}) {
 		return errors.New("a recovery needs no invite, yet one signed it")
 	}
@@ -79,7 +82,7 @@ func (c Card) check() error {
 	return nil
 }
 
-func (t CardTerms) check() error {
+func (t JoinRequestTerms) check() error {
 	if err := checkPerson(t.Name); err != nil {
 		return err
 	}
@@ -97,14 +100,14 @@ func (t CardTerms) check() error {
 
 // Admission is the body of a [KindAdmit] operation, with which a sponsor admits a newcomer.
 type Admission struct {
-	_    struct{} `cbor:",toarray"`
-	Card Card
-	Sig  record.Sig // the sponsor's signature of the [record.Certificate] for the newcomer's device
+	_       struct{} `cbor:",toarray"`
+	Request JoinRequest
+	Sig     record.Sig // the sponsor's signature of the [record.Certificate] for the newcomer's device
 }
 
 // Admit returns the body with which the sponsor's device by admits the author of c.
-func Admit(c Card, by *record.Private) []byte {
-	return record.Marshal(Admission{Card: c, Sig: by.Certify(c.certified()).Sig})
+func Admit(c JoinRequest, by *record.Private) []byte {
+	return record.Marshal(Admission{Request: c, Sig: by.Certify(c.certified()).Sig})
 }
 
 // ParseAdmission decodes and validates the body of a [KindAdmit] operation, including its
@@ -117,17 +120,17 @@ func ParseAdmission(r *record.Record) (Admission, error) {
 	return a, err
 }
 
-func (a Admission) check() error { return a.Card.check() }
+func (a Admission) check() error { return a.Request.check() }
 
 func (a Admission) certificate(by record.Key) record.Certificate {
-	return record.Certificate{CertificateTerms: a.Card.certified(), By: by, Sig: a.Sig}
+	return record.Certificate{CertificateTerms: a.Request.certified(), By: by, Sig: a.Sig}
 }
 
-func (t CardTerms) certified() record.CertificateTerms {
+func (t JoinRequestTerms) certified() record.CertificateTerms {
 	return record.CertificateTerms{Coop: t.Coop, Owner: MemberID(t.Coop, t.Root), Device: t.Device}
 }
 
-// DeviceTerms is the part of a [DeviceCard] that the new device signs. The root signs only a
+// DeviceTerms is the part of a [DeviceGrant] that the new device signs. The root signs only a
 // certificate, which omits the name.
 type DeviceTerms struct {
 	_      struct{} `cbor:",toarray"`
@@ -137,28 +140,28 @@ type DeviceTerms struct {
 	Name   string
 }
 
-// DeviceCard adds a device to an existing person (docs/protocol/invites.md 16.3).
-type DeviceCard struct {
+// DeviceGrant adds a device to an existing person (docs/protocol/invites.md 16.3).
+type DeviceGrant struct {
 	_ struct{} `cbor:",toarray"`
 	DeviceTerms
-	RootSig   record.Sig // signature of the card's [DeviceCard.Certificate]
+	RootSig   record.Sig // signature of the card's [DeviceGrant.Certificate]
 	DeviceSig record.Sig
 }
 
-// SignDeviceCard fills in the keys of t and signs it, for callers that have both private keys.
+// SignDeviceGrant fills in the keys of t and signs it, for callers that have both private keys.
 // Others use a [DeviceRequest].
-func SignDeviceCard(t DeviceTerms, root, device *record.Private) (DeviceCard, error) {
+func SignDeviceGrant(t DeviceTerms, root, device *record.Private) (DeviceGrant, error) {
 	t.Root, t.Device = root.Public(), device.Public()
 	return t.certifiedBy(root, device.Sign(record.DomainDevice, record.Marshal(t)))
 }
 
-func (t DeviceTerms) certifiedBy(root *record.Private, device record.Sig) (DeviceCard, error) {
-	c := DeviceCard{DeviceTerms: t, RootSig: root.Certify(t.certified()).Sig, DeviceSig: device}
+func (t DeviceTerms) certifiedBy(root *record.Private, device record.Sig) (DeviceGrant, error) {
+	c := DeviceGrant{DeviceTerms: t, RootSig: root.Certify(t.certified()).Sig, DeviceSig: device}
 	return c, c.check()
 }
 
 // Certificate returns the root's certificate for the device, which omits the device's name.
-func (c DeviceCard) Certificate() record.Certificate {
+func (c DeviceGrant) Certificate() record.Certificate {
 	return record.Certificate{CertificateTerms: c.certified(), By: c.Root, Sig: c.RootSig}
 }
 
@@ -167,14 +170,14 @@ func (t DeviceTerms) certified() record.CertificateTerms {
 }
 
 // Encode returns the canonical encoding of c, which is the body of a [KindDeviceAdd] operation.
-func (c DeviceCard) Encode() []byte { return record.Marshal(c) }
+func (c DeviceGrant) Encode() []byte { return record.Marshal(c) }
 
-// ParseDeviceCard decodes and validates a device card, including its signatures.
-func ParseDeviceCard(b []byte) (DeviceCard, error) {
-	return parse[DeviceCard](KindDeviceAdd, b)
+// ParseDeviceGrant decodes and validates a device card, including its signatures.
+func ParseDeviceGrant(b []byte) (DeviceGrant, error) {
+	return parse[DeviceGrant](KindDeviceAdd, b)
 }
 
-func (c DeviceCard) check() error {
+func (c DeviceGrant) check() error {
 	if err := c.DeviceTerms.check(); err != nil {
 		return err
 	}
@@ -194,7 +197,7 @@ func (t DeviceTerms) check() error {
 	return checkKeys(t.Root, t.Device)
 }
 
-// DeviceRequest is a new device's request for a [DeviceCard], sent to the device that issued its
+// DeviceRequest is a new device's request for a [DeviceGrant], sent to the device that issued its
 // invite code. It is signed by the invite's key and by the new device.
 type DeviceRequest struct {
 	_ struct{} `cbor:",toarray"`
@@ -228,13 +231,13 @@ func (r DeviceRequest) check() error { return r.DeviceTerms.check() }
 
 // Grant checks that r was made with the invite whose public key is invite, and returns the device
 // card signed by root.
-func (r DeviceRequest) Grant(coop record.ID, invite record.Key, root *record.Private) (DeviceCard, error) {
+func (r DeviceRequest) Grant(coop record.ID, invite record.Key, root *record.Private) (DeviceGrant, error) {
 	terms := record.Marshal(r.DeviceTerms)
 	switch {
 	case r.Coop != coop || r.Root != root.Public():
-		return DeviceCard{}, errors.New("the request is for another co-op or another member")
+		return DeviceGrant{}, errors.New("the request is for another co-op or another member")
 	case !invite.Verify(record.DomainDevice, terms, r.InviteSig):
-		return DeviceCard{}, errors.New("the request was not made with this invite")
+		return DeviceGrant{}, errors.New("the request was not made with this invite")
 	}
 	return r.certifiedBy(root, r.DeviceSig)
 }

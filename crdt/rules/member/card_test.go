@@ -9,14 +9,14 @@ import (
 
 func TestAnyChangedByteInvalidatesJoinRequest(t *testing.T) {
 	w := found(t, "Ana")
-	recovery, err := member.NewRecoveryCard(recoveryTerms(w, "Ana"), key("r"), key("d"))
+	recovery, err := member.NewRecoveryRequest(recoveryTerms(w, "Ana"), key("r"), key("d"))
 	w.must(err)
-	for name, c := range map[string]member.Card{"join": w.card("Chi", "i"), "recovery": recovery} {
-		if got, err := member.ParseCard(c.Encode()); err != nil || got != c {
+	for name, c := range map[string]member.JoinRequest{"join": w.joinRequest("Chi", "i"), "recovery": recovery} {
+		if got, err := member.ParseJoinRequest(c.Encode()); err != nil || got != c {
 			t.Fatalf("%s card: got %+v, %v", name, got, err)
 		}
 		flipped(c.Encode(), func(at int, b []byte) {
-			if _, err := member.ParseCard(b); err == nil {
+			if _, err := member.ParseJoinRequest(b); err == nil {
 				t.Errorf("%s card, byte %d changed: accepted", name, at)
 			}
 		})
@@ -25,24 +25,24 @@ func TestAnyChangedByteInvalidatesJoinRequest(t *testing.T) {
 
 func TestJoinRequestNeedsAllSignatures(t *testing.T) {
 	w := found(t, "Ana")
-	good := w.card("Chi", "i")
-	recovery, err := member.NewRecoveryCard(recoveryTerms(w, "Ana"), key("r"), key("d"))
+	good := w.joinRequest("Chi", "i")
+	recovery, err := member.NewRecoveryRequest(recoveryTerms(w, "Ana"), key("r"), key("d"))
 	w.must(err)
-	other, err := member.NewCard(w.cardTerms("Chi"), key("j"), key("r"), key("d"))
+	other, err := member.NewJoinRequest(w.joinRequestTerms("Chi"), key("j"), key("r"), key("d"))
 	w.must(err)
 	tests := map[string]struct {
-		change func(c *member.Card)
+		change func(c *member.JoinRequest)
 		says   string
 	}{
-		"no invite signature":      {func(c *member.Card) { c.InviteSig = noSig }, "invite"},
-		"another invite's":         {func(c *member.Card) { c.InviteSig = other.InviteSig }, "invite"},
-		"relayed under new root":   {func(c *member.Card) { c.Root, c.RootSig = other.Root, other.RootSig }, "invite"},
-		"relayed under new device": {func(c *member.Card) { c.Device, c.DeviceSig = other.Device, other.DeviceSig }, "invite"},
-		"no root signature":        {func(c *member.Card) { c.RootSig = noSig }, "own keys"},
-		"no device signature":      {func(c *member.Card) { c.DeviceSig = noSig }, "own keys"},
-		"root for device":          {func(c *member.Card) { c.DeviceSig = c.RootSig }, "own keys"},
-		"recovers with an invite":  {func(c *member.Card) { c.Recovers = w.id("Ana") }, "uses an invite"},
-		"recovery, invite signed": {func(c *member.Card) {
+		"no invite signature":      {func(c *member.JoinRequest) { c.InviteSig = noSig }, "invite"},
+		"another invite's":         {func(c *member.JoinRequest) { c.InviteSig = other.InviteSig }, "invite"},
+		"relayed under new root":   {func(c *member.JoinRequest) { c.Root, c.RootSig = other.Root, other.RootSig }, "invite"},
+		"relayed under new device": {func(c *member.JoinRequest) { c.Device, c.DeviceSig = other.Device, other.DeviceSig }, "invite"},
+		"no root signature":        {func(c *member.JoinRequest) { c.RootSig = noSig }, "own keys"},
+		"no device signature":      {func(c *member.JoinRequest) { c.DeviceSig = noSig }, "own keys"},
+		"root for device":          {func(c *member.JoinRequest) { c.DeviceSig = c.RootSig }, "own keys"},
+		"recovers with an invite":  {func(c *member.JoinRequest) { c.Recovers = w.id("Ana") }, "uses an invite"},
+		"recovery, invite signed": {func(c *member.JoinRequest) {
 			*c = recovery
 			c.InviteSig = good.InviteSig
 		}, "needs no invite"},
@@ -51,7 +51,7 @@ func TestJoinRequestNeedsAllSignatures(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := good
 			tt.change(&c)
-			_, err := member.ParseCard(c.Encode())
+			_, err := member.ParseJoinRequest(c.Encode())
 			refuse(t, err, tt.says)
 		})
 	}
@@ -60,16 +60,16 @@ func TestJoinRequestNeedsAllSignatures(t *testing.T) {
 func TestJoinRequestTermsAreChecked(t *testing.T) {
 	w := found(t, "Ana")
 	i, r, d := key("i"), key("r"), key("d")
-	join := func(t member.CardTerms, i, r, d *record.Private) error {
-		_, err := member.NewCard(t, i, r, d)
+	join := func(t member.JoinRequestTerms, i, r, d *record.Private) error {
+		_, err := member.NewJoinRequest(t, i, r, d)
 		return err
 	}
-	recover := func(t member.CardTerms, r, d *record.Private) error {
-		_, err := member.NewRecoveryCard(t, r, d)
+	recover := func(t member.JoinRequestTerms, r, d *record.Private) error {
+		_, err := member.NewRecoveryRequest(t, r, d)
 		return err
 	}
-	named := func(name, device string) member.CardTerms {
-		return member.CardTerms{Coop: w.Coop, Name: name, DeviceName: device}
+	named := func(name, device string) member.JoinRequestTerms {
+		return member.JoinRequestTerms{Coop: w.Coop, Name: name, DeviceName: device}
 	}
 	refuse(t, join(named("", "phone"), i, r, d), "member/name(name/empty)")
 	refuse(t, join(named("Chi", " "), i, r, d), "device/name(name/spaces( ))")
@@ -78,22 +78,22 @@ func TestJoinRequestTermsAreChecked(t *testing.T) {
 		refuse(t, join(named(name, "phone"), i, r, d), "name/separator", name)
 	}
 	refuse(t, join(named("Treasury", "phone"), i, r, d), "name/treasury", "Treasury", "treasury")
-	refuse(t, join(w.cardTerms("Chi"), i, r, r), "twice")
-	refuse(t, join(w.cardTerms("Chi"), i, i, d), "twice")
-	refuse(t, join(w.cardTerms("Chi"), i, r, i), "twice")
+	refuse(t, join(w.joinRequestTerms("Chi"), i, r, r), "twice")
+	refuse(t, join(w.joinRequestTerms("Chi"), i, i, d), "twice")
+	refuse(t, join(w.joinRequestTerms("Chi"), i, r, i), "twice")
 	refuse(t, recover(recoveryTerms(w, "Ana"), r, r), "twice")
 	refuse(t, recover(named("Ana", "phone"), r, d), "small order")
 
 	// One signature fits every message under a key of small order.
-	c := w.card("Chi", "i")
-	for name, change := range map[string]func(c *member.Card){
-		"root":   func(c *member.Card) { c.Root = smallOrder },
-		"device": func(c *member.Card) { c.Device = smallOrder },
-		"invite": func(c *member.Card) { c.Invite = smallOrder },
+	c := w.joinRequest("Chi", "i")
+	for name, change := range map[string]func(c *member.JoinRequest){
+		"root":   func(c *member.JoinRequest) { c.Root = smallOrder },
+		"device": func(c *member.JoinRequest) { c.Device = smallOrder },
+		"invite": func(c *member.JoinRequest) { c.Invite = smallOrder },
 	} {
 		bad := c
 		change(&bad)
-		if _, err := member.ParseCard(bad.Encode()); err == nil {
+		if _, err := member.ParseJoinRequest(bad.Encode()); err == nil {
 			t.Errorf("%s of small order: accepted", name)
 		} else {
 			refuse(t, err, "small order")
@@ -101,31 +101,31 @@ func TestJoinRequestTermsAreChecked(t *testing.T) {
 	}
 }
 
-func TestDeviceCardIsChecked(t *testing.T) {
+func TestDeviceGrantIsChecked(t *testing.T) {
 	w := found(t, "Ana")
-	good, other := w.deviceCard("Ana", "tablet"), w.deviceCard("Bo", "phone")
-	if got, err := member.ParseDeviceCard(good.Encode()); err != nil || got != good {
+	good, other := w.deviceGrant("Ana", "tablet"), w.deviceGrant("Bo", "phone")
+	if got, err := member.ParseDeviceGrant(good.Encode()); err != nil || got != good {
 		t.Fatalf("got %+v, %v", got, err)
 	}
 	flipped(good.Encode(), func(at int, b []byte) {
-		if _, err := member.ParseDeviceCard(b); err == nil {
+		if _, err := member.ParseDeviceGrant(b); err == nil {
 			t.Errorf("byte %d changed: accepted", at)
 		}
 	})
 	tests := map[string]struct {
-		change func(c *member.DeviceCard)
+		change func(c *member.DeviceGrant)
 		says   string
 	}{
-		"root did not sign":   {func(c *member.DeviceCard) { c.RootSig = other.RootSig }, "root"},
-		"device did not sign": {func(c *member.DeviceCard) { c.DeviceSig = other.DeviceSig }, "device did not"},
-		"no name":             {func(c *member.DeviceCard) { c.Name = "" }, "device/name(name/empty)"},
-		"root is device":      {func(c *member.DeviceCard) { c.Device = c.Root }, "twice"},
-		"small order":         {func(c *member.DeviceCard) { c.Device = smallOrder }, "small order"},
+		"root did not sign":   {func(c *member.DeviceGrant) { c.RootSig = other.RootSig }, "root"},
+		"device did not sign": {func(c *member.DeviceGrant) { c.DeviceSig = other.DeviceSig }, "device did not"},
+		"no name":             {func(c *member.DeviceGrant) { c.Name = "" }, "device/name(name/empty)"},
+		"root is device":      {func(c *member.DeviceGrant) { c.Device = c.Root }, "twice"},
+		"small order":         {func(c *member.DeviceGrant) { c.Device = smallOrder }, "small order"},
 	}
 	for name, tt := range tests {
 		c := good
 		tt.change(&c)
-		_, err := member.ParseDeviceCard(c.Encode())
+		_, err := member.ParseDeviceGrant(c.Encode())
 		if err == nil {
 			t.Errorf("%s: accepted", name)
 			continue
@@ -137,9 +137,9 @@ func TestDeviceCardIsChecked(t *testing.T) {
 // TestRequestsAreValidForOnePurpose checks that a signature for one purpose is not valid for another.
 func TestRequestsAreValidForOnePurpose(t *testing.T) {
 	w := found(t, "Ana")
-	join, device := w.card("Chi", "i").Encode(), w.deviceCard("Ana", "tablet").Encode()
-	_, err1 := member.ParseCard(device)
-	_, err2 := member.ParseDeviceCard(join)
+	join, device := w.joinRequest("Chi", "i").Encode(), w.deviceGrant("Ana", "tablet").Encode()
+	_, err1 := member.ParseJoinRequest(device)
+	_, err2 := member.ParseDeviceGrant(join)
 	_, err3 := member.ParseDeviceRequest(join)
 	mustFail(t, "a card read as another", err1, err2, err3)
 }
@@ -153,7 +153,7 @@ func TestDeviceRequestIsGrantedOnlyIntact(t *testing.T) {
 	w.must(err)
 	c, err := r.Grant(w.Coop, key("code").Public(), rootOf("Ana"))
 	w.must(err)
-	if want := w.deviceCard("Ana", "tablet"); c != want {
+	if want := w.deviceGrant("Ana", "tablet"); c != want {
 		t.Errorf("got the card %+v, want %+v", c, want)
 	}
 	w.must(w.add(deviceOf("Ana"), c))

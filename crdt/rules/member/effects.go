@@ -213,8 +213,8 @@ func (s *State) CheckTellers(devices []record.Key) error {
 // Recover replaces the keys of a person who lost them with the root and device of a recovery card,
 // and revokes all their old devices. A teller must first be replaced by a decision, or a simple
 // majority could seize the seat.
-func (s *State) Recover(id record.ID, card []byte) error {
-	c, err := ParseCard(card)
+func (s *State) Recover(id record.ID, request []byte) error {
+	c, err := ParseJoinRequest(request)
 	if err != nil {
 		return err
 	}
@@ -232,7 +232,7 @@ func (s *State) Recover(id record.ID, card []byte) error {
 }
 
 // recoverable returns the person id, or an error if they cannot be given the keys of c.
-func (s *State) recoverable(id record.ID, c Card) (Member, error) {
+func (s *State) recoverable(id record.ID, c JoinRequest) (Member, error) {
 	m, err := s.currentMember(id)
 	switch {
 	case err != nil:
@@ -253,7 +253,7 @@ func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 
 // rekey replaces all of m's keys with those of c. It also cancels their spare root, their open
 // invites and their authorizations, which a thief may have created.
-func (s *State) rekey(m Member, c Card) {
+func (s *State) rekey(m Member, c JoinRequest) {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
 		s.revoke(d)

@@ -352,34 +352,34 @@ func TestRecoveryReplacesRootAndDevices(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi")
 	w.join("Dee")
 	w.addDevice("Bo", "tablet")
-	card := func(name string, change func(*member.CardTerms), root, device *record.Private) []byte {
+	request := func(name string, change func(*member.JoinRequestTerms), root, device *record.Private) []byte {
 		terms := recoveryTerms(w, name)
 		change(&terms)
-		c, err := member.NewRecoveryCard(terms, root, device)
+		c, err := member.NewRecoveryRequest(terms, root, device)
 		w.must(err)
 		return c.Encode()
 	}
-	same, foreign := func(*member.CardTerms) {}, func(c *member.CardTerms) { c.Coop = record.ID{9} }
-	good := card("Bo", same, key("new root"), key("new device"))
+	same, foreign := func(*member.JoinRequestTerms) {}, func(c *member.JoinRequestTerms) { c.Coop = record.ID{9} }
+	good := request("Bo", same, key("new root"), key("new device"))
 	refuse(t, w.Recover(w.id("Bo"), good), "member/teller", w.id("Bo"))
 	w.must(w.SetTellers(devices("Ana", "Chi")))
 	had := func(k *record.Private, name string) string { return formatReason("device/added-before", k, w.id(name)) }
 	tests := map[string]struct {
-		card []byte
-		says string
+		request []byte
+		says    string
 	}{
 		"no card":       {nil, "act/unreadable"},
-		"another's":     {card("Dee", same, key("r"), key("d")), "card/of-another"},
-		"a join card":   {w.card("Bo", "i").Encode(), "card/of-another"},
-		"another co-op": {card("Bo", foreign, key("r"), key("d")), "card/other-coop"},
-		"the old root":  {card("Bo", same, rootOf("Bo"), key("d")), "card/root-had"},
-		"Chi's root":    {card("Bo", same, rootOf("Chi"), key("d")), "card/root-had"},
-		"Chi's device":  {card("Bo", same, key("r"), deviceOf("Chi")), had(deviceOf("Chi"), "Chi")},
-		"an old device": {card("Bo", same, key("r"), key("tablet")), had(key("tablet"), "Bo")},
+		"another's":     {request("Dee", same, key("r"), key("d")), "card/of-another"},
+		"a join card":   {w.joinRequest("Bo", "i").Encode(), "card/of-another"},
+		"another co-op": {request("Bo", foreign, key("r"), key("d")), "card/other-coop"},
+		"the old root":  {request("Bo", same, rootOf("Bo"), key("d")), "card/root-had"},
+		"Chi's root":    {request("Bo", same, rootOf("Chi"), key("d")), "card/root-had"},
+		"Chi's device":  {request("Bo", same, key("r"), deviceOf("Chi")), had(deviceOf("Chi"), "Chi")},
+		"an old device": {request("Bo", same, key("r"), key("tablet")), had(key("tablet"), "Bo")},
 	}
 	for name, tt := range tests {
 		before := w.bytes()
-		err := w.Recover(w.id("Bo"), tt.card)
+		err := w.Recover(w.id("Bo"), tt.request)
 		if err == nil || !slices.Equal(before, w.bytes()) {
 			t.Fatalf("%s: got %v, or the state changed", name, err)
 		}
@@ -411,22 +411,22 @@ func TestRecoveryReplacesRootAndDevices(t *testing.T) {
 	}
 
 	// The old root key can no longer add devices; the new one can.
-	refuse(t, w.add(key("thief"), w.deviceCard("Bo", "thief")), "member/new-root", w.id("Bo"))
-	refuse(t, w.add(key("new device"), w.deviceCard("Bo", "thief")), "member/new-root", w.id("Bo"))
-	dc, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: "newer"}, key("new root"), key("newer"))
+	refuse(t, w.add(key("thief"), w.deviceGrant("Bo", "thief")), "member/new-root", w.id("Bo"))
+	refuse(t, w.add(key("new device"), w.deviceGrant("Bo", "thief")), "member/new-root", w.id("Bo"))
+	dc, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.Coop, Name: "newer"}, key("new root"), key("newer"))
 	w.must(err)
 	w.must(w.add(key("newer"), dc))
 
 	// Neither root can be admitted as another person.
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 9)))
 	for _, root := range []*record.Private{rootOf("Bo"), key("new root")} {
-		c, err := member.NewCard(w.cardTerms("Bo"), key("i"), root, key("d"))
+		c, err := member.NewJoinRequest(w.joinRequestTerms("Bo"), key("i"), root, key("d"))
 		w.must(err)
 		refuse(t, w.admit("Ana", c), "member/admitted-before", "Bo", w.id("Bo"))
 	}
 	refuse(t, w.Recover(w.id("Bo"), good), "card/root-had", w.id("Bo"))
 	w.must(w.act(deviceOf("Dee"), member.KindLeave, nil))
-	refuse(t, w.Recover(w.id("Dee"), card("Dee", same, key("r"), key("d"))), "member/left", w.id("Dee"))
+	refuse(t, w.Recover(w.id("Dee"), request("Dee", same, key("r"), key("d"))), "member/left", w.id("Dee"))
 	refuse(t, w.Recover(w.id("Zoe"), good), "member/unknown", w.id("Zoe"))
 }
 
@@ -438,10 +438,10 @@ func TestDeviceLimitCannotBlockRecovery(t *testing.T) {
 	for i := 1; i < member.MaxDevices; i++ {
 		w.addDevice("Bo", fmt.Sprintf("thief %d", i))
 	}
-	c, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("r"), key("d"))
+	c, err := member.NewRecoveryRequest(recoveryTerms(w, "Bo"), key("r"), key("d"))
 	w.must(err)
 	w.must(w.Recover(w.id("Bo"), c.Encode()))
-	dc, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: "e"}, key("r"), key("e"))
+	dc, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.Coop, Name: "e"}, key("r"), key("e"))
 	w.must(err)
 	w.must(w.add(key("e"), dc))
 	if got := len(w.get("Bo").Devices); got != 2 {

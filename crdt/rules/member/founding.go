@@ -192,7 +192,7 @@ func Found(r *record.Record) (*State, error) {
 
 // Introduces returns the people and devices that a founding, admission, rotation or device card
 // introduces, for [history.Rules]. It depends on r alone, and returns nil if any signature in the
-// body is invalid. For cards in proposals, see [CardIntroduces].
+// body is invalid. For cards in proposals, see [JoinRequestIntroduces].
 func Introduces(r *record.Record) []history.Introduction {
 	switch r.Kind {
 	case KindFound:
@@ -207,14 +207,14 @@ func Introduces(r *record.Record) []history.Introduction {
 		return all
 	case KindAdmit:
 		a, err := ParseAdmission(r)
-		if err != nil || a.Card.Recovers != (record.ID{}) {
+		if err != nil || a.Request.Recovers != (record.ID{}) {
 			return nil
 		}
-		return a.Card.introduces(r.Coop)
+		return a.Request.introduces(r.Coop)
 	case KindRotate:
-		return CardIntroduces(r.Coop, r.Body)
+		return JoinRequestIntroduces(r.Coop, r.Body)
 	case KindDeviceAdd:
-		c, err := ParseDeviceCard(r.Body)
+		c, err := ParseDeviceGrant(r.Body)
 		if err != nil || c.Coop != r.Coop {
 			return nil
 		}
@@ -231,27 +231,27 @@ func Certificate(r *record.Record) (record.Certificate, bool) {
 		a, err := ParseAdmission(r)
 		return a.certificate(r.Device), err == nil
 	case KindDeviceAdd:
-		c, err := ParseDeviceCard(r.Body)
+		c, err := ParseDeviceGrant(r.Body)
 		return c.Certificate(), err == nil
 	}
 	return record.Certificate{}, false
 }
 
-// CardIntroduces returns the introduction made by a recovery card, or nil if the card is invalid or
+// JoinRequestIntroduces returns the introduction made by a recovery card, or nil if the card is invalid or
 // for another co-op.
 //
 // The new keys are introduced under the ID derived from the new root, not under the ID of the
 // member being recovered. Otherwise a mere proposal would let a device write in someone else's
 // name.
-func CardIntroduces(coop record.ID, card []byte) []history.Introduction {
-	c, err := ParseCard(card)
+func JoinRequestIntroduces(coop record.ID, request []byte) []history.Introduction {
+	c, err := ParseJoinRequest(request)
 	if err != nil || c.Recovers == (record.ID{}) {
 		return nil
 	}
 	return c.introduces(coop)
 }
 
-func (c Card) introduces(coop record.ID) []history.Introduction {
+func (c JoinRequest) introduces(coop record.ID) []history.Introduction {
 	if c.Coop != coop {
 		return nil
 	}

@@ -165,14 +165,14 @@ func TestFoundRefusesInvalidRecords(t *testing.T) {
 
 func TestOnlyValidRecordsIntroduceDevices(t *testing.T) {
 	w := found(t, "Ana", "Bo")
-	card, deviceCard := w.card("Chi", "i"), w.deviceCard("Ana", "tablet")
-	foreign := card
+	request, deviceGrant := w.joinRequest("Chi", "i"), w.deviceGrant("Ana", "tablet")
+	foreign := request
 	foreign.Coop = record.ID{9}
-	otherCoop, err := member.NewCard(foreign.CardTerms, key("i"), rootOf("Chi"), deviceOf("Chi"))
+	otherCoop, err := member.NewJoinRequest(foreign.JoinRequestTerms, key("i"), rootOf("Chi"), deviceOf("Chi"))
 	w.must(err)
-	otherDevice, err := member.SignDeviceCard(member.DeviceTerms{Coop: record.ID{9}, Name: "tablet"}, rootOf("Ana"), key("tablet"))
+	otherDevice, err := member.SignDeviceGrant(member.DeviceTerms{Coop: record.ID{9}, Name: "tablet"}, rootOf("Ana"), key("tablet"))
 	w.must(err)
-	recovery, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("new root"), key("new device"))
+	recovery, err := member.NewRecoveryRequest(recoveryTerms(w, "Bo"), key("new root"), key("new device"))
 	w.must(err)
 	tests := map[string]struct {
 		r    *record.Record
@@ -182,29 +182,29 @@ func TestOnlyValidRecordsIntroduceDevices(t *testing.T) {
 			{Member: w.id("Ana"), Device: deviceOf("Ana").Public(), Root: rootOf("Ana").Public()},
 			{Member: w.id("Bo"), Device: deviceOf("Bo").Public(), Root: rootOf("Bo").Public()},
 		}},
-		"admit": {w.record(deviceOf("Ana"), member.KindAdmit, member.Admit(card, deviceOf("Ana"))), []history.Introduction{
+		"admit": {w.record(deviceOf("Ana"), member.KindAdmit, member.Admit(request, deviceOf("Ana"))), []history.Introduction{
 			{Member: w.id("Chi"), Device: deviceOf("Chi").Public(), Root: rootOf("Chi").Public()},
 		}},
-		"device": {w.record(deviceOf("Ana"), member.KindDeviceAdd, deviceCard.Encode()), []history.Introduction{
+		"device": {w.record(deviceOf("Ana"), member.KindDeviceAdd, deviceGrant.Encode()), []history.Introduction{
 			{Member: w.id("Ana"), Device: key("tablet").Public(), SignedBy: rootOf("Ana").Public()},
 		}},
-		"introduce":                {w.record(deviceOf("Ana"), member.KindIntroduce, card.Encode()), nil},
+		"introduce":                {w.record(deviceOf("Ana"), member.KindIntroduce, request.Encode()), nil},
 		"admit of another co-op":   {w.record(deviceOf("Ana"), member.KindAdmit, member.Admit(otherCoop, deviceOf("Ana"))), nil},
 		"device of another co-op":  {w.record(deviceOf("Ana"), member.KindDeviceAdd, otherDevice.Encode()), nil},
 		"admit by a recovery card": {w.record(deviceOf("Ana"), member.KindAdmit, member.Admit(recovery, deviceOf("Ana"))), nil},
-		"another kind":             {w.record(deviceOf("Ana"), "proposal/open", card.Encode()), nil},
+		"another kind":             {w.record(deviceOf("Ana"), "proposal/open", request.Encode()), nil},
 	}
 	for name, tt := range tests {
 		if got := member.Introduces(tt.r); !slices.Equal(got, tt.want) {
 			t.Errorf("%s: got %v, want %v", name, got, tt.want)
 		}
 	}
-	flipped(member.Admit(card, deviceOf("Ana")), func(at int, b []byte) {
+	flipped(member.Admit(request, deviceOf("Ana")), func(at int, b []byte) {
 		if member.Introduces(w.record(deviceOf("Ana"), member.KindAdmit, b)) != nil {
 			t.Errorf("admission, byte %d changed: it introduces", at)
 		}
 	})
-	flipped(deviceCard.Encode(), func(at int, b []byte) {
+	flipped(deviceGrant.Encode(), func(at int, b []byte) {
 		if member.Introduces(w.record(deviceOf("Ana"), member.KindDeviceAdd, b)) != nil {
 			t.Errorf("device card, byte %d changed: it introduces", at)
 		}
@@ -213,21 +213,21 @@ func TestOnlyValidRecordsIntroduceDevices(t *testing.T) {
 
 func TestOnlyValidRecoveryRequestIntroduces(t *testing.T) {
 	w := found(t, "Ana", "Bo")
-	c, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("new root"), key("new device"))
+	c, err := member.NewRecoveryRequest(recoveryTerms(w, "Bo"), key("new root"), key("new device"))
 	w.must(err)
 	newID := member.MemberID(w.Coop, key("new root").Public())
 	want := []history.Introduction{{Member: newID, Device: key("new device").Public(), Root: key("new root").Public()}}
-	if got := member.CardIntroduces(w.Coop, c.Encode()); !slices.Equal(got, want) {
+	if got := member.JoinRequestIntroduces(w.Coop, c.Encode()); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v: never as %s, who is to be recovered", got, want, w.id("Bo").Short())
 	}
-	if got := member.CardIntroduces(record.ID{9}, c.Encode()); got != nil {
+	if got := member.JoinRequestIntroduces(record.ID{9}, c.Encode()); got != nil {
 		t.Errorf("in another co-op: got %v", got)
 	}
-	if got := member.CardIntroduces(w.Coop, w.card("Chi", "i").Encode()); got != nil {
+	if got := member.JoinRequestIntroduces(w.Coop, w.joinRequest("Chi", "i").Encode()); got != nil {
 		t.Errorf("a join card in a proposal: got %v", got)
 	}
 	flipped(c.Encode(), func(at int, b []byte) {
-		if member.CardIntroduces(w.Coop, b) != nil {
+		if member.JoinRequestIntroduces(w.Coop, b) != nil {
 			t.Errorf("byte %d changed: it introduces", at)
 		}
 	})
@@ -239,7 +239,7 @@ func TestHistoryAdmitsIntroducedDevices(t *testing.T) {
 	h := history.New(history.Rules{
 		Introduces: func(r *record.Record) []history.Introduction {
 			if r.Kind == "proposal/open" {
-				return member.CardIntroduces(r.CoopID(), r.Body)
+				return member.JoinRequestIntroduces(r.CoopID(), r.Body)
 			}
 			return member.Introduces(r)
 		},
@@ -273,25 +273,25 @@ func TestHistoryAdmitsIntroducedDevices(t *testing.T) {
 	}
 	founding := tip
 	owned("a device nobody introduced", first("ack", nil, key("nobody"), founding), record.ID{})
-	owned("a card of a root nobody introduced", first(member.KindDeviceAdd, w.deviceCard("Chi", "chi's tablet").Encode(), key("chi's tablet"), founding), record.ID{})
-	owned("Ana's tablet by its own card", first(member.KindDeviceAdd, w.deviceCard("Ana", "tablet").Encode(), key("tablet"), founding), w.id("Ana"))
-	owned("a stolen card", first(member.KindDeviceAdd, w.deviceCard("Ana", "tablet").Encode(), key("thief"), founding), record.ID{})
-	admit := next(member.KindAdmit, member.Admit(w.card("Chi", "i"), deviceOf("Ana")))
+	owned("a card of a root nobody introduced", first(member.KindDeviceAdd, w.deviceGrant("Chi", "chi's tablet").Encode(), key("chi's tablet"), founding), record.ID{})
+	owned("Ana's tablet by its own card", first(member.KindDeviceAdd, w.deviceGrant("Ana", "tablet").Encode(), key("tablet"), founding), w.id("Ana"))
+	owned("a stolen card", first(member.KindDeviceAdd, w.deviceGrant("Ana", "tablet").Encode(), key("thief"), founding), record.ID{})
+	admit := next(member.KindAdmit, member.Admit(w.joinRequest("Chi", "i"), deviceOf("Ana")))
 	owned("Chi, admitted", first("ack", nil, deviceOf("Chi"), admit), w.id("Chi"))
-	owned("Chi's tablet", first(member.KindDeviceAdd, w.deviceCard("Chi", "chi's tablet").Encode(), key("chi's tablet"), admit), w.id("Chi"))
+	owned("Chi's tablet", first(member.KindDeviceAdd, w.deviceGrant("Chi", "chi's tablet").Encode(), key("chi's tablet"), admit), w.id("Chi"))
 	terms := recoveryTerms(w, "Chi")
-	c, err := member.NewRecoveryCard(terms, key("new root"), key("new device"))
+	c, err := member.NewRecoveryRequest(terms, key("new root"), key("new device"))
 	w.must(err)
 	open := next("proposal/open", c.Encode())
 	newID := member.MemberID(w.Coop, key("new root").Public())
 	owned("the device of a recovery", first("ack", nil, key("new device"), open), newID)
-	dc, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: "newer"}, key("new root"), key("newer"))
+	dc, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.Coop, Name: "newer"}, key("new root"), key("newer"))
 	w.must(err)
 	owned("a further device of a recovery", first(member.KindDeviceAdd, dc.Encode(), key("newer"), open), newID)
 }
 
-func recoveryTerms(w *world, name string) member.CardTerms {
-	t := w.cardTerms(name)
+func recoveryTerms(w *world, name string) member.JoinRequestTerms {
+	t := w.joinRequestTerms(name)
 	t.Recovers = w.id(name)
 	return t
 }

@@ -21,12 +21,12 @@ func fuzzParse[T encoder](f *testing.F, seed []byte, parse func([]byte) (T, erro
 	})
 }
 
-func FuzzParseCard(f *testing.F) {
-	fuzzParse(f, found(f, "Ana").card("Chi", "i").Encode(), member.ParseCard)
+func FuzzParseJoinRequest(f *testing.F) {
+	fuzzParse(f, found(f, "Ana").joinRequest("Chi", "i").Encode(), member.ParseJoinRequest)
 }
 
-func FuzzParseDeviceCard(f *testing.F) {
-	fuzzParse(f, found(f, "Ana").deviceCard("Ana", "tablet").Encode(), member.ParseDeviceCard)
+func FuzzParseDeviceGrant(f *testing.F) {
+	fuzzParse(f, found(f, "Ana").deviceGrant("Ana", "tablet").Encode(), member.ParseDeviceGrant)
 }
 
 func FuzzParseDeviceRequest(f *testing.F) {
@@ -38,9 +38,9 @@ func FuzzParseDeviceRequest(f *testing.F) {
 	fuzzParse(f, r.Encode(), member.ParseDeviceRequest)
 }
 
-func FuzzParseReseat(f *testing.F) {
-	r := member.Reseat{After: record.ID{1}, Tellers: []record.Key{key("Ana").Public(), key("Bo").Public()}}
-	fuzzParse(f, r.Signed(record.ID{2}, record.ID{3}, rootOf("Ana")).Signed(record.ID{2}, record.ID{4}, key("Bo")).Encode(), member.ParseReseat)
+func FuzzParseForcedChange(f *testing.F) {
+	r := member.ForcedChange{After: record.ID{1}, Tellers: []record.Key{key("Ana").Public(), key("Bo").Public()}}
+	fuzzParse(f, r.Signed(record.ID{2}, record.ID{3}, rootOf("Ana")).Signed(record.ID{2}, record.ID{4}, key("Bo")).Encode(), member.ParseForcedChange)
 }
 
 func FuzzParseFounding(f *testing.F) {
@@ -75,8 +75,8 @@ func FuzzApply(f *testing.F) {
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 2)))
 	seeds := map[string][]byte{
 		member.KindInvite: invite("j", 2), member.KindUninvite: member.NewUninvite(key("i").Public()),
-		member.KindIntroduce: w.card("Chi", "i").Encode(), member.KindAdmit: member.Admit(w.card("Chi", "i"), deviceOf("Ana")),
-		member.KindLeave: nil, member.KindDeviceAdd: w.deviceCard("Bo", "desk").Encode(),
+		member.KindIntroduce: w.joinRequest("Chi", "i").Encode(), member.KindAdmit: member.Admit(w.joinRequest("Chi", "i"), deviceOf("Ana")),
+		member.KindLeave: nil, member.KindDeviceAdd: w.deviceGrant("Bo", "desk").Encode(),
 		member.KindRevoke:   member.NewRevoke(key("tablet").Public()),
 		member.KindSeatPass: w.NewSeatPass(deviceOf("Bo").Public(), key("tablet").Public(), true, nil),
 	}

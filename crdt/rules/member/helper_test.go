@@ -108,10 +108,10 @@ func TestAuthorizationsEnd(t *testing.T) {
 		"leaving":    func(w helpedWorld) error { return w.act(deviceOf("Cy"), member.KindLeave, nil) },
 		"suspension": func(w helpedWorld) error { return w.Suspend(w.id("Cy"), 5, 3, 0) },
 		"recovery": func(w helpedWorld) error {
-			terms := w.cardTerms("Cy")
+			terms := w.joinRequestTerms("Cy")
 			terms.Recovers = w.id("Cy")
-			card, _ := member.NewRecoveryCard(terms, key("new root"), key("new device"))
-			return w.Recover(w.id("Cy"), card.Encode())
+			request, _ := member.NewRecoveryRequest(terms, key("new root"), key("new device"))
+			return w.Recover(w.id("Cy"), request.Encode())
 		},
 	} {
 		w := newHelpedWorld(t)
@@ -132,12 +132,12 @@ func TestHouseholdInvitationAdmitsOneHelper(t *testing.T) {
 	w.must(w.authorize("Cy", w.id("Cy"), invite("home")))
 	i, _ := w.Invites.Get(key("home").Public())
 	w.expect("an admin must approve", i.Asks)
-	w.must(w.admit("Ana", w.card("Pat", "home")))
+	w.must(w.admit("Ana", w.joinRequest("Pat", "home")))
 	w.expect("Pat is a guest who acts for Cy", w.ActsFor(w.id("Pat"), w.id("Cy")) && !w.get("Pat").Full())
-	refuse(t, w.admit("Ana", w.card("Sam", "home")), member.UsedUp)
+	refuse(t, w.admit("Ana", w.joinRequest("Sam", "home")), member.UsedUp)
 	w.must(w.authorize("Bo", w.id("Bo"), invite("lost")))
 	w.must(w.unauthorize("Bo", w.id("Bo"), invite("lost").Key()))
-	refuse(t, w.admit("Ana", w.card("Sam", "lost")), "invite/revoked")
+	refuse(t, w.admit("Ana", w.joinRequest("Sam", "lost")), "invite/revoked")
 }
 
 func TestDevicelessMemberSignsNothing(t *testing.T) {

@@ -23,7 +23,7 @@ func TestNamesMatchVectors(t *testing.T) {
 	}
 	i, r, d := key("invite"), key("root"), key("device")
 	for _, n := range v.Names {
-		_, err := member.NewCard(member.CardTerms{Name: n.Name, DeviceName: "phone"}, i, r, d)
+		_, err := member.NewJoinRequest(member.JoinRequestTerms{Name: n.Name, DeviceName: "phone"}, i, r, d)
 		switch {
 		case n.Wrong == "" && err != nil:
 			t.Errorf("%+q is refused: %v", n.Name, err)
@@ -31,7 +31,7 @@ func TestNamesMatchVectors(t *testing.T) {
 			t.Errorf("%+q: %v, want %s", n.Name, err, n.Wrong)
 		}
 	}
-	if _, err := member.NewCard(member.CardTerms{Name: "Chi", DeviceName: "raspberrypi4"}, i, r, d); err != nil {
+	if _, err := member.NewJoinRequest(member.JoinRequestTerms{Name: "Chi", DeviceName: "raspberrypi4"}, i, r, d); err != nil {
 		t.Errorf("a computer may be called as many are: %v", err)
 	}
 }

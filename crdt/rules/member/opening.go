@@ -84,7 +84,7 @@ func (s *State) awaitOpening(opening []Opening) {
 
 // Namesake returns the awaited person who has the same name as the newcomer c but different keys,
 // if there is one.
-func (s *State) Namesake(c Card) (a Awaited, ok bool) {
+func (s *State) Namesake(c JoinRequest) (a Awaited, ok bool) {
 	if s.Awaited.Has(c.Member()) {
 		return a, false
 	}

@@ -69,7 +69,7 @@ func TestAwaitedPersonIsIdentifiedByKeys(t *testing.T) {
 	}{
 		{"Mal", "Bo", "Bo"}, {"Mal", "bO", "Bo"}, {"Chi", "Bo", ""}, {"Bo", "Bo", ""}, {"Bo", "Robert", ""}, {"Mal", "Mal", ""}, {"Mal", "Ana", ""},
 	} {
-		c, err := member.NewCard(w.cardTerms(tt.name), key("invite"), rootOf(tt.root), deviceOf("Mal"))
+		c, err := member.NewJoinRequest(w.joinRequestTerms(tt.name), key("invite"), rootOf(tt.root), deviceOf("Mal"))
 		w.must(err)
 		if got, ok := w.Namesake(c); got.Name != tt.want || ok != (tt.want != "") {
 			t.Errorf("%s, who calls themselves %s: got %q", tt.root, tt.name, got.Name)
@@ -105,10 +105,10 @@ func TestOnlyRootHolderClaimsAwaitedAccount(t *testing.T) {
 		t.Fatalf("%d members, %d awaited, %d voters", w.Members.Len(), w.Awaited.Len(), len(w.Voters()))
 	}
 	// Someone else who uses the name Bo has another root key, so the reserved place is not theirs.
-	mal := w.cardTerms("Bo")
+	mal := w.joinRequestTerms("Bo")
 	invite := "invite for Mal"
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, member.NewInvite(key(invite).Public(), 1, 0, false)))
-	c, err := member.NewCard(mal, key(invite), rootOf("Mal"), deviceOf("Mal"))
+	c, err := member.NewJoinRequest(mal, key(invite), rootOf("Mal"), deviceOf("Mal"))
 	w.must(err)
 	// A card with Bo's root key, made by someone who does not hold it, lacks his signature.
 	stolen := c
@@ -133,7 +133,7 @@ func TestRecoveryCannotUseAwaitedRoot(t *testing.T) {
 	w := worldOf(t, succeeding())
 	w.join("Dee")
 	terms := recoveryTerms(w, "Dee")
-	c, err := member.NewRecoveryCard(terms, rootOf("Bo"), key("new device"))
+	c, err := member.NewRecoveryRequest(terms, rootOf("Bo"), key("new device"))
 	w.must(err)
 	refuse(t, w.Recover(w.id("Dee"), c.Encode()), "card/root-awaited", w.id("Dee"))
 }

@@ -49,14 +49,14 @@ func (c chaos) randomAct(author string) error {
 	case member.KindRename:
 		body = member.NewRename(rapid.SampledFrom([]string{other, author + " II", "treasury"}).Draw(c.rt, "name"))
 	case member.KindIntroduce:
-		body = c.card(other, invite).Encode()
+		body = c.joinRequest(other, invite).Encode()
 	case member.KindAdmit:
-		body = member.Admit(c.card(other, invite), by)
+		body = member.Admit(c.joinRequest(other, invite), by)
 	case member.KindDeviceAdd:
 		add := c.device(other)
-		card, err := member.SignDeviceCard(member.DeviceTerms{Coop: c.Coop, Name: "more"}, rootOf(other), add)
+		grant, err := member.SignDeviceGrant(member.DeviceTerms{Coop: c.Coop, Name: "more"}, rootOf(other), add)
 		c.must(err)
-		body = card.Encode()
+		body = grant.Encode()
 		if rapid.Bool().Draw(c.rt, "itself") {
 			by = add
 		}
@@ -86,11 +86,11 @@ func (c chaos) decide() {
 	case 4:
 		err = c.Rest(who, c.Acts)
 	case 5:
-		terms := c.cardTerms("X")
+		terms := c.joinRequestTerms("X")
 		terms.Recovers = who
-		card, cardErr := member.NewRecoveryCard(terms, key("new root"), key("new device"))
-		c.must(cardErr)
-		err = c.Recover(who, card.Encode())
+		request, requestErr := member.NewRecoveryRequest(terms, key("new root"), key("new device"))
+		c.must(requestErr)
+		err = c.Recover(who, request.Encode())
 	case 6:
 		c.Wake(who)
 	}

@@ -46,9 +46,9 @@ func TestRegisterHasOneRowPerStatusChange(t *testing.T) {
 	decide("Eli", member.StatusExpelled, func() error { return w.Expel(w.id("Eli"), member.MinRemain) })
 	decide("Eli", member.StatusLeft, func() error { return w.Readmit(w.id("Eli")) })
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, member.NewInvite(key("again").Public(), 1, 0, false)))
-	card, err := member.NewCard(w.cardTerms("Eli"), key("again"), rootOf("Eli"), key("Eli's new device"))
+	request, err := member.NewJoinRequest(w.joinRequestTerms("Eli"), key("again"), rootOf("Eli"), key("Eli's new device"))
 	w.must(err)
-	w.must(w.admit("Ana", card))
+	w.must(w.admit("Ana", request))
 	was("Eli", member.StatusAssociate, w.get("Eli").Admitted, record.ID{})
 
 	var got []member.Change

@@ -9,13 +9,13 @@ import (
 	"coop/crdt/record"
 )
 
-// KindReseat is the kind of record that forces a change of tellers when the committed log has
+// KindForcedChange is the kind of record that forces a change of tellers when the committed log has
 // stalled (docs/protocol/log.md 9.8). Package coop decides when one takes effect.
-const KindReseat = "seat/reseat"
+const KindForcedChange = "seat/reseat"
 
-// Reseat is the body of a [KindReseat] record. Members pass it around until it has enough
+// ForcedChange is the body of a [KindForcedChange] record. Members pass it around until it has enough
 // signatures.
-type Reseat struct {
+type ForcedChange struct {
 	_        struct{}     `cbor:",toarray"`
 	After    record.ID    // the leader after which the log continues
 	Replaces record.ID    // an earlier re-seating that this one supersedes, or zero
@@ -23,7 +23,7 @@ type Reseat struct {
 	Sigs     []Consent    // sorted by member, without duplicates
 }
 
-// Consent is one member's signature of a [Reseat].
+// Consent is one member's signature of a [ForcedChange].
 type Consent struct {
 	_      struct{} `cbor:",toarray"`
 	Member record.ID
@@ -31,20 +31,22 @@ type Consent struct {
 	Sig    record.Sig
 }
 
-type reseatTerms struct {
+type forcedChangeTerms struct {
 	_               struct{} `cbor:",toarray"`
 	Coop            record.ID
 	After, Replaces record.ID
 	Tellers         []record.Key
 }
 
-// ParseReseat decodes and validates a re-seating, but does not check its signatures.
-func ParseReseat(body []byte) (Reseat, error) { return parse[Reseat](KindReseat, body) }
+// ParseForcedChange decodes and validates a re-seating, but does not check its signatures.
+func ParseForcedChange(body []byte) (ForcedChange, error) {
+	return parse[ForcedChange](KindForcedChange, body)
+}
 
 // Encode returns the canonical encoding of r.
-func (r Reseat) Encode() []byte { return record.Marshal(r) }
+func (r ForcedChange) Encode() []byte { return record.Marshal(r) }
 
-func (r Reseat) check() error {
+func (r ForcedChange) check() error {
 	if r.After == (record.ID{}) {
 		return errors.New("it does not say behind which leader the minutes go on")
 	}
@@ -62,13 +64,13 @@ func (r Reseat) check() error {
 	return nil
 }
 
-func (r Reseat) terms(coop record.ID) []byte {
-	return record.Marshal(reseatTerms{Coop: coop, After: r.After, Replaces: r.Replaces, Tellers: r.Tellers})
+func (r ForcedChange) terms(coop record.ID) []byte {
+	return record.Marshal(forcedChangeTerms{Coop: coop, After: r.After, Replaces: r.Replaces, Tellers: r.Tellers})
 }
 
 // Signed returns a copy of r with member's signature added or replaced.
-func (r Reseat) Signed(coop, member record.ID, key *record.Private) Reseat {
-	c := Consent{Member: member, Key: key.Public(), Sig: key.Sign(record.DomainReseat, r.terms(coop))}
+func (r ForcedChange) Signed(coop, member record.ID, key *record.Private) ForcedChange {
+	c := Consent{Member: member, Key: key.Public(), Sig: key.Sign(record.DomainForcedChange, r.terms(coop))}
 	at, there := slices.BinarySearchFunc(r.Sigs, c,
 		func(a, b Consent) int { return bytes.Compare(a.Member[:], b.Member[:]) })
 	r.Sigs = slices.Clone(r.Sigs)
@@ -82,13 +84,13 @@ func (r Reseat) Signed(coop, member record.ID, key *record.Private) Reseat {
 
 // Verify reports whether c is a valid signature of r's terms. See [State.Consents] for whether its
 // key may sign.
-func (r Reseat) Verify(coop record.ID, c Consent) bool {
-	return c.Key.Verify(record.DomainReseat, r.terms(coop), c.Sig)
+func (r ForcedChange) Verify(coop record.ID, c Consent) bool {
+	return c.Key.Verify(record.DomainForcedChange, r.terms(coop), c.Sig)
 }
 
-// ReseatNeeds returns the number of signatures that a re-seating needs: two thirds of the voters,
+// ForcedChangeNeeds returns the number of signatures that a re-seating needs: two thirds of the voters,
 // rounded up, and at least one.
-func ReseatNeeds(voters int) int { return max(1, (2*voters+2)/3) }
+func ForcedChangeNeeds(voters int) int { return max(1, (2*voters+2)/3) }
 
 // Had reports whether key is a past or present root or device of the person id, or their spare
 // root.
@@ -122,9 +124,9 @@ func (s *State) Consents(id record.ID, key record.Key) bool {
 	return m.Root == key || m.Spare == MemberID(s.Coop, key) || (ok && d.Member == id && !d.excluded())
 }
 
-// Reseat installs the tellers of the accepted re-seating id, which is the cause of all changes
+// ForceChange installs the tellers of the accepted re-seating id, which is the cause of all changes
 // until the next [State.Advance]. devices must have passed [State.CheckTellers].
-func (s *State) Reseat(id record.ID, devices []record.Key) {
+func (s *State) ForceChange(id record.ID, devices []record.Key) {
 	s.act, s.decision = id, record.ID{}
 	s.seat(slices.Clone(devices))
 }

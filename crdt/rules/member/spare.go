@@ -12,7 +12,7 @@ import (
 // successor. This is pre-rotation, as in KERI.
 const (
 	KindSpare  = "member/spare"  // the body is a [SpareBody]
-	KindRotate = "member/rotate" // the body is a recovery [Card] whose root is the spare
+	KindRotate = "member/rotate" // the body is a recovery [JoinRequest] whose root is the spare
 )
 
 // MaxRotations is how often a person can rotate their root without a decision. It is limited
@@ -57,7 +57,7 @@ func (s *State) setSpare(by Member, r *record.Record) error {
 // a thief may have revoked all of the person's devices. A teller's seat moves to the new device,
 // since a root may transfer it anyway.
 func (s *State) rotate(r *record.Record) error {
-	c, err := record.Parse(r, ParseCard)
+	c, err := record.Parse(r, ParseJoinRequest)
 	if err != nil {
 		return err
 	}

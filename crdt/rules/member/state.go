@@ -8,7 +8,7 @@
 //	SHA-256("coop/1 member\0" ‖ ID of the co-op ‖ first root key)
 //
 // so nobody can be admitted twice. Before a device can write records, it signs a request that
-// another record carries: a join request ([Card]) or a [DeviceCard].
+// another record carries: a join request ([JoinRequest]) or a [DeviceGrant].
 //
 // A [State] is the membership at one position in the order of operations ("acts"). [Found] creates
 // the first. For each later operation, package coop calls [State.Advance], [State.AuthorOf] and
@@ -154,10 +154,10 @@ type Invitation struct {
 
 // Carried is a pending join request that someone forwarded to the co-op.
 type Carried struct {
-	_      struct{} `cbor:",toarray"`
-	Card   Card
-	By     record.ID // who forwarded it
-	Record record.ID
+	_       struct{} `cbor:",toarray"`
+	Request JoinRequest
+	By      record.ID // who forwarded it
+	Record  record.ID
 }
 
 // Head holds the parts of a [State] that are not in tables.
@@ -330,14 +330,14 @@ func (s *State) AuthorOf(r *record.Record) (Member, error) {
 	if r.Kind != KindDeviceAdd || s.Devices.Has(r.Device) {
 		return s.Author(r.Device)
 	}
-	card, err := record.Parse(r, ParseDeviceCard)
+	grant, err := record.Parse(r, ParseDeviceGrant)
 	if err != nil {
 		return Member{}, err
 	}
-	if card.Device != r.Device {
+	if grant.Device != r.Device {
 		return s.Author(r.Device) // fails, since the device is unknown
 	}
-	return s.rootOwner(card.Root)
+	return s.rootOwner(grant.Root)
 }
 
 // rootOwner returns the person whose current root key is root.

@@ -174,20 +174,20 @@ func (w *world) get(name string) member.Member {
 	return m
 }
 
-func (w *world) cardTerms(name string) member.CardTerms {
-	return member.CardTerms{Coop: w.Coop, Name: name, DeviceName: "phone", Agreement: w.Agreement}
+func (w *world) joinRequestTerms(name string) member.JoinRequestTerms {
+	return member.JoinRequestTerms{Coop: w.Coop, Name: name, DeviceName: "phone", Agreement: w.Agreement}
 }
 
-// card returns a join request that uses the named invite.
-func (w *world) card(name, invite string) member.Card {
+// joinRequest returns a join request that uses the named invite.
+func (w *world) joinRequest(name, invite string) member.JoinRequest {
 	w.t.Helper()
-	c, err := member.NewCard(w.cardTerms(name), key(invite), rootOf(name), deviceOf(name))
+	c, err := member.NewJoinRequest(w.joinRequestTerms(name), key(invite), rootOf(name), deviceOf(name))
 	w.must(err)
 	return c
 }
 
 // admit has someone admit the author of a card.
-func (w *world) admit(by string, c member.Card) error {
+func (w *world) admit(by string, c member.JoinRequest) error {
 	w.t.Helper()
 	return w.act(deviceOf(by), member.KindAdmit, member.Admit(c, deviceOf(by)))
 }
@@ -198,20 +198,20 @@ func (w *world) join(names ...string) {
 	for _, n := range names {
 		invite := "invite for " + n
 		w.must(w.act(deviceOf("Ana"), member.KindInvite, member.NewInvite(key(invite).Public(), 1, 0, false)))
-		w.must(w.admit("Ana", w.card(n, invite)))
+		w.must(w.admit("Ana", w.joinRequest(n, invite)))
 	}
 }
 
-// deviceCard returns the card of an additional device.
-func (w *world) deviceCard(owner, device string) member.DeviceCard {
+// deviceGrant returns the card of an additional device.
+func (w *world) deviceGrant(owner, device string) member.DeviceGrant {
 	w.t.Helper()
-	c, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: device}, rootOf(owner), key(device))
+	c, err := member.SignDeviceGrant(member.DeviceTerms{Coop: w.Coop, Name: device}, rootOf(owner), key(device))
 	w.must(err)
 	return c
 }
 
 // add has one device submit another's card.
-func (w *world) add(by *record.Private, c member.DeviceCard) error {
+func (w *world) add(by *record.Private, c member.DeviceGrant) error {
 	w.t.Helper()
 	return w.act(by, member.KindDeviceAdd, c.Encode())
 }
@@ -219,7 +219,7 @@ func (w *world) add(by *record.Private, c member.DeviceCard) error {
 // addDevice has a device submit its own card.
 func (w *world) addDevice(owner, device string) {
 	w.t.Helper()
-	w.must(w.act(key(device), member.KindDeviceAdd, w.deviceCard(owner, device).Encode()))
+	w.must(w.act(key(device), member.KindDeviceAdd, w.deviceGrant(owner, device).Encode()))
 }
 
 func (w *world) clone() *world {

@@ -8,13 +8,13 @@ import (
 
 // NewEffect returns an effect of a kind that has a body type of its own.
 func NewEffect(kind string, body any) Effect {
-	return Effect{Kind: kind, Card: record.MarshalFields(body)}
+	return Effect{Kind: kind, Body: record.MarshalFields(body)}
 }
 
 // BodyOf returns the body that [NewEffect] stored in e, or the zero value if it is not a valid B.
 func BodyOf[B any](e Effect) (body B) {
 	var b B
-	if record.UnmarshalFields(e.Card, &b, member.Rules) == nil {
+	if record.UnmarshalFields(e.Body, &b, member.Rules) == nil {
 		body = b
 	}
 	return body
@@ -24,10 +24,10 @@ func BodyOf[B any](e Effect) (body B) {
 // type B. The function check validates a body without any state.
 func withBody[B any](spec effectSpec, check func(B) error) effectSpec {
 	spec.since, spec.hasBody = 2, true
-	spec.usedFields = func(e Effect) Effect { return Effect{Card: e.Card} }
+	spec.usedFields = func(e Effect) Effect { return Effect{Body: e.Body} }
 	spec.checkBody = func(e Effect, rules int64) error {
 		var b B
-		if err := record.UnmarshalFields(e.Card, &b, rules); err != nil {
+		if err := record.UnmarshalFields(e.Body, &b, rules); err != nil {
 			return reason.New("act/unreadable", e.Kind, err)
 		}
 		return check(b)
@@ -44,7 +44,7 @@ type EncodedEffect struct {
 
 func encodeEffects(effects []Effect) (all []EncodedEffect) {
 	for _, e := range effects {
-		body := e.Card
+		body := e.Body
 		if !effectSpecs[e.Kind].hasBody {
 			body = record.MarshalFields(e)
 		}
@@ -58,7 +58,7 @@ func decodeEffects(encoded []EncodedEffect, rules int64) (all []Effect, err erro
 	for _, in := range encoded {
 		e := Effect{Kind: in.Kind}
 		if effectSpecs[in.Kind].hasBody && e.Since() <= rules { // a later kind is read as an unknown one
-			e.Card = in.Body
+			e.Body = in.Body
 		} else if err := record.UnmarshalFields(in.Body, &e, rules); err != nil {
 			return nil, reason.New("act/unreadable", in.Kind, err)
 		}

@@ -14,25 +14,29 @@ const EffectRecover = "recover"
 
 var recoverEffect = effectSpec{
 	rule:       Governance,
-	usedFields: func(e Effect) Effect { return Effect{Member: e.Member, Card: e.Card} },
-	checkForm:  func(e Effect) error { return checkNumber("effect/card-size", int64(len(e.Card)), 1, MaxCardLen) },
+	usedFields: func(e Effect) Effect { return Effect{Member: e.Member, Body: e.Body} },
+	checkForm: func(e Effect) error {
+		return checkNumber("effect/card-size", int64(len(e.Body)), 1, MaxEffectBodyLen)
+	},
 	checkRefs: func(people *member.State, e Effect) error {
-		card, err := member.ParseCard(e.Card)
+		request, err := member.ParseJoinRequest(e.Body)
 		if err != nil {
 			return err
 		}
-		if card.Coop != people.Coop || card.Recovers != e.Member {
+		if request.Coop != people.Coop || request.Recovers != e.Member {
 			return reason.New("card/of-another", e.Member)
 		}
 		return checkPresent(people, e.Member)
 	},
-	apply: func(on Subjects, _ Proposal, e Effect) error { return on.People.Recover(e.Member, e.Card) },
+	apply: func(on Subjects, _ Proposal, e Effect) error { return on.People.Recover(e.Member, e.Body) },
 	describe: func(_ *ledger.State, e Effect) *reason.Reason {
-		card, err := member.ParseCard(e.Card)
+		request, err := member.ParseJoinRequest(e.Body)
 		if err != nil {
 			return reason.New("does/recover-badly", e.Member)
 		}
-		return reason.New("does/recover", e.Member, card.Device)
+		return reason.New("does/recover", e.Member, request.Device)
 	},
-	introduces: func(coop record.ID, e Effect) []history.Introduction { return member.CardIntroduces(coop, e.Card) },
+	introduces: func(coop record.ID, e Effect) []history.Introduction {
+		return member.JoinRequestIntroduces(coop, e.Body)
+	},
 }

@@ -122,7 +122,7 @@ func (s *State) isSubject(p Proposal, m member.Member) bool {
 	vote, _ := s.Voted(p.ID, m.ID)
 	entered := vote.Option == Yes && (poll.Type == tally.TypeOptIn || poll.Type == tally.TypeDraw)
 	names := func(e Effect) bool { // Card is the encoded body of a later kind of effect
-		return e.Member == m.ID || slices.Contains(e.Members, m.ID) || bytes.Contains(e.Card, m.ID[:]) ||
+		return e.Member == m.ID || slices.Contains(e.Members, m.ID) || bytes.Contains(e.Body, m.ID[:]) ||
 			slices.ContainsFunc(e.Keys, func(key record.Key) bool { return slices.Contains(m.Devices, key) })
 	}
 	return entered || slices.ContainsFunc(AllEffects(p.Effects, poll.Choices), names) ||

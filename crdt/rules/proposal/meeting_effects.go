@@ -124,5 +124,5 @@ func (e Effect) editAmount(edit func(n *int64, unit string)) Effect {
 func editEffectBody[B any](e *Effect, edit func(*B)) {
 	b := BodyOf[B](*e)
 	edit(&b)
-	e.Card = record.MarshalFields(b)
+	e.Body = record.MarshalFields(b)
 }

@@ -132,4 +132,4 @@ func (p *Pair) sign(by record.ID, r *record.Record, maySign func(record.ID) bool
 }
 
 // SignedBody decodes the body of a [Pair] or a [Signing]. It returns the zero value if there is none.
-func SignedBody[B any](body []byte) B { return BodyOf[B](Effect{Card: body}) }
+func SignedBody[B any](body []byte) B { return BodyOf[B](Effect{Body: body}) }

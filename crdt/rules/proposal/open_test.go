@@ -15,7 +15,7 @@ var (
 	makeMember = proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{who(5)}}
 	office     = proposal.Effect{Kind: proposal.EffectOffice, Member: who(1), Name: member.Treasurer, On: true}
 	expel      = proposal.Effect{Kind: proposal.EffectExpel, Member: who(1)}
-	recover_   = proposal.Effect{Kind: proposal.EffectRecover, Member: who(1), Card: recoveryCard(who(1), coop)}
+	recover_   = proposal.Effect{Kind: proposal.EffectRecover, Member: who(1), Body: recoveryRequest(who(1), coop)}
 	rest       = proposal.Effect{Kind: proposal.EffectRest, Member: who(1)}
 	limit      = proposal.Effect{Kind: proposal.EffectCreditLimit, Member: who(1), Unit: "hour", Amount: 500}
 	budget     = proposal.Effect{Kind: proposal.EffectBudget, Member: who(1), Unit: "hour", Amount: 1200, Parts: 12, Days: 30, Text: "the cleaning"}
@@ -26,9 +26,9 @@ var (
 
 func key(b byte) *record.Private { return record.NewPrivate([32]byte{b}) }
 
-// recoveryCard returns a recovery request signed with new keys.
-func recoveryCard(who, coop record.ID) []byte {
-	c, err := member.NewRecoveryCard(member.CardTerms{Coop: coop, Recovers: who, Name: "MB", DeviceName: "laptop"}, key(1), key(2))
+// recoveryRequest returns a recovery request signed with new keys.
+func recoveryRequest(who, coop record.ID) []byte {
+	c, err := member.NewRecoveryRequest(member.JoinRequestTerms{Coop: coop, Recovers: who, Name: "MB", DeviceName: "laptop"}, key(1), key(2))
 	if err != nil {
 		panic(err)
 	}
@@ -131,11 +131,11 @@ func TestMalformedProposalsAreRefused(t *testing.T) {
 		{"no such office", with(office, func(e *proposal.Effect) { e.Name = "king" }), "office/unknown(king, "},
 		{"expelled stranger", with(expel, func(e *proposal.Effect) { e.Member = stranger }), "member/unknown"},
 		{"resting stranger", with(rest, func(e *proposal.Effect) { e.Member = stranger }), "member/unknown"},
-		{"recovery without card", with(recover_, func(e *proposal.Effect) { e.Card = nil }), "effect/card-size"},
-		{"card of another", with(recover_, func(e *proposal.Effect) { e.Card = recoveryCard(who(2), coop) }), "card/of-another"},
-		{"card of another co-op", with(recover_, func(e *proposal.Effect) { e.Card = recoveryCard(who(1), stranger) }), "card/of-another"},
-		{"card with a bad signature", with(recover_, func(e *proposal.Effect) { e.Card = slices.Clone(e.Card); e.Card[len(e.Card)-1] ^= 1 }), "did not sign"},
-		{"long card", with(recover_, func(e *proposal.Effect) { e.Card = make([]byte, 2049) }), "effect/card-size"},
+		{"recovery without card", with(recover_, func(e *proposal.Effect) { e.Body = nil }), "effect/card-size"},
+		{"card of another", with(recover_, func(e *proposal.Effect) { e.Body = recoveryRequest(who(2), coop) }), "card/of-another"},
+		{"card of another co-op", with(recover_, func(e *proposal.Effect) { e.Body = recoveryRequest(who(1), stranger) }), "card/of-another"},
+		{"card with a bad signature", with(recover_, func(e *proposal.Effect) { e.Body = slices.Clone(e.Body); e.Body[len(e.Body)-1] ^= 1 }), "did not sign"},
+		{"long card", with(recover_, func(e *proposal.Effect) { e.Body = make([]byte, 2049) }), "effect/card-size"},
 		{"limit 0", with(limit, func(e *proposal.Effect) { e.Amount = 0 }), ""},
 		{"greatest limit", with(limit, func(e *proposal.Effect) { e.Amount = 1e12 }), ""},
 		{"limit below 0", with(limit, func(e *proposal.Effect) { e.Amount = -1 }), "amount/out-of-range"},

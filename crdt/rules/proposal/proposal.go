@@ -15,20 +15,20 @@ import (
 // Limits of proposals. They are constants of the protocol, so changing one changes
 // which operations are valid.
 const (
-	MaxTitleLen  = 120  // characters in a title, which lists show on one line
-	MaxReasonLen = 1000 // characters in a vote's reason; longer text belongs in a comment
-	MaxVersion   = 32   // records in a text's version: as many as can be concurrent
-	MaxEffects   = 20   // effects per proposal; voters cannot weigh more in one vote
-	MaxMembers   = 100  // people named by one effect
-	MaxCardLen   = 2048 // bytes in a recovery request, which holds a few keys and signatures
-	MaxAmount    = 1e12 // minor units in a credit limit or budget, as in the ledger
-	MaxParts     = 1200 // instalments per budget: monthly for a hundred years
-	MaxPeriod    = 366  // days between two instalments
-	MaxVotes     = 100  // votes per person and proposal, including replaced ones; limits floods
-	MaxOpen      = 1000 // open proposals per author, so that nobody can bury other proposals
-	MaxClosed    = 1000 // proposals that one record can close
-	MaxDays      = 365  // days after which a teller closes any proposal that it holds
-	RestDays     = 30   // days that a member has to act before being marked inactive
+	MaxTitleLen      = 120  // characters in a title, which lists show on one line
+	MaxReasonLen     = 1000 // characters in a vote's reason; longer text belongs in a comment
+	MaxVersion       = 32   // records in a text's version: as many as can be concurrent
+	MaxEffects       = 20   // effects per proposal; voters cannot weigh more in one vote
+	MaxMembers       = 100  // people named by one effect
+	MaxEffectBodyLen = 2048 // bytes in a recovery request, which holds a few keys and signatures
+	MaxAmount        = 1e12 // minor units in a credit limit or budget, as in the ledger
+	MaxParts         = 1200 // instalments per budget: monthly for a hundred years
+	MaxPeriod        = 366  // days between two instalments
+	MaxVotes         = 100  // votes per person and proposal, including replaced ones; limits floods
+	MaxOpen          = 1000 // open proposals per author, so that nobody can bury other proposals
+	MaxClosed        = 1000 // proposals that one record can close
+	MaxDays          = 365  // days after which a teller closes any proposal that it holds
+	RestDays         = 30   // days that a member has to act before being marked inactive
 )
 
 // Status is the stage that a proposal has reached.

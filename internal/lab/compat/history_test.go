@@ -72,7 +72,7 @@ func writeHistory(t testing.TB, dir string, rules int64) {
 
 // sync waits until both have confirmed the same records. [nodetest.AwaitSame] would encode the whole state each time.
 func (h *foodHistory) sync() {
-	confirmed := func(d *desk.Desk) [2]int { return [2]int{d.Coop.History().Len(), len(d.State.Pending)} }
+	confirmed := func(v *desk.View) [2]int { return [2]int{v.Coop.History().Len(), len(v.State.Pending)} }
 	for end := time.Now().Add(maxWait); time.Now().Before(end); time.Sleep(time.Millisecond) {
 		if hers := nodetest.Ask(h.ana, confirmed); hers[1] == 0 && hers == nodetest.Ask(h.bo, confirmed) {
 			return
@@ -82,7 +82,7 @@ func (h *foodHistory) sync() {
 }
 
 func (h *foodHistory) setUp() {
-	pass := func(w wish.Wish) { h.ana.Votes(h.ana.Does(w), "yes") }
+	pass := func(cmd wish.Command) { h.ana.Votes(h.ana.Does(cmd), "yes") }
 	for i := range historyMembers - 2 {
 		h.helped = append(h.helped, fmt.Sprintf("Household %c%c", 'A'+i/10, 'a'+i%10))
 	}
@@ -113,11 +113,11 @@ func (h *foodHistory) importStatement() {
 		file += fmt.Sprintf("%s,%d.00,%d.00,%s\n", day, 120+i, h.balance, reconcile.Reference(m.ID))
 	}
 	client := api.Direct(api.New(h.ana.Node, words.English, api.Process{}))
-	_, err := api.Ask(h.Context(), client, api.BankImportR, api.BankImportQ{File: []byte(file)})
+	_, err := api.Call(h.Context(), client, api.BankImportRoute, api.BankImportRequest{File: []byte(file)})
 	check(h, err)
 	h.sync()
-	h.bo.Does(wish.ConfirmBankEntries{Entries: nodetest.Ask(h.bo, func(d *desk.Desk) (ids []string) {
-		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+	h.bo.Does(wish.ConfirmBankEntries{Entries: nodetest.Ask(h.bo, func(v *desk.View) (ids []string) {
+		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
 			ids = append(ids, s.ID.String())
 		}
 		return ids
@@ -128,12 +128,12 @@ func (h *foodHistory) importStatement() {
 func (h *foodHistory) order(n int) {
 	id := h.ana.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"},
 		Title: fmt.Sprint("Week ", n+1), Markup: "5"}).String()
-	basket := func() wish.Wish {
-		w := wish.FillBasket{Order: id}
+	basket := func() wish.Command {
+		cmd := wish.FillBasket{Order: id}
 		for _, i := range h.random.Perm(historyArticles)[:historyLines] {
-			w.Lines = append(w.Lines, wish.BasketLine{Code: fmt.Sprint("a", i), Count: fmt.Sprint(1 + h.random.IntN(2))})
+			cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: fmt.Sprint("a", i), Count: fmt.Sprint(1 + h.random.IntN(2))})
 		}
-		return w
+		return cmd
 	}
 	for _, name := range h.helped {
 		h.ana.Does(wish.OnBehalfOf(name, basket()))

@@ -230,12 +230,12 @@ func (s *willow) changeKeys() {
 
 	// Dee has lost her keys, and the members approve new ones.
 	s.askToJoin("dee2", s.do("ana", "member", "recover", "Dee", "--quiet"), "Dee")
-	card := ""
+	request := ""
 	s.await("Ana sees Dee's request", func() bool {
-		card = s.field("newcomers.0.id", "ana", "member", "waiting")
-		return card != ""
+		request = s.field("newcomers.0.id", "ana", "member", "waiting")
+		return request != ""
 	})
-	recovery := s.propose("ana", "New keys for Dee", "recover:Dee,"+card)
+	recovery := s.propose("ana", "New keys for Dee", "recover:Dee,"+request)
 	s.down("dee2")
 	s.vote(recovery, "yes", "passed")
 	s.up("dee2")

@@ -29,9 +29,9 @@ type earlierTyping struct {
 	edits int
 }
 
-func (w earlierTyping) Statements(*wish.Author) ([]wish.Statement, error) {
-	e := document.Edit{Doc: w.draft, Ops: []document.Op{document.Splice("text", 0, 0, "flour, ")}}
-	return slices.Repeat([]wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, w.edits), nil
+func (cmd earlierTyping) Records(*wish.Author) ([]wish.Unsigned, error) {
+	e := document.Edit{Doc: cmd.draft, Ops: []document.Op{document.Splice("text", 0, 0, "flour, ")}}
+	return slices.Repeat([]wish.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, cmd.edits), nil
 }
 
 // BenchmarkTargetLiveWriting has two people type for a minute, in a draft of 20,000 characters and 3,000 records, on
@@ -41,7 +41,7 @@ func BenchmarkTargetLiveWriting(b *testing.B) {
 	const typingTime = time.Minute
 	for b.Loop() {
 		houses, draft := shareLongDraft(b)
-		countRecords := func(d *desk.Desk) int { return d.Coop.History().Len() }
+		countRecords := func(v *desk.View) int { return v.Coop.History().Len() }
 		before := nodetest.Ask(houses[2], countRecords)
 		reader := openLive(b, houses[2].Node, draft)
 		typists := []liveEditor{openLive(b, houses[0].Node, draft), openLive(b, houses[1].Node, draft)}
@@ -90,7 +90,7 @@ func shareLongDraft(b *testing.B) ([]*nodetest.House, record.ID) {
 	}
 	var addrs []string
 	for _, h := range houses {
-		network := goOnline(b, h.Node, h.Home)
+		network := goOnline(b, h.Node, h.DataDir)
 		for _, addr := range addrs {
 			check(b, network.Dial(b.Context(), addr))
 		}
@@ -132,8 +132,8 @@ func reportDelays(b *testing.B, what string, delays map[rune]time.Duration, pres
 }
 
 // goOnline gives a node in this process a real network on loopback.
-func goOnline(t testing.TB, n *node.Node, home *keys.Home) *p2p.Net {
-	secrets := home.Secrets()
+func goOnline(t testing.TB, n *node.Node, dataDir *keys.DataDir) *p2p.Net {
+	secrets := dataDir.Secrets()
 	network, err := p2p.New(context.Background(), p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: n, Listen: []string{"127.0.0.1:0"},
 		Log: slog.New(slog.DiscardHandler), Addrs: n.KnownAddrs,

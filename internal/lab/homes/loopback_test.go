@@ -20,7 +20,7 @@ import (
 // goHome restarts a house on a new port, at which nobody has met it. It returns a function that closes the house.
 func goHome(t *testing.T, h *nodetest.House) (stop func()) {
 	h.Reopen()
-	network := startNetwork(h.Node, h.Home, slog.New(slog.DiscardHandler), "127.0.0.1:0")
+	network := startNetwork(h.Node, h.DataDir, slog.New(slog.DiscardHandler), "127.0.0.1:0")
 	stop = sync.OnceFunc(func() {
 		network.Stop()
 		h.Close()
@@ -36,7 +36,7 @@ func turnOn(t testing.TB, firstNodes []string, houses ...*nodetest.House) {
 }
 
 func statusOf(h *nodetest.House) reach.Status {
-	return nodetest.Ask(h, func(d *desk.Desk) reach.Status { return d.FromHome() })
+	return nodetest.Ask(h, func(v *desk.View) reach.Status { return v.FromHome() })
 }
 
 func countConnected(s reach.Status) (n int) {
@@ -50,7 +50,7 @@ func countConnected(s reach.Status) (n int) {
 
 func prospectOf(h *nodetest.House, code string) reach.Invitation {
 	invite := must(member.ParseInvite(code))
-	return nodetest.Ask(h, func(d *desk.Desk) reach.Invitation { return d.FromAfar(invite) })
+	return nodetest.Ask(h, func(v *desk.View) reach.Invitation { return v.FromAfar(invite) })
 }
 
 func TestNewcomerJoinsByACodeWithoutAnAddress(t *testing.T) {
@@ -175,8 +175,8 @@ func TestExpelledMemberStopsBeforeTheTellerHasConfirmed(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
 	chi.Votes(id, proposal.Yes)
-	bo.Await("he is expelled", func(d *desk.Desk) bool {
-		_, isGone := d.FormerMember()
+	bo.Await("he is expelled", func(v *desk.View) bool {
+		_, isGone := v.FormerMember()
 		return isGone
 	})
 	wantNoQueries(t, d, bo)

@@ -45,9 +45,9 @@ func check(err error) {
 }
 
 // startNetwork attaches a node to real sockets.
-func startNetwork(n *node.Node, home *keys.Home, log *slog.Logger, listen ...string) *p2p.Net {
+func startNetwork(n *node.Node, dataDir *keys.DataDir, log *slog.Logger, listen ...string) *p2p.Net {
 	network := must(p2p.New(context.Background(), p2p.Config{
-		Seed: home.Secrets().Transport, Secret: home.Secrets().Network, Handler: n, Listen: listen, AnyPort: true,
+		Seed: dataDir.Secrets().Transport, Secret: dataDir.Secrets().Network, Handler: n, Listen: listen, AnyPort: true,
 		Addrs: n.KnownAddrs, Log: log, MDNS: len(listen) > 1,
 	}))
 	check(n.Attach(network))
@@ -65,18 +65,18 @@ type report struct {
 // the switch off.
 func runNode(dir string) {
 	ctx, log := context.Background(), slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelDebug}))
-	home := must(keys.Open(dir))
-	defer home.Close()
-	records := must(store.Open(home.StoreDir()))
+	dataDir := must(keys.Open(dir))
+	defer dataDir.Close()
+	records := must(store.Open(dataDir.StoreDir()))
 	defer records.Close()
-	n := must(node.Open(node.Config{Home: home, Store: records, Now: time.Now, Log: log}))
+	n := must(node.Open(node.Config{DataDir: dataDir, Store: records, Now: time.Now, Log: log}))
 	defer n.Close()
 	port := 20000 + os.Getpid()%20000
-	network := startNetwork(n, home, log, fmt.Sprint("0.0.0.0:", port), fmt.Sprint("[::]:", port))
+	network := startNetwork(n, dataDir, log, fmt.Sprint("0.0.0.0:", port), fmt.Sprint("[::]:", port))
 	defer network.Stop()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		var r report
-		check(n.Read(ctx, func(d *desk.Desk) { r.Status = d.FromHome() }))
+		check(n.Read(ctx, func(v *desk.View) { r.Status = v.FromHome() }))
 		switch lines.Text() {
 		case "home":
 			check(n.SetFromHome(ctx, reach.Choice{On: true, Home: new(true)}))
@@ -84,7 +84,7 @@ func runNode(dir string) {
 			check(n.SetFromHome(ctx, reach.Choice{}))
 		case "addresses":
 			r.Addrs = slices.Concat(n.KnownAddrs(), network.Addrs(), network.LastRelays())
-			for _, list := range home.Addresses() {
+			for _, list := range dataDir.Addresses() {
 				r.Addrs = append(r.Addrs, string(list))
 			}
 		}

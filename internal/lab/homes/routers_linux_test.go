@@ -40,10 +40,10 @@ func foundCoop(t testing.TB, dht *internet.DHT, size, withSwitch int) (all []*co
 		houses = append(houses, h)
 	}
 	nodetest.AwaitSame(houses...)
-	houses[0].Await("all have the records", func(d *desk.Desk) bool { return len(d.Others.Shared) == size-1 })
+	houses[0].Await("all have the records", func(v *desk.View) bool { return len(v.Others.Shared) == size-1 })
 	turnOn(t, dht.Nodes[:2], houses[:withSwitch]...)
 	for _, h := range houses {
-		all = append(all, &computer{t: t, dir: h.Home.Dir(), device: h.Home.Device().Public()})
+		all = append(all, &computer{t: t, dir: h.DataDir.Dir(), device: h.DataDir.Device().Public()})
 		h.Close()
 	}
 	return all

@@ -21,8 +21,10 @@ type status struct {
 	Records, Provisional int
 	Addrs                []string
 	Clock                struct{ Code string }
-	Balances             []struct{ Minuted string }
-	Full                 struct{ Digest string }
+	Balances             []struct {
+		Committed string `json:"minuted"`
+	}
+	Full struct{ Digest string }
 }
 
 func (c *computer) status() (s status) {

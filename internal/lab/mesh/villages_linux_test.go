@@ -220,7 +220,7 @@ func (v *villages) wantOutcome(proposal, want string) {
 
 func (v *villages) wantBalance(c *computer, want string) {
 	v.t.Helper()
-	if got := c.status().Balances[0].Minuted; got != want {
+	if got := c.status().Balances[0].Committed; got != want {
 		v.t.Errorf("%s's confirmed balance is %s, want %s", c.name, got, want)
 	}
 }

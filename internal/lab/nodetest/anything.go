@@ -80,7 +80,7 @@ func (h *House) generate(seed uint64, texts []string, throw func(*generator)) []
 }
 
 func (a *generator) prepare(h *House) {
-	a.people(h.Home.Device())
+	a.people(h.DataDir.Device())
 	a.seats(h.Phrase())
 }
 
@@ -171,16 +171,16 @@ func (a *generator) people(founder *record.Private) {
 	a.decide("Rules", proposal.Effect{Kind: proposal.EffectBylaw, Name: "quorum", Amount: 0},
 		proposal.Effect{Kind: proposal.EffectTellers, Keys: []record.Key{founder.Public()}})
 	root, device := a.key(), a.key()
-	terms := member.CardTerms{Coop: id, Recovers: trades, Name: "@", DeviceName: "@2"}
-	card, err := member.NewRecoveryCard(terms, root, device)
+	terms := member.JoinRequestTerms{Coop: id, Recovers: trades, Name: "@", DeviceName: "@2"}
+	request, err := member.NewRecoveryRequest(terms, root, device)
 	if err != nil {
 		panic("nodetest: " + err.Error())
 	}
-	a.decide("New keys", proposal.Effect{Kind: proposal.EffectRecover, Member: trades, Card: card.Encode()})
+	a.decide("New keys", proposal.Effect{Kind: proposal.EffectRecover, Member: trades, Body: request.Encode()})
 	spare, next := a.key(), a.key()
 	a.append(device, member.KindSpare, member.NewSpare(id, root, spare.Public()))
-	card, _ = member.NewRecoveryCard(terms, spare, next) // these terms succeeded above
-	a.append(founder, member.KindRotate, card.Encode())
+	request, _ = member.NewRecoveryRequest(terms, spare, next) // these terms succeeded above
+	a.append(founder, member.KindRotate, request.Encode())
 	a.writers[2], a.roots[1] = next, spare
 	a.open(founder, proposal.OpenBody{Title: "Never mind", Rule: proposal.Ordinary})
 	a.append(founder, proposal.KindWithdraw, record.Marshal(proposal.NameBody{Proposal: a.last(proposal.KindOpen)}))
@@ -207,18 +207,18 @@ func (a *generator) seats(words string) {
 	}
 	founder, other, id := a.writers[0], a.key(), a.coop.History().Coop()
 	terms := member.DeviceTerms{Coop: id, Root: phrase.Root().Public(), Device: other.Public(), Name: "@3"}
-	card, err := member.SignDeviceCard(terms, phrase.Root(), other)
+	grant, err := member.SignDeviceGrant(terms, phrase.Root(), other)
 	if err != nil {
 		panic("nodetest: " + err.Error())
 	}
-	a.append(founder, member.KindDeviceAdd, card.Encode())
+	a.append(founder, member.KindDeviceAdd, grant.Encode())
 	a.pass(founder, other)
 	a.pass(other, founder)
-	r := member.Reseat{After: a.coop.State().Last, Tellers: []record.Key{founder.Public()}}
+	r := member.ForcedChange{After: a.coop.State().Last, Tellers: []record.Key{founder.Public()}}
 	for i := range 2 {
 		r = r.Signed(id, a.members[i], a.writers[i])
 	}
-	a.append(founder, member.KindReseat, r.Encode())
+	a.append(founder, member.KindForcedChange, r.Encode())
 }
 
 // pass moves a teller's seat to another device, and retries if random parents
@@ -235,7 +235,7 @@ func (a *generator) last(kind string) record.ID { return a.of[kind][len(a.of[kin
 // withEmptySlices replaces the nil slices of e with empty ones, as in a decoded record.
 func withEmptySlices(e proposal.Effect) proposal.Effect {
 	e.Members, e.Keys = slices.Concat([]record.ID{}, e.Members), slices.Concat([]record.Key{}, e.Keys)
-	e.Card = slices.Concat([]byte{}, e.Card)
+	e.Body = slices.Concat([]byte{}, e.Body)
 	return e
 }
 
@@ -352,18 +352,18 @@ func (a *generator) body(by *record.Private, kind string) []byte {
 	case member.KindSpare:
 		return fill[member.SpareBody](a)
 	case member.KindIntroduce, member.KindRotate:
-		return a.card().Encode()
+		return a.joinRequest().Encode()
 	case member.KindAdmit:
-		return member.Admit(a.card(), by)
+		return member.Admit(a.joinRequest(), by)
 	case member.KindDeviceAdd:
 		root, device := pick(a, append(a.roots, a.key())...), a.key()
-		card, _ := member.SignDeviceCard(member.DeviceTerms{Coop: a.coop.History().Coop(), Root: root.Public(),
+		grant, _ := member.SignDeviceGrant(member.DeviceTerms{Coop: a.coop.History().Coop(), Root: root.Public(),
 			Device: device.Public(), Name: a.text()}, root, device)
-		return card.Encode()
+		return grant.Encode()
 	case member.KindSeatPass:
 		return fill[member.PassBody](a)
-	case member.KindReseat:
-		return fill[member.Reseat](a)
+	case member.KindForcedChange:
+		return fill[member.ForcedChange](a)
 	case proposal.KindOpen:
 		return a.proposal(by)
 	case proposal.KindCast:
@@ -442,21 +442,21 @@ func (a *generator) effects() (effects []proposal.Effect) {
 	return effects
 }
 
-// card returns a join or recovery request with an unchecked name.
-func (a *generator) card() member.Card {
+// joinRequest returns a join or recovery request with an unchecked name.
+func (a *generator) joinRequest() member.JoinRequest {
 	invite := pick(a, a.invites...)
 	root := a.key()
 	device := a.key()
 	name := pick(a, a.text(), fmt.Sprintf("Chi %d", a.IntN(100)))
-	t := member.CardTerms{Coop: a.coop.History().Coop(), Invite: invite.Public(), Root: root.Public(),
+	t := member.JoinRequestTerms{Coop: a.coop.History().Coop(), Invite: invite.Public(), Root: root.Public(),
 		Device: device.Public(), Name: name, DeviceName: a.text()}
 	if a.chance(4) {
 		t.Recovers, t.Invite = pick(a, a.ids...), record.Key{}
-		card, _ := member.NewRecoveryCard(t, root, device)
-		return card
+		request, _ := member.NewRecoveryRequest(t, root, device)
+		return request
 	}
-	card, _ := member.NewCard(t, invite, root, device)
-	return card
+	request, _ := member.NewJoinRequest(t, invite, root, device)
+	return request
 }
 
 // proposal returns the body of a proposal that is valid except perhaps for its

@@ -30,5 +30,5 @@ func (h *House) Uploads(name string, data []byte) (attachment.File, wish.Attache
 // AwaitFile waits until the house has all of an attached file. It does not request it.
 func (h *House) AwaitFile(f attachment.File) {
 	h.t.Helper()
-	h.Await(f.Name, func(d *desk.Desk) bool { return d.HasAttachment(f) })
+	h.Await(f.Name, func(v *desk.View) bool { return v.HasAttachment(f) })
 }

@@ -23,14 +23,14 @@ func (h *House) Backup() []byte {
 func Restore(t testing.TB, street *Street, backup []byte, words, device string) *House {
 	t.Helper()
 	h := house(t, street, device)
-	home, err := keys.Open(h.dir)
+	dataDir, err := keys.Open(h.dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := start.Restore(home, bytes.NewReader(backup), words, device); err != nil {
+	if _, err := start.Restore(dataDir, bytes.NewReader(backup), words, device); err != nil {
 		t.Fatal(err)
 	}
-	if err := home.Close(); err != nil {
+	if err := dataDir.Close(); err != nil {
 		t.Fatal(err)
 	}
 	h.openHome()

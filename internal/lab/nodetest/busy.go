@@ -25,7 +25,7 @@ func FirstKinds() []string {
 func (h *House) Busy(seed uint64, n int, texts ...string) []record.ID {
 	h.t.Helper()
 	return h.generate(seed, texts, func(a *generator) {
-		a.village(h.Home.Device())
+		a.village(h.DataDir.Device())
 		a.voteInSecret()
 		for i := range n {
 			by := pick(a, a.writers...)
@@ -146,14 +146,14 @@ func (a *generator) admit(founder *record.Private) {
 	root := a.key()
 	device := a.key()
 	a.append(founder, member.KindInvite, member.NewInvite(invite.Public(), member.MaxUses, 0, false))
-	card, err := member.NewCard(member.CardTerms{
+	request, err := member.NewJoinRequest(member.JoinRequestTerms{
 		Coop: a.coop.History().Coop(), Invite: invite.Public(), Root: root.Public(), Device: device.Public(),
 		Name: "=Bo+" + string(rune('`'+len(a.members))), DeviceName: "@1",
 	}, invite, root, device)
 	if err != nil {
 		panic("nodetest: " + err.Error())
 	}
-	a.append(founder, member.KindAdmit, member.Admit(card, founder))
-	a.members = append(a.members, card.Member())
+	a.append(founder, member.KindAdmit, member.Admit(request, founder))
+	a.members = append(a.members, request.Member())
 	a.writers, a.roots, a.invites = append(a.writers, device), append(a.roots, root), append(a.invites, invite)
 }

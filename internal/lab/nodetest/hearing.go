@@ -14,7 +14,7 @@ func Expel(name string, voters ...*House) {
 		h.Sleep(31 * 24 * time.Hour)
 	}
 	for _, h := range voters {
-		h.Await("the result", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+		h.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	}
 	AwaitSame(voters...)
 }

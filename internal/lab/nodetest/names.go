@@ -42,14 +42,14 @@ func WithFullNames(h *House, run func(renamed map[string]string)) {
 // rename changes the user's name and waits until some houses show it. It reports false if that is refused.
 func (h *House) rename(name string, houses []*House) bool {
 	h.t.Helper()
-	id, confirms := h.See().Me.ID, Ask(h, (*desk.Desk).Reachable)
+	id, confirms := h.See().Me.ID, Ask(h, (*desk.View).Reachable)
 	if _, err := h.Do(context.Background(), wish.Rename{Name: name}); err != nil {
 		return false
 	}
 	for _, o := range houses {
-		o.Await("the name "+name, func(d *desk.Desk) bool {
-			shown, _ := d.State.People.Members.Get(id)
-			confirmed, _ := d.State.Minuted.People.Members.Get(id)
+		o.Await("the name "+name, func(v *desk.View) bool {
+			shown, _ := v.State.People.Members.Get(id)
+			confirmed, _ := v.State.Committed.People.Members.Get(id)
 			return shown.Name == name && (confirmed.Name == name || !confirms)
 		})
 	}
@@ -59,7 +59,7 @@ func (h *House) rename(name string, houses []*House) bool {
 // connected returns h and, by name, the houses that are in sync with it. It is empty unless h has joined.
 func (h *House) connected() (all []*House) {
 	joined := func(o *House) (is bool) {
-		_ = o.Read(context.Background(), func(d *desk.Desk) { is = Joined(d) && d.Broken == nil }) // it may be closed
+		_ = o.Read(context.Background(), func(v *desk.View) { is = Joined(v) && v.Broken == nil }) // it may be closed
 		return is
 	}
 	if !joined(h) {

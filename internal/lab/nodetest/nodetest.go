@@ -35,9 +35,9 @@ const maxWait = 20 * time.Second
 // it.
 type House struct {
 	*node.Node
-	Name  string
-	Home  *keys.Home
-	Store *store.Store
+	Name    string
+	DataDir *keys.DataDir
+	Store   *store.Store
 
 	Unlisted   bool               // applies from the node's next start
 	PhotosMost int64              // applies from the node's next start
@@ -72,7 +72,7 @@ func FoundWith(t testing.TB, street *Street, as start.FoundAs) *House {
 	h := house(t, street, as.As)
 	h.fill(func() (string, error) {
 		founding := func(r *record.Record) error { return h.Store.Append([]*record.Record{r}) }
-		return start.Found(h.Home, founding, as, h.Now())
+		return start.Found(h.DataDir, founding, as, h.Now())
 	})
 	return h
 }
@@ -108,7 +108,7 @@ func Return(t testing.TB, street *Street, code, words, device string) *House {
 
 func join(h *House, in start.JoinAs) *House {
 	h.t.Helper()
-	h.fill(func() (string, error) { return start.Join(h.Home, in, h.Now()) })
+	h.fill(func() (string, error) { return start.Join(h.DataDir, in, h.Now()) })
 	return h
 }
 
@@ -123,7 +123,7 @@ func (h *House) JoinAgainAs(in start.JoinAs) error {
 	h.t.Helper()
 	h.Close()
 	h.openHome()
-	err := start.JoinAgain(h.Home, h.Store, in, h.Now())
+	err := start.JoinAgain(h.DataDir, h.Store, in, h.Now())
 	h.start()
 	return err
 }
@@ -146,10 +146,10 @@ func (h *House) fill(fill func() (words string, err error)) {
 func (h *House) openHome() {
 	h.t.Helper()
 	var err error
-	if h.Home, err = keys.Open(h.dir); err != nil {
+	if h.DataDir, err = keys.Open(h.dir); err != nil {
 		h.t.Fatal(err)
 	}
-	if h.Store, err = store.Open(h.Home.StoreDir()); err != nil {
+	if h.Store, err = store.Open(h.DataDir.StoreDir()); err != nil {
 		h.t.Fatal(err)
 	}
 }
@@ -177,16 +177,16 @@ func (h *House) Start() error {
 	err := h.open()
 	if err != nil {
 		h.Store.Close()
-		h.Home.Close()
+		h.DataDir.Close()
 	}
 	return err
 }
 
 func (h *House) open() error {
-	secret := h.Home.Secrets().Transport
+	secret := h.DataDir.Secrets().Transport
 	transport := wire.TransportIdentity(record.NewPrivate(secret).Public())
 	n, err := node.Open(node.Config{
-		Home: h.Home, Store: h.Store, Now: h.Now, Seed: sha256.Sum256(secret[:]),
+		DataDir: h.DataDir, Store: h.Store, Now: h.Now, Seed: sha256.Sum256(secret[:]),
 		Log: slog.New(bugLog{slog.DiscardHandler, h}), Agent: "nodetest", Unlisted: h.Unlisted,
 		PhotosMost: h.PhotosMost, Automerge: h.Automerge, Phone: h.phone,
 	})
@@ -218,7 +218,7 @@ func (h *House) Close() {
 	if err := h.Store.Close(); err != nil {
 		h.t.Errorf("%s's store closes: %v", h.Name, err)
 	}
-	if err := h.Home.Close(); err != nil {
+	if err := h.DataDir.Close(); err != nil {
 		h.t.Errorf("%s's home closes: %v", h.Name, err)
 	}
 }
@@ -256,13 +256,13 @@ func (h *House) Sleep(d time.Duration) {
 		h.street.connect(h.port, e.other.port)
 	}
 	if before > 0 {
-		h.Await("those who were there before", func(d *desk.Desk) bool { return countLive(d) >= before })
+		h.Await("those who were there before", func(v *desk.View) bool { return countLive(v) >= before })
 	}
 }
 
 // countLive returns the number of peers with which a node exchanges records.
-func countLive(d *desk.Desk) (n int) {
-	for _, p := range d.Peers {
+func countLive(v *desk.View) (n int) {
+	for _, p := range v.Peers {
 		if p.Live {
 			n++
 		}
@@ -272,16 +272,16 @@ func countLive(d *desk.Desk) (n int) {
 
 // See returns the node's view without Coop and Load, which belong to the event
 // loop. Use [Ask] for those.
-func (h *House) See() *desk.Desk {
+func (h *House) See() *desk.View {
 	h.t.Helper()
-	seen := Ask(h, func(d *desk.Desk) *desk.Desk { return d })
+	seen := Ask(h, func(v *desk.View) *desk.View { return v })
 	seen.Coop, seen.Load = nil, nil
 	return seen
 }
 
 // Await waits until the node's view satisfies is, and fails the test after a
 // timeout.
-func (h *House) Await(what string, is func(*desk.Desk) bool) *desk.Desk {
+func (h *House) Await(what string, is func(*desk.View) bool) *desk.View {
 	h.t.Helper()
 	for end := time.Now().Add(maxWait); ; time.Sleep(5 * time.Millisecond) {
 		v := h.See()
@@ -313,16 +313,16 @@ func AwaitSame(houses ...*House) {
 
 // describe summarizes what a house holds, for a failure message.
 func (h *House) describe() string {
-	v := Ask(h, func(d *desk.Desk) string {
-		all := d.Coop.History()
+	v := Ask(h, func(v *desk.View) string {
+		all := v.Coop.History()
 		return fmt.Sprintf("%d records, tips %v, state %v, order %d, pending %v, %d peers", all.Len(), all.Tips(),
-			d.State.Digest(), d.State.Order, d.State.Pending, len(d.Peers))
+			v.State.Digest(), v.State.Order, v.State.Pending, len(v.Peers))
 	})
 	return fmt.Sprintf("%s: %s; events %v", h.Name, v, h.See().Events)
 }
 
 func same(houses []*House) bool {
-	var views []*desk.Desk
+	var views []*desk.View
 	for _, h := range houses {
 		v := h.See()
 		if v.State == nil || len(v.State.Pending) > 0 {
@@ -331,7 +331,7 @@ func same(houses []*House) bool {
 		views = append(views, v)
 	}
 	first := views[0].State.Digest() // last, because it encodes the whole state
-	return !slices.ContainsFunc(views[1:], func(v *desk.Desk) bool { return v.State.Digest() != first })
+	return !slices.ContainsFunc(views[1:], func(v *desk.View) bool { return v.State.Digest() != first })
 }
 
 // RunDir gives the test process its own runtime directory for marker witnesses.

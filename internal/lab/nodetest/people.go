@@ -49,7 +49,7 @@ func (h *House) gather(street *Street, members bool, others []string) []*House {
 }
 
 // Joined reports whether a node has joined its co-op.
-func Joined(d *desk.Desk) bool { return d.Joined && d.Me.ID != record.ID{} }
+func Joined(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} }
 
 // Decide passes a proposal with effects: the first voter opens it, and all vote
 // yes.
@@ -65,25 +65,25 @@ func Decide(effects []string, voters ...*House) {
 // Votes waits for the proposal to arrive and votes on it.
 func (h *House) Votes(id record.ID, option proposal.Option) {
 	h.t.Helper()
-	h.Await("the proposal", func(d *desk.Desk) bool { return d.State.Proposals.Proposals.Has(id) })
+	h.Await("the proposal", func(v *desk.View) bool { return v.State.Proposals.Proposals.Has(id) })
 	h.Does(wish.Vote{Proposal: id.String(), Option: string(option)})
 }
 
 // Does executes a command, fails the test if it is rejected, and returns the ID
 // of its last record.
-func (h *House) Does(w wish.Wish) record.ID {
+func (h *House) Does(cmd wish.Command) record.ID {
 	h.t.Helper()
-	ids, err := h.Do(context.Background(), w)
+	ids, err := h.Do(context.Background(), cmd)
 	if err != nil || len(ids) == 0 {
-		h.t.Fatalf("%s's %#v: %d records, %v", h.Name, w, len(ids), err)
+		h.t.Fatalf("%s's %#v: %d records, %v", h.Name, cmd, len(ids), err)
 	}
 	return ids[len(ids)-1]
 }
 
 // Refuses fails the test unless the command is rejected; see [Refuse].
-func (h *House) Refuses(w wish.Wish, code string, says ...string) {
+func (h *House) Refuses(cmd wish.Command, code string, says ...string) {
 	h.t.Helper()
-	_, err := h.Do(context.Background(), w)
+	_, err := h.Do(context.Background(), cmd)
 	Refuse(h.t, err, code, says...)
 }
 
@@ -133,12 +133,12 @@ func (h *House) code(i node.Invited, err error) string {
 }
 
 // Phrase returns the user's recovery phrase, or "" if it is not stored here.
-func (h *House) Phrase() string { return h.Home.Secrets().Words }
+func (h *House) Phrase() string { return h.DataDir.Secrets().Words }
 
 // Ask runs a query in the event loop of h's node and returns its result.
-func Ask[T any](h *House, what func(*desk.Desk) T) (answer T) {
+func Ask[T any](h *House, what func(*desk.View) T) (answer T) {
 	h.t.Helper()
-	if err := h.Read(context.Background(), func(d *desk.Desk) { answer = what(d) }); err != nil {
+	if err := h.Read(context.Background(), func(v *desk.View) { answer = what(v) }); err != nil {
 		h.t.Fatal(err)
 	}
 	return answer

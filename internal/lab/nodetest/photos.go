@@ -41,9 +41,9 @@ func (h *House) Offers(title string, pictures ...[]byte) (id record.ID, photos [
 // otherwise until none is.
 func (h *House) AwaitPhotos(here bool, ids ...record.ID) {
 	h.t.Helper()
-	h.Await(map[bool]string{true: "photos", false: "no photos any more"}[here], func(d *desk.Desk) bool {
+	h.Await(map[bool]string{true: "photos", false: "no photos any more"}[here], func(v *desk.View) bool {
 		for _, id := range ids {
-			if d.HasPhoto(id) != here {
+			if v.HasPhoto(id) != here {
 				return false
 			}
 		}

@@ -30,8 +30,8 @@ func FoundSeededWith(t *testing.T, seed uint64, as start.FoundAs) *House {
 	h.openHome()
 	cryptotest.SetGlobalRandom(t, seed)
 	founding := func(r *record.Record) error { return h.Store.Append([]*record.Record{r}) }
-	_, err := start.Found(h.Home, founding, as, seededTime)
-	if err := errors.Join(err, h.Store.Close(), h.Home.Close()); err != nil {
+	_, err := start.Found(h.DataDir, founding, as, seededTime)
+	if err := errors.Join(err, h.Store.Close(), h.DataDir.Close()); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(h.Close)

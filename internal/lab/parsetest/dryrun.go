@@ -79,10 +79,10 @@ func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // commandAt returns the type of the command that is posted to a path, or nil.
 func commandAt(path string) reflect.Type {
-	if path == api.OpenOrderR.Path {
+	if path == api.OpenOrderRoute.Path {
 		return reflect.TypeFor[wish.OpenOrder]()
 	}
-	for _, row := range api.Wanted {
+	for _, row := range api.Commands {
 		if path == "do/"+row.Name {
 			return row.Type
 		}
@@ -90,7 +90,7 @@ func commandAt(path string) reflect.Type {
 	return nil
 }
 
-func (d *DryRun) read(command reflect.Type, r *http.Request) (all []wish.Statement, err error) {
+func (d *DryRun) read(command reflect.Type, r *http.Request) (all []wish.Unsigned, err error) {
 	value := reflect.New(command)
 	if err := json.NewDecoder(r.Body).Decode(value.Interface()); err != nil {
 		return nil, err
@@ -102,10 +102,10 @@ func (d *DryRun) read(command reflect.Type, r *http.Request) (all []wish.Stateme
 	if err != nil {
 		return nil, err
 	}
-	unread := d.house.Node.Read(r.Context(), func(view *desk.Desk) {
+	unread := d.house.Node.Read(r.Context(), func(view *desk.View) {
 		view.Now = d.now
-		author := &wish.Author{Desk: view, Key: d.house.Home.Device(), Held: func(record.ID) int64 { return 0 }}
-		all, err = wish.OnBehalfOf(owner, value.Elem().Interface().(wish.Wish)).Statements(author)
+		author := &wish.Author{View: view, Key: d.house.DataDir.Device(), Held: func(record.ID) int64 { return 0 }}
+		all, err = wish.OnBehalfOf(owner, value.Elem().Interface().(wish.Command)).Records(author)
 	})
 	return all, cmp.Or(unread, err)
 }

@@ -51,7 +51,7 @@ func TestBoardsSignedResultReachesTheTeller(t *testing.T) {
 		w.decide(activity.BoardSetup(w.People(), seated...)...)
 		for i := 0; i < 30 && changed == 0; i++ {
 			if id, inRoom := w.meetApart(seated[0], seated[1], seated[2]); inRoom != "" {
-				if signed++; boardResult(w.State().Minuted, id) != inRoom {
+				if signed++; boardResult(w.State().Committed, id) != inRoom {
 					changed++
 				}
 			}

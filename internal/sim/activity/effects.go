@@ -108,7 +108,7 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 	},
 	proposal.EffectRecover: func(a *Actor) any {
 		who := a.randomPerson()
-		return effect{Member: who, Card: a.recoveryCard(who, a.newKey()).Encode()}
+		return effect{Member: who, Body: a.recoveryRequest(who, a.newKey()).Encode()}
 	},
 	proposal.EffectOffice: func(a *Actor) any {
 		if a.Varied {

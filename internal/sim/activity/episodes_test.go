@@ -177,10 +177,10 @@ func admitAs(name string) move {
 	return func(a *activity.Actor) (string, any) {
 		newKey := func() *record.Private { return a.Keys.Derive(record.DomainDerived.Hash(fmt.Append(nil, a.Uint64()))) }
 		for key := range a.People.Invites.All() {
-			terms := member.CardTerms{Coop: a.People.Coop, Name: name, DeviceName: "laptop"}
-			card, err := member.NewCard(terms, a.Keys[key], newKey(), newKey())
+			terms := member.JoinRequestTerms{Coop: a.People.Coop, Name: name, DeviceName: "laptop"}
+			request, err := member.NewJoinRequest(terms, a.Keys[key], newKey(), newKey())
 			must(err)
-			return member.KindAdmit, member.Admit(card, a.Key)
+			return member.KindAdmit, member.Admit(request, a.Key)
 		}
 		return "", nil
 	}

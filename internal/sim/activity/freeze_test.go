@@ -119,8 +119,8 @@ func (w *world) writeRivalReplacements() {
 		for range 3 {
 			w.attempt(oneOf(w, member.KindInvite, member.KindAdmit, member.KindDeviceAdd), true)
 			w.commit()
-			for device, body := range w.candidates(stale, member.KindReseat, 20, true) {
-				w.write(device, stale, member.KindReseat, body)
+			for device, body := range w.candidates(stale, member.KindForcedChange, 20, true) {
+				w.write(device, stale, member.KindForcedChange, body)
 				break
 			}
 		}

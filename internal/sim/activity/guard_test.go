@@ -150,9 +150,9 @@ func (g *guard) addDevices() {
 		g.sides[i] = &side
 		for _, a := range g.actors(g.State()) {
 			key := g.keys.Derive(record.DomainDerived.Hash(a.Me.ID[:], []byte{byte(i)}))
-			card, err := member.SignDeviceCard(member.DeviceTerms{Coop: a.People.Coop, Name: "tablet"}, g.keys[a.Me.Root], key)
+			grant, err := member.SignDeviceGrant(member.DeviceTerms{Coop: a.People.Coop, Name: "tablet"}, g.keys[a.Me.Root], key)
 			must(err)
-			g.writeIfAllowed(a.Me.Devices[0], member.KindDeviceAdd, card.Encode())
+			g.writeIfAllowed(a.Me.Devices[0], member.KindDeviceAdd, grant.Encode())
 			devices[key.Public()] = true
 		}
 	}

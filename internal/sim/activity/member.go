@@ -60,32 +60,32 @@ func myOtherDevices(a *Actor) iter.Seq[record.Key] {
 	return where(slices.Values(a.Me.Devices), func(k record.Key) bool { return k != a.Key.Public() })
 }
 
-func mustSign[T any](card T, err error) T {
+func mustSign[T any](request T, err error) T {
 	if err != nil {
 		panic("activity: " + err.Error())
 	}
-	return card
+	return request
 }
 
 // joinRequest returns the request of a newcomer or, once the co-op is large, of a known person who wants to return.
-func (a *Actor) joinRequest(i member.Invitation) member.Card {
-	terms, root := member.CardTerms{Coop: a.People.Coop, Name: a.name(), DeviceName: "laptop"}, a.newKey()
+func (a *Actor) joinRequest(i member.Invitation) member.JoinRequest {
+	terms, root := member.JoinRequestTerms{Coop: a.People.Coop, Name: a.name(), DeviceName: "laptop"}, a.newKey()
 	if m := a.somebodyWho(member.Member.Gone); a.People.Members.Len() >= maxPeople || (m.Gone() && a.chance(2)) {
 		terms.Name, root = m.Name, cmp.Or(a.Keys[m.Root], root) // a member without a device has none
 	}
-	return mustSign(member.NewCard(terms, a.Keys[i.Key], root, a.newKey()))
+	return mustSign(member.NewJoinRequest(terms, a.Keys[i.Key], root, a.newKey()))
 }
 
-func (a *Actor) recoveryCard(who record.ID, root *record.Private) member.Card {
-	terms := member.CardTerms{Coop: a.People.Coop, Recovers: who, Name: "Recovered", DeviceName: "new laptop"}
-	return mustSign(member.NewRecoveryCard(terms, root, a.newKey()))
+func (a *Actor) recoveryRequest(who record.ID, root *record.Private) member.JoinRequest {
+	terms := member.JoinRequestTerms{Coop: a.People.Coop, Recovers: who, Name: "Recovered", DeviceName: "new laptop"}
+	return mustSign(member.NewRecoveryRequest(terms, root, a.newKey()))
 }
 
 func (a *Actor) name() string { return fmt.Sprint("Member ", a.IntN(1000)) }
 
-// reseat returns a forced change of tellers that most voters have signed.
-func (a *Actor) reseat() any {
-	r := member.Reseat{After: a.Last, Replaces: a.Reseated, Tellers: a.someTellers()}
+// forceChange returns a forced change of tellers that most voters have signed.
+func (a *Actor) forceChange() any {
+	r := member.ForcedChange{After: a.Last, Replaces: a.ForcedBy, Tellers: a.someTellers()}
 	for _, id := range a.People.Voters() {
 		m, _ := a.People.Members.Get(id)
 		if !a.chance(5) {
@@ -118,7 +118,7 @@ var peopleWriters = map[string]writer{
 	},
 	member.KindRotate: rarely(func(a *Actor) any {
 		m, _ := a.People.Members.Get(a.randomPerson())
-		return a.recoveryCard(m.ID, a.spareOf(m.Root)).Encode()
+		return a.recoveryRequest(m.ID, a.spareOf(m.Root)).Encode()
 	}),
 	member.KindDeviceAdd: rarely(func(a *Actor) any {
 		owner := a.Me
@@ -127,11 +127,11 @@ var peopleWriters = map[string]writer{
 		}
 		root := cmp.Or(a.Keys[owner.Root], a.Keys[a.Me.Root]) // a member without a device has none
 		terms := member.DeviceTerms{Coop: a.People.Coop, Name: "tablet"}
-		return mustSign(member.SignDeviceCard(terms, root, a.newKey())).Encode()
+		return mustSign(member.SignDeviceGrant(terms, root, a.newKey())).Encode()
 	}),
 	member.KindRevoke: rarely(on(myOtherDevices, func(_ *Actor, k record.Key) any { return member.KeyBody{Key: k} })),
 	member.KindSeatPass: on(myOtherDevices, func(a *Actor, to record.Key) any {
 		return member.PassBody{From: a.Key.Public(), To: to, Revoke: a.chance(4)}
 	}),
-	member.KindReseat: rarely(rarely((*Actor).reseat)),
+	member.KindForcedChange: rarely(rarely((*Actor).forceChange)),
 }

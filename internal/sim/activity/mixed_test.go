@@ -96,7 +96,7 @@ func run(t *testing.T, seed uint64, from, to int64, done func(*world)) {
 			panic("a snapshot of the state changed")
 		}
 		w.Troubles()
-		must(cmp.Or(activity.CheckState(&w.State().Acts), activity.CheckState(w.State().Minuted)))
+		must(cmp.Or(activity.CheckState(&w.State().Acts), activity.CheckState(w.State().Committed)))
 		must(cmp.Or(activity.CheckCharges(w.Coop), w.restart(w.caches())))
 		snapshot = w.State()
 		digest = snapshot.Digest()

@@ -51,7 +51,7 @@ func (n *node) caches() coop.Stored {
 // restart continues from the store and the caches, if there are any. It fails if that changes the state.
 func (n *node) restart(from coop.Stored) error {
 	want := n.State().Digest()
-	from.Load, from.Records, from.Anchors = n.load, len(n.stored), n.Minutes().Anchors()
+	from.Load, from.Records, from.Anchors = n.load, len(n.stored), n.Log().Anchors()
 	restored, cached, err := coop.Restore(from)
 	switch {
 	case err != nil:

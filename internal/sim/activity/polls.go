@@ -71,8 +71,10 @@ func (a *Actor) poll() any {
 // recoveryPoll returns a poll that no command would write. Its card names a device that is in use, so that it locks
 // nobody out if the rules let it pass.
 func (a *Actor) recoveryPoll() any {
-	terms := member.CardTerms{Coop: a.People.Coop, Recovers: a.randomPerson(), Name: "Recovered", DeviceName: "laptop"}
-	e := effect{Member: terms.Recovers, Card: mustSign(member.NewRecoveryCard(terms, a.newKey(), a.Key)).Encode()}
+	terms := member.JoinRequestTerms{
+		Coop: a.People.Coop, Recovers: a.randomPerson(), Name: "Recovered", DeviceName: "laptop",
+	}
+	e := effect{Member: terms.Recovers, Body: mustSign(member.NewRecoveryRequest(terms, a.newKey(), a.Key)).Encode()}
 	return proposal.PollBody{
 		Title: "New keys", Type: tally.TypeConsent, Rule: proposal.Governance, ClosesAt: a.Now + day,
 		Electorate: member.Roll(a.People.Voters()),

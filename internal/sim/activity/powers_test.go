@@ -379,7 +379,7 @@ func (j *judge) noteAdmission(c change) {
 	if c.act.Kind == member.KindAdmit {
 		a, err := member.ParseAdmission(c.act)
 		must(err)
-		j.knowing[c.act.ID] = c.before.People.CheckNewName(a.Card.Name) != nil
+		j.knowing[c.act.ID] = c.before.People.CheckNewName(a.Request.Name) != nil
 	}
 }
 

@@ -122,7 +122,7 @@ func TestTrusteesWaitForCommit(t *testing.T) {
 		}
 	}
 	for _, kind := range []string{proposal.KindKeyOffer, proposal.KindKeyDeal, proposal.KindKeyConfirm} {
-		pending := w.State().Minuted.Proposals
+		pending := w.State().Committed.Proposals
 		if last := w.State().Proposals.Trustees().Stock[proposal.StockedKeys-1]; pending.Owed(last, trustees[0]) == kind {
 			t.Fatal("the round is already committed")
 		}

@@ -67,8 +67,8 @@ type settlement struct {
 func settlementOf(s *coop.State) settlement {
 	all := make([]map[any]any, len(settledFacts))
 	for i, f := range settledFacts {
-		if all[i] = map[any]any{}; f.since == "" || s.Minuted.People.Has(f.since) {
-			f.list(s.Minuted, func(key, value any) { all[i][key] = value })
+		if all[i] = map[any]any{}; f.since == "" || s.Committed.People.Has(f.since) {
+			f.list(s.Committed, func(key, value any) { all[i][key] = value })
 		}
 	}
 	return settlement{s, all}
@@ -78,15 +78,15 @@ func settlementOf(s *coop.State) settlement {
 func (w *world) checkSettled() error {
 	was, is := w.settled, settlementOf(w.State())
 	w.settled = is
-	if was.state == nil || was.state.Reseated != is.state.Reseated { // a replacement of tellers may reverse the log
+	if was.state == nil || was.state.ForcedBy != is.state.ForcedBy { // a replacement of tellers may reverse the log
 		return nil
 	}
 	for i, f := range settledFacts {
 		for key, value := range was.facts[i] {
 			corrects := func(r *record.Record) bool {
 				act, _ := coop.Unwrap(r)
-				return f.corrects != nil && !is.state.Minuted.Problems.Has(r.ID) &&
-					f.corrects(was.state.Minuted, is.state.Minuted, act, key)
+				return f.corrects != nil && !is.state.Committed.Problems.Has(r.ID) &&
+					f.corrects(was.state.Committed, is.state.Committed, act, key)
 			}
 			if now := is.facts[i][key]; now != value && !slices.ContainsFunc(w.written[was.state.Records:], corrects) {
 				return fmt.Errorf("%s %v was settled as %v, and is now %v", f.name, key, value, now)
@@ -102,7 +102,7 @@ func TestChangeOfSettledFactIsFound(t *testing.T) {
 	other := w.State()
 	for id, p := range w.State().Proposals.Proposals.All() {
 		p.Status = proposal.StatusRejected
-		other.Minuted.Proposals.Proposals.Put(id, p)
+		other.Committed.Proposals.Proposals.Put(id, p)
 	}
 	if w.settled = settlementOf(other); w.checkSettled() == nil {
 		t.Error("rejected proposals passed, and the check did not notice")

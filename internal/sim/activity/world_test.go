@@ -172,7 +172,7 @@ func (w *world) write(device record.Key, seen *coop.State, kind string, body []b
 	if !w.deliver(r) {
 		return record.ID{}
 	}
-	if w.pens[device] = pen; last && kind != coop.KindAck && kind != member.KindReseat {
+	if w.pens[device] = pen; last && kind != coop.KindAck && kind != member.KindForcedChange {
 		w.checkHoles(change{before: seen, after: w.State(), act: r, by: seen.People.OwnerOf(device)})
 	}
 	return r.ID
@@ -367,7 +367,7 @@ func (w *world) conclude(id record.ID) {
 // commit has the tellers acknowledge until no act is pending, and checks the [settledFacts].
 func (w *world) commit() {
 	w.until("commit its acts", func() bool { return w.Provisional() == 0 }, func() {
-		for _, teller := range w.State().Minuted.People.Tellers {
+		for _, teller := range w.State().Committed.People.Tellers {
 			w.write(teller, w.State(), coop.KindAck, nil)
 		}
 	})

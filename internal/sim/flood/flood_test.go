@@ -62,10 +62,10 @@ func checkCosts(t *testing.T, v *flood.Village, f flood.Flood, records int, byte
 	all := coop.Work{Folded: 5 * n, Copies: n / 16, Judged: 16 * n, Steps: 120 * n, Edits: n + 1}
 	within("to take it", all, bytesPerRecord*n, func() { v.Take(rs...); v.Next() })
 	next := coop.Work{Folded: 2*coop.MaxProvisional + 8, Copies: 12, Steps: 5000}
-	if s := v.State(); s.People.Suspensions.Len() < s.Minuted.People.Suspensions.Len() {
-		next.Judged = uint64(s.Minuted.Proposals.Undecided.Len()) // the end of a suspension is applied once more
-	} else if s.People.Links.Len() > s.Minuted.People.Links.Len() {
-		next.Judged = 2 * uint64(s.Minuted.Proposals.Undecided.Len()) // a link gives a vote, in each of two folds
+	if s := v.State(); s.People.Suspensions.Len() < s.Committed.People.Suspensions.Len() {
+		next.Judged = uint64(s.Committed.Proposals.Undecided.Len()) // the end of a suspension is applied once more
+	} else if s.People.Links.Len() > s.Committed.People.Links.Len() {
+		next.Judged = 2 * uint64(s.Committed.Proposals.Undecided.Len()) // a link gives a vote, in each of two folds
 	}
 	within("the next honest act", next, 320*bytesPerRecord, v.Next)
 	within("to minute it", all, bytesPerRecord*n, v.Minute)

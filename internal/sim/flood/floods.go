@@ -29,7 +29,7 @@ var Floods = []Flood{
 	{"late forks", func(l *liar) { l.forks(l.first, coop.KindAck, number) }},
 	{"wide parents", wideParents},
 	{"deep, then shallow", deepThenShallow},
-	{"own cards", ownCards},
+	{"own cards", ownJoinRequests},
 	{"unseen roots", unseenRoots},
 	// documents
 	{"listings", chainOf(document.KindCreate, func(_ *liar, i int) any { return Listing(i) })},
@@ -41,11 +41,16 @@ var Floods = []Flood{
 	{"invites", chainOf(member.KindInvite, func(l *liar, _ int) any {
 		return member.InviteBody{Key: l.key().Public(), Uses: 1}
 	})},
-	{"introductions", chainOf(member.KindIntroduce, func(l *liar, _ int) any { c, _ := l.card(l.root); return c })},
+	{
+		"introductions", chainOf(member.KindIntroduce, func(l *liar, _ int) any {
+			c, _ := l.joinRequest(l.root)
+			return c
+		}),
+	},
 	{"used invite", usedInvite},
 	{"renames", renames},
 	{"seat passes", seatPasses},
-	{"re-seatings", reseatings},
+	{"re-seatings", forcedChanges},
 	// decisions
 	{"departures", departures},
 	{"withdrawn proposals", withdrawn},
@@ -139,10 +144,10 @@ func deepThenShallow(l *liar) {
 	}
 }
 
-func ownCards(l *liar) {
+func ownJoinRequests(l *liar) {
 	for range l.more {
 		p := &Pen{Key: l.key()}
-		l.writeWith(p, member.KindDeviceAdd, l.deviceCard(p.Key), l.pen.Last)
+		l.writeWith(p, member.KindDeviceAdd, l.deviceGrant(p.Key), l.pen.Last)
 	}
 	l.vouch(l.pen, l.wrote)
 }
@@ -150,13 +155,13 @@ func ownCards(l *liar) {
 // unseenRoots introduces one root key repeatedly, in records that are not ancestors of the device cards that it signs.
 func unseenRoots(l *liar) {
 	tablet, root := l.addDevice(), l.key()
-	terms := member.CardTerms{Coop: l.People.Coop, Name: "X", DeviceName: "y"}
-	card := must(member.NewCard(terms, l.root, root, l.key()))
-	admission := member.Admit(card, l.pen.Key)
+	terms := member.JoinRequestTerms{Coop: l.People.Coop, Name: "X", DeviceName: "y"}
+	request := must(member.NewJoinRequest(terms, l.root, root, l.key()))
+	admission := member.Admit(request, l.pen.Key)
 	for range l.half {
 		l.write(member.KindAdmit, admission)
 	}
-	added := must(member.SignDeviceCard(member.DeviceTerms{Coop: l.People.Coop, Name: "y"}, root, l.key()))
+	added := must(member.SignDeviceGrant(member.DeviceTerms{Coop: l.People.Coop, Name: "y"}, root, l.key()))
 	for range l.more {
 		l.writeWith(tablet, member.KindDeviceAdd, added)
 	}
@@ -192,8 +197,8 @@ func erasures(l *liar) {
 func usedInvite(l *liar) {
 	invite := l.invite(member.MaxUses)
 	for range l.more {
-		card, _ := l.card(invite)
-		l.write(member.KindAdmit, member.Admit(card, l.pen.Key))
+		request, _ := l.joinRequest(invite)
+		l.write(member.KindAdmit, member.Admit(request, l.pen.Key))
 	}
 }
 
@@ -241,15 +246,15 @@ func seatPasses(l *liar) {
 	}
 }
 
-func reseatings(l *liar) {
-	r := member.Reseat{After: l.Last, Tellers: []record.Key{l.pen.Key.Public()}}
+func forcedChanges(l *liar) {
+	r := member.ForcedChange{After: l.Last, Tellers: []record.Key{l.pen.Key.Public()}}
 	for id, m := range l.People.Members.All() {
 		if len(r.Sigs) < 10 {
 			r.Sigs = append(r.Sigs, member.Consent{Member: id, Key: m.Root, Sig: l.first.Sig})
 		}
 	}
 	for range l.more {
-		l.write(member.KindReseat, r)
+		l.write(member.KindForcedChange, r)
 	}
 }
 

@@ -32,10 +32,10 @@ func (v *Village) prepareJoining() {
 
 // admit adds a guest who never writes.
 func (v *Village) admit(name string) record.ID {
-	terms := member.CardTerms{Coop: v.People().Coop, Name: name, DeviceName: "laptop"}
-	card := must(member.NewCard(terms, Key("invite"), Key("root "+name), Key("device "+name)))
-	v.Write(0, member.KindAdmit, member.Admit(card, v.Pens[0].Key))
-	return card.Member()
+	terms := member.JoinRequestTerms{Coop: v.People().Coop, Name: name, DeviceName: "laptop"}
+	request := must(member.NewJoinRequest(terms, Key("invite"), Key("root "+name), Key("device "+name)))
+	v.Write(0, member.KindAdmit, member.Admit(request, v.Pens[0].Key))
+	return request.Member()
 }
 
 // admitLeaver adds a guest who posts a listing and leaves.

@@ -132,14 +132,14 @@ func (l *liar) key() *record.Private {
 	return Key(l.root.Public(), l.Records, l.keys)
 }
 
-func (l *liar) deviceCard(device *record.Private) member.DeviceCard {
-	return must(member.SignDeviceCard(member.DeviceTerms{Coop: l.People.Coop, Name: "tablet"}, l.root, device))
+func (l *liar) deviceGrant(device *record.Private) member.DeviceGrant {
+	return must(member.SignDeviceGrant(member.DeviceTerms{Coop: l.People.Coop, Name: "tablet"}, l.root, device))
 }
 
 // addDevice adds another device of the liar and returns its pen.
 func (l *liar) addDevice() *Pen {
 	p := &Pen{Key: l.key()}
-	l.writeWith(p, coop.KindAck, nil, l.write(member.KindDeviceAdd, l.deviceCard(p.Key)))
+	l.writeWith(p, coop.KindAck, nil, l.write(member.KindDeviceAdd, l.deviceGrant(p.Key)))
 	return p
 }
 
@@ -149,18 +149,18 @@ func (l *liar) invite(uses uint32) *record.Private {
 	return key
 }
 
-// card returns the join request of a fake person, and the pen of that person's device.
-func (l *liar) card(invite *record.Private) (member.Card, *Pen) {
+// joinRequest returns the join request of a fake person, and the pen of that person's device.
+func (l *liar) joinRequest(invite *record.Private) (member.JoinRequest, *Pen) {
 	p := &Pen{Key: l.key()}
-	terms := member.CardTerms{Coop: l.People.Coop, Name: fmt.Sprint("No. ", l.keys), DeviceName: "none",
+	terms := member.JoinRequestTerms{Coop: l.People.Coop, Name: fmt.Sprint("No. ", l.keys), DeviceName: "none",
 		Agreement: l.People.Agreement}
-	return must(member.NewCard(terms, invite, l.key(), p.Key)), p
+	return must(member.NewJoinRequest(terms, invite, l.key(), p.Key)), p
 }
 
 // addFakePerson admits a fake person, who then writes one record.
 func (l *liar) addFakePerson(invite *record.Private, kind string, body any) *Pen {
-	card, p := l.card(invite)
-	l.writeWith(p, kind, body, l.write(member.KindAdmit, member.Admit(card, l.pen.Key)))
+	request, p := l.joinRequest(invite)
+	l.writeWith(p, kind, body, l.write(member.KindAdmit, member.Admit(request, l.pen.Key)))
 	return p
 }
 

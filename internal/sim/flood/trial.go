@@ -56,10 +56,10 @@ func Enrol(s *member.State, sponsor *record.Private, from, to int, write func(ki
 	write(member.KindInvite, member.NewInvite(Key("invite").Public(), member.MaxUses, 0, false))
 	var ids []record.ID
 	for i := from; i < to; i++ {
-		terms := member.CardTerms{Coop: s.Coop, Name: fmt.Sprint("Member ", i), DeviceName: "laptop"}
-		card := must(member.NewCard(terms, Key("invite"), Key("root", i), Key("device", i)))
-		write(member.KindAdmit, member.Admit(card, sponsor))
-		ids, pens = append(ids, card.Member()), append(pens, &Pen{Key: Key("device", i)})
+		terms := member.JoinRequestTerms{Coop: s.Coop, Name: fmt.Sprint("Member ", i), DeviceName: "laptop"}
+		request := must(member.NewJoinRequest(terms, Key("invite"), Key("root", i), Key("device", i)))
+		write(member.KindAdmit, member.Admit(request, sponsor))
+		ids, pens = append(ids, request.Member()), append(pens, &Pen{Key: Key("device", i)})
 	}
 	b := proposal.OpenBody{Title: "All", Rule: proposal.Governance, ClosesAt: 1}
 	for some := range slices.Chunk(record.SortIDs(ids), proposal.MaxMembers) {
@@ -103,7 +103,7 @@ func (v *Village) Take(rs ...*record.Record) {
 		v.ackDue = v.ackDue || len(v.Uncovered(own)) > 0
 		v.Provisional()
 		_ = v.StoreBodies(func(map[history.Ref]*record.Record) error { return nil }) // erased bodies are never read
-		v.Minutes().Due(own)
+		v.Log().Due(own)
 	}
 }
 

@@ -23,27 +23,27 @@ type Rule string
 
 // The invariants. They apply to honest nodes only.
 const (
-	RuleStates  Rule = "equal sets make equal states"
-	RuleSets    Rule = "nodes that meet come to hold the same, within so many contacts"
-	RuleMinutes Rule = "minutes only grow, and are the same for all"
-	RuleMinuted Rule = "acts are minuted where enough tellers talk"
-	RuleUndone  Rule = "no minuted payment is undone"
-	RuleForks   Rule = "an honest device does not fork"
-	RuleFlood   Rule = "what nobody answers for is not held"
-	RuleLost    Rule = "nothing acknowledged is lost"
-	RuleRefold  Rule = "another order of arrival, or a snapshot, makes the same state"
-	RuleTexts   Rule = "what people typed stands there once"
-	RuleSilence Rule = "a co-op that agrees is silent"
-	RuleSpeech  Rule = "honest nodes understand each other, and close no door"
-	RuleMesh    Rule = "who knows one neighbour comes to know where all are"
-	RuleCost    Rule = "work is bounded for each byte, honest or not"
-	RuleRate    Rule = "what one person brings is taken at a rate"
-	RulePower   Rule = "what passes was open for a day or could not fail, and has the members of its day"
-	RuleTrade   Rule = "reservations equal open commitments, nothing is sold or booked twice, and levies are exact"
-	ruleLasting Rule = "a replacement lasts once most members have gone on under it"
-	ruleHeard   Rule = "a sole teller's journey loses no votes"
-	ruleContact Rule = "every contact leaves a co-op further on"
-	RuleProof   Rule = "where minutes differed, more tellers forked than the order bears, or a re-seating says " +
+	RuleStates    Rule = "equal sets make equal states"
+	RuleSets      Rule = "nodes that meet come to hold the same, within so many contacts"
+	RuleLog       Rule = "minutes only grow, and are the same for all"
+	RuleCommitted Rule = "acts are minuted where enough tellers talk"
+	RuleUndone    Rule = "no minuted payment is undone"
+	RuleForks     Rule = "an honest device does not fork"
+	RuleFlood     Rule = "what nobody answers for is not held"
+	RuleLost      Rule = "nothing acknowledged is lost"
+	RuleRefold    Rule = "another order of arrival, or a snapshot, makes the same state"
+	RuleTexts     Rule = "what people typed stands there once"
+	RuleSilence   Rule = "a co-op that agrees is silent"
+	RuleSpeech    Rule = "honest nodes understand each other, and close no door"
+	RuleMesh      Rule = "who knows one neighbour comes to know where all are"
+	RuleCost      Rule = "work is bounded for each byte, honest or not"
+	RuleRate      Rule = "what one person brings is taken at a rate"
+	RulePower     Rule = "what passes was open for a day or could not fail, and has the members of its day"
+	RuleTrade     Rule = "reservations equal open commitments, nothing is sold or booked twice, and levies are exact"
+	ruleLasting   Rule = "a replacement lasts once most members have gone on under it"
+	ruleHeard     Rule = "a sole teller's journey loses no votes"
+	ruleContact   Rule = "every contact leaves a co-op further on"
+	RuleProof     Rule = "where minutes differed, more tellers forked than the order bears, or a re-seating says " +
 		"what it took back; all hold the proof"
 )
 
@@ -97,12 +97,12 @@ func (k *checks) node(n *Node, stored []*record.Record) {
 	k.changed[n], k.starts[n] = n.coop.Changed(), n.starts
 	w, s := n.w, n.coop.State()
 	s.Ledger.CheckZero()
-	s.Minuted.Ledger.CheckZero()
+	s.Committed.Ledger.CheckZero()
 	if w.cfg.Trading {
 		n.checkTrading(s, s.Frontier[0]%16 == 0)
 	}
 	if !n.away { // the minority's log is meant to be reverted
-		k.checkLasting(n, s.Reseated)
+		k.checkLasting(n, s.ForcedBy)
 		k.checkOrder(n, s)
 	}
 	if s.Frontier[0]%16 == 0 {
@@ -124,13 +124,13 @@ func (k *checks) checkOrder(n *Node, s *coop.State) {
 		return
 	}
 	k.last[n] = s.Last
-	batches := n.coop.Minutes().Batches()
+	batches := n.coop.Log().Batches()
 	if batches < k.batches[n] {
-		n.w.differ(RuleMinutes, "%s has %d batches, where it had %d", n.name, batches, k.batches[n])
+		n.w.differ(RuleLog, "%s has %d batches, where it had %d", n.name, batches, k.batches[n])
 	}
 	k.batches[n] = batches
 	if leader, ok := k.leaders[batches]; ok && leader != s.Last {
-		n.w.differ(RuleMinutes, "%s: batch %d is led by %s, for others by %s", n.name, batches, s.Last.Short(),
+		n.w.differ(RuleLog, "%s: batch %d is led by %s, for others by %s", n.name, batches, s.Last.Short(),
 			leader.Short())
 	}
 	k.leaders[batches] = s.Last
@@ -139,9 +139,9 @@ func (k *checks) checkOrder(n *Node, s *coop.State) {
 	if batches%8 != 0 {
 		return
 	}
-	sum := minutedSum(s)
+	sum := committedSum(s)
 	if other, ok := k.committedDigests[batches]; ok && other != sum {
-		n.w.differ(RuleMinutes, "%s: the minutes up to batch %d mean something else than for others", n.name, batches)
+		n.w.differ(RuleLog, "%s: the minutes up to batch %d mean something else than for others", n.name, batches)
 	}
 	k.committedDigests[batches] = sum
 	k.checkPayments(n, s, batches)
@@ -153,7 +153,7 @@ func (k *checks) checkPayments(n *Node, s *coop.State, batches int) {
 		if p.batches > batches {
 			continue
 		}
-		now, ok := s.Minuted.Ledger.Payments.Get(id)
+		now, ok := s.Committed.Ledger.Payments.Get(id)
 		if !ok || now.Status != ledger.StatusAccepted || now.From != p.from || now.To != p.to ||
 			now.Amount != p.amount {
 			n.w.differ(RuleUndone, "%s: payment %s was minuted by batch %d and is not accepted in batch %d", n.name,
@@ -161,7 +161,7 @@ func (k *checks) checkPayments(n *Node, s *coop.State, batches int) {
 			delete(k.paid, id)
 		}
 	}
-	for id, p := range s.Minuted.Ledger.Payments.All() {
+	for id, p := range s.Committed.Ledger.Payments.All() {
 		if _, known := k.paid[id]; !known && p.Status == ledger.StatusAccepted {
 			k.paid[id] = paid{batches, p.From, p.To, p.Amount}
 		}
@@ -249,16 +249,16 @@ func (k *checks) destroyed(nodes []*Node) {
 
 // checkDigest checks that the state is a function of the set of records and bodies.
 func (k *checks) checkDigest(n *Node, s *coop.State) {
-	digest, held := s.Digest(), [2][32]byte{s.Frontier, n.coop.HollowDigest()}
+	digest, held := s.Digest(), [2][32]byte{s.Frontier, n.coop.HeaderOnlyDigest()}
 	if other, ok := k.states[held]; ok && other != digest {
 		n.w.fail(RuleStates, "%s: the same %d records make another state than elsewhere", n.name, s.Records)
 	}
 	k.states[held] = digest
 }
 
-func minutedSum(s *coop.State) [32]byte {
+func committedSum(s *coop.State) [32]byte {
 	var b bytes.Buffer
-	a := s.Minuted
+	a := s.Committed
 	a.People.WriteTo(&b)
 	a.Proposals.WriteTo(&b)
 	a.Ledger.WriteTo(&b)
@@ -274,12 +274,12 @@ func (k *checks) checkComplaint(n *Node, e replica.Event) {
 	}
 	from := c.ends[1-c.side(n)]
 	// An honest peer may hold more of a rate-limited flood than fits in the staging area.
-	if from.lie != nil || (e.Reason.Code == replica.DoorFlood &&
+	if from.lie != nil || (e.Reason.Code == replica.HandshakeFlood &&
 		(!from.hasAcknowledgedAll() || !n.hasAcknowledgedAll() || n.w.cfg.Flooded)) {
 		return
 	}
-	fine := []string{replica.DoorLate, replica.DoorOut, replica.DoorUnknown, replica.DoorInvite,
-		replica.DoorUnknownCode, replica.DoorNotIn}
+	fine := []string{replica.HandshakeLate, replica.HandshakeOut, replica.HandshakeUnknown, replica.HandshakeInvite,
+		replica.HandshakeUnknownCode, replica.HandshakeNotIn}
 	if !slices.Contains(fine, e.Reason.Code) {
 		n.w.fail(RuleSpeech, "%s: event %d: %s", n.name, e.Kind, e.Reason)
 	}
@@ -327,7 +327,7 @@ func (w *World) agreed() error {
 		if n.coop.History().Digest() != first.Frontier {
 			return fmt.Errorf("nodes 0 and %d hold %d and %d records", n.no, first.Records, n.coop.History().Len())
 		}
-		if n.coop.HollowDigest() != w.nodes[0].coop.HollowDigest() {
+		if n.coop.HeaderOnlyDigest() != w.nodes[0].coop.HeaderOnlyDigest() {
 			return fmt.Errorf("nodes 0 and %d hold other bodies", n.no)
 		}
 		if want == ([32]byte{}) {
@@ -343,9 +343,9 @@ func (w *World) agreed() error {
 // checkCommitted returns an error if operations are still pending although they could have been committed.
 func (w *World) checkCommitted() error {
 	if w.tellersLost() {
-		return fmt.Errorf("the tellers are lost and nobody re-seated: %+v", w.nodes[0].coop.State().Reseatings)
+		return fmt.Errorf("the tellers are lost and nobody re-seated: %+v", w.nodes[0].coop.State().ForcedChanges)
 	}
-	epochs := w.nodes[0].coop.Minutes().Epochs()
+	epochs := w.nodes[0].coop.Log().Epochs()
 	tellers, here := epochs[len(epochs)-1].Tellers, 0
 	for _, n := range w.members() {
 		if slices.Contains(tellers, n.device()) {
@@ -386,14 +386,14 @@ func (w *World) finalChecks() {
 				strings.Count(texts, string(letter)))
 		}
 	}
-	w.Stats.Records, w.Stats.Batches, w.Stats.Epochs, w.Stats.Joined = s.Records, n.coop.Minutes().Batches(),
+	w.Stats.Records, w.Stats.Batches, w.Stats.Epochs, w.Stats.Joined = s.Records, n.coop.Log().Batches(),
 		len(s.Epochs), len(in)
 	if w.cfg.Trading {
 		n.checkTrading(s, true)
 		w.Stats.Room = countRoomVotes(n.coop.State())
 		w.Stats.Cheats, w.Stats.Board = w.countPollCheats(n), countBoardEffects(n.coop.State())
 	}
-	w.Stats.Reseated = len(s.Reseatings)
+	w.Stats.Forced = len(s.ForcedChanges)
 	w.Stats.Problems = s.Problems().Len()
 	w.Stats.Payments = len(w.check.paid)
 	w.Stats.Removed = int(s.People.Removals)
@@ -418,12 +418,12 @@ func (w *World) checkProof(n *Node) {
 	if w.Stats.Differed == 0 {
 		return
 	}
-	for _, r := range n.coop.State().Reseatings {
+	for _, r := range n.coop.State().ForcedChanges {
 		if len(r.Took) > 0 {
 			return
 		}
 	}
-	for _, e := range n.coop.Minutes().Epochs() {
+	for _, e := range n.coop.Log().Epochs() {
 		forked := 0
 		for _, t := range e.Tellers {
 			if _, _, ok := n.coop.History().Fork(t); ok {
@@ -443,7 +443,7 @@ func (w *World) checkRefold(n *Node, want [32]byte) {
 	load := func(ref history.Ref) *record.Record { return rs[ref] }
 	var anchors []record.ID
 	if w.cfg.Stolen {
-		anchors = n.coop.Minutes().Anchors() // without them the thief's branch would be accepted
+		anchors = n.coop.Log().Anchors() // without them the thief's branch would be accepted
 	}
 	c, _, err := coop.Restore(coop.Stored{Load: load, Records: 1, Anchors: anchors})
 	if err != nil {

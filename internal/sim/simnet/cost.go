@@ -178,22 +178,22 @@ func (n *Node) checkCloses(stored []*record.Record) {
 // target of an expulsion. A meeting's item leaves out those who joined after it was put on the agenda.
 func (n *Node) checkMandates(s *coop.State) {
 	h := n.coop.History()
-	for _, p := range s.Minuted.Proposals.Proposals.All() {
+	for _, p := range s.Committed.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusPassed || p.Rule.Poll() {
 			continue
 		}
 		if _, delegated := proposal.DelegationOf(p.Effects); delegated {
 			continue // package activity checks the majority, powers and limits of a board
 		}
-		poll := s.Minuted.Proposals.PollOf(p.ID)
+		poll := s.Committed.Proposals.PollOf(p.ID)
 		if poll.Procedure.InRoom || poll.Procedure.Bar.Set() {
 			continue // and what a meeting may decide
 		}
 		decided, _ := h.Find(p.Decided)
 		began, _ := h.Find(poll.Began)
-		keepsVoters := poll.Conduct.Applies && s.Minuted.Proposals.Items.Has(p.ID)
+		keepsVoters := poll.Conduct.Applies && s.Committed.Proposals.Items.Has(p.ID)
 		members := map[record.ID]bool{}
-		for _, row := range s.Minuted.People.Register.All() {
+		for _, row := range s.Committed.People.Register.All() {
 			act, _ := h.Find(row.Act)
 			if act != decided && !n.coop.Precedes(act, decided) {
 				break

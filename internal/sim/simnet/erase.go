@@ -29,7 +29,7 @@ func (n *Node) storeBodies(changed map[history.Ref]*record.Record) error {
 	n.disk, n.caches.Graph = slices.Clone(n.disk), nil
 	for ref, r := range changed {
 		n.disk[ref] = r
-		if !r.Hollow {
+		if !r.HeaderOnly {
 			n.w.Stats.Filled++
 		}
 	}
@@ -65,7 +65,7 @@ func (w *World) checkErased(in []*Node) {
 		for _, r := range n.disk {
 			doc, _ := document.Of(r)
 			ref, held := first.History().Find(r.ID)
-			if !r.Hollow && (erased.Has(doc) || (held && first.Hollow(ref))) {
+			if !r.HeaderOnly && (erased.Has(doc) || (held && first.HeaderOnly(ref))) {
 				w.fail(RuleErased, "%s has the body of %s", n.name, r.ID.Short())
 			}
 		}

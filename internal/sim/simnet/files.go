@@ -60,14 +60,14 @@ func (n *Node) answerEveryPing(stored []*record.Record) {
 
 // owesAck reports whether n is a teller that holds a pending operation and could raise its round.
 func (n *Node) owesAck() bool {
-	_, owed := n.coop.Minutes().Due(n.device())
+	_, owed := n.coop.Log().Due(n.device())
 	return owed && n.coop.Provisional() > 0
 }
 
 // mayWithholdAck reports whether so many waves have failed that a file may leave while n waits for the leader.
 func (n *Node) mayWithholdAck() bool {
-	turn, _ := n.coop.Minutes().Due(n.device())
-	failed, tellers := n.coop.Minutes().FailedWaves()
+	turn, _ := n.coop.Log().Due(n.device())
+	failed, tellers := n.coop.Log().FailedWaves()
 	return turn.Wait > 0 && failed >= 2*len(tellers)
 }
 
@@ -115,9 +115,9 @@ func (w *World) rotateFiles() {
 		for laps := 1; slices.ContainsFunc(present, (*Node).hasPending) && w.err == nil; laps++ {
 			w.Stats.Laps = max(w.Stats.Laps, laps)
 			if laps > maxLapsPerTeller*len(w.nodes) {
-				w.fail(RuleMinuted, "a payment is pending after %d laps of sync files", laps-1)
+				w.fail(RuleCommitted, "a payment is pending after %d laps of sync files", laps-1)
 			}
-			failed, _ := present[0].coop.Minutes().FailedWaves()
+			failed, _ := present[0].coop.Log().FailedWaves()
 			w.trace("lap %d begins after %d failed waves", laps, failed)
 			for _, j := range lap {
 				w.travel(j, stayOn)

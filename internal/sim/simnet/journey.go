@@ -35,7 +35,7 @@ func (w *World) travelAcrossDeadline() {
 		w.run(w.now.Add(15*time.Minute), func() bool { return false })
 	}
 	w.returnFromJourney(teller, others)
-	if p, _ := teller.coop.State().Minuted.Proposals.Proposals.Get(id); p.Status != proposal.StatusPassed {
+	if p, _ := teller.coop.State().Committed.Proposals.Proposals.Get(id); p.Status != proposal.StatusPassed {
 		w.fail(ruleHeard, "the proposal is %s with %d of %d yes votes", p.Status, p.Count.Yes, len(others))
 	}
 	w.turnAllOff()

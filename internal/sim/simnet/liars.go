@@ -52,7 +52,7 @@ var lies = []lie{
 	{name: "sends garbage", wire: sendGarbage},
 	{name: "sends records without their past", wire: withhold},
 	{name: "sends a bad signature first", wire: breakSignature},
-	{name: "sends acts without bodies", wire: hollowOut},
+	{name: "sends acts without bodies", wire: stripBodies},
 	{name: "sends records from the future", wire: sendFuture},
 	{name: "says it holds what it does not", wire: lieAboutTips},
 	{name: "says that old history is all there is", wire: sendStale},
@@ -267,12 +267,12 @@ func useForgottenDevice(n *Node) {
 		if !n.inside() {
 			return
 		}
-		card, err := member.SignDeviceCard(member.DeviceTerms{Coop: n.w.life.coop, Root: n.person.root.Public(),
+		grant, err := member.SignDeviceGrant(member.DeviceTerms{Coop: n.w.life.coop, Root: n.person.root.Public(),
 			Device: device.Public(), Name: "old laptop"}, n.person.root, device)
 		if err != nil {
 			panic("simnet: " + err.Error())
 		}
-		if id := n.write(member.KindDeviceAdd, card.Encode()); id != (record.ID{}) {
+		if id := n.write(member.KindDeviceAdd, grant.Encode()); id != (record.ID{}) {
 			ref, _ := n.coop.History().Find(id)
 			n.forgotten, n.then = []*record.Record{n.load(ref)}, n.coop.State()
 		}
@@ -446,13 +446,13 @@ func inventPeople(n *Node) {
 	n.writeUnchecked(member.KindInvite, member.NewInvite(i.Key().Public(), 2, 0, false))
 	for k := range 3 {
 		root, device := w.key(fmt.Sprint("root", w.count, k)), w.key(fmt.Sprint("device", w.count, k))
-		card, err := member.NewCard(member.CardTerms{Coop: i.Coop, Name: fmt.Sprint("X", w.count, k),
+		request, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: i.Coop, Name: fmt.Sprint("X", w.count, k),
 			DeviceName: "none"}, i.Key(), root, device)
 		if err != nil {
 			panic("simnet: " + err.Error())
 		}
-		n.writeUnchecked(member.KindAdmit, member.Admit(card, n.key))
-		n.propose(card.Member(), device)
+		n.writeUnchecked(member.KindAdmit, member.Admit(request, n.key))
+		n.propose(request.Member(), device)
 	}
 }
 
@@ -488,11 +488,11 @@ func addDevice(n *Node) {
 	if err != nil {
 		panic("simnet: " + err.Error())
 	}
-	card, err := req.Grant(w.life.coop, i.Key().Public(), n.person.root)
+	grant, err := req.Grant(w.life.coop, i.Key().Public(), n.person.root)
 	if err != nil {
 		panic("simnet: " + err.Error())
 	}
-	n.broadcast(n.seal(record.Header{Coop: w.life.coop, Seq: 1, Kind: member.KindDeviceAdd}, card.Encode(), device,
+	n.broadcast(n.seal(record.Header{Coop: w.life.coop, Seq: 1, Kind: member.KindDeviceAdd}, grant.Encode(), device,
 		prev))
 }
 
@@ -537,7 +537,7 @@ func breakSignature(n, _ *Node, m wire.Message, b []byte) []byte {
 	})
 }
 
-func hollowOut(n, _ *Node, m wire.Message, b []byte) []byte {
+func stripBodies(n, _ *Node, m wire.Message, b []byte) []byte {
 	return altered(n, m, b, func(rs []*record.Record, i int) []*record.Record {
 		rs[i] = rs[i].Erase()
 		return rs

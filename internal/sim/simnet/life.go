@@ -82,12 +82,13 @@ func (w *World) ask(n *Node) {
 		return
 	}
 	w.life.seed = i.Seed
-	card, err := member.NewCard(member.CardTerms{Coop: i.Coop, Name: n.person.name, DeviceName: "laptop"}, i.Key(),
+	request, err := member.NewJoinRequest(member.JoinRequestTerms{Coop: i.Coop, Name: n.person.name,
+		DeviceName: "laptop"}, i.Key(),
 		n.person.root, n.key)
 	if err != nil {
 		panic("simnet: " + err.Error())
 	}
-	n.invited(i, card.Encode())
+	n.invited(i, request.Encode())
 }
 
 // sponsor returns a node that n can reach and whose user may invite, or nil.
@@ -125,8 +126,8 @@ func (w *World) joinDevice(n, by *Node, i member.Invite) {
 	n.invited(i, req.Encode())
 }
 
-func (n *Node) invited(i member.Invite, card []byte) {
-	n.invite, n.card = &i, card
+func (n *Node) invited(i member.Invite, request []byte) {
+	n.invite, n.joinRequest = &i, request
 	if n.up {
 		n.powerCut()
 		return
@@ -134,12 +135,12 @@ func (n *Node) invited(i member.Invite, card []byte) {
 	n.start()
 }
 
-// cardShown simulates n's user reviewing a newcomer's join request.
-func (w *World) cardShown(n *Node, card []byte) {
+// joinRequestShown simulates n's user reviewing a newcomer's join request.
+func (w *World) joinRequestShown(n *Node, request []byte) {
 	if w.quiet {
 		return
 	}
-	if req, err := member.ParseDeviceRequest(card); err == nil {
+	if req, err := member.ParseDeviceRequest(request); err == nil {
 		for _, code := range n.person.codes {
 			if c, err := req.Grant(w.life.coop, code, n.person.root); err == nil && n.up &&
 				!n.coop.Introduced(c.Device) {
@@ -148,12 +149,12 @@ func (w *World) cardShown(n *Node, card []byte) {
 		}
 		return
 	}
-	c, err := member.ParseCard(card)
+	c, err := member.ParseJoinRequest(request)
 	switch {
 	case err == nil && w.chance(0.5):
 		n.write(member.KindAdmit, member.Admit(c, n.key))
 	case w.chance(0.3):
-		n.write(member.KindIntroduce, card)
+		n.write(member.KindIntroduce, request)
 	}
 }
 

@@ -40,29 +40,29 @@ type Node struct {
 	lie        *lie
 	flooded    int // number of floods written
 
-	disk      []*record.Record
-	synced    int       // number of records on disk that are certain to survive a power failure
-	marker    record.ID // last record that the device signed, stored separately from the disk
-	signed    uint64    // sequence number of marker
-	backup    int       // number of records on disk at the last backup
-	camp      bool      // the node's side in a long partition
-	mail      []file    // bundles delivered but not yet imported
-	onDrive   []byte    // its latest file on the drive of a remote co-op
-	away      bool      // belongs to the minority that is cut off in a contested world
-	doubts    *replica.Doubts
-	wait      replica.LeaderWait
-	heard     replica.Heard
-	anchors   []record.ID      // anchors of the minutes, stored permanently
-	backedUp  []record.ID      // anchors at the last backup
-	joined    int              // number of records on disk when the node joined, or 0
-	otherDisk []*record.Record // a liar's second disk
-	forgotten []*record.Record // records of a liar's dormant device, including its card
-	then      *coop.State      // state as the dormant device knows it
-	caches    coop.Stored      // only the Graph and Fold caches are set
-	graph     []byte           // graph cache that reloadCaches last used
-	card      []byte
-	places    []wire.AddrList // address lists that nodes have announced
-	invite    *member.Invite
+	disk        []*record.Record
+	synced      int       // number of records on disk that are certain to survive a power failure
+	marker      record.ID // last record that the device signed, stored separately from the disk
+	signed      uint64    // sequence number of marker
+	backup      int       // number of records on disk at the last backup
+	camp        bool      // the node's side in a long partition
+	mail        []file    // bundles delivered but not yet imported
+	onDrive     []byte    // its latest file on the drive of a remote co-op
+	away        bool      // belongs to the minority that is cut off in a contested world
+	doubts      *replica.Doubts
+	wait        replica.LeaderWait
+	heard       replica.Heard
+	anchors     []record.ID      // anchors of the minutes, stored permanently
+	backedUp    []record.ID      // anchors at the last backup
+	joined      int              // number of records on disk when the node joined, or 0
+	otherDisk   []*record.Record // a liar's second disk
+	forgotten   []*record.Record // records of a liar's dormant device, including its card
+	then        *coop.State      // state as the dormant device knows it
+	caches      coop.Stored      // only the Graph and Fold caches are set
+	graph       []byte           // graph cache that reloadCaches last used
+	joinRequest []byte
+	places      []wire.AddrList // address lists that nodes have announced
+	invite      *member.Invite
 
 	destroyed       bool // destroyed, with all its data
 	up              bool
@@ -179,7 +179,7 @@ func (n *Node) knowsAddressOf(o *Node) bool {
 
 // start turns the computer on, provided that it has a co-op or a join request.
 func (n *Node) start() {
-	if n.up || n.destroyed || (n.card == nil && len(n.disk) == 0) {
+	if n.up || n.destroyed || (n.joinRequest == nil && len(n.disk) == 0) {
 		return
 	}
 	n.up, n.conns, n.forwardedGossip = true, map[replica.SessionID]*conn{}, map[record.ID]bool{}
@@ -208,7 +208,7 @@ func (n *Node) start() {
 	}
 	cfg := replica.Config{
 		Coop: n.coop, CoopID: n.w.life.coop, Key: key, Forked: n.forked, Device: n.device(), Transport: n.transport,
-		Secret: n.w.secret, Card: n.card, Agent: "simnet", Load: n.read, CatchUp: true,
+		Secret: n.w.secret, JoinRequest: n.joinRequest, Agent: "simnet", Load: n.read, CatchUp: true,
 		Stage: n.stage, StagedMost: maxStagedBytes, Doubts: n.doubts, LeaderWait: n.wait, Heard: n.heard,
 		Random:  rand.New(rand.NewPCG(n.w.cfg.Seed, uint64(n.no*1000+n.starts))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(n.w.life.coop, n.transport)),
@@ -222,7 +222,7 @@ func (n *Node) start() {
 				return false
 			}
 			leader, ok := c.History().Find(n.invite.Leader)
-			return ok && c.Minutes().Minuted(leader) && c.Stands(n.device())
+			return ok && c.Log().Committed(leader) && c.Stands(n.device())
 		}
 	}
 	if n.w.cfg.Street {
@@ -343,7 +343,7 @@ func (n *Node) sync(wrote []*record.Record) {
 		}
 	}
 	if n.coop.History().Len() > 0 {
-		n.anchors = n.coop.Minutes().Anchors()
+		n.anchors = n.coop.Log().Anchors()
 	}
 	if n.joined == 0 && n.replica.Joined() {
 		n.joined = len(n.disk)
@@ -457,7 +457,7 @@ func (n *Node) restoreBackup() {
 // rollBackAndSign rolls the disk back and lets the device sign at once, so that it reuses sequence numbers. Tellers are
 // exempt, because two or three tellers tolerate absence but no equivocation.
 func (n *Node) rollBackAndSign() {
-	for _, e := range n.coop.Minutes().Epochs() {
+	for _, e := range n.coop.Log().Epochs() {
 		if slices.Contains(e.Tellers, n.device()) {
 			return
 		}
@@ -514,9 +514,9 @@ func (n *Node) gossiped(c *conn, rs []*record.Record) {
 func (n *Node) event(e replica.Event) {
 	n.w.trace("%s: event %d session %d count %d %s", n.name, e.Kind, e.Session, e.Count, e.Reason)
 	switch e.Kind {
-	case replica.EventCard:
+	case replica.EventJoinRequest:
 		n.w.after(n.between(0, 5*time.Second),
-			func() { n.w.runAction(n.name+" sees a card", func() { n.w.cardShown(n, e.Card) }) })
+			func() { n.w.runAction(n.name+" sees a card", func() { n.w.joinRequestShown(n, e.JoinRequest) }) })
 	case replica.EventDropped:
 		n.w.Stats.Dropped += e.Count
 	case replica.EventDelayed:
@@ -532,7 +532,7 @@ func (n *Node) event(e replica.Event) {
 		} else {
 			n.replica.Unlock(n.key) // a liar's own forged record has come back
 		}
-	case replica.EventDoorClosed, replica.EventDuty, replica.EventGap, replica.EventTooNew:
+	case replica.EventHandshakeRefused, replica.EventDuty, replica.EventGap, replica.EventTooNew:
 		n.w.check.checkComplaint(n, e)
 	}
 }

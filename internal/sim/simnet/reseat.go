@@ -10,9 +10,9 @@ import (
 // destroyedIn is the round in which Config.Lost destroys the tellers' computers.
 const destroyedIn = 3
 
-// reseatPause is the interval between attempts to re-seat after the network heals. It is long enough for everything
-// that can be committed to be committed first.
-const reseatPause = time.Minute
+// forcedChangePause is the interval between attempts to re-seat after the network heals. It is long enough for
+// everything that can be committed to be committed first.
+const forcedChangePause = time.Minute
 
 // fourTellers reports whether the four founders stay the tellers, with no elections.
 func (c Config) fourTellers() bool { return c.Captured || c.Lost }
@@ -34,18 +34,18 @@ func (w *World) destroy() {
 
 // tellersLost reports whether tellers were destroyed and, in the first node's view, not yet replaced.
 func (w *World) tellersLost() bool {
-	return w.nodes[1].destroyed && w.nodes[0].coop.State().Reseated == (record.ID{})
+	return w.nodes[1].destroyed && w.nodes[0].coop.State().ForcedBy == (record.ID{})
 }
 
-// reseat makes the first node write a forced change of the tellers, signed by all members. It does so only if all
+// forceChange makes the first node write a forced change of the tellers, signed by all members. It does so only if all
 // surviving nodes have the same minutes, which real members would confirm out of band.
-func (w *World) reseat() {
+func (w *World) forceChange() {
 	n := w.nodes[0]
 	if !n.inside() || !w.tellersLost() {
 		return
 	}
 	s := n.coop.State()
-	people, terms := s.Minuted.People, member.Reseat{After: s.Last}
+	people, terms := s.Committed.People, member.ForcedChange{After: s.Last}
 	for _, o := range w.nodes {
 		if o.destroyed || o.coop == nil || o.coop.History().Len() == 0 || !n.coop.Stands(o.device()) {
 			continue // removed, perhaps only provisionally, so it no longer syncs
@@ -63,13 +63,13 @@ func (w *World) reseat() {
 			terms = terms.Signed(w.life.coop, id, root)
 		}
 	}
-	n.write(member.KindReseat, terms.Encode())
+	n.write(member.KindForcedChange, terms.Encode())
 }
 
-// retryReseat retries reseat until it succeeds, even though users have otherwise stopped acting.
-func (w *World) retryReseat() {
-	w.reseat()
+// retryForcedChange retries reseat until it succeeds, even though users have otherwise stopped acting.
+func (w *World) retryForcedChange() {
+	w.forceChange()
 	if w.tellersLost() {
-		w.after(reseatPause, w.retryReseat)
+		w.after(forcedChangePause, w.retryForcedChange)
 	}
 }

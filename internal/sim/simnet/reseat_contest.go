@@ -44,10 +44,10 @@ func (w *World) startContest() {
 	}
 	w.settleByFile(minority)
 	if w.cfg.Rival {
-		minority[0].writeUnchecked(member.KindReseat, rival)
+		minority[0].writeUnchecked(member.KindForcedChange, rival)
 		w.settleByFile(minority)
 	}
-	w.check.lasting = majority[0].mustWrite(member.KindReseat, replacement)
+	w.check.lasting = majority[0].mustWrite(member.KindForcedChange, replacement)
 	w.settleByFile(slices.Concat(majority, w.nodes[len(voters):]))
 	w.turnAllOff()
 	w.calm = false
@@ -73,14 +73,14 @@ func (w *World) prepareContest(voters, tellers []*Node, owner *Node) *record.Pri
 	desktop := w.key("desktop")
 	first.mustWrite(member.KindInvite, member.NewInvite(invite.Public(), contestGuests, 0, false))
 	for _, n := range w.nodes[len(voters):] {
-		terms := member.CardTerms{Coop: w.life.coop, Name: n.name, DeviceName: "laptop"}
-		card := must(member.NewCard(terms, invite, n.own.root, n.key))
-		first.mustWrite(member.KindAdmit, member.Admit(card, first.key))
+		terms := member.JoinRequestTerms{Coop: w.life.coop, Name: n.name, DeviceName: "laptop"}
+		request := must(member.NewJoinRequest(terms, invite, n.own.root, n.key))
+		first.mustWrite(member.KindAdmit, member.Admit(request, first.key))
 		n.disk = slices.Clone(first.disk)
 		n.start()
 	}
 	terms := member.DeviceTerms{Coop: w.life.coop, Name: "desktop"}
-	owner.mustWrite(member.KindDeviceAdd, must(member.SignDeviceCard(terms, owner.own.root, desktop)).Encode())
+	owner.mustWrite(member.KindDeviceAdd, must(member.SignDeviceGrant(terms, owner.own.root, desktop)).Encode())
 	rules := int64(member.Rules)
 	if w.cfg.Fault == ignoreSupport {
 		rules = member.LastingReplacements.Since() - 1
@@ -102,10 +102,12 @@ func must[T any](v T, err error) T {
 // signReplacement returns a replacement by some of the candidates, with just enough signatures. One is by the key of a
 // device of owner.
 func (w *World) signReplacement(candidates, voters []*Node, owner *Node, key *record.Private) []byte {
-	r := member.Reseat{After: voters[0].coop.State().Last, Tellers: devicesOf(candidates[:1+w.IntN(len(candidates))])}
+	r := member.ForcedChange{
+		After: voters[0].coop.State().Last, Tellers: devicesOf(candidates[:1+w.IntN(len(candidates))]),
+	}
 	r = r.Signed(w.life.coop, owner.memberID(), key)
 	for _, n := range voters {
-		if n != owner && len(r.Sigs) < member.ReseatNeeds(len(voters)) {
+		if n != owner && len(r.Sigs) < member.ForcedChangeNeeds(len(voters)) {
 			r = r.Signed(w.life.coop, n.memberID(), n.key)
 		}
 	}
@@ -138,7 +140,7 @@ func (w *World) settleByFile(nodes []*Node) {
 			return
 		}
 	}
-	w.fail(RuleMinuted, "the files of %d nodes do not settle", len(nodes))
+	w.fail(RuleCommitted, "the files of %d nodes do not settle", len(nodes))
 }
 
 // checkLasting checks that a node of the majority never leaves the replacement that the majority has supported.

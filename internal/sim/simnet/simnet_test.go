@@ -130,7 +130,7 @@ func TestSeedsKeepInvariants(t *testing.T) {
 	for what, n := range map[string]int{
 		"power cuts": sum.Cuts, "partitions": sum.Partitions, "epochs": sum.Epochs - *seeds, "problems": sum.Problems, "removals": sum.Removed,
 		"forks": sum.Forks, "dropped records": sum.Dropped, "polls": sum.Polls, "decisions": sum.Passed, "meetings": sum.Meetings, "lies": sum.Lies,
-		"weeks apart": sum.Camps, "old disks": sum.Old, "records on sticks": sum.Carried, "payments": sum.Payments, "minutes that differed": sum.Differed, "re-seatings": sum.Reseated, "first days rewritten": sum.Rewritten,
+		"weeks apart": sum.Camps, "old disks": sum.Old, "records on sticks": sum.Carried, "payments": sum.Payments, "minutes that differed": sum.Differed, "re-seatings": sum.Forced, "first days rewritten": sum.Rewritten,
 		"meetings of who was only told of": sum.Told, "delayed records": sum.Delayed, "erasures": sum.Erased, "bodies that came late": sum.Filled,
 	} {
 		if n == 0 {
@@ -148,18 +148,18 @@ func TestPlantedBugIsDetected(t *testing.T) {
 		by   []simnet.Rule
 	}{
 		simnet.ServeBeforeStore: {3, []simnet.Rule{simnet.RuleForks}},
-		simnet.SkipSync:         {1, []simnet.Rule{simnet.RuleForks, simnet.RuleLost, simnet.RuleMinutes}},
+		simnet.SkipSync:         {1, []simnet.Rule{simnet.RuleForks, simnet.RuleLost, simnet.RuleLog}},
 		simnet.SignAfterRestore: {27, []simnet.Rule{simnet.RuleForks}},
-		simnet.MixUpRecords:     {7, []simnet.Rule{simnet.RuleStates, simnet.RuleMinutes, simnet.RuleUndone, simnet.RuleSpeech}},
+		simnet.MixUpRecords:     {7, []simnet.Rule{simnet.RuleStates, simnet.RuleLog, simnet.RuleUndone, simnet.RuleSpeech}},
 		simnet.TakeAnything:     {70, []simnet.Rule{simnet.RuleFlood}},
-		simnet.BearTooMuch:      {1, []simnet.Rule{simnet.RuleMinutes, simnet.RuleUndone}},
+		simnet.BearTooMuch:      {1, []simnet.Rule{simnet.RuleLog, simnet.RuleUndone}},
 		simnet.DeafNode:         {3, []simnet.Rule{simnet.RuleSets}},
-		simnet.ForgetAnchors:    {60, []simnet.Rule{simnet.RuleStates, simnet.RuleSets, simnet.RuleMinutes, simnet.RuleUndone}},
+		simnet.ForgetAnchors:    {60, []simnet.Rule{simnet.RuleStates, simnet.RuleSets, simnet.RuleLog, simnet.RuleUndone}},
 		simnet.LookAtAll:        {2, []simnet.Rule{simnet.RuleCost}},
 		simnet.PullAllAgain:     {2, []simnet.Rule{simnet.RuleCost}},
 		simnet.NoAllowance:      {99, []simnet.Rule{simnet.RuleRate}},
 		simnet.CloseAtOnce:      {2, []simnet.Rule{simnet.RulePower}},
-		simnet.LazyTellers:      {2, []simnet.Rule{simnet.RuleMinuted}},
+		simnet.LazyTellers:      {2, []simnet.Rule{simnet.RuleCommitted}},
 	} {
 		t.Run(string(fault), func(t *testing.T) {
 			t.Parallel()

@@ -37,7 +37,7 @@ func TestContestedReplacementsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	n := (*seeds + 7) / 8
-	if sum := runWorlds(t, n, contest); n >= 3 && (sum.Reseated <= n || sum.Payments == 0) {
+	if sum := runWorlds(t, n, contest); n >= 3 && (sum.Forced <= n || sum.Payments == 0) {
 		t.Errorf("the simulation is too tame: %+v", sum)
 	}
 }
@@ -62,7 +62,7 @@ func TestPlantedTellerBugIsDetected(t *testing.T) {
 	}{
 		"returning tellers": {contest, 1, 3, simnet.IgnoreSupport, simnet.RuleLasting},
 		"rival":             {contest, 2, 3, simnet.IgnoreSupport, simnet.RuleLasting},
-		"rotation":          {rotation, 2, 2, simnet.ExportAtOnce, simnet.RuleMinuted},
+		"rotation":          {rotation, 2, 2, simnet.ExportAtOnce, simnet.RuleCommitted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -151,7 +151,7 @@ func (w *World) runAction(what string, do func()) {
 type Stats struct {
 	Records, Batches, Epochs, Joined, Cuts, Partitions, Problems, Removed, Forks, Dropped, Polls, Passed, Meetings,
 	Lies int
-	Founders, Camps, Old, Carried, Payments, Differed, Reseated, Rewritten,
+	Founders, Camps, Old, Carried, Payments, Differed, Forced, Rewritten,
 	Told, Delayed int
 	Erased, Filled, Trades int
 	Cheats                 PollStats
@@ -186,7 +186,7 @@ func (s Stats) Add(o Stats) Stats {
 	s.Carried = s.Carried + o.Carried
 	s.Payments = s.Payments + o.Payments
 	s.Differed = s.Differed + o.Differed
-	s.Reseated = s.Reseated + o.Reseated
+	s.Forced = s.Forced + o.Forced
 	s.Rewritten = s.Rewritten + o.Rewritten
 	s.Told, s.Delayed = s.Told+o.Told, s.Delayed+o.Delayed
 	s.Erased, s.Filled = s.Erased+o.Erased, s.Filled+o.Filled
@@ -344,7 +344,7 @@ func (w *World) awaitConvergence() {
 		w.fail(RuleSets, "%v and %d pulls after the network healed: %v", w.Stats.Healed, w.pulls, err)
 	}
 	if err := w.checkCommitted(); err != nil {
-		w.fail(RuleMinuted, "%v after the network healed: %v", w.Stats.Healed, err)
+		w.fail(RuleCommitted, "%v after the network healed: %v", w.Stats.Healed, err)
 	}
 	if err := w.meshed(); err != nil {
 		w.fail(RuleMesh, "%v after the network healed: %v", w.Stats.Healed, err)
@@ -426,7 +426,7 @@ func (w *World) runMeeting(d time.Duration, on []*Node) {
 		}
 	}
 	w.after(w.between(5*time.Second, 30*time.Second), w.partition)
-	w.after(d/2, func() { w.runAction("the members re-seat", w.reseat) })
+	w.after(d/2, func() { w.runAction("the members re-seat", w.forceChange) })
 	w.run(w.now.Add(d), func() bool { return false })
 	if w.err == nil {
 		w.turnAllOff()
@@ -540,7 +540,7 @@ func (w *World) heal() {
 		l.cut, l.pause = [2]bool{}, 0
 		w.after(l.between(0, 3*time.Second), l.dial)
 	}
-	w.after(reseatPause, w.retryReseat)
+	w.after(forcedChangePause, w.retryForcedChange)
 }
 
 // found creates the co-op. The first founder signs the founding record, and every founder gets it on disk.

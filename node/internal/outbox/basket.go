@@ -13,23 +13,23 @@ import (
 )
 
 // keepBasket stores changes to a basket, together with those that already wait.
-func (b *Box) keepBasket(d *desk.Desk, w wish.FillBasket) (kept bool, err error) {
-	o, err := desk.FindOrder(d.State, w.Order)
+func (b *Box) keepBasket(v *desk.View, cmd wish.FillBasket) (kept bool, err error) {
+	o, err := desk.FindOrder(v.State, cmd.Order)
 	if err != nil {
 		return false, err
 	}
-	w.Order = o.ID.String() // a prefix could become ambiguous
-	e := newEntry(d, o.ID)
-	e.Basket = &w
-	e.Terms = basketTerms(d)
+	cmd.Order = o.ID.String() // a prefix could become ambiguous
+	e := newEntry(v, o.ID)
+	e.Basket = &cmd
+	e.Terms = basketTerms(v)
 	e.Articles = map[string]string{}
-	e.Previous = savedBasket(d, o, d.Me.ID)
-	earlier, found := b.Find(o.ID, d.Me.ID)
-	continues := found && earlier.Waits() && w.Add
+	e.Previous = savedBasket(v, o, v.Me.ID)
+	earlier, found := b.Find(o.ID, v.Me.ID)
+	continues := found && earlier.Waits() && cmd.Add
 	if continues {
 		e.extend(earlier)
 	}
-	draft, err := e.Basket.Draft(d)
+	draft, err := e.Basket.Draft(v)
 	if err != nil {
 		return false, err
 	}
@@ -38,10 +38,10 @@ func (b *Box) keepBasket(d *desk.Desk, w wish.FillBasket) (kept bool, err error)
 	}
 	for code := range draft.Estimates {
 		if e.Articles[code] == "" {
-			e.Articles[code] = articleTerms(d, o, code)
+			e.Articles[code] = articleTerms(v, o, code)
 		}
 	}
-	return true, b.add(d, e)
+	return true, b.add(v, e)
 }
 
 // extend adds the lines of an earlier entry that e does not change. They keep the terms on which they were saved.
@@ -66,17 +66,17 @@ func (e *Entry) extend(earlier Entry) {
 }
 
 // checkBasket returns the reason why a basket must not be signed without asking, or nil.
-func (e Entry) checkBasket(d *desk.Desk) error {
-	o, _ := d.State.Orders.Orders.Get(e.About)
+func (e Entry) checkBasket(v *desk.View) error {
+	o, _ := v.State.Orders.Orders.Get(e.About)
 	switch {
-	case e.TooLate(d):
+	case e.TooLate(v):
 		return reason.New("outbox/order-closed")
-	case savedBasket(d, o, e.Account) != e.Previous:
+	case savedBasket(v, o, e.Account) != e.Previous:
 		return reason.New("outbox/basket-changed")
 	}
-	holds := basketTerms(d) == e.Terms
+	holds := basketTerms(v) == e.Terms
 	for code, terms := range e.Articles {
-		holds = holds && articleTerms(d, o, code) == terms
+		holds = holds && articleTerms(v, o, code) == terms
 	}
 	if !holds {
 		return reason.New("outbox/prices")
@@ -86,16 +86,16 @@ func (e Entry) checkBasket(d *desk.Desk) error {
 
 // takesBasket reports whether an order is open, and its deadline is still ahead. It goes by the clock even if that is
 // in doubt, as it is on a phone that was not opened for days.
-func takesBasket(d *desk.Desk, id record.ID) bool {
-	o, found := d.State.Orders.Orders.Get(id)
-	overdue := o.ClosesAt != 0 && d.Now.UnixMilli() > o.ClosesAt
+func takesBasket(v *desk.View, id record.ID) bool {
+	o, found := v.State.Orders.Orders.Get(id)
+	overdue := o.ClosesAt != 0 && v.Now.UnixMilli() > o.ClosesAt
 	return found && o.Status == order.Open && !overdue
 }
 
-func basketTerms(d *desk.Desk) string { return fmt.Sprint(order.Margin(d.State.People)) }
+func basketTerms(v *desk.View) string { return fmt.Sprint(order.Margin(v.State.People)) }
 
-func articleTerms(d *desk.Desk, o order.Order, code string) string {
-	a, offered := desk.OfferedArticle(d.State, o, code)
+func articleTerms(v *desk.View, o order.Order, code string) string {
+	a, offered := desk.OfferedArticle(v.State, o, code)
 	if !offered {
 		return "not offered"
 	}
@@ -104,9 +104,9 @@ func articleTerms(d *desk.Desk, o order.Order, code string) string {
 
 // savedBasket describes the lines of a basket. It names articles by their codes, because their numbers depend on the
 // order of acts that may still be pending.
-func savedBasket(d *desk.Desk, o order.Order, account record.ID) string {
-	basket, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: account})
-	articles := d.State.Orders.Articles(o)
+func savedBasket(v *desk.View, o order.Order, account record.ID) string {
+	basket, _ := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: account})
+	articles := v.State.Orders.Articles(o)
 	var lines []string
 	for _, l := range basket.Lines {
 		code := articles[l.Article].Article.Code

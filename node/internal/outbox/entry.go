@@ -39,18 +39,18 @@ func (e Entry) Owner() string {
 }
 
 // TooLate reports whether the order or the vote has ended, so that there is no point in sending the entry again.
-func (e Entry) TooLate(d *desk.Desk) bool {
+func (e Entry) TooLate(v *desk.View) bool {
 	if e.Basket != nil {
-		return !takesBasket(d, e.About)
+		return !takesBasket(v, e.About)
 	}
-	return !takesVote(d, e.About, e.Account)
+	return !takesVote(v, e.About, e.Account)
 }
 
 func (e Entry) concerns(about, account record.ID) bool {
 	return e.About == about && e.Account == account
 }
 
-func (e Entry) command() wish.Wish {
+func (e Entry) command() wish.Command {
 	if e.Basket != nil {
 		return wish.OnBehalfOf(e.Owner(), *e.Basket)
 	}
@@ -58,20 +58,20 @@ func (e Entry) command() wish.Wish {
 }
 
 // newEntry returns an entry for the account that d shows.
-func newEntry(d *desk.Desk, about record.ID) Entry {
-	return Entry{About: about, Account: d.Me.ID, Helped: d.Me.ID != d.Own().Me.ID}
+func newEntry(v *desk.View, about record.ID) Entry {
+	return Entry{About: about, Account: v.Me.ID, Helped: v.Me.ID != v.Own().Me.ID}
 }
 
 // whileUnchanged returns the entry's command, which is refused if the user might not give it now.
 func (e Entry) whileUnchanged() wish.Upkeep {
-	return func(a *wish.Author) ([]wish.Statement, error) {
+	return func(a *wish.Author) ([]wish.Unsigned, error) {
 		check := e.checkVote
 		if e.Basket != nil {
 			check = e.checkBasket
 		}
-		if err := check(a.Desk); err != nil {
+		if err := check(a.View); err != nil {
 			return nil, err
 		}
-		return e.command().Statements(a)
+		return e.command().Records(a)
 	}
 }

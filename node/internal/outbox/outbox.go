@@ -22,18 +22,18 @@ import (
 // smallName is the small value that holds the entries, as JSON.
 const smallName = "outbox"
 
-// startCheck is the code of [desk.Here.Broken] while commands are kept.
+// startCheck is the code of [desk.Local.Broken] while commands are kept.
 const startCheck = "home/unasked"
 
 // A Loop runs a function with a view in the node's event loop, and returns when it has ended.
-type Loop func(context.Context, func(*desk.Desk) error) error
+type Loop func(context.Context, func(*desk.View) error) error
 
 // A Box holds at most one [Entry] for each proposal, and for each order and account. Methods without a context must
 // be called from the node's event loop.
 type Box struct {
-	store *store.Store
-	do    Loop
-	news  func()
+	store   *store.Store
+	do      Loop
+	changed func()
 
 	entries  []Entry // oldest first; replaced, never modified
 	unstored bool    // whether entries must be stored with the next records
@@ -41,8 +41,8 @@ type Box struct {
 
 // Open loads the box from s. The function news is called when pages should refresh. If there is an error, the box is
 // empty and can still be used.
-func Open(s *store.Store, do Loop, news func()) (*Box, error) {
-	b := &Box{store: s, do: do, news: news}
+func Open(s *store.Store, do Loop, changed func()) (*Box, error) {
+	b := &Box{store: s, do: do, changed: changed}
 	stored, err := s.Small(smallName)
 	if len(stored) == 0 || err != nil {
 		return b, err
@@ -74,20 +74,20 @@ func (b *Box) Find(about, account record.ID) (Entry, bool) {
 //
 // A vote replaces a waiting one. The lines of a basket are added to those that wait, and if that undoes them all,
 // nothing is left to send.
-func (b *Box) Keep(ctx context.Context, owner string, w wish.Wish, form string) (kept bool, err error) {
-	err = b.do(ctx, func(own *desk.Desk) error {
+func (b *Box) Keep(ctx context.Context, owner string, cmd wish.Command, form string) (kept bool, err error) {
+	err = b.do(ctx, func(own *desk.View) error {
 		if own.Broken == nil || own.Broken.Code != startCheck {
 			return nil
 		}
-		d, err := own.OnBehalfOf(owner)
+		v, err := own.OnBehalfOf(owner)
 		if err != nil {
 			return err
 		}
-		switch w := w.(type) {
+		switch cmd := cmd.(type) {
 		case wish.FillBasket:
-			kept, err = b.keepBasket(d, w)
+			kept, err = b.keepBasket(v, cmd)
 		case wish.CastBallot:
-			kept, err = b.keepVote(d, w, form)
+			kept, err = b.keepVote(v, cmd, form)
 		}
 		return err
 	})
@@ -95,8 +95,8 @@ func (b *Box) Keep(ctx context.Context, owner string, w wish.Wish, form string) 
 }
 
 // add stores an entry in place of an earlier one, if the rules allow its command.
-func (b *Box) add(d *desk.Desk, e Entry) error {
-	author := wish.Author{Desk: d.Own()} // these commands need no key until they are signed
+func (b *Box) add(v *desk.View, e Entry) error {
+	author := wish.Author{View: v.Own()} // these commands need no key until they are signed
 	if _, err := author.Permitted(e.command()); err != nil {
 		return err
 	}
@@ -105,8 +105,8 @@ func (b *Box) add(d *desk.Desk, e Entry) error {
 
 // Discard removes the entry for a proposal or an order if it was refused. The argument owner is as for [Box.Keep].
 func (b *Box) Discard(ctx context.Context, owner string, about record.ID) error {
-	return b.do(ctx, func(d *desk.Desk) error {
-		account, err := d.FindPerson(owner) // the user may no longer be their helper
+	return b.do(ctx, func(v *desk.View) error {
+		account, err := v.FindPerson(owner) // the user may no longer be their helper
 		if err != nil {
 			return err
 		}
@@ -122,7 +122,7 @@ func (b *Box) Waits() bool { return slices.ContainsFunc(b.entries, Entry.Waits) 
 
 // Sign passes the waiting commands to execute. Each first checks that its terms still hold. The caller must then
 // commit the new records before it handles another input.
-func (b *Box) Sign(execute func(wish.Wish) ([]record.ID, error)) error {
+func (b *Box) Sign(execute func(wish.Command) ([]record.ID, error)) error {
 	var refused []Entry
 	for _, e := range b.entries {
 		if e.Waits() {
@@ -163,7 +163,7 @@ func (b *Box) save(entries []Entry) error {
 		return err
 	}
 	b.entries = entries
-	b.news()
+	b.changed()
 	return nil
 }
 

@@ -19,9 +19,9 @@ const maxOffersPerHour = 4 * proposal.StockedKeys
 
 // Trustee holds one device's secrets. It belongs to the event loop.
 type Trustee struct {
-	Home *keys.Home
-	Coop *coop.Coop
-	Warn func(*reason.Reason)
+	DataDir *keys.DataDir
+	Coop    *coop.Coop
+	Warn    func(*reason.Reason)
 
 	secrets []proposal.TrusteeSecret // as they are on the disk
 	loaded  bool
@@ -51,7 +51,7 @@ func (t *Trustee) next(now time.Time) (none coop.Automatic, err error) {
 	if t.offers < maxOffersPerHour {
 		rand.Read(seed[:]) // never fails
 	}
-	turn := t.Coop.NextAsTrustee(t.Home.Device().Public(), t.secrets, seed)
+	turn := t.Coop.NextAsTrustee(t.DataDir.Device().Public(), t.secrets, seed)
 	if err := t.save(turn.Secrets); err != nil {
 		return none, err
 	}
@@ -66,7 +66,7 @@ func (t *Trustee) load() error {
 	if t.loaded {
 		return nil
 	}
-	b, err := t.Home.TrusteeSecrets()
+	b, err := t.DataDir.TrusteeSecrets()
 	switch {
 	case reason.Is(err, keys.TrusteeSecretsLost):
 		t.Warn(reason.Of(err))
@@ -83,7 +83,7 @@ func (t *Trustee) save(secrets []proposal.TrusteeSecret) error {
 		return nil
 	}
 	if b := record.Marshal(secrets); !bytes.Equal(b, record.Marshal(t.secrets)) {
-		if err := t.Home.SetTrusteeSecrets(b); err != nil {
+		if err := t.DataDir.SetTrusteeSecrets(b); err != nil {
 			return err
 		}
 	}

@@ -60,7 +60,7 @@ func decodesInFormat1(r *record.Record, old bool) bool {
 		_, err := member.ParseFounding(r.Body)
 		return err == nil
 	case member.KindDeviceAdd:
-		_, err := member.ParseDeviceCard(r.Body)
+		_, err := member.ParseDeviceGrant(r.Body)
 		return err == nil
 	case member.KindInvite:
 		return decodes[member.InviteBody](r)

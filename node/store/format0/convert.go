@@ -18,8 +18,8 @@ import (
 func convertState(r *fold.Result) *coop.State {
 	h := r.History
 	s := &coop.State{
-		Acts: *convertActs(r.Latest, r), Minuted: convertActs(r.Committed, r), Last: r.Leader, Records: h.Len(),
-		Order: h.Len() - len(r.Pending), Frontier: h.Digest(), Reseated: r.Reseated,
+		Acts: *convertActs(r.Latest, r), Committed: convertActs(r.Committed, r), Last: r.Leader, Records: h.Len(),
+		Order: h.Len() - len(r.Pending), Frontier: h.Digest(), ForcedBy: r.Reseated,
 		Contents: coop.EmptyContents(),
 	}
 	table.Make([]table.Any{table.Of(&s.Deferred)})
@@ -29,7 +29,7 @@ func convertState(r *fold.Result) *coop.State {
 		}
 	}
 	for _, old := range r.Reseatings {
-		s.Reseatings = append(s.Reseatings, coop.Reseating{
+		s.ForcedChanges = append(s.ForcedChanges, coop.ForcedChange{
 			Record: old.Record, Device: old.Device, After: old.After, Replaces: old.Replaces, Tellers: old.Tellers,
 			Signers: old.Signers, Reason: convertReason(old.Reason), Took: old.Took,
 		})
@@ -100,7 +100,7 @@ func convertProposals(old *proposal0.State) *proposal.State {
 		for _, e := range p.Effects {
 			q.Effects = append(q.Effects, proposal.Effect{
 				Kind: e.Kind, Member: e.Member, Members: e.Members, Name: e.Name, Text: e.Text, Unit: e.Unit,
-				Amount: e.Amount, Parts: e.Parts, Days: e.Days, On: e.On, Keys: e.Keys, Card: e.Card,
+				Amount: e.Amount, Parts: e.Parts, Days: e.Days, On: e.On, Keys: e.Keys, Body: e.Card,
 			})
 		}
 		for _, why := range p.Failed {

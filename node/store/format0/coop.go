@@ -32,7 +32,7 @@ func apply(records []*record.Record, anchors []record.ID) (*Coop, error) {
 	}
 	c := &Coop{State: convertState(result), History: result.History, Records: records}
 	for ref, r := range records {
-		if result.IsFinal(history.Ref(ref)) && !r.Hollow && !decodesInFormat0(r) {
+		if result.IsFinal(history.Ref(ref)) && !r.HeaderOnly && !decodesInFormat0(r) {
 			c.Unreadable = append(c.Unreadable, r.ID)
 		}
 	}
@@ -72,8 +72,8 @@ func (c *Coop) mergeDocuments() {
 // An edit without a base version means what a format-0 edit meant.
 func (c *Coop) documentBody(ref history.Ref) ([]byte, bool) {
 	r := c.Records[ref]
-	if r.Kind != fold.KindEdit || r.Hollow {
-		return r.Body, !r.Hollow
+	if r.Kind != fold.KindEdit || r.HeaderOnly {
+		return r.Body, !r.HeaderOnly
 	}
 	var e editBody
 	if record.Unmarshal(r.Body, &e) != nil {

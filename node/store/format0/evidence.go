@@ -19,7 +19,7 @@ func IsEvidence(file []byte) bool {
 	_, records, _ := splitEvidence(file) // a damaged end is reported by whoever reads the file
 	found := false
 	for _, r := range records {
-		if r.Hollow {
+		if r.HeaderOnly {
 			continue
 		}
 		old := decodesInFormat0(r)

@@ -17,21 +17,21 @@ spending allowance. A cost beyond it waits until a second person approves it. Ap
 costs also renews the allowance.`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.CostsR, printCosts, &cobra.Command{
+		cli.ListCmd(t, api.CostsRoute, printCosts, &cobra.Command{
 			Use: "list", Short: "List the costs, latest first",
 			Annotations: cli.ListOf("Costs"),
-		}, func(q *api.CostsQ, in *cli.Inputs) {
+		}, func(q *api.CostsRequest, in *cli.Inputs) {
 			in.BoolVar(&q.Open, "open", false, "list only the costs that need a review")
 		}),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "approve [ID...]", Short: "Approve costs, as a second signer",
 			Example: "coop allowance approve --spent",
-		}, func(w *wish.ApproveCosts, in *cli.Inputs) {
-			in.Remaining(&w.Costs, 0)
-			in.BoolVar(&w.Spent, "spent", false, "approve every cost that was within an allowance")
-			in.StringVar(&w.Note, "note", "", "what you checked or found")
+		}, func(cmd *wish.ApproveCosts, in *cli.Inputs) {
+			in.Remaining(&cmd.Costs, 0)
+			in.BoolVar(&cmd.Spent, "spent", false, "approve every cost that was within an allowance")
+			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 			in.Checks = append(in.Checks, func(*cli.Terminal) error {
-				if len(w.Costs) == 0 && !w.Spent {
+				if len(cmd.Costs) == 0 && !cmd.Spent {
 					return cli.UsageError("name the costs to approve, or use --spent")
 				}
 				return nil
@@ -39,15 +39,15 @@ costs also renews the allowance.`,
 		}, "costs approved"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID", Short: "Decline a cost that is waiting, or take back your own",
-		}, func(w *wish.DeclineCost, in *cli.Inputs) {
-			in.Required(&w.Cost)
-			in.StringVar(&w.Note, "note", "", "what you checked or found")
+		}, func(cmd *wish.DeclineCost, in *cli.Inputs) {
+			in.Required(&cmd.Cost)
+			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		}, "cost declined"),
 	)
 	root.AddCommand(c)
 }
 
-func printCosts(t *cli.Terminal, out api.CostsA) {
+func printCosts(t *cli.Terminal, out api.CostsResponse) {
 	var rows [][]string
 	reviews := false
 	for _, c := range out.Costs {

@@ -22,9 +22,9 @@ func addAttachmentCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "attachment", Short: "Attach, list and save receipts and other files"}
 	c.AddCommand(
 		attachmentAddCmd(t),
-		cli.ListCmd(t, api.AttachmentsR, printAttachments, &cobra.Command{
+		cli.ListCmd(t, api.AttachmentsRoute, printAttachments, &cobra.Command{
 			Use: "list [ID]", Short: "List all attached files, or those of a proposal or meeting",
-		}, func(q *api.AttachmentsQ, in *cli.Inputs) {
+		}, func(q *api.AttachmentsRequest, in *cli.Inputs) {
 			in.Optional(&q.Of)
 			in.StringVar(&q.Search, "search", "", "words in the description or the file name")
 			in.BoolVar(&q.Missing, "missing", false, "only attachments with a file that is not on this computer")
@@ -76,7 +76,7 @@ func attachmentSaveCmd(t *cli.Terminal) *cobra.Command {
 
 // saveAttachment writes nothing unless all files are here and their names are free, so that it can be repeated.
 func saveAttachment(ctx context.Context, c *api.Client, id, folder string) (paths []string, err error) {
-	a, err := api.Ask(ctx, c, api.AttachmentR, api.IDQ{ID: id})
+	a, err := api.Call(ctx, c, api.AttachmentRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return nil, err
 	} else if len(a.Files) == 0 {
@@ -106,11 +106,12 @@ func saveAttachment(ctx context.Context, c *api.Client, id, folder string) (path
 // FetchAttachedFile returns the content of one file of an attachment.
 func FetchAttachedFile(ctx context.Context, c *api.Client, id record.ID, index int) ([]byte, error) {
 	var data bytes.Buffer
-	_, err := api.Fetch(ctx, c, api.AttachedFileR, api.AttachedFileQ{ID: id.String(), Number: index + 1}, &data)
+	_, err := api.Fetch(ctx, c, api.AttachedFileRoute, api.AttachedFileRequest{ID: id.String(), Number: index + 1},
+		&data)
 	return data.Bytes(), err
 }
 
-func printAttachments(t *cli.Terminal, out api.AttachmentsA) {
+func printAttachments(t *cli.Terminal, out api.AttachmentsResponse) {
 	var rows [][]string
 	for _, a := range out.Attachments {
 		for _, f := range a.Files {

@@ -91,8 +91,8 @@ func addAttachment(t *cli.Terminal, ctx context.Context, path string) (file api.
 		return file, err
 	}
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		q := api.AddAttachmentQ{Name: filepath.Base(path)}
-		file, err = api.Send(ctx, c, api.AddAttachmentR, q, bytes.NewReader(data))
+		q := api.AddAttachmentRequest{Name: filepath.Base(path)}
+		file, err = api.Send(ctx, c, api.AddAttachmentRoute, q, bytes.NewReader(data))
 		return err
 	})
 	return file, err

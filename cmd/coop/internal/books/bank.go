@@ -12,7 +12,7 @@ import (
 
 // addBankCommands adds the commands for bank and cash accounts.
 func addBankCommands(t *cli.Terminal, root *cobra.Command) {
-	c := cli.ListCmd(t, api.BankR, printBankAccounts, &cobra.Command{
+	c := cli.ListCmd(t, api.BankRoute, printBankAccounts, &cobra.Command{
 		Use: "bank", Short: "Manage bank accounts, cash boxes, top-ups and payouts",
 	}, nil)
 	c.AddCommand(
@@ -21,7 +21,7 @@ func addBankCommands(t *cli.Terminal, root *cobra.Command) {
 		bankDiscardCmd(t), bankTopUpCmd(t), bankPayoutCmd(t), bankDueCmd(t), bankUnpaidCmd(t),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID", Short: "Return a requested payout to the member's balance",
-		}, func(w *wish.DeclinePayout, in *cli.Inputs) { in.Required(&w.Payout) }, "payout declined"),
+		}, func(cmd *wish.DeclinePayout, in *cli.Inputs) { in.Required(&cmd.Payout) }, "payout declined"),
 	)
 	root.AddCommand(c)
 }
@@ -30,7 +30,7 @@ func bankAccountFlag(c *cobra.Command, account *string) {
 	c.Flags().StringVar(account, "account", "", "name of the bank account or cash box, if there are several")
 }
 
-func printBankAccounts(t *cli.Terminal, out api.BankA) {
+func printBankAccounts(t *cli.Terminal, out api.BankResponse) {
 	var rows [][]string
 	for _, a := range out.Accounts {
 		rows = append(rows, []string{t.ID(a.ID.String()), cli.Line(a.Name), t.Amount(a.Balance, a.Unit),
@@ -53,36 +53,36 @@ func printBankAccounts(t *cli.Terminal, out api.BankA) {
 }
 
 func bankAddCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ProposeBankAccount
+	var cmd wish.ProposeBankAccount
 	c := &cobra.Command{
 		Use: "add NAME [--iban IBAN | --cash]", Short: "Propose a bank account or cash box, or new bank details",
 		Args: cli.Args(cobra.ExactArgs(1)), Example: `coop bank add Current --iban "DE89 3704 0044 0532 0130 00"`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Name, w.Title = a[0], t.Tr("Account: %s", a[0])
-			return t.Sign(c.Context(), w, "proposed the account", "vote for it: coop vote ID yes")
+			cmd.Name, cmd.Title = a[0], t.Tr("Account: %s", a[0])
+			return t.Sign(c.Context(), cmd, "proposed the account", "vote for it: coop vote ID yes")
 		},
 	}
 	fs := c.Flags()
-	fs.BoolVar(&w.Cash, "cash", false, "propose a cash box")
-	fs.StringVar(&w.Unit, "unit", "", "the co-op's currency that the account holds, such as euro")
-	fs.StringVar(&w.Currency, "currency", "", "currency code on its statements, such as EUR")
-	fs.StringVar(&w.IBAN, "iban", "", "IBAN to which members send top-ups")
-	fs.StringVar(&w.Number, "number", "", "bank code and account number, if there is no IBAN")
-	fs.StringVar(&w.BIC, "bic", "", "BIC of the bank")
-	fs.StringVar(&w.Holder, "holder", "", "account holder (default: the co-op's name)")
+	fs.BoolVar(&cmd.Cash, "cash", false, "propose a cash box")
+	fs.StringVar(&cmd.Unit, "unit", "", "the co-op's currency that the account holds, such as euro")
+	fs.StringVar(&cmd.Currency, "currency", "", "currency code on its statements, such as EUR")
+	fs.StringVar(&cmd.IBAN, "iban", "", "IBAN to which members send top-ups")
+	fs.StringVar(&cmd.Number, "number", "", "bank code and account number, if there is no IBAN")
+	fs.StringVar(&cmd.BIC, "bic", "", "BIC of the bank")
+	fs.StringVar(&cmd.Holder, "holder", "", "account holder (default: the co-op's name)")
 	return c
 }
 
 func bankTopUpCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.TopUpR, printTopUp, &cobra.Command{
+	return cli.QueryCmd(t, api.TopUpRoute, printTopUp, &cobra.Command{
 		Use: "top-up", Short: "Show how to top up your balance by bank transfer",
-	}, func(q *api.TopUpQ, in *cli.Inputs) {
+	}, func(q *api.TopUpRequest, in *cli.Inputs) {
 		bankAccountFlag(in.Cmd, &q.Account)
 		in.StringVar(&q.Amount, "amount", "", "amount for the QR code in the JSON output")
 	})
 }
 
-func printTopUp(t *cli.Terminal, out api.TopUpA) {
+func printTopUp(t *cli.Terminal, out api.TopUpResponse) {
 	t.PrintFields("holder", cli.Line(out.Holder), "IBAN", out.IBAN, "account", out.Number, "BIC", cli.Line(out.BIC),
 		"reference", out.Reference)
 	switch {
@@ -98,9 +98,9 @@ func printTopUp(t *cli.Terminal, out api.TopUpA) {
 func bankPayoutCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "payout AMOUNT", Short: "Ask for some of your balance to be paid out",
-	}, func(w *wish.RequestPayout, in *cli.Inputs) {
-		in.Required(&w.Amount)
-		in.StringVar(&w.Unit, "unit", "", "currency (default: that of the bank account)")
+	}, func(cmd *wish.RequestPayout, in *cli.Inputs) {
+		in.Required(&cmd.Amount)
+		in.StringVar(&cmd.Unit, "unit", "", "currency (default: that of the bank account)")
 	}, "payout requested, and taken from your balance")
 }
 
@@ -109,11 +109,11 @@ func bankDueCmd(t *cli.Terminal) *cobra.Command {
 		Use: "due", Short: "List the payouts and suppliers that the co-op has to pay", Args: cli.Args(cobra.NoArgs),
 		Annotations: cli.ListOf("Payouts", "Leavers", "Suppliers"),
 		RunE: func(c *cobra.Command, _ []string) error {
-			out, err := cli.CallRoute(t, c.Context(), api.BankR, api.Nothing{})
+			out, err := cli.CallRoute(t, c.Context(), api.BankRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
-			known, err := cli.CallRoute(t, c.Context(), api.BankNotesR, api.Nothing{})
+			known, err := cli.CallRoute(t, c.Context(), api.BankNotesRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
@@ -122,7 +122,7 @@ func bankDueCmd(t *cli.Terminal) *cobra.Command {
 	}
 }
 
-func printBankDue(t *cli.Terminal, out api.BankA, known api.BankNotesA) {
+func printBankDue(t *cli.Terminal, out api.BankResponse, known api.BankNotesResponse) {
 	var rows [][]string
 	for _, p := range out.Payouts {
 		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,

@@ -31,17 +31,17 @@ func counterAccount(t *cli.Terminal, other api.Who, payoutTo *api.Who) string {
 }
 
 func bankShowCmd(t *cli.Terminal) *cobra.Command {
-	var q api.BankEntriesQ
+	var q api.BankEntriesRequest
 	c := &cobra.Command{
 		Use: "show [ACCOUNT]", Short: "Show the entries of a bank account or cash box",
 		Args: cli.Args(cobra.MaximumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Account = strings.Join(a, "")
-			out, err := cli.CallRoute(t, c.Context(), api.BankEntriesR, q)
+			out, err := cli.CallRoute(t, c.Context(), api.BankEntriesRoute, q)
 			if err != nil {
 				return err
 			}
-			known, err := cli.CallRoute(t, c.Context(), api.BankNotesR, api.Nothing{})
+			known, err := cli.CallRoute(t, c.Context(), api.BankNotesRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
@@ -53,7 +53,7 @@ func bankShowCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printBankAccount(t *cli.Terminal, out api.BankEntriesA, notes map[string]string) {
+func printBankAccount(t *cli.Terminal, out api.BankEntriesResponse, notes map[string]string) {
 	a := out.Account
 	printBankEntries(t, out, notes)
 	warnOfEntries(t, out)
@@ -83,7 +83,7 @@ func printBankAccount(t *cli.Terminal, out api.BankEntriesA, notes map[string]st
 	}
 }
 
-func printBankEntries(t *cli.Terminal, out api.BankEntriesA, notes map[string]string) {
+func printBankEntries(t *cli.Terminal, out api.BankEntriesResponse, notes map[string]string) {
 	var rows [][]string
 	unit := out.Account.Unit
 	status := func(word string, disputed bool) string {
@@ -152,7 +152,7 @@ func bankStatus(t *cli.Terminal, status string) string {
 }
 
 func bankEnterCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.EnterBankLine
+	var cmd wish.EnterBankLine
 	var from, to string
 	var purpose purposeFlags
 	c := &cobra.Command{
@@ -161,24 +161,24 @@ func bankEnterCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop bank enter 20 --from Bo --account Till
 coop bank enter 340 --to treasury --category rent --category utilities=40`,
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if (from != "" && to != "") || (from+to != "") == w.Opening {
+			if (from != "" && to != "") || (from+to != "") == cmd.Opening {
 				return cli.UsageError("give exactly one of --from, --to and --opening")
 			}
-			w.Amount = a[0]
-			w.Other = from + to
-			w.Out = to != ""
-			if w.EntryPurpose, err = purpose.read(t, c, nil); err != nil {
+			cmd.Amount = a[0]
+			cmd.Other = from + to
+			cmd.Out = to != ""
+			if cmd.EntryPurpose, err = purpose.read(t, c, nil); err != nil {
 				return err
 			}
-			return signEntry(t, c.Context(), w, t.Tr("entry signed. It is booked once a second person confirms it"))
+			return signEntry(t, c.Context(), cmd, t.Tr("entry signed. It is booked once a second person confirms it"))
 		},
 	}
-	bankAccountFlag(c, &w.Account)
-	bankDayFlag(c, &w.Day)
+	bankAccountFlag(c, &cmd.Account)
+	bankDayFlag(c, &cmd.Day)
 	purpose.add(c)
 	c.Flags().StringVar(&from, "from", "", `who paid in: a person, a supplier, a fund, "treasury" or "suspense"`)
 	c.Flags().StringVar(&to, "to", "", `who was paid: a supplier, a person, another account, a fund or "treasury"`)
-	c.Flags().BoolVar(&w.Opening, "opening", false,
+	c.Flags().BoolVar(&cmd.Opening, "opening", false,
 		"record the opening balance, at the end of the day before any entry")
 	return c
 }
@@ -191,10 +191,10 @@ func bankBalanceCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "reconcile BALANCE", Short: "Sign a counted or stated balance, to compare it with the entries",
 		Example: "coop bank reconcile 182.50 --account Till",
-	}, func(w *wish.StateBankBalance, in *cli.Inputs) {
-		in.Required(&w.Balance)
-		bankAccountFlag(in.Cmd, &w.Account)
-		bankDayFlag(in.Cmd, &w.Day)
+	}, func(cmd *wish.StateBankBalance, in *cli.Inputs) {
+		in.Required(&cmd.Balance)
+		bankAccountFlag(in.Cmd, &cmd.Account)
+		bankDayFlag(in.Cmd, &cmd.Day)
 	}, "balance signed")
 }
 
@@ -225,9 +225,9 @@ func bankConfirmCmd(t *cli.Terminal) *cobra.Command {
 
 // reviewBankEntries returns the IDs of the undisputed entries that the user can confirm, once the user agrees.
 func reviewBankEntries(t *cli.Terminal, ctx context.Context, account string, yes bool) (ids []string, err error) {
-	var chosen api.BankEntriesA
-	for q := (api.BankEntriesQ{Account: account, Page: api.Page{Limit: api.PageMost}}); ; {
-		page, err := cli.CallRoute(t, ctx, api.BankEntriesR, q)
+	var chosen api.BankEntriesResponse
+	for q := (api.BankEntriesRequest{Account: account, Page: api.Page{Limit: api.PageMost}}); ; {
+		page, err := cli.CallRoute(t, ctx, api.BankEntriesRoute, q)
 		if err != nil {
 			return nil, err
 		}
@@ -270,15 +270,15 @@ func bankAssignCmd(t *cli.Terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			var was api.BankEntry
 			if len(purpose.attached.attach)+len(purpose.attached.detach) > 0 {
-				if was, err = cli.CallRoute(t, c.Context(), api.BankEntryR, api.IDQ{ID: a[0]}); err != nil {
+				if was, err = cli.CallRoute(t, c.Context(), api.BankEntryRoute, api.IDRequest{ID: a[0]}); err != nil {
 					return err
 				}
 			}
-			w := wish.AssignBankEntry{Entry: a[0], Other: a[1], Part: part}
-			if w.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
+			cmd := wish.AssignBankEntry{Entry: a[0], Other: a[1], Part: part}
+			if cmd.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
 				return err
 			}
-			return signEntry(t, c.Context(), w, t.Tr("new account signed. It applies once a second person agrees"))
+			return signEntry(t, c.Context(), cmd, t.Tr("new account signed. It applies once a second person agrees"))
 		},
 	}
 	c.Flags().StringVar(&part, "amount", "", "assign only this much; the rest becomes an entry of its own")
@@ -296,8 +296,8 @@ func bankSplitCmd(t *cli.Terminal) *cobra.Command {
 			if err := (&batchFlags{path: a[1]}).read(t, &file); err != nil {
 				return err
 			}
-			w := wish.AssignBankEntry{Entry: a[0], Among: &file}
-			return signEntry(t, c.Context(), w, t.Tr("new account signed. It applies once a second person agrees"))
+			cmd := wish.AssignBankEntry{Entry: a[0], Among: &file}
+			return signEntry(t, c.Context(), cmd, t.Tr("new account signed. It applies once a second person agrees"))
 		},
 	}
 	t.TableFlags(c, &file.Layout)
@@ -306,5 +306,5 @@ func bankSplitCmd(t *cli.Terminal) *cobra.Command {
 
 func bankDiscardCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{Use: "discard ID...", Short: "Remove waiting entries that are wrong"},
-		func(w *wish.DiscardBankEntries, in *cli.Inputs) { in.Remaining(&w.Entries, 1) }, "entries discarded")
+		func(cmd *wish.DiscardBankEntries, in *cli.Inputs) { in.Remaining(&cmd.Entries, 1) }, "entries discarded")
 }

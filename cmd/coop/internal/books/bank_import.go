@@ -16,7 +16,7 @@ import (
 )
 
 func bankImportCmd(t *cli.Terminal) *cobra.Command {
-	var q api.BankImportQ
+	var q api.BankImportRequest
 	var choices bankImportFlags
 	c := &cobra.Command{
 		Use: "import FILE|-", Short: "Import a bank statement", Args: cli.Args(cobra.ExactArgs(1)),
@@ -35,7 +35,7 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 			if err == nil && cli.IsLargeInput(q.File) {
 				// The node may remember the answer to a question about the file.
 				f, unread := statement.Read(q.File, q.Layout)
-				if unread != nil && f.Header == nil && api.TableQuestionIn(t.Localize(unread).Said) == nil {
+				if unread != nil && f.Header == nil && api.TableQuestionIn(t.Localize(unread).Localized) == nil {
 					err = unread
 				}
 			}
@@ -45,7 +45,7 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 			if err != nil {
 				return err
 			}
-			out, err := cli.CallRoute(t, c.Context(), api.BankImportR, q)
+			out, err := cli.CallRoute(t, c.Context(), api.BankImportRoute, q)
 			if err != nil {
 				return err
 			}
@@ -90,13 +90,13 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 
 // confirmImport asks before importing guesses, or a statement that may be for another account. Where no one can be
 // asked, the import warns instead.
-func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) error {
+func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportRequest) error {
 	if q.Confirmed || q.DryRun || !t.ForPerson() || !t.CanPrompt() {
 		return nil
 	}
 	preview := *q
 	preview.DryRun = true
-	out, err := cli.CallRoute(t, ctx, api.BankImportR, preview)
+	out, err := cli.CallRoute(t, ctx, api.BankImportRoute, preview)
 	if err != nil || (!out.Signs && out.Counts["closed"] == 0) {
 		return err
 	}
@@ -104,7 +104,7 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) err
 		return confirmGuesses(t, out)
 	}
 	preview.Confirmed, q.Confirmed = true, true // the warnings then say what a yes does
-	if out, err = cli.CallRoute(t, ctx, api.BankImportR, preview); err != nil {
+	if out, err = cli.CallRoute(t, ctx, api.BankImportRoute, preview); err != nil {
 		return err
 	}
 	printGuesses(t, out)
@@ -113,9 +113,11 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) err
 }
 
 // confirmGuesses asks if a preview has a guess about a line, or about how to read the file.
-func confirmGuesses(t *cli.Terminal, out api.BankImportA) error {
+func confirmGuesses(t *cli.Terminal, out api.BankImportResponse) error {
 	lines := slices.DeleteFunc(slices.Clone(out.Lines), func(l api.BankLine) bool { return !l.Guess && l.Doubt == nil })
-	aboutFile := func(w *api.Said) bool { return !strings.HasPrefix(w.Code, "bank/") && w.Code != "charset/assumed" }
+	aboutFile := func(w *api.Localized) bool {
+		return !strings.HasPrefix(w.Code, "bank/") && w.Code != "charset/assumed"
+	}
 	if t.JSON || t.Quiet || (len(lines) == 0 && !slices.ContainsFunc(out.Warnings, aboutFile)) {
 		return nil
 	}
@@ -126,7 +128,7 @@ func confirmGuesses(t *cli.Terminal, out api.BankImportA) error {
 }
 
 // printGuesses writes the guesses and doubts about lines to standard error, even with --quiet or --json.
-func printGuesses(t *cli.Terminal, out api.BankImportA) {
+func printGuesses(t *cli.Terminal, out api.BankImportResponse) {
 	for _, l := range out.Lines {
 		if l.Guess && l.Purpose != nil && len(l.Purpose.Categories) > 1 {
 			warnAlways(t, t.Tr("line %d: the split is a guess. --category LINE=CATEGORY replaces it", l.Line))
@@ -154,7 +156,7 @@ type bankImportFlags struct {
 }
 
 // parse stores the values of the flags in q.
-func (f bankImportFlags) parse(q *api.BankImportQ) error {
+func (f bankImportFlags) parse(q *api.BankImportRequest) error {
 	q.Layout.Columns, q.Layout.Words = map[string]string{}, map[string]string{}
 	for _, typed := range f.columns {
 		role, column, ok := strings.Cut(typed, "=")
@@ -181,7 +183,7 @@ func (f bankImportFlags) parse(q *api.BankImportQ) error {
 	return f.parseLines(q)
 }
 
-func (f bankImportFlags) parseLines(q *api.BankImportQ) error {
+func (f bankImportFlags) parseLines(q *api.BankImportRequest) error {
 	for _, typed := range f.others {
 		n, other, ok := cutLineNumber(typed)
 		if !ok {
@@ -216,7 +218,7 @@ func cutLineNumber(typed string) (n int, value string, ok bool) {
 	return n, value, ok && value != ""
 }
 
-func reportBankImport(t *cli.Terminal, out api.BankImportA, q api.BankImportQ) {
+func reportBankImport(t *cli.Terminal, out api.BankImportResponse, q api.BankImportRequest) {
 	sum := func(decimal string) string {
 		if out.Account == nil || !t.ForPerson() {
 			return decimal
@@ -269,7 +271,7 @@ func reportBankImport(t *cli.Terminal, out api.BankImportA, q api.BankImportQ) {
 }
 
 // noteImportDoubts says what an import left out, and what the user should check.
-func noteImportDoubts(t *cli.Terminal, out api.BankImportA) {
+func noteImportDoubts(t *cli.Terminal, out api.BankImportResponse) {
 	n := out.Counts
 	if out.Reading.Remembered {
 		t.Note("  read with your choices from an earlier import. To drop them, add --forget")

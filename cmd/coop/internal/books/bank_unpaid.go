@@ -12,7 +12,7 @@ import (
 
 func bankUnpaidCmd(t *cli.Terminal) *cobra.Command {
 	var dues, wages bool
-	c := cli.ListCmd(t, api.UnpaidR, func(t *cli.Terminal, out api.UnpaidA) {
+	c := cli.ListCmd(t, api.UnpaidRoute, func(t *cli.Terminal, out api.UnpaidResponse) {
 		if dues {
 			out.Unpaid, out.Dues = append(out.Unpaid, out.Dues...), nil
 		}
@@ -26,7 +26,7 @@ func bankUnpaidCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printUnpaid(t *cli.Terminal, out api.UnpaidA) {
+func printUnpaid(t *cli.Terminal, out api.UnpaidResponse) {
 	var rows [][]string
 	for _, u := range out.Unpaid {
 		rows = append(rows, []string{
@@ -92,7 +92,7 @@ func warnOfDuplicate(t *cli.Terminal, s *api.Settlement) {
 }
 
 // warnOfEntries warns of the waiting entries that may count twice.
-func warnOfEntries(t *cli.Terminal, out api.BankEntriesA) {
+func warnOfEntries(t *cli.Terminal, out api.BankEntriesResponse) {
 	for _, e := range out.Waiting {
 		if e.Warning != nil {
 			warnAlways(t, t.Tr("the entry %s of %s needs a check: %s", e.ID.Short(), t.Sum(e.Amount, out.Account.Unit),
@@ -102,16 +102,16 @@ func warnOfEntries(t *cli.Terminal, out api.BankEntriesA) {
 }
 
 // signEntry signs a command about an entry, and then warns of those that may count twice.
-func signEntry(t *cli.Terminal, ctx context.Context, w wish.Wish, done string) error {
+func signEntry(t *cli.Terminal, ctx context.Context, cmd wish.Command, done string) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
-		made, err := client.Do(ctx, w)
+		made, err := client.Do(ctx, cmd)
 		if err != nil {
 			return err
 		}
 		// The entry is saved even if these queries fail, and its second signer gets the same warnings.
-		all, _ := api.Ask(ctx, client, api.BankR, api.Nothing{})
+		all, _ := api.Call(ctx, client, api.BankRoute, api.Nothing{})
 		for _, a := range all.Accounts {
-			out, _ := api.Ask(ctx, client, api.BankEntriesR, api.BankEntriesQ{Account: a.ID.String()})
+			out, _ := api.Call(ctx, client, api.BankEntriesRoute, api.BankEntriesRequest{Account: a.ID.String()})
 			warnOfEntries(t, out)
 		}
 		return t.PrintSigned(made, done)

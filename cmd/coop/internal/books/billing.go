@@ -16,20 +16,21 @@ import (
 func billingCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "billing", Short: "Write invoices and credit notes for clients"}
 	c.AddCommand(
-		cli.ListCmd(t, api.InvoiceDraftsR, printInvoiceDrafts, &cobra.Command{
+		cli.ListCmd(t, api.InvoiceDraftsRoute, printInvoiceDrafts, &cobra.Command{
 			Use: "list", Short: "List the drafts of all clients", Annotations: cli.ListOf("Drafts"),
-		}, func(q *api.InvoiceDraftsQ, in *cli.Inputs) { bindThrough(in, &q.Through) }),
+		}, func(q *api.InvoiceDraftsRequest, in *cli.Inputs) { bindThrough(in, &q.Through) }),
 		issueInvoiceCmd(t),
 		cli.Declare(t, &cobra.Command{Use: "issue-all", Short: "Issue all drafts that are ready"},
-			func(w *wish.IssueInvoices, in *cli.Inputs) {
-				bindThrough(in, &w.Through)
-				in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
-			}, func(ctx context.Context, w wish.IssueInvoices) error { return issueAll(t, ctx, w) }),
-		cli.QueryCmd(t, api.ClientInvoiceR, printClientInvoice, &cobra.Command{
+			func(cmd *wish.IssueInvoices, in *cli.Inputs) {
+				bindThrough(in, &cmd.Through)
+				in.StringVar(&cmd.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+			}, func(ctx context.Context, cmd wish.IssueInvoices) error { return issueAll(t, ctx, cmd) }),
+		cli.QueryCmd(t, api.ClientInvoiceRoute, printClientInvoice, &cobra.Command{
 			Use: "show INVOICE", Short: "Show an invoice as its client gets it, by its number or ID",
 		}, cli.BindID),
 		creditInvoiceCmd(t),
-		cli.ListCmd(t, api.OverdueR, printOverdue, &cobra.Command{Use: "overdue", Short: "List overdue invoices"}, nil),
+		cli.ListCmd(t, api.OverdueRoute, printOverdue, &cobra.Command{Use: "overdue", Short: "List overdue invoices"},
+			nil),
 		billingSetupCmd(t), billingTermsCmd(t), clientPriceCmd(t),
 	)
 	return c
@@ -46,24 +47,24 @@ func issueInvoiceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "issue CLIENT", Short: "Issue one client's invoice, with any changes to its draft",
 		Example: `coop billing issue "Elm School" --through 2027-01 --dry-run
 coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32.00 +19%"`,
-	}, func(w *wish.IssueInvoice, in *cli.Inputs) {
-		in.Required(&w.Client)
-		bindThrough(in, &w.Through)
+	}, func(cmd *wish.IssueInvoice, in *cli.Inputs) {
+		in.Required(&cmd.Client)
+		bindThrough(in, &cmd.Through)
 		in.StringArrayVar(&lines, "line", nil, "add a line, as TEXT=QUANTITY [x PRICE] [+RATE]; repeat for more")
-		in.StringArrayVar(&w.Later, "later", nil, "keep this entry of hours for a later invoice; repeat for more")
-		in.BoolVar(&w.Replace, "replace", false, "bill the draft's work with your lines instead of its own")
-		in.BoolVar(&w.Extra, "extra", false, "bill only your lines, and keep hours and fees for later")
-		in.BoolVar(&w.Waive, "waive", false, "mark the draft's work as not to be billed")
-		in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
-		in.StringVar(&w.Due, "due", "", "the due date (default: after the client's days to pay)")
-		in.StringVar(&w.From, "from", "", "the first day of the period of service")
-		in.StringVar(&w.Until, "until", "", "the last day of the period of service")
-		in.StringVar(&w.Category, "category", "", "the invoice's category in the books")
-		in.StringVar(&w.Note, "note", "", "a note on the invoice")
+		in.StringArrayVar(&cmd.Later, "later", nil, "keep this entry of hours for a later invoice; repeat for more")
+		in.BoolVar(&cmd.Replace, "replace", false, "bill the draft's work with your lines instead of its own")
+		in.BoolVar(&cmd.Extra, "extra", false, "bill only your lines, and keep hours and fees for later")
+		in.BoolVar(&cmd.Waive, "waive", false, "mark the draft's work as not to be billed")
+		in.StringVar(&cmd.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+		in.StringVar(&cmd.Due, "due", "", "the due date (default: after the client's days to pay)")
+		in.StringVar(&cmd.From, "from", "", "the first day of the period of service")
+		in.StringVar(&cmd.Until, "until", "", "the last day of the period of service")
+		in.StringVar(&cmd.Category, "category", "", "the invoice's category in the books")
+		in.StringVar(&cmd.Note, "note", "", "a note on the invoice")
 		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
 		cli.AtMostOne(in.Cmd, "replace", "extra", "waive")
 		cli.AtMostOne(in.Cmd, "line", "waive")
-	}, func(ctx context.Context, w wish.IssueInvoice) error {
+	}, func(ctx context.Context, cmd wish.IssueInvoice) error {
 		for _, typed := range lines {
 			text, rest, err := cli.CutAssignment(typed, "TEXT=QUANTITY")
 			if err != nil {
@@ -71,9 +72,9 @@ coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32
 			}
 			rest, tax, _ := strings.Cut(rest, "+")
 			quantity, price, _ := strings.Cut(strings.Replace(rest, "×", "x", 1), "x")
-			w.Lines = append(w.Lines, wish.InvoiceLine{Text: text, Quantity: quantity, Price: price, Tax: tax})
+			cmd.Lines = append(cmd.Lines, wish.InvoiceLine{Text: text, Quantity: quantity, Price: price, Tax: tax})
 		}
-		return signDraft(t, ctx, api.InvoiceDraftR, w, dryRun)
+		return signDraft(t, ctx, api.InvoiceDraftRoute, cmd, dryRun)
 	})
 }
 
@@ -84,26 +85,26 @@ func creditInvoiceCmd(t *cli.Terminal) *cobra.Command {
 		Long: "AMOUNT includes tax. If hours were wrong, correct only the hours: the next draft has the difference.",
 		Example: `coop billing credit 2027-0004 20 --note "Missed the stairs"
 coop billing credit 2027-0004 --rebill`,
-	}, func(w *wish.CreditInvoice, in *cli.Inputs) {
-		in.Required(&w.Invoice)
-		in.Optional(&w.Amount)
-		in.StringVar(&w.Tax, "tax", "", "the tax rate in percent")
-		in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
-		in.StringVar(&w.Note, "note", "", "a note on the invoice")
-		in.StringVar(&w.Number, "number", "", "start a series for credit notes with this number, such as R-2027-001")
-		in.BoolVar(&w.Rebill, "rebill", false, "return its hours and fees to the draft")
-		in.BoolVar(&w.WriteOff, "write-off", false, "give up what is unpaid, without a document for the client")
+	}, func(cmd *wish.CreditInvoice, in *cli.Inputs) {
+		in.Required(&cmd.Invoice)
+		in.Optional(&cmd.Amount)
+		in.StringVar(&cmd.Tax, "tax", "", "the tax rate in percent")
+		in.StringVar(&cmd.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+		in.StringVar(&cmd.Note, "note", "", "a note on the invoice")
+		in.StringVar(&cmd.Number, "number", "", "start a series for credit notes with this number, such as R-2027-001")
+		in.BoolVar(&cmd.Rebill, "rebill", false, "return its hours and fees to the draft")
+		in.BoolVar(&cmd.WriteOff, "write-off", false, "give up what is unpaid, without a document for the client")
 		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
-	}, func(ctx context.Context, w wish.CreditInvoice) error {
-		return signDraft(t, ctx, api.CreditDraftR, w, dryRun)
+	}, func(ctx context.Context, cmd wish.CreditInvoice) error {
+		return signDraft(t, ctx, api.CreditDraftRoute, cmd, dryRun)
 	})
 }
 
 // signDraft signs w with the warnings of its draft, or only shows that.
-func signDraft[W wish.Wish](
-	t *cli.Terminal, ctx context.Context, preview api.Route[W, api.InvoiceDraft], w W, dryRun bool,
+func signDraft[W wish.Command](
+	t *cli.Terminal, ctx context.Context, preview api.Route[W, api.InvoiceDraft], cmd W, dryRun bool,
 ) error {
-	draft, err := cli.CallRoute(t, ctx, preview, w)
+	draft, err := cli.CallRoute(t, ctx, preview, cmd)
 	if err != nil {
 		return err
 	}
@@ -111,7 +112,7 @@ func signDraft[W wish.Wish](
 		t.Warn(warning)
 	}
 	if dryRun {
-		if err := checkInput(t, ctx, w); err != nil && draft.Problem == nil {
+		if err := checkInput(t, ctx, cmd); err != nil && draft.Problem == nil {
 			return err
 		}
 		t.Warn(draft.Problem)
@@ -123,21 +124,22 @@ func signDraft[W wish.Wish](
 	} else if len(draft.Lines) == 0 {
 		done = t.Tr("work for %s waived", cli.Line(draft.Client.Name))
 	}
-	return t.Sign(ctx, w, done, "coop billing show ID")
+	return t.Sign(ctx, cmd, done, "coop billing show ID")
 }
 
 // checkInput returns the error of w if its input is malformed or too large, and signs nothing.
-func checkInput(t *cli.Terminal, ctx context.Context, w wish.Wish) error {
+func checkInput(t *cli.Terminal, ctx context.Context, cmd wish.Command) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
-		if err := client.Try(ctx, w); err != nil && api.AsError(err).Status == words.Usage {
+		if err := client.Try(ctx, cmd); err != nil && api.AsError(err).Status == words.Usage {
 			return err
 		}
 		return nil
 	})
 }
 
-func issueAll(t *cli.Terminal, ctx context.Context, w wish.IssueInvoices) error {
-	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: w.Through, Day: w.Day})
+func issueAll(t *cli.Terminal, ctx context.Context, cmd wish.IssueInvoices) error {
+	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsRoute,
+		api.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
 	if err != nil {
 		return err
 	}
@@ -148,25 +150,25 @@ func issueAll(t *cli.Terminal, ctx context.Context, w wish.IssueInvoices) error 
 		}
 	}
 	printDraftWarnings(t, drafts)
-	return t.Sign(ctx, w, t.Tr("invoices issued: %d", drafts.Ready), "coop invoice list")
+	return t.Sign(ctx, cmd, t.Tr("invoices issued: %d", drafts.Ready), "coop invoice list")
 }
 
 func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "setup", Short: "Show or change the co-op's details and the next invoice number",
-	}, func(w *wish.SetUpBilling, in *cli.Inputs) {
-		cli.FlagOrNil(in, in.String, &w.Name, "name", "the co-op's legal name")
-		in.OrStdin(cli.FlagOrNil(in, in.String, &w.Address, "address", "the co-op's postal address"))
-		cli.FlagOrNil(in, in.String, &w.TaxNumber, "tax-number", "the co-op's tax ID")
-		cli.FlagOrNil(in, in.String, &w.Footer, "footer", "the text at the bottom of each invoice")
-		cli.FlagOrNil(in, in.String, &w.Exemption, "exemption", "the reason for charging no tax")
-		cli.FlagOrNil(in, in.String, &w.Next, "next", "the number of the next invoice, such as 2027-0042")
-		in.StringVar(&w.Paper, "page-size", "", "the paper size: a4 or letter")
-	}, func(ctx context.Context, w wish.SetUpBilling) error {
-		if w != (wish.SetUpBilling{}) {
-			return t.Sign(ctx, w, t.Tr("saved for future invoices"))
+	}, func(cmd *wish.SetUpBilling, in *cli.Inputs) {
+		cli.FlagOrNil(in, in.String, &cmd.Name, "name", "the co-op's legal name")
+		in.OrStdin(cli.FlagOrNil(in, in.String, &cmd.Address, "address", "the co-op's postal address"))
+		cli.FlagOrNil(in, in.String, &cmd.TaxNumber, "tax-number", "the co-op's tax ID")
+		cli.FlagOrNil(in, in.String, &cmd.Footer, "footer", "the text at the bottom of each invoice")
+		cli.FlagOrNil(in, in.String, &cmd.Exemption, "exemption", "the reason for charging no tax")
+		cli.FlagOrNil(in, in.String, &cmd.Next, "next", "the number of the next invoice, such as 2027-0042")
+		in.StringVar(&cmd.Paper, "page-size", "", "the paper size: a4 or letter")
+	}, func(ctx context.Context, cmd wish.SetUpBilling) error {
+		if cmd != (wish.SetUpBilling{}) {
+			return t.Sign(ctx, cmd, t.Tr("saved for future invoices"))
 		}
-		return cli.CallAndPrint(t, ctx, api.BillingSetupR, api.Nothing{}, func(s api.BillingSetup) {
+		return cli.CallAndPrint(t, ctx, api.BillingSetupRoute, api.Nothing{}, func(s api.BillingSetup) {
 			printInvoiceParty(t, s.InvoiceParty)
 			t.PrintFields(t.Tr("next"), s.Next, t.Tr("tax rate"), strings.Join(s.TaxRates, " "))
 			printTexts(t, s.Exemption, s.Footer)
@@ -177,19 +179,20 @@ func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 func billingTermsCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "terms CLIENT", Short: "Show a client's prices, or change their tax and description of work",
-	}, func(w *wish.SetBillingTerms, in *cli.Inputs) {
-		in.Required(&w.Client)
-		cli.FlagOrNil(in, in.String, &w.Service, "service", "how invoices describe the hours")
-		cli.FlagOrNil(in, in.String, &w.Tax, "tax", "the tax rate in percent")
-		cli.FlagOrNil(in, in.Bool, &w.Inclusive, "inclusive", "the prices include tax")
-		cli.FlagOrNil(in, in.String, &w.Exemption, "exemption", "the reason for charging no tax")
-	}, func(ctx context.Context, w wish.SetBillingTerms) error {
-		if w != (wish.SetBillingTerms{Client: w.Client}) {
-			return t.Sign(ctx, w, t.Tr("saved for future invoices"))
+	}, func(cmd *wish.SetBillingTerms, in *cli.Inputs) {
+		in.Required(&cmd.Client)
+		cli.FlagOrNil(in, in.String, &cmd.Service, "service", "how invoices describe the hours")
+		cli.FlagOrNil(in, in.String, &cmd.Tax, "tax", "the tax rate in percent")
+		cli.FlagOrNil(in, in.Bool, &cmd.Inclusive, "inclusive", "the prices include tax")
+		cli.FlagOrNil(in, in.String, &cmd.Exemption, "exemption", "the reason for charging no tax")
+	}, func(ctx context.Context, cmd wish.SetBillingTerms) error {
+		if cmd != (wish.SetBillingTerms{Client: cmd.Client}) {
+			return t.Sign(ctx, cmd, t.Tr("saved for future invoices"))
 		}
-		return cli.CallAndPrint(t, ctx, api.BillingTermsR, api.IDQ{ID: w.Client}, func(terms api.BillingTerms) {
-			printBillingTerms(t, terms)
-		})
+		return cli.CallAndPrint(t, ctx, api.BillingTermsRoute, api.IDRequest{ID: cmd.Client},
+			func(terms api.BillingTerms) {
+				printBillingTerms(t, terms)
+			})
 	})
 }
 
@@ -198,13 +201,13 @@ func clientPriceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "price CLIENT TEXT [AMOUNT]", Short: "Set a client's fee, further rate or unit price; 0 ends it",
 		Example: `coop billing price Bakery Delivery 6.50
 coop billing price "Elm School" "Daily cleaning" 1200 --per retainer --from 2027-01`,
-	}, func(w *wish.SetClientPrice, in *cli.Inputs) {
-		in.Required(&w.Client, &w.Text)
-		in.Optional(&w.Amount)
-		in.StringVar(&w.Per, "per", "", "each, hour, month, or retainer for a monthly fee that covers the hours")
-		in.StringArrayVar(&w.Who, "who", nil, "a worker whose hours have this rate (repeatable)")
-		in.StringVar(&w.From, "from", "", "its first month, as YYYY-MM (default: this month)")
-		in.StringVar(&w.Tax, "tax", "", "the tax rate in percent")
-		in.BoolVar(&w.Remove, "remove", false, "remove it or, with --from, only that month's change")
+	}, func(cmd *wish.SetClientPrice, in *cli.Inputs) {
+		in.Required(&cmd.Client, &cmd.Text)
+		in.Optional(&cmd.Amount)
+		in.StringVar(&cmd.Per, "per", "", "each, hour, month, or retainer for a monthly fee that covers the hours")
+		in.StringArrayVar(&cmd.Who, "who", nil, "a worker whose hours have this rate (repeatable)")
+		in.StringVar(&cmd.From, "from", "", "its first month, as YYYY-MM (default: this month)")
+		in.StringVar(&cmd.Tax, "tax", "", "the tax rate in percent")
+		in.BoolVar(&cmd.Remove, "remove", false, "remove it or, with --from, only that month's change")
 	}, t.Tr("saved for future invoices"))
 }

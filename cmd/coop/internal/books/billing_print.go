@@ -11,12 +11,12 @@ import (
 	"coop/ui/api"
 )
 
-func printInvoiceDrafts(t *cli.Terminal, out api.InvoiceDraftsA) {
+func printInvoiceDrafts(t *cli.Terminal, out api.InvoiceDraftsResponse) {
 	var rows [][]string
 	for _, d := range out.Drafts {
 		rows = append(rows, []string{
 			t.ID(d.Client.ID.String()), cli.Line(d.Client.Name), d.From, d.Until, t.Number(d.Total), t.Unit(d.Unit),
-			cmp.Or(d.Problem, &api.Said{}).Text,
+			cmp.Or(d.Problem, &api.Localized{}).Text,
 		})
 	}
 	if len(rows) == 0 {
@@ -29,7 +29,7 @@ func printInvoiceDrafts(t *cli.Terminal, out api.InvoiceDraftsA) {
 }
 
 // printDraftWarnings prints each different warning once.
-func printDraftWarnings(t *cli.Terminal, out api.InvoiceDraftsA) {
+func printDraftWarnings(t *cli.Terminal, out api.InvoiceDraftsResponse) {
 	all, shown := slices.Clone(out.Notes), map[string]bool{}
 	for _, d := range out.Drafts {
 		all = append(all, d.Warnings...)
@@ -42,7 +42,7 @@ func printDraftWarnings(t *cli.Terminal, out api.InvoiceDraftsA) {
 	}
 }
 
-func printOverdue(t *cli.Terminal, out api.OverdueA) {
+func printOverdue(t *cli.Terminal, out api.OverdueResponse) {
 	var rows [][]string
 	for _, o := range out.Invoices {
 		rows = append(rows, []string{

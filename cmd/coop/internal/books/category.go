@@ -12,16 +12,16 @@ import (
 func addCategoryCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "category", Short: "Manage the categories that say what money was for"}
 	c.AddCommand(
-		cli.ListCmd(t, api.CategoriesR, printBookCategories, &cobra.Command{
+		cli.ListCmd(t, api.CategoriesRoute, printBookCategories, &cobra.Command{
 			Use: "list", Short: "List the categories",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add NAME --kind KIND", Short: "Add a category", Example: "coop category add Cleaning --kind spending",
-		}, func(w *wish.AddCategory, in *cli.Inputs) {
-			in.Required(&w.Name)
-			in.StringVar(&w.Kind, "kind", "", "income, spending, asset or liability")
+		}, func(cmd *wish.AddCategory, in *cli.Inputs) {
+			in.Required(&cmd.Name)
+			in.StringVar(&cmd.Kind, "kind", "", "income, spending, asset or liability")
 			in.OneOf("kind", "income", "spending", "asset", "liability")
-			in.StringVar(&w.Number, "number", "", "the number that your accountant uses")
+			in.StringVar(&cmd.Number, "number", "", "the number that your accountant uses")
 		}, "category saved"),
 		categoryEditCmd(t),
 	)
@@ -32,15 +32,15 @@ func categoryEditCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "edit CATEGORY", Short: "Rename, number or hide a category",
 		Example: `coop category edit rent --name "Hall rent" --number 4210`,
-	}, func(w *wish.EditCategory, in *cli.Inputs) {
-		in.Required(&w.Category)
-		cli.FlagOrNil(in, in.String, &w.Name, "name", "its new name")
-		cli.FlagOrNil(in, in.String, &w.Number, "number", "the number that your accountant uses")
-		cli.FlagOrNil(in, in.Bool, &w.Hidden, "hidden", "stop offering it in the app; --hidden=false offers it again")
+	}, func(cmd *wish.EditCategory, in *cli.Inputs) {
+		in.Required(&cmd.Category)
+		cli.FlagOrNil(in, in.String, &cmd.Name, "name", "its new name")
+		cli.FlagOrNil(in, in.String, &cmd.Number, "number", "the number that your accountant uses")
+		cli.FlagOrNil(in, in.Bool, &cmd.Hidden, "hidden", "stop offering it in the app; --hidden=false offers it again")
 	}, "category saved")
 }
 
-func printBookCategories(t *cli.Terminal, out api.CategoriesA) {
+func printBookCategories(t *cli.Terminal, out api.CategoriesResponse) {
 	var rows [][]string
 	for _, c := range out.Categories {
 		status := ""

@@ -15,60 +15,60 @@ import (
 func entryCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "entry", Short: "Correct entries, and move amounts between categories"}
 	c.AddCommand(
-		cli.ListCmd(t, api.BookEntriesR, printBookEntries, &cobra.Command{
+		cli.ListCmd(t, api.BookEntriesRoute, printBookEntries, &cobra.Command{
 			Use: "list", Short: "List recent corrections and the entries between categories",
 			Annotations: cli.ListOf("Corrections", "Entries"),
-		}, func(q *api.BookEntriesQ, in *cli.Inputs) {
+		}, func(q *api.BookEntriesRequest, in *cli.Inputs) {
 			in.StringVar(&q.Search, "search", "", "search all entries by description, category or receipt")
 		}),
-		cli.QueryCmd(t, api.BookEntryR, printBookEntry, &cobra.Command{
+		cli.QueryCmd(t, api.BookEntryRoute, printBookEntry, &cobra.Command{
 			Use: "show ID", Short: "Show an entry with its receipts and corrections",
 		}, cli.BindID),
 		entryAddCmd(t), entryCorrectCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "reverse ID",
 			Short: "Cancel a booked entry, a claim's payment or a whole import"},
-			func(w *wish.ReverseBookEntry, in *cli.Inputs) {
-				in.Required(&w.Entry)
-				in.StringVar(&w.Reason, "note", "", "why it is reversed")
+			func(cmd *wish.ReverseBookEntry, in *cli.Inputs) {
+				in.Required(&cmd.Entry)
+				in.StringVar(&cmd.Reason, "note", "", "why it is reversed")
 			}, "correction signed", "a second person confirms it: coop entry confirm ID"),
 		cli.SignCmd(t, &cobra.Command{Use: "confirm ID", Short: "Confirm a correction or an entry between categories"},
-			func(w *wish.ReviewBookEntry, in *cli.Inputs) { in.Required(&w.ID) }, "second signature given"),
+			func(cmd *wish.ReviewBookEntry, in *cli.Inputs) { in.Required(&cmd.ID) }, "second signature given"),
 		cli.SignCmd(t, &cobra.Command{Use: "discard ID",
 			Short: "Discard a correction or an entry that is not booked yet"},
-			func(w *wish.ReviewBookEntry, in *cli.Inputs) { w.Discard = true; in.Required(&w.ID) }, "discarded"),
+			func(cmd *wish.ReviewBookEntry, in *cli.Inputs) { cmd.Discard = true; in.Required(&cmd.ID) }, "discarded"),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID",
 			Short: "Accept a correction that takes money from your balance"},
-			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&w.ID) }, "correction accepted"),
+			func(cmd *wish.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&cmd.ID) }, "correction accepted"),
 		cli.SignCmd(t, &cobra.Command{Use: "dispute ID", SuggestFor: []string{"object"},
 			Short: "Dispute a correction that takes money from your balance"},
-			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { w.Object = true; in.Required(&w.ID) },
+			func(cmd *wish.AnswerEntryCorrection, in *cli.Inputs) { cmd.Object = true; in.Required(&cmd.ID) },
 			"objection signed"),
 	)
 	return c
 }
 
 func entryAddCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.AddBookEntry
+	var cmd wish.AddBookEntry
 	var attached attachmentFlags
 	c := &cobra.Command{
 		Use: "add AMOUNT --from CATEGORY --to CATEGORY", Short: "Record depreciation, a stocktake or an accrual",
 		Args: cli.Args(cobra.ExactArgs(1)), Example: "coop entry add 120 --from equipment --to depreciation",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if w.From == "" || w.To == "" {
+			if cmd.From == "" || cmd.To == "" {
 				return cli.UsageError("give a category for both --from and --to")
 			}
-			w.Amount = a[0]
-			if w.Attached, err = attached.read(t, c, nil); err != nil {
+			cmd.Amount = a[0]
+			if cmd.Attached, err = attached.read(t, c, nil); err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), w, "entry signed", "a second person confirms it: coop entry confirm ID")
+			return t.Sign(c.Context(), cmd, "entry signed", "a second person confirms it: coop entry confirm ID")
 		},
 	}
-	c.Flags().StringVar(&w.From, "from", "", "the category to credit")
-	c.Flags().StringVar(&w.To, "to", "", "the category to debit")
-	c.Flags().StringVar(&w.Unit, "unit", "", "currency (default: that of the bank account)")
-	c.Flags().StringVar(&w.Fund, "fund", "", "the fund that it belongs to (default: the treasury)")
-	bankDayFlag(c, &w.Day)
+	c.Flags().StringVar(&cmd.From, "from", "", "the category to credit")
+	c.Flags().StringVar(&cmd.To, "to", "", "the category to debit")
+	c.Flags().StringVar(&cmd.Unit, "unit", "", "currency (default: that of the bank account)")
+	c.Flags().StringVar(&cmd.Fund, "fund", "", "the fund that it belongs to (default: the treasury)")
+	bankDayFlag(c, &cmd.Day)
 	attached.add(c)
 	return c
 }
@@ -80,15 +80,15 @@ func entryCorrectCmd(t *cli.Terminal) *cobra.Command {
 		Args:    cli.Args(cobra.RangeArgs(1, 2)),
 		Example: "coop entry correct 3f2a Bo\ncoop entry correct 3f2a --category rent",
 		RunE: func(c *cobra.Command, a []string) error {
-			was, err := cli.CallRoute(t, c.Context(), api.BookEntryR, api.IDQ{ID: a[0]})
+			was, err := cli.CallRoute(t, c.Context(), api.BookEntryRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
-			w := wish.CorrectBookEntry{Entry: a[0], Other: strings.Join(a[1:], "")}
-			if w.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
+			cmd := wish.CorrectBookEntry{Entry: a[0], Other: strings.Join(a[1:], "")}
+			if cmd.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), w, "correction signed", "a second person confirms it: coop entry confirm ID")
+			return t.Sign(c.Context(), cmd, "correction signed", "a second person confirms it: coop entry confirm ID")
 		},
 	}
 	purpose.add(c)
@@ -145,7 +145,7 @@ func describeEntryCorrection(t *cli.Terminal, c api.EntryCorrection) string {
 	return strings.TrimSpace(describeSide(t, c.Before, c.Unit) + " → " + after)
 }
 
-func printBookEntries(t *cli.Terminal, out api.BookEntriesA) {
+func printBookEntries(t *cli.Terminal, out api.BookEntriesResponse) {
 	var rows [][]string
 	for _, c := range out.Corrections {
 		rows = append(rows, []string{t.ID(c.ID.String()), t.Date(c.Time), t.Amount(c.Amount, c.Unit),
@@ -162,7 +162,7 @@ func printBookEntries(t *cli.Terminal, out api.BookEntriesA) {
 	t.PrintTable([]string{"ID", "DATE", "AMOUNT", "ACCOUNT", "STATUS", "NOTE"}, rows)
 }
 
-func printBookEntry(t *cli.Terminal, e api.BookEntryA) {
+func printBookEntry(t *cli.Terminal, e api.BookEntryResponse) {
 	account := ""
 	if e.Account != nil {
 		account = t.AccountName(*e.Account)

@@ -19,12 +19,12 @@ func fundCmd(t *cli.Terminal) *cobra.Command {
 		Use: "fund", Aliases: []string{"funds"}, Short: "Set money aside for a purpose",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.FundsR, func(t *cli.Terminal, out api.FundsA) {
+		cli.ListCmd(t, api.FundsRoute, func(t *cli.Terminal, out api.FundsResponse) {
 			printFunds(t, out.Funds...)
 		}, &cobra.Command{
 			Use: "list", Short: "List the treasury and the funds",
 		}, nil),
-		cli.QueryCmd(t, api.FundR, func(t *cli.Terminal, f api.Fund) { printFunds(t, f) }, &cobra.Command{
+		cli.QueryCmd(t, api.FundRoute, func(t *cli.Terminal, f api.Fund) { printFunds(t, f) }, &cobra.Command{
 			Use: "show FUND", Short: "Show a fund's balances",
 		}, cli.BindID),
 		fundProposeCmd(t),
@@ -66,6 +66,6 @@ func fundProposeCmd(t *cli.Terminal) *cobra.Command {
 
 // proposeChange opens a proposal with one effect.
 func proposeChange(t *cli.Terminal, c *cobra.Command, title string, change wish.Change) error {
-	w := wish.OpenProposal{Title: title, Changes: []wish.Change{change}}
-	return t.Sign(c.Context(), w, t.Tr("vote started"), "coop vote ID yes")
+	cmd := wish.OpenProposal{Title: title, Changes: []wish.Change{change}}
+	return t.Sign(c.Context(), cmd, t.Tr("vote started"), "coop vote ID yes")
 }

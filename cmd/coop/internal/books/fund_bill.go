@@ -16,14 +16,14 @@ func billCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		billSendCmd(t),
-		cli.ListCmd(t, api.BillsR, printBills, &cobra.Command{
+		cli.ListCmd(t, api.BillsRoute, printBills, &cobra.Command{
 			Use: "list", Short: "List bills, newest first",
 		}, nil),
-		cli.QueryCmd(t, api.BillR, printBill, &cobra.Command{
+		cli.QueryCmd(t, api.BillRoute, printBill, &cobra.Command{
 			Use: "show ID", Short: "Show who has paid a bill",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel the unanswered requests of your bill"},
-			func(w *wish.CancelBill, in *cli.Inputs) { in.Required(&w.Bill) }, "requests cancelled"),
+			func(cmd *wish.CancelBill, in *cli.Inputs) { in.Required(&cmd.Bill) }, "requests cancelled"),
 	)
 	return c
 }
@@ -56,18 +56,18 @@ func (b *batchFlags) read(t *cli.Terminal, file *wish.BatchFile) (err error) {
 }
 
 // tryBatch prints the preview of a command, unless the command would be refused.
-func tryBatch[W wish.Wish, A any](
-	t *cli.Terminal, c *cobra.Command, preview api.Route[W, A], w W, print func(*cli.Terminal, A),
+func tryBatch[W wish.Command, A any](
+	t *cli.Terminal, c *cobra.Command, preview api.Route[W, A], cmd W, print func(*cli.Terminal, A),
 ) error {
 	client, done, err := t.Connect(c.Context())
 	if err != nil {
 		return err
 	}
 	defer done()
-	if err := client.Try(c.Context(), w); err != nil {
+	if err := client.Try(c.Context(), cmd); err != nil {
 		return err
 	}
-	out, err := api.Ask(c.Context(), client, preview, w)
+	out, err := api.Call(c.Context(), client, preview, cmd)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func tryBatch[W wish.Wish, A any](
 }
 
 func billSendCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.SendBill
+	var cmd wish.SendBill
 	var batch batchFlags
 	c := &cobra.Command{
 		Use: "send [WHO[=AMOUNT]]...", Args: cli.Args(cobra.ArbitraryArgs),
@@ -90,30 +90,30 @@ A file has the columns name, amount and, optionally, note. With a header row the
 coop bill send --everyone --amount "5 euro" --to treasury --note "Summer party"
 coop bill send --file january.csv --unit euro --note "January vegetables" --dry-run`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Lines = nil
+			cmd.Lines = nil
 			for _, typed := range a {
 				who, amount, _ := cli.CutLastEquals(typed)
-				w.Lines = append(w.Lines, wish.BillLine{Who: who, Amount: amount})
+				cmd.Lines = append(cmd.Lines, wish.BillLine{Who: who, Amount: amount})
 			}
-			if err := batch.read(t, &w.BatchFile); err != nil {
+			if err := batch.read(t, &cmd.BatchFile); err != nil {
 				return err
 			}
 			if batch.dryRun {
-				return tryBatch(t, c, api.BillPreviewR, w, printBill)
+				return tryBatch(t, c, api.BillPreviewRoute, cmd, printBill)
 			}
-			return t.Sign(c.Context(), w, t.Tr("bill sent"), "coop bill show ID")
+			return t.Sign(c.Context(), cmd, t.Tr("bill sent"), "coop bill show ID")
 		},
 	}
-	batch.add(t, c, &w.BatchFile, &w.Note, &w.Unit, &w.For)
-	c.Flags().StringVar(&w.Amount, "amount", "", "the amount for everyone who has none of their own")
-	c.Flags().BoolVar(&w.Everyone, "everyone", false, "include every member")
-	c.Flags().StringVar(&w.To, "to", "", `for treasurers: collect for "treasury" or a fund`)
-	c.Flags().StringVar(&w.Day, "day", "", "the day on which the payments count, as YYYY-MM-DD (default: when paid)")
-	c.Flags().StringVar(&w.Category, "category", "", "with --to: the category of the income")
+	batch.add(t, c, &cmd.BatchFile, &cmd.Note, &cmd.Unit, &cmd.For)
+	c.Flags().StringVar(&cmd.Amount, "amount", "", "the amount for everyone who has none of their own")
+	c.Flags().BoolVar(&cmd.Everyone, "everyone", false, "include every member")
+	c.Flags().StringVar(&cmd.To, "to", "", `for treasurers: collect for "treasury" or a fund`)
+	c.Flags().StringVar(&cmd.Day, "day", "", "the day on which the payments count, as YYYY-MM-DD (default: when paid)")
+	c.Flags().StringVar(&cmd.Category, "category", "", "with --to: the category of the income")
 	return c
 }
 
-func printBills(t *cli.Terminal, out api.BillsA) {
+func printBills(t *cli.Terminal, out api.BillsResponse) {
 	if len(out.Bills) == 0 {
 		t.Note("No bills.")
 		return

@@ -19,19 +19,19 @@ func expenseCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		expenseClaimCmd(t), expenseListCmd(t),
-		cli.QueryCmd(t, api.ExpenseR, printExpenseClaim, &cobra.Command{
+		cli.QueryCmd(t, api.ExpenseRoute, printExpenseClaim, &cobra.Command{
 			Use: "show ID", Short: "Show a claim and its approvals",
 		}, cli.BindID),
 		expenseApproveCmd(t), expenseRefuseCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "withdraw ID", Aliases: []string{"cancel"}, Short: "Withdraw your claim"},
-			func(w *wish.CancelExpense, in *cli.Inputs) { in.Required(&w.Expense) }, "claim withdrawn"),
+			func(cmd *wish.CancelExpense, in *cli.Inputs) { in.Required(&cmd.Expense) }, "claim withdrawn"),
 		expenseReceiptCmd(t),
 	)
 	return c
 }
 
 func expenseClaimCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ClaimExpense
+	var cmd wish.ClaimExpense
 	var files []string
 	var attached attachmentFlags
 	c := &cobra.Command{
@@ -39,28 +39,28 @@ func expenseClaimCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop expense claim "12.50 euro" --note "Bin bags" --receipt receipt.jpg
 coop expense claim 30 --note Seeds --fund Garden`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Categories = append(w.Categories, includedTax(c)...)
+			cmd.Categories = append(cmd.Categories, includedTax(c)...)
 			receipts, err := shared.AddPhotos(t, c.Context(), nil, files)
 			if err != nil {
 				return err
 			}
-			if w.Attached, err = attached.read(t, c, nil); err != nil {
+			if cmd.Attached, err = attached.read(t, c, nil); err != nil {
 				return err
 			}
-			w.Amount, w.Receipts = strings.Join(a, " "), *receipts
-			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+			cmd.Amount, cmd.Receipts = strings.Join(a, " "), *receipts
+			return t.SignAndDescribe(c.Context(), cmd, func(m api.CommandResult) string {
 				return claimOutcome(t, c, m.ID.String(), t.Tr("claim submitted"))
 			}, "coop expense show ID")
 		},
 	}
 	fs := c.Flags()
-	fs.StringVar(&w.Note, "note", "", "what the money was spent on (required)")
-	fs.StringVar(&w.Unit, "unit", "", "the currency, if the amount names none")
-	fs.StringVar(&w.Fund, "fund", "", "the fund that pays (default: the treasury)")
-	fs.StringVar(&w.Payee, "payee", "", "the person or supplier to pay (default: you)")
+	fs.StringVar(&cmd.Note, "note", "", "what the money was spent on (required)")
+	fs.StringVar(&cmd.Unit, "unit", "", "the currency, if the amount names none")
+	fs.StringVar(&cmd.Fund, "fund", "", "the fund that pays (default: the treasury)")
+	fs.StringVar(&cmd.Payee, "payee", "", "the person or supplier to pay (default: you)")
 	fs.StringArrayVar(&files, "receipt", nil, "a photo of a receipt, which every member can see; repeat for more")
-	fs.StringVar(&w.Day, "day", "", "the date on the receipt, as YYYY-MM-DD")
-	fs.StringArrayVar(&w.Categories, "category", nil, "the expense's category; repeat as NAME=AMOUNT to split it")
+	fs.StringVar(&cmd.Day, "day", "", "the date on the receipt, as YYYY-MM-DD")
+	fs.StringArrayVar(&cmd.Categories, "category", nil, "the expense's category; repeat as NAME=AMOUNT to split it")
 	bindIncludedTax(c)
 	attached.add(c)
 	return c
@@ -68,7 +68,7 @@ coop expense claim 30 --note Seeds --fund Garden`,
 
 // claimOutcome returns done, followed by the amount of a claim and what has become of it.
 func claimOutcome(t *cli.Terminal, c *cobra.Command, id, done string) string {
-	e, err := cli.CallRoute(t, c.Context(), api.ExpenseR, api.IDQ{ID: id})
+	e, err := cli.CallRoute(t, c.Context(), api.ExpenseRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return done
 	}
@@ -93,9 +93,9 @@ func claimProgress(t *cli.Terminal, e api.ExpenseClaim) string {
 }
 
 func expenseListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ExpensesR, printExpenseClaims, &cobra.Command{
+	return cli.ListCmd(t, api.ExpensesRoute, printExpenseClaims, &cobra.Command{
 		Use: "list [WHO]", Short: "List expense claims, newest first",
-	}, func(q *api.ExpensesQ, in *cli.Inputs) {
+	}, func(q *api.ExpensesRequest, in *cli.Inputs) {
 		in.Optional(&q.Who)
 		in.StringVar(&q.Status, "status", "", "filter by status: open, paid or cancelled")
 		in.StringVar(&q.Fund, "fund", "", "filter by fund")
@@ -103,7 +103,7 @@ func expenseListCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printExpenseClaims(t *cli.Terminal, out api.ExpensesA) {
+func printExpenseClaims(t *cli.Terminal, out api.ExpensesResponse) {
 	if len(out.Expenses) == 0 {
 		t.Note("No expense claims.")
 		return
@@ -112,7 +112,7 @@ func printExpenseClaims(t *cli.Terminal, out api.ExpensesA) {
 	for _, e := range out.Expenses {
 		rows = append(rows, []string{
 			t.ID(e.ID.String()), t.When(e.Time), e.By.Name, t.Number(e.Amount), t.Unit(e.Unit), t.AccountName(e.Fund),
-			e.Status, cli.Line(e.Note), cli.Line(t.WithPending(claimProgress(t, e), e.Minuted)),
+			e.Status, cli.Line(e.Note), cli.Line(t.WithPending(claimProgress(t, e), e.Committed)),
 		})
 	}
 	t.PrintTable([]string{"ID", "WHEN", "NAME", "AMOUNT", "CURRENCY", "FUND", cli.PipeOnly, "NOTE", "STATUS"}, rows)
@@ -123,7 +123,7 @@ func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
 	t.PrintFields(
 		t.Tr("amount"), t.Sum(e.Amount, e.Unit), t.Tr("claimed by"), e.By.Name, t.Tr("recipient"), e.Payee.Name,
 		t.Tr("fund"), t.AccountName(e.Fund), t.Tr("date"), t.When(e.Time),
-		t.Tr("status"), t.WithPending(claimProgress(t, e), e.Minuted),
+		t.Tr("status"), t.WithPending(claimProgress(t, e), e.Committed),
 		t.Tr("receipts"), shared.DescribePhotos(t, api.Listing{Photos: e.Receipts}),
 		t.Tr("spent on"), e.Day, t.Tr("description"), e.Attached.Text(),
 		t.Tr("attachments"), shared.DescribeAttachment(t, e.Attached),
@@ -151,18 +151,18 @@ func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
 }
 
 func expenseApproveCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ApproveExpense
+	var cmd wish.ApproveExpense
 	c := &cobra.Command{
 		Use: "approve ID", Args: cli.Args(cobra.ExactArgs(1)),
 		Short: "Approve someone else's claim; the last approval pays it",
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Expense = a[0]
-			return t.SignAndDescribe(c.Context(), w, func(api.Made) string {
-				return claimOutcome(t, c, w.Expense, t.Tr("claim approved"))
+			cmd.Expense = a[0]
+			return t.SignAndDescribe(c.Context(), cmd, func(api.CommandResult) string {
+				return claimOutcome(t, c, cmd.Expense, t.Tr("claim approved"))
 			})
 		},
 	}
-	c.Flags().StringVar(&w.Note, "note", "", "a note for the claimant")
+	c.Flags().StringVar(&cmd.Note, "note", "", "a note for the claimant")
 	return c
 }
 
@@ -170,9 +170,9 @@ func expenseRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", SuggestFor: []string{"reject", "refuse"},
 		Short: "Decline a claim; you can still approve it later",
-	}, func(w *wish.RefuseExpense, in *cli.Inputs) {
-		in.Required(&w.Expense)
-		in.StringVar(&w.Note, "note", "", "a note for the claimant")
+	}, func(cmd *wish.RefuseExpense, in *cli.Inputs) {
+		in.Required(&cmd.Expense)
+		in.StringVar(&cmd.Note, "note", "", "a note for the claimant")
 	}, "claim refused")
 }
 
@@ -181,7 +181,7 @@ func expenseReceiptCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "receipt ID FILE", Args: cli.Args(cobra.ExactArgs(2)), Short: "Save a claim's receipt as a JPEG file",
 		RunE: func(c *cobra.Command, a []string) error {
-			e, err := cli.CallRoute(t, c.Context(), api.ExpenseR, api.IDQ{ID: a[0]})
+			e, err := cli.CallRoute(t, c.Context(), api.ExpenseRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

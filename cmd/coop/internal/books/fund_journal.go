@@ -18,19 +18,20 @@ func journalEntryCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		journalProposeCmd(t),
-		cli.ListCmd(t, api.JournalEntriesR, printJournalEntries, &cobra.Command{
+		cli.ListCmd(t, api.JournalEntriesRoute, printJournalEntries, &cobra.Command{
 			Use: "list", Short: "List combined payments, newest first",
 		}, nil),
-		cli.QueryCmd(t, api.JournalEntryR, printJournalEntry, &cobra.Command{
+		cli.QueryCmd(t, api.JournalEntryRoute, printJournalEntry, &cobra.Command{
 			Use: "show ID", Short: "Show a combined payment and who has accepted it",
 		}, cli.BindID),
 		&cobra.Command{
 			Use: "accept ID", Args: cli.Args(cobra.ExactArgs(1)),
 			Short: "Accept a combined payment; the last acceptance pays it",
 			RunE: func(c *cobra.Command, a []string) error {
-				return t.SignAndDescribe(c.Context(), wish.AcceptJournal{Journal: a[0]}, func(api.Made) string {
-					return journalOutcome(t, c, a[0], t.Tr("combined payment accepted"))
-				})
+				return t.SignAndDescribe(c.Context(), wish.AcceptJournal{Journal: a[0]},
+					func(api.CommandResult) string {
+						return journalOutcome(t, c, a[0], t.Tr("combined payment accepted"))
+					})
 			},
 		},
 		journalDeclineCmd(t),
@@ -39,7 +40,7 @@ func journalEntryCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func journalProposeCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ProposeJournal
+	var cmd wish.ProposeJournal
 	var batch batchFlags
 	c := &cobra.Command{
 		Use: "propose [FROM TO AMOUNT]...", Args: cli.Args(cobra.ArbitraryArgs),
@@ -53,37 +54,37 @@ coop journal propose --file trip.csv --unit euro --note "Trip costs" --dry-run`,
 			if len(a)%3 != 0 {
 				return cli.UsageError("each payment needs three arguments: FROM TO AMOUNT")
 			}
-			w.Legs = nil
+			cmd.Legs = nil
 			for leg := range slices.Chunk(a, 3) {
-				w.Legs = append(w.Legs, wish.JournalLeg{From: leg[0], To: leg[1], Amount: leg[2]})
+				cmd.Legs = append(cmd.Legs, wish.JournalLeg{From: leg[0], To: leg[1], Amount: leg[2]})
 			}
-			if err := batch.read(t, &w.BatchFile); err != nil {
+			if err := batch.read(t, &cmd.BatchFile); err != nil {
 				return err
 			}
 			if batch.dryRun {
-				return tryBatch(t, c, api.JournalPreviewR, w, printJournalEntry)
+				return tryBatch(t, c, api.JournalPreviewRoute, cmd, printJournalEntry)
 			}
-			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+			return t.SignAndDescribe(c.Context(), cmd, func(m api.CommandResult) string {
 				return journalOutcome(t, c, m.ID.String(), t.Tr("combined payment proposed"))
 			}, "coop journal show ID")
 		},
 	}
-	batch.add(t, c, &w.BatchFile, &w.Note, &w.Unit, &w.For)
+	batch.add(t, c, &cmd.BatchFile, &cmd.Note, &cmd.Unit, &cmd.For)
 	return c
 }
 
 func journalDeclineCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", Aliases: []string{"cancel"}, Short: "Decline a combined payment, or withdraw your own",
-	}, func(w *wish.DeclineJournal, in *cli.Inputs) {
-		in.Required(&w.Journal)
-		in.StringVar(&w.Note, "note", "", "your reason")
+	}, func(cmd *wish.DeclineJournal, in *cli.Inputs) {
+		in.Required(&cmd.Journal)
+		in.StringVar(&cmd.Note, "note", "", "your reason")
 	}, "combined payment ended, and nothing was paid")
 }
 
 // journalOutcome returns done, followed by what has become of an entry.
 func journalOutcome(t *cli.Terminal, c *cobra.Command, id, done string) string {
-	j, err := cli.CallRoute(t, c.Context(), api.JournalEntryR, api.IDQ{ID: id})
+	j, err := cli.CallRoute(t, c.Context(), api.JournalEntryRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return done
 	}
@@ -109,7 +110,7 @@ func journalProgress(t *cli.Terminal, j api.JournalEntry) string {
 	return t.Tr("ready to be paid")
 }
 
-func printJournalEntries(t *cli.Terminal, out api.JournalEntriesA) {
+func printJournalEntries(t *cli.Terminal, out api.JournalEntriesResponse) {
 	if len(out.Entries) == 0 {
 		t.Note("No combined payments.")
 		return
@@ -118,7 +119,7 @@ func printJournalEntries(t *cli.Terminal, out api.JournalEntriesA) {
 	for _, j := range out.Entries {
 		rows = append(rows, []string{
 			t.ID(j.ID.String()), t.When(j.Time), j.By.Name, j.Status, cli.Line(j.Note),
-			t.WithPending(journalProgress(t, j), j.Minuted),
+			t.WithPending(journalProgress(t, j), j.Committed),
 		})
 	}
 	t.PrintTable([]string{"ID", "WHEN", "NAME", cli.PipeOnly, "NOTE", "STATUS"}, rows)
@@ -127,7 +128,7 @@ func printJournalEntries(t *cli.Terminal, out api.JournalEntriesA) {
 func printJournalEntry(t *cli.Terminal, j api.JournalEntry) {
 	t.PrintTableWarnings(j.Warnings)
 	fmt.Fprintln(t.Out, cli.Line(j.Note))
-	t.PrintFields(t.Tr("status"), t.WithPending(journalProgress(t, j), j.Minuted), t.Tr("note"), j.Answer)
+	t.PrintFields(t.Tr("status"), t.WithPending(journalProgress(t, j), j.Committed), t.Tr("note"), j.Answer)
 	var rows [][]string
 	for _, l := range j.Legs {
 		rows = append(rows, []string{

@@ -17,10 +17,10 @@ func budgetRoundCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		roundOpenCmd(t),
-		cli.ListCmd(t, api.RoundsR, printBudgetRounds, &cobra.Command{
+		cli.ListCmd(t, api.RoundsRoute, printBudgetRounds, &cobra.Command{
 			Use: "list", Short: "List budget rounds, newest first",
 		}, nil),
-		cli.QueryCmd(t, api.RoundR, printBudgetRound, &cobra.Command{
+		cli.QueryCmd(t, api.RoundRoute, printBudgetRound, &cobra.Command{
 			Use: "show ROUND", Short: "Show a round's projects and pledges",
 		}, cli.BindID),
 		roundProposeCmd(t), roundPledgeCmd(t), roundCloseCmd(t),
@@ -28,7 +28,7 @@ func budgetRoundCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printBudgetRounds(t *cli.Terminal, out api.RoundsA) {
+func printBudgetRounds(t *cli.Terminal, out api.RoundsResponse) {
 	if len(out.Rounds) == 0 {
 		t.Note("No budget rounds.")
 		return
@@ -47,7 +47,7 @@ func printBudgetRound(t *cli.Terminal, r api.BudgetRound) {
 	fmt.Fprintln(t.Out, cli.Line(r.Title))
 	t.PrintFields(
 		t.Tr("amount"), t.Sum(r.Amount, r.Unit), t.Tr("fund"), t.AccountName(r.Fund),
-		t.Tr("status"), t.WithPending(t.Cell(r.Status), r.Minuted),
+		t.Tr("status"), t.WithPending(t.Cell(r.Status), r.Committed),
 	)
 	switch {
 	case r.Status != "open":
@@ -94,9 +94,9 @@ func roundOpenCmd(t *cli.Terminal) *cobra.Command {
 func roundProposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose ROUND TITLE AMOUNT", Short: "Add a project and what it needs",
-	}, func(w *wish.ProposeProject, in *cli.Inputs) {
-		in.Required(&w.Round, &w.Title, &w.Target)
-		in.StringVar(&w.Note, "note", "", "a short description")
+	}, func(cmd *wish.ProposeProject, in *cli.Inputs) {
+		in.Required(&cmd.Round, &cmd.Title, &cmd.Target)
+		in.StringVar(&cmd.Note, "note", "", "a short description")
 	}, "project added")
 }
 
@@ -106,15 +106,15 @@ func roundPledgeCmd(t *cli.Terminal) *cobra.Command {
 		Short:   "Divide your part among projects, replacing all your earlier pledges",
 		Example: `coop round pledge "Spring budget" "Rain barrel=60" Bench=40`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w := wish.PledgeInRound{Round: a[0]}
+			cmd := wish.PledgeInRound{Round: a[0]}
 			for _, typed := range a[1:] {
 				project, amount, ok := cli.CutLastEquals(typed)
 				if !ok {
 					return cli.UsageError("%q needs an amount, as in Bench=40", typed)
 				}
-				w.Pledges = append(w.Pledges, wish.ProjectPledge{Project: project, Amount: amount})
+				cmd.Pledges = append(cmd.Pledges, wish.ProjectPledge{Project: project, Amount: amount})
 			}
-			return t.Sign(c.Context(), w, t.Tr("pledges saved"))
+			return t.Sign(c.Context(), cmd, t.Tr("pledges saved"))
 		},
 	}
 }
@@ -122,8 +122,8 @@ func roundPledgeCmd(t *cli.Terminal) *cobra.Command {
 func roundCloseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "close ROUND", Short: "End a round as a teller; it closes once most tellers have done so",
-	}, func(w *wish.CloseRound, in *cli.Inputs) {
-		in.Required(&w.Round)
-		in.BoolVar(&w.Early, "early", false, "end it before its last day is over")
+	}, func(cmd *wish.CloseRound, in *cli.Inputs) {
+		in.Required(&cmd.Round)
+		in.BoolVar(&cmd.Early, "early", false, "end it before its last day is over")
 	}, "your computer has ended the round")
 }

@@ -28,22 +28,22 @@ func addOrderInvoiceCommands(t *cli.Terminal, root *cobra.Command) {
 // commonInvoiceCmds returns the commands that are the same for invoices with and without an order.
 func commonInvoiceCmds(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.ListCmd(t, api.InvoicesR, printInvoices, &cobra.Command{
+		cli.ListCmd(t, api.InvoicesRoute, printInvoices, &cobra.Command{
 			Use: "list [SUPPLIER]", Short: "List invoices and credit notes, newest first",
-		}, func(q *api.InvoicesQ, in *cli.Inputs) {
+		}, func(q *api.InvoicesRequest, in *cli.Inputs) {
 			in.Optional(&q.Supplier)
 			in.StringVar(&q.Order, "order", "", "list only the invoices of this order")
 			in.StringVar(&q.Search, "search", "", "words in the number, total, note, supplier or order")
 		}),
-		cli.QueryCmd(t, api.InvoiceR, printInvoice, &cobra.Command{
+		cli.QueryCmd(t, api.InvoiceRoute, printInvoice, &cobra.Command{
 			Use: "show ID", Short: "Show an invoice and its history",
 		}, cli.BindID),
 		cli.Declare(t, &cobra.Command{Use: "withdraw ID", Short: "Withdraw an invoice, and take back what it booked"},
-			func(w *wish.WithdrawInvoice, in *cli.Inputs) {
-				in.Required(&w.Invoice)
-				in.StringVar(&w.Note, "note", "", "why it is withdrawn")
-			}, func(ctx context.Context, w wish.WithdrawInvoice) error {
-				return signInvoice(t, ctx, w, w.Invoice, t.Tr("invoice withdrawn"))
+			func(cmd *wish.WithdrawInvoice, in *cli.Inputs) {
+				in.Required(&cmd.Invoice)
+				in.StringVar(&cmd.Note, "note", "", "why it is withdrawn")
+			}, func(ctx context.Context, cmd wish.WithdrawInvoice) error {
+				return signInvoice(t, ctx, cmd, cmd.Invoice, t.Tr("invoice withdrawn"))
 			}),
 	}
 }
@@ -63,15 +63,16 @@ coop order invoice 3f2a 120 --order 9c41
 coop order invoice 3f2a 6 --credit --returned 6`,
 		RunE: func(c *cobra.Command, a []string) error {
 			if len(a) == 2 {
-				f.wish.Total, f.orders = &a[1], slices.Insert(f.orders, 0, a[0])
+				f.cmd.Total, f.orders = &a[1], slices.Insert(f.orders, 0, a[0])
 				return f.enter(t, c, nil, t.Tr("invoice entered"))
 			}
 			if slices.ContainsFunc(f.names, c.Flags().Changed) {
 				return cli.UsageError("give the invoice's total after the order's ID")
 			}
-			return cli.CallAndPrint(t, c.Context(), api.InvoiceSummaryR, api.IDQ{ID: a[0]}, func(s api.InvoiceSummary) {
-				printInvoiceSummary(t, s)
-			})
+			return cli.CallAndPrint(t, c.Context(), api.InvoiceSummaryRoute, api.IDRequest{ID: a[0]},
+				func(s api.InvoiceSummary) {
+					printInvoiceSummary(t, s)
+				})
 		},
 	}
 	f.bind(c)
@@ -87,11 +88,11 @@ func invoiceCorrectCmd(t *cli.Terminal) *cobra.Command {
 		Example: "coop order invoices correct 7be0 50.00",
 		RunE: func(c *cobra.Command, a []string) error {
 			if len(a) == 2 {
-				f.wish.Total = &a[1]
+				f.cmd.Total = &a[1]
 			} else if !removePhotos && !slices.ContainsFunc(f.names, c.Flags().Changed) {
 				return cli.UsageError("give the correct total, or a flag for what to change")
 			}
-			old, err := cli.CallRoute(t, c.Context(), api.InvoiceR, api.IDQ{ID: a[0]})
+			old, err := cli.CallRoute(t, c.Context(), api.InvoiceRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
@@ -99,7 +100,7 @@ func invoiceCorrectCmd(t *cli.Terminal) *cobra.Command {
 			for i := 0; i < len(old.Photos) && !removePhotos; i++ {
 				photos = append(photos, old.Photos[i].Name)
 			}
-			f.wish.Corrects, f.was = a[0], old.Attached
+			f.cmd.Corrects, f.was = a[0], old.Attached
 			return f.enter(t, c, photos, t.Tr("invoice corrected"))
 		},
 	}
@@ -110,7 +111,7 @@ func invoiceCorrectCmd(t *cli.Terminal) *cobra.Command {
 
 // invoiceFlags holds the flags that entering and correcting an invoice share.
 type invoiceFlags struct {
-	wish           wish.EnterInvoice
+	cmd            wish.EnterInvoice
 	orders, photos []string
 	attached       attachmentFlags
 	was            *api.Attached // the attachments of the invoice that is being corrected
@@ -128,13 +129,13 @@ func (f *invoiceFlags) bind(c *cobra.Command) {
 	fs.String("returned", "", "crates and other deposits that are credited")
 	fs.String("shelf", "", "goods for the shelf in the total")
 	fs.String("note", "", "a note on the invoice")
-	fs.StringVar(&f.wish.DeliverySharing, "share-delivery", "",
+	fs.StringVar(&f.cmd.DeliverySharing, "share-delivery", "",
 		"how baskets share the delivery charge: value (default), equally, or fund for not at all")
-	fs.StringVar(&f.wish.DiscountSharing, "share-discount", "", "like --share-delivery, for the discount")
+	fs.StringVar(&f.cmd.DiscountSharing, "share-discount", "", "like --share-delivery, for the discount")
 	fs.StringArrayVar(&f.orders, "order", nil, "an order that it covers, as ID or ID=GOODS; repeat for more")
 	fs.StringArrayVar(&f.photos, "photo", nil, "a photo of the invoice, which every member can see; repeat for more")
-	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
-	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of an invoice that the order already has")
+	fs.BoolVar(&f.cmd.Credit, "credit", false, "it is a credit note, so the total is negative")
+	fs.BoolVar(&f.cmd.Additional, "additional", false, "it comes on top of an invoice that the order already has")
 	fs.BoolVar(&f.dryRun, "dry-run", false, "show what it would do, and save nothing")
 	bindIncludedTax(c)
 	f.attached.add(c)
@@ -144,40 +145,42 @@ func (f *invoiceFlags) bind(c *cobra.Command) {
 // enter signs the invoice with the photos that it has and those of the flags. It then shows the result.
 func (f *invoiceFlags) enter(t *cli.Terminal, c *cobra.Command, photos []string, done string) (err error) {
 	given := func(name string) *string { return cli.IfGiven(c, name, new(c.Flags().Lookup(name).Value.String())) }
-	w := f.wish
-	w.Number, w.Day, w.Note, w.Shelf = given("number"), given("day"), given("note"), given("shelf")
-	w.Delivery, w.Discount = given("delivery"), given("discount")
-	w.Deposits, w.Returned, w.Tax = given("deposits"), given("returned"), invoiceTax(c)
+	cmd := f.cmd
+	cmd.Number, cmd.Day, cmd.Note, cmd.Shelf = given("number"), given("day"), given("note"), given("shelf")
+	cmd.Delivery, cmd.Discount = given("delivery"), given("discount")
+	cmd.Deposits, cmd.Returned, cmd.Tax = given("deposits"), given("returned"), invoiceTax(c)
 	for _, typed := range f.orders {
 		id, goods, _ := strings.Cut(typed, "=")
-		w.Orders = append(w.Orders, wish.InvoicedOrder{Order: id, Goods: goods})
+		cmd.Orders = append(cmd.Orders, wish.InvoicedOrder{Order: id, Goods: goods})
 	}
-	if w.Photos, err = shared.AddPhotos(t, c.Context(), photos, f.photos); err != nil {
+	if cmd.Photos, err = shared.AddPhotos(t, c.Context(), photos, f.photos); err != nil {
 		return err
 	}
-	if w.Attached, err = f.attached.read(t, c, f.was); err != nil {
+	if cmd.Attached, err = f.attached.read(t, c, f.was); err != nil {
 		return err
 	}
 	if f.dryRun {
-		return cli.CallAndPrint(t, c.Context(), api.InvoicePreviewR, w, func(in api.InvoiceA) { printInvoice(t, in) })
+		return cli.CallAndPrint(t, c.Context(), api.InvoicePreviewRoute, cmd, func(in api.InvoiceResponse) {
+			printInvoice(t, in)
+		})
 	}
-	return signInvoice(t, c.Context(), w, w.Corrects, done)
+	return signInvoice(t, c.Context(), cmd, cmd.Corrects, done)
 }
 
 // signInvoice signs a command about the invoice id, which is empty for a new one, and says what is owed afterwards.
-func signInvoice(t *cli.Terminal, ctx context.Context, w wish.Wish, id, done string) error {
+func signInvoice(t *cli.Terminal, ctx context.Context, cmd wish.Command, id, done string) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
-		made, err := client.Do(ctx, w)
+		made, err := client.Do(ctx, cmd)
 		if err != nil {
 			return err
 		}
 		// The invoice is saved even if this fails, and then only the summaries are missing.
-		in, _ := api.Ask(ctx, client, api.InvoiceR, api.IDQ{ID: cmp.Or(id, made.ID.String())})
+		in, _ := api.Call(ctx, client, api.InvoiceRoute, api.IDRequest{ID: cmp.Or(id, made.ID.String())})
 		if in.Approval != "" {
 			done = describeApproval(t, in.Status, in.Approval)
 		}
 		err = t.PrintSigned(made, done)
-		if _, unnamed := w.(wish.BookInvoice); unnamed && id == "" && len(in.Orders) > 0 {
+		if _, unnamed := cmd.(wish.BookInvoice); unnamed && id == "" && len(in.Orders) > 0 {
 			t.Note("it is for these orders:")
 		}
 		printInvoiceBalance(t, in)
@@ -199,7 +202,7 @@ func invoicePhotoCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "photo ID FILE", Args: cli.Args(cobra.ExactArgs(2)), Short: "Save a photo of an invoice as a JPEG file",
 		RunE: func(c *cobra.Command, a []string) error {
-			in, err := cli.CallRoute(t, c.Context(), api.InvoiceR, api.IDQ{ID: a[0]})
+			in, err := cli.CallRoute(t, c.Context(), api.InvoiceRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

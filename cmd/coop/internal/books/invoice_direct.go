@@ -38,9 +38,9 @@ func newInvoiceCmd(t *cli.Terminal, issued bool, c *cobra.Command) *cobra.Comman
 	f.bind(c)
 	c.Args = cli.Args(cobra.ExactArgs(2))
 	c.RunE = func(c *cobra.Command, a []string) error {
-		f.wish.Issued = issued
-		f.wish.Party = a[0]
-		f.wish.Total = a[1]
+		f.cmd.Issued = issued
+		f.cmd.Party = a[0]
+		f.cmd.Total = a[1]
 		return f.book(t, c, nil, t.Tr("invoice entered"))
 	}
 	return c
@@ -51,11 +51,11 @@ func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "correct ID [TOTAL]", Args: cli.Args(cobra.RangeArgs(1, 2)), Short: "Correct an invoice",
 		RunE: func(c *cobra.Command, a []string) error {
-			f.wish.Corrects = a[0]
+			f.cmd.Corrects = a[0]
 			if len(a) == 2 {
-				f.wish.Total = a[1]
+				f.cmd.Total = a[1]
 			}
-			old, err := cli.CallRoute(t, c.Context(), api.InvoiceR, api.IDQ{ID: a[0]})
+			old, err := cli.CallRoute(t, c.Context(), api.InvoiceRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
@@ -63,13 +63,13 @@ func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
 		},
 	}
 	f.bind(c)
-	c.Flags().StringVar(&f.wish.Party, "party", "", "the correct supplier or customer")
+	c.Flags().StringVar(&f.cmd.Party, "party", "", "the correct supplier or customer")
 	return c
 }
 
 // directInvoiceFlags holds the flags of the commands that enter or correct an invoice without an order.
 type directInvoiceFlags struct {
-	wish                      wish.BookInvoice
+	cmd                       wish.BookInvoice
 	number, category, reduces string
 	attached                  attachmentFlags
 }
@@ -77,13 +77,13 @@ type directInvoiceFlags struct {
 func (f *directInvoiceFlags) bind(c *cobra.Command) {
 	fs := c.Flags()
 	fs.StringVar(&f.number, "number", "", "the number on the invoice")
-	fs.StringVar(&f.wish.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+	fs.StringVar(&f.cmd.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
 	fs.StringVar(&f.category, "category", "", "the invoice's category in the books")
-	fs.StringVar(&f.wish.Fund, "fund", "", "the fund that it belongs to (default: the treasury)")
-	fs.StringVar(&f.wish.Unit, "unit", "", "the currency of a new account")
-	fs.BoolVar(&f.wish.New, "new", false, "open an account for a new supplier or customer")
-	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
-	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of a similar invoice or of orders")
+	fs.StringVar(&f.cmd.Fund, "fund", "", "the fund that it belongs to (default: the treasury)")
+	fs.StringVar(&f.cmd.Unit, "unit", "", "the currency of a new account")
+	fs.BoolVar(&f.cmd.New, "new", false, "open an account for a new supplier or customer")
+	fs.BoolVar(&f.cmd.Credit, "credit", false, "it is a credit note, so the total is negative")
+	fs.BoolVar(&f.cmd.Additional, "additional", false, "it comes on top of a similar invoice or of orders")
 	fs.StringVar(&f.reduces, "reduces", "", "the number of the invoice that a credit note is for")
 	bindIncludedTax(c)
 	f.attached.add(c)
@@ -91,11 +91,11 @@ func (f *directInvoiceFlags) bind(c *cobra.Command) {
 
 // book signs the invoice, whose attachments so far are was.
 func (f *directInvoiceFlags) book(t *cli.Terminal, c *cobra.Command, was *api.Attached, done string) (err error) {
-	w := f.wish
-	w.Tax, w.Reduces = invoiceTax(c), cli.IfGiven(c, "reduces", &f.reduces)
-	w.Number, w.Category = cli.IfGiven(c, "number", &f.number), cli.IfGiven(c, "category", &f.category)
-	if w.Attached, err = f.attached.read(t, c, was); err != nil {
+	cmd := f.cmd
+	cmd.Tax, cmd.Reduces = invoiceTax(c), cli.IfGiven(c, "reduces", &f.reduces)
+	cmd.Number, cmd.Category = cli.IfGiven(c, "number", &f.number), cli.IfGiven(c, "category", &f.category)
+	if cmd.Attached, err = f.attached.read(t, c, was); err != nil {
 		return err
 	}
-	return signInvoice(t, c.Context(), w, w.Corrects, done)
+	return signInvoice(t, c.Context(), cmd, cmd.Corrects, done)
 }

@@ -10,7 +10,7 @@ import (
 	"coop/ui/api"
 )
 
-func printInvoices(t *cli.Terminal, out api.InvoicesA) {
+func printInvoices(t *cli.Terminal, out api.InvoicesResponse) {
 	var rows [][]string
 	for _, in := range out.Invoices {
 		var titles []string
@@ -78,14 +78,14 @@ func printPartyBalance(t *cli.Terminal, b api.PartyBalance) {
 }
 
 // printInvoiceBalance says what is owed, if an invoice has no order, and what is held back.
-func printInvoiceBalance(t *cli.Terminal, in api.InvoiceA) {
+func printInvoiceBalance(t *cli.Terminal, in api.InvoiceResponse) {
 	if in.Balance != nil {
 		printPartyBalance(t, *in.Balance)
 	}
 	t.Warn(in.Held)
 }
 
-func printInvoice(t *cli.Terminal, in api.InvoiceA) {
+func printInvoice(t *cli.Terminal, in api.InvoiceResponse) {
 	sum := func(n, how string) string {
 		switch {
 		case strings.Trim(n, "0.") == "":
@@ -118,7 +118,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceA) {
 		if v.Approval != "" {
 			what += ", " + describeApproval(t, v.Status, v.Approval)
 		}
-		t.PrintFields(t.Cell(v.Status), t.WithPending(what, v.Minuted))
+		t.PrintFields(t.Cell(v.Status), t.WithPending(what, v.Committed))
 	}
 	printSettlement(t, in.Payment, in.Unit)
 	printInvoiceBalance(t, in)

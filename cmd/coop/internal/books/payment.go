@@ -13,7 +13,7 @@ import (
 )
 
 func payCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.Pay
+	var cmd wish.Pay
 	var look bool
 	c := &cobra.Command{
 		SuggestFor: []string{"send", "transfer"},
@@ -22,15 +22,15 @@ func payCmd(t *cli.Terminal) *cobra.Command {
 		Args:              cli.Args(cobra.ExactArgs(2)),
 		Example:           `coop pay Bo 1.5 --unit hour --note "wheel fixed"`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Who, w.Amount = a[0], a[1]
+			cmd.Who, cmd.Amount = a[0], a[1]
 			if look {
-				return previewPayment(t, c.Context(), w)
+				return previewPayment(t, c.Context(), cmd)
 			}
-			return sendPayment(t, c.Context(), w)
+			return sendPayment(t, c.Context(), cmd)
 		},
 	}
-	paymentFlags(c, &w.Unit, &w.For, &w.Note, &w.Day)
-	shared.MessageFlag(c, &w.Message)
+	paymentFlags(c, &cmd.Unit, &cmd.For, &cmd.Note, &cmd.Day)
+	shared.MessageFlag(c, &cmd.Message)
 	c.Flags().BoolVar(&look, "dry-run", false, "check the payment and show your new balance without sending it")
 	return c
 }
@@ -44,11 +44,12 @@ func paymentFlags(c *cobra.Command, unit, about, note, day *string) {
 }
 
 // previewPayment checks a payment without sending it. It shows the projected balance, and warns of a likely duplicate.
-func previewPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
-	if err := t.Try(ctx, w); err != nil {
+func previewPayment(t *cli.Terminal, ctx context.Context, cmd wish.Pay) error {
+	if err := t.Try(ctx, cmd); err != nil {
 		return err
 	}
-	p, err := cli.CallRoute(t, ctx, api.PreviewR, api.PreviewQ{Who: w.Who, Amount: w.Amount, Unit: w.Unit, Day: w.Day})
+	p, err := cli.CallRoute(t, ctx, api.PreviewRoute,
+		api.PreviewRequest{Who: cmd.Who, Amount: cmd.Amount, Unit: cmd.Unit, Day: cmd.Day})
 	if err != nil {
 		return err
 	}
@@ -68,8 +69,8 @@ func previewPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
 	})
 }
 
-func sendPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
-	m, err := t.Do(ctx, w)
+func sendPayment(t *cli.Terminal, ctx context.Context, cmd wish.Pay) error {
+	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
 	}
@@ -98,7 +99,7 @@ func noteLevies(t *cli.Terminal, levies []api.LevyCharge, unit string) {
 
 // describePayment describes the payment that a command made. There is none if --once repeats a command that has since
 // been rejected.
-func describePayment(t *cli.Terminal, m api.Made, describe func(api.Payment) string) string {
+func describePayment(t *cli.Terminal, m api.CommandResult, describe func(api.Payment) string) string {
 	if m.Payment == nil {
 		return t.Tr("this was already submitted and has since been rejected. See `coop problems`")
 	}
@@ -106,23 +107,23 @@ func describePayment(t *cli.Terminal, m api.Made, describe func(api.Payment) str
 }
 
 func requestCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.Request
+	var cmd wish.Request
 	c := &cobra.Command{
 		Use: "request WHO AMOUNT [--unit UNIT]", Short: "Request a payment",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Example:           `coop request Bo 4.50 --unit euro --note "bread"`,
 		Args:              cli.Args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Who, w.Amount = a[0], a[1]
-			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+			cmd.Who, cmd.Amount = a[0], a[1]
+			return t.SignAndDescribe(c.Context(), cmd, func(m api.CommandResult) string {
 				return describePayment(t, m, func(p api.Payment) string {
 					return t.Tr("requested %s from %s", p.Sum, p.From.Name)
 				})
 			})
 		},
 	}
-	paymentFlags(c, &w.Unit, &w.For, &w.Note, &w.Day)
-	shared.MessageFlag(c, &w.Message)
+	paymentFlags(c, &cmd.Unit, &cmd.For, &cmd.Note, &cmd.Day)
+	shared.MessageFlag(c, &cmd.Message)
 	return c
 }
 
@@ -147,13 +148,13 @@ coop accept --always 20 --unit euro`,
 			case f.rules && len(a) == 0:
 				return showAutoAccept(t, c.Context())
 			case f.always && len(a) == 1:
-				w := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
-				return t.Sign(c.Context(), w, t.Tr("payments up to %s are now accepted automatically", a[0]))
+				cmd := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
+				return t.Sign(c.Context(), cmd, t.Tr("payments up to %s are now accepted automatically", a[0]))
 			case f.byHand && len(a) == 0:
 				return disableAutoAccept(t, c.Context(), f.unit)
 			case !f.always && !f.byHand && !f.rules && len(a) == 1:
 				return t.SignAndDescribe(c.Context(), wish.Accept{Payment: a[0], Note: f.note},
-					func(m api.Made) string {
+					func(m api.CommandResult) string {
 						return describeAcceptance(t, m)
 					})
 			}
@@ -180,7 +181,7 @@ func disableAutoAccept(t *cli.Terminal, ctx context.Context, unit string) error 
 
 // showAutoAccept prints the user's auto-accept rules.
 func showAutoAccept(t *cli.Terminal, ctx context.Context) error {
-	return cli.CallAndPrint(t, ctx, api.RulesR, api.Nothing{}, func(out api.RulesA) {
+	return cli.CallAndPrint(t, ctx, api.RulesRoute, api.Nothing{}, func(out api.RulesResponse) {
 		var rows [][]string
 		for _, r := range out.Rules {
 			from := t.Tr("anyone")
@@ -197,7 +198,7 @@ func showAutoAccept(t *cli.Terminal, ctx context.Context) error {
 }
 
 // describeAcceptance describes the result of "accept", which either received a payment or paid a request.
-func describeAcceptance(t *cli.Terminal, m api.Made) string {
+func describeAcceptance(t *cli.Terminal, m api.CommandResult) string {
 	return describePayment(t, m, func(p api.Payment) string {
 		if p.Pays != nil {
 			return t.Tr("paid %s to %s as requested", p.Sum, p.To.Name) + cli.NoteSuffix(p.Note)
@@ -210,10 +211,10 @@ func declineCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", Short: "Decline a payment or a request",
 		ValidArgsFunction: t.CompleteWith(completePayments),
-	}, func(w *wish.Decline, in *cli.Inputs) {
-		in.Required(&w.Payment)
-		noteFlag(in.Cmd, &w.Note)
-		shared.MessageFlag(in.Cmd, &w.Message)
+	}, func(cmd *wish.Decline, in *cli.Inputs) {
+		in.Required(&cmd.Payment)
+		noteFlag(in.Cmd, &cmd.Note)
+		shared.MessageFlag(in.Cmd, &cmd.Message)
 	}, "declined")
 }
 
@@ -221,14 +222,14 @@ func cancelCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "cancel ID", Short: "Cancel your pending payment or request",
 		ValidArgsFunction: t.CompleteWith(completePayments),
-	}, func(w *wish.Cancel, in *cli.Inputs) {
-		in.Required(&w.Payment)
-		noteFlag(in.Cmd, &w.Note)
+	}, func(cmd *wish.Cancel, in *cli.Inputs) {
+		in.Required(&cmd.Payment)
+		noteFlag(in.Cmd, &cmd.Note)
 	}, "cancelled")
 }
 
 func completePayments(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.PaymentsR, api.PaymentsQ{})
+	all, err := cli.CallRoute(t, ctx, api.PaymentsRoute, api.PaymentsRequest{})
 	for _, p := range all.Payments {
 		what := fmt.Sprintf("%s → %s %s %s", p.From.Name, p.To.Name, p.Amount, p.Unit)
 		out = append(out, cobra.CompletionWithDesc(p.ID.Short(), cli.Line(what)))

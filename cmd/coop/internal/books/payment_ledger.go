@@ -35,7 +35,7 @@ func ledgerCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func paymentsCmd(t *cli.Terminal) *cobra.Command {
-	var q api.PaymentsQ
+	var q api.PaymentsRequest
 	var asCSV *bool
 	c := &cobra.Command{
 		Use: "payments [WHO]", Short: "List payments and requests, newest first", Args: cli.Args(cobra.MaximumNArgs(1)),
@@ -46,7 +46,7 @@ func paymentsCmd(t *cli.Terminal) *cobra.Command {
 				return err
 			}
 			q.Who = strings.Join(a, "")
-			out, err := cli.CallAllPages(t, c.Context(), api.PaymentsR, q)
+			out, err := cli.CallAllPages(t, c.Context(), api.PaymentsRoute, q)
 			if err != nil {
 				return err
 			}
@@ -71,7 +71,7 @@ func periodFlags(c *cobra.Command, from, to *string) {
 }
 
 func statementCmd(t *cli.Terminal) *cobra.Command {
-	var q api.StatementQ
+	var q api.StatementRequest
 	var asCSV *bool
 	c := &cobra.Command{
 		Use: "statement [WHO]", Short: "Show an account statement",
@@ -85,7 +85,7 @@ listed separately.`,
 		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --until 2027-12-31 --csv > 2027.csv",
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Who = strings.Join(a, "")
-			out, err := cli.CallAllPages(t, c.Context(), api.StatementR, q)
+			out, err := cli.CallAllPages(t, c.Context(), api.StatementRoute, q)
 			if err != nil {
 				return err
 			}
@@ -107,7 +107,7 @@ listed separately.`,
 }
 
 // printStatement prints an opening balance, the transactions since then, and the pending payments.
-func printStatement(t *cli.Terminal, s api.StatementA, from string) {
+func printStatement(t *cli.Terminal, s api.StatementResponse, from string) {
 	if day, err := parse.Day(from); err == nil {
 		from = day.Format(time.DateOnly)
 	}
@@ -120,7 +120,7 @@ func printStatement(t *cli.Terminal, s api.StatementA, from string) {
 	}
 	for _, m := range s.Movements {
 		state := ""
-		if !m.Minuted {
+		if !m.Committed {
 			state = t.Cell("not in the minutes yet")
 		}
 		if c := m.Cause; c != nil && c.What != nil && t.ForPerson() {
@@ -155,7 +155,7 @@ func printStatement(t *cli.Terminal, s api.StatementA, from string) {
 
 // LedgerResult is the JSON response of "ledger" and "ledger show".
 type LedgerResult struct {
-	api.AccountsA
+	api.AccountsResponse
 	Budgets  []api.Budget  `json:"budgets"`
 	Payments []api.Payment `json:"payments"`
 }
@@ -164,15 +164,16 @@ type LedgerResult struct {
 func showLedger(t *cli.Terminal, ctx context.Context, who string) error {
 	var out LedgerResult
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		if out.AccountsA, err = cli.FetchAllPages(ctx, c, api.AccountsR, api.AccountQ{Who: who}); err != nil {
+		out.AccountsResponse, err = cli.FetchAllPages(ctx, c, api.AccountsRoute, api.AccountRequest{Who: who})
+		if err != nil {
 			return err
 		}
-		lines, err := cli.FetchAllPages(ctx, c, api.BudgetsR, api.BudgetsQ{Who: who})
+		lines, err := cli.FetchAllPages(ctx, c, api.BudgetsRoute, api.BudgetsRequest{Who: who})
 		if err != nil {
 			return err
 		}
 		out.Budgets = lines.Budgets
-		all, err := cli.FetchAllPages(ctx, c, api.PaymentsR, api.PaymentsQ{Who: who})
+		all, err := cli.FetchAllPages(ctx, c, api.PaymentsRoute, api.PaymentsRequest{Who: who})
 		out.Payments = all.Payments
 		return err
 	})
@@ -209,7 +210,7 @@ func PrintBalances(t *cli.Terminal, all []api.Balance) {
 		}
 		rows = append(rows, []string{
 			who, t.Number(b.Balance), t.Unit(b.Unit), t.Number(b.Reserved), t.Number(b.Limit), t.Number(b.Available),
-			t.Number(b.Minuted),
+			t.Number(b.Committed),
 		})
 	}
 	t.PrintTable([]string{"ACCOUNT", "BALANCE", "CURRENCY", "RESERVED", "CREDIT LIMIT", "AVAILABLE", "CONFIRMED"}, rows)
@@ -276,46 +277,46 @@ func paymentStatus(t *cli.Terminal, p api.Payment) string {
 }
 
 func reverseCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.Reverse
+	var cmd wish.Reverse
 	c := &cobra.Command{
 		Use: "refund ID", Short: "Refund a payment, in full or in part", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completePayments),
 		SuggestFor:        []string{"reverse"},
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Payment = a[0]
-			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+			cmd.Payment = a[0]
+			return t.SignAndDescribe(c.Context(), cmd, func(m api.CommandResult) string {
 				return describePayment(t, m, func(p api.Payment) string {
 					return t.Tr("refunded %s to %s", p.Sum, p.To.Name)
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&w.Amount, "amount", "", "amount to refund (default: the full amount)")
-	noteFlag(c, &w.Note)
-	shared.MessageFlag(c, &w.Message)
+	c.Flags().StringVar(&cmd.Amount, "amount", "", "amount to refund (default: the full amount)")
+	noteFlag(c, &cmd.Note)
+	shared.MessageFlag(c, &cmd.Message)
 	return c
 }
 
 func instalmentCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.PayInstalment
+	var cmd wish.PayInstalment
 	c := &cobra.Command{
 		Use: "instalment PROPOSAL", Short: "Pay an approved expense from the treasury (treasurers only)",
 		Aliases: []string{"installment"},
 		Args:    cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Proposal = a[0]
-			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+			cmd.Proposal = a[0]
+			return t.SignAndDescribe(c.Context(), cmd, func(m api.CommandResult) string {
 				return describePayment(t, m, func(p api.Payment) string {
 					return t.Tr("paid %s to %s from the treasury", p.Sum, p.To.Name)
 				})
 			})
 		},
 	}
-	c.Flags().Uint32Var(&w.Line, "line", 0, "number of the budget item, starting at 0")
-	c.Flags().StringVar(&w.Amount, "amount", "", "amount to pay (default: the next instalment in full)")
-	c.Flags().BoolVar(&w.Early, "early", false, "pay before the next instalment is due")
-	c.Flags().BoolVar(&w.Overdraw, "overdraw", false, "pay even if the treasury goes below zero")
-	noteFlag(c, &w.Note)
+	c.Flags().Uint32Var(&cmd.Line, "line", 0, "number of the budget item, starting at 0")
+	c.Flags().StringVar(&cmd.Amount, "amount", "", "amount to pay (default: the next instalment in full)")
+	c.Flags().BoolVar(&cmd.Early, "early", false, "pay before the next instalment is due")
+	c.Flags().BoolVar(&cmd.Overdraw, "overdraw", false, "pay even if the treasury goes below zero")
+	noteFlag(c, &cmd.Note)
 	return c
 }
 

@@ -32,7 +32,7 @@ func paymentRows(all []api.Payment) [][]sheet.Cell {
 		}
 		rows = append(rows, []sheet.Cell{
 			sheet.Date(p.Date()), sheet.Text(p.From.Name), sheet.Text(p.To.Name), sheet.Number(p.Amount),
-			sheet.Text(p.Unit), sheet.Text(p.Note), sheet.Text(status), sheet.Text(strconv.FormatBool(p.Minuted)),
+			sheet.Text(p.Unit), sheet.Text(p.Note), sheet.Text(status), sheet.Text(strconv.FormatBool(p.Committed)),
 			sheet.Text(p.ID.String()), sheet.Text(p.Acted.HelperName()),
 		})
 	}

@@ -17,7 +17,7 @@ func statementText(m api.Movement, tty bool) string {
 	t := &cli.Terminal{
 		Out: &out, Err: &out, TTY: tty, Width: 200, Now: time.Now, Getenv: func(string) string { return "" },
 	}
-	printStatement(t, api.StatementA{Unit: "hour", Before: "0.00", Movements: []api.Movement{m}}, "")
+	printStatement(t, api.StatementResponse{Unit: "hour", Before: "0.00", Movements: []api.Movement{m}}, "")
 	return out.String()
 }
 

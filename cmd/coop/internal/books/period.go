@@ -18,11 +18,11 @@ func periodCmd(t *cli.Terminal) *cobra.Command {
 		Use: "period", Aliases: []string{"periods"},
 		Short: "Close and audit accounting periods",
 	}
-	list := cli.ListCmd(t, api.PeriodsR, printPeriods, &cobra.Command{
+	list := cli.ListCmd(t, api.PeriodsRoute, printPeriods, &cobra.Command{
 		Use: "list", Short: "List the periods, latest first",
 		Annotations: cli.ListOf("Periods"),
 	}, nil)
-	show := cli.QueryCmd(t, api.PeriodR, printPeriod, &cobra.Command{
+	show := cli.QueryCmd(t, api.PeriodRoute, printPeriod, &cobra.Command{
 		Use: "show NUMBER", Short: "Show every account's figures in a period",
 	}, cli.BindID)
 	c.AddCommand(list, show, periodStartCmd(t), periodCloseCmd(t), periodSignCmd(t))
@@ -41,7 +41,7 @@ func periodStatus(t *cli.Terminal, p api.Period) string {
 	return t.Tr("audited")
 }
 
-func printPeriods(t *cli.Terminal, out api.PeriodsA) {
+func printPeriods(t *cli.Terminal, out api.PeriodsResponse) {
 	if len(out.Periods) == 0 {
 		t.Note("The co-op has no periods yet. Propose them with: coop period start MONTH")
 		return
@@ -53,7 +53,7 @@ func printPeriods(t *cli.Terminal, out api.PeriodsA) {
 	t.PrintTable([]string{"PERIOD", "FIRST DAY", "LAST DAY", "STATUS"}, rows)
 }
 
-func printPeriod(t *cli.Terminal, p api.PeriodA) {
+func printPeriod(t *cli.Terminal, p api.PeriodResponse) {
 	t.Note("Period %d, %s to %s: %s", p.Number, p.From, p.To, periodStatus(t, p.Period))
 	var rows [][]string
 	for _, a := range p.Accounts {
@@ -81,22 +81,22 @@ func printPeriod(t *cli.Terminal, p api.PeriodA) {
 }
 
 func periodStartCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ProposePeriods
+	var cmd wish.ProposePeriods
 	c := &cobra.Command{
 		Use: "start MONTH [--months N]", Args: cli.Args(cobra.ExactArgs(1)),
 		Short:   "Propose when periods start and how long they are",
 		Example: "coop period start 2027-01 --months 3",
 		RunE: func(c *cobra.Command, a []string) error {
-			w.First, w.Title = a[0], t.Tr("Accounting periods")
-			return t.Sign(c.Context(), w, "proposal opened", shared.VoteHint)
+			cmd.First, cmd.Title = a[0], t.Tr("Accounting periods")
+			return t.Sign(c.Context(), cmd, "proposal opened", shared.VoteHint)
 		},
 	}
-	c.Flags().IntVar(&w.Months, "months", 1, "the length of a period, from 1 to 12 months")
+	c.Flags().IntVar(&cmd.Months, "months", 1, "the length of a period, from 1 to 12 months")
 	return c
 }
 
 func periodCloseCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ClosePeriod
+	var cmd wish.ClosePeriod
 	c := &cobra.Command{
 		Use: "close [NUMBER] [--early]", Args: cli.Args(cobra.MaximumNArgs(1)),
 		Short: "End the open period, as a teller or as a sole teller's witness",
@@ -104,29 +104,29 @@ func periodCloseCmd(t *cli.Terminal) *cobra.Command {
 second member to end it too. Running computers do that automatically when its last month is
 over. Closing charges the levies and cannot be undone.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Period = strings.Join(a, "")
-			return closePeriod(t, c.Context(), w)
+			cmd.Period = strings.Join(a, "")
+			return closePeriod(t, c.Context(), cmd)
 		},
 	}
-	c.Flags().BoolVar(&w.Early, "early", false, "end it although its last month is not over")
+	c.Flags().BoolVar(&cmd.Early, "early", false, "end it although its last month is not over")
 	return c
 }
 
-func closePeriod(t *cli.Terminal, ctx context.Context, w wish.ClosePeriod) error {
+func closePeriod(t *cli.Terminal, ctx context.Context, cmd wish.ClosePeriod) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		before, err := api.Ask(ctx, c, api.PeriodsR, api.Nothing{})
+		before, err := api.Call(ctx, c, api.PeriodsRoute, api.Nothing{})
 		if err != nil {
 			return err
 		}
-		m, err := c.Do(ctx, w)
+		m, err := c.Do(ctx, cmd)
 		if err != nil {
 			return err
 		}
-		after, err := api.Ask(ctx, c, api.PeriodsR, api.Nothing{})
+		after, err := api.Call(ctx, c, api.PeriodsRoute, api.Nothing{})
 		if err == nil && len(after.Periods) > len(before.Periods) {
 			return t.PrintSigned(m, t.Tr("period %d closed", len(before.Periods)))
 		}
-		open, err := api.Ask(ctx, c, api.PeriodR, api.IDQ{ID: strconv.Itoa(len(before.Periods))})
+		open, err := api.Call(ctx, c, api.PeriodRoute, api.IDRequest{ID: strconv.Itoa(len(before.Periods))})
 		if err == nil && open.NeedsWitness {
 			if !t.JSON && !t.Quiet {
 				m.Warnings = nil // the confirmation says the same
@@ -141,9 +141,9 @@ func periodSignCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "sign NUMBER", Short: "Approve a closed period and all earlier ones, as an auditor",
 		Example: `coop period sign 4 --note "compared with the bank statements"`,
-	}, func(w *wish.SignPeriod, in *cli.Inputs) {
-		in.Required(&w.Period)
-		in.StringVar(&w.Note, "note", "", "what you checked or found")
-		in.StringVar(&w.Digest, "checksum", "", "sign only if the period has this checksum")
+	}, func(cmd *wish.SignPeriod, in *cli.Inputs) {
+		in.Required(&cmd.Period)
+		in.StringVar(&cmd.Note, "note", "", "what you checked or found")
+		in.StringVar(&cmd.Digest, "checksum", "", "sign only if the period has this checksum")
 	}, "period signed")
 }

@@ -53,7 +53,7 @@ then balance, income, tax (sales by tax rate) or unusual (payments worth a secon
 
 func (f reportFlags) run(t *cli.Terminal, ctx context.Context, part string) error {
 	among := func(parts []string) bool { return part == "" || slices.Contains(parts, part) }
-	switch q := (api.YearReportQ{Year: f.year, Unit: f.unit}); {
+	switch q := (api.YearReportRequest{Year: f.year, Unit: f.unit}); {
 	case slices.Contains(tradingParts, part) && f.year+f.figure+f.periods+f.workbook == "":
 		return f.showTrading(t, ctx, part)
 	case f.year == "" && f.figure == "" && among(api.ReportParts()):
@@ -67,25 +67,27 @@ func (f reportFlags) run(t *cli.Terminal, ctx context.Context, part string) erro
 	case f.figure != "" && (part != "" || f.workbook != ""):
 		return cli.UsageError("usage: %s", "coop report [--year YYYY] --figure NAME")
 	case f.figure != "":
-		return showReportEntries(t, ctx, api.ReportEntriesQ{YearReportQ: q, Figure: f.figure})
+		return showReportEntries(t, ctx, api.ReportEntriesRequest{YearReportRequest: q, Figure: f.figure})
 	case f.workbook != "":
-		file := api.AccountsFileQ{Format: "xlsx", Year: f.year, Unit: f.unit}
-		return exportDownload(t, ctx, api.AccountsFileR, file, f.workbook)
+		file := api.AccountsFileRequest{Format: "xlsx", Year: f.year, Unit: f.unit}
+		return exportDownload(t, ctx, api.AccountsFileRoute, file, f.workbook)
 	default:
 		return showYearReport(t, ctx, q, part)
 	}
 }
 
 func (f reportFlags) showPeriods(t *cli.Terminal, ctx context.Context, part string) error {
-	q := api.ReportQ{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
+	q := api.ReportRequest{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
 	var isRange bool
 	if q.From, q.To, isRange = strings.Cut(f.periods, "-"); !isRange {
 		q.To = q.From
 	}
 	if f.workbook == "" {
-		return cli.CallAndPrint(t, ctx, api.ReportR, q, func(r api.ReportA) { printFinancialReport(t, r, part) })
+		return cli.CallAndPrint(t, ctx, api.ReportRoute, q, func(r api.ReportResponse) {
+			printFinancialReport(t, r, part)
+		})
 	}
-	file, err := cli.CallRoute(t, ctx, api.ReportFileR, q)
+	file, err := cli.CallRoute(t, ctx, api.ReportFileRoute, q)
 	if err != nil {
 		return err
 	}
@@ -96,8 +98,8 @@ func (f reportFlags) showPeriods(t *cli.Terminal, ctx context.Context, part stri
 var tradingParts = []string{"traded", "idle"}
 
 func (f reportFlags) showTrading(t *cli.Terminal, ctx context.Context, part string) error {
-	q := api.TradingQ{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
-	return cli.CallAndPrint(t, ctx, api.TradingR, q, func(r api.TradingA) {
+	q := api.TradingRequest{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
+	return cli.CallAndPrint(t, ctx, api.TradingRoute, q, func(r api.TradingResponse) {
 		t.Note("%s", r.Title(t.Language()))
 		tab, idle := r.Tables(t.Language())
 		if part == "idle" {
@@ -129,7 +131,7 @@ func printReportTable(t *cli.Terminal, part string, tab sheet.Tab) {
 }
 
 // printFinancialReport prints one part of a report, or all of them.
-func printFinancialReport(t *cli.Terminal, r api.ReportA, only string) {
+func printFinancialReport(t *cli.Terminal, r api.ReportResponse, only string) {
 	t.Note("%s", r.Title(t.Language()))
 	for i, tab := range r.Tables(t.Language()) {
 		if part := api.ReportParts()[i]; only == "" || only == part {
@@ -144,7 +146,7 @@ func printFinancialReport(t *cli.Terminal, r api.ReportA, only string) {
 }
 
 // noteMissing says what a report may lack.
-func noteMissing(t *cli.Terminal, unconfirmed int, others ...*api.Said) {
+func noteMissing(t *cli.Terminal, unconfirmed int, others ...*api.Localized) {
 	if unconfirmed > 0 {
 		t.Note("! payments left out because they are not confirmed yet: %d", unconfirmed)
 	}
@@ -167,7 +169,7 @@ func cellTexts(t *cli.Terminal, cells []sheet.Cell) (texts []string) {
 }
 
 func exportJournalCmd(t *cli.Terminal) *cobra.Command {
-	var q api.LedgerFileQ
+	var q api.LedgerFileRequest
 	c := &cobra.Command{
 		Use: "journal FILE", Short: "Export the whole ledger for hledger or beancount",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -181,7 +183,7 @@ It goes by the day of posting. For the annual accounts, use "coop export account
 			if q.Format == "" && strings.HasSuffix(a[0], ".beancount") {
 				q.Format = "beancount"
 			}
-			return exportDownload(t, c.Context(), api.LedgerFileR, q, a[0])
+			return exportDownload(t, c.Context(), api.LedgerFileRoute, q, a[0])
 		},
 	}
 	c.Flags().StringVar(&q.Format, "format", "",
@@ -194,13 +196,14 @@ func exportValueFlowsCmd(t *cli.Terminal) *cobra.Command {
 		Use: "valueflows FILE", Short: "Export listings, deals and payments as ValueFlows JSON-LD",
 		Args: cli.Args(cobra.ExactArgs(1)), Long: cli.NewFileHelp + "\n\n" + cli.PrivateFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportDownload(t, c.Context(), api.LedgerFileR, api.LedgerFileQ{Format: "valueflows"}, a[0])
+			return exportDownload(t, c.Context(), api.LedgerFileRoute,
+				api.LedgerFileRequest{Format: "valueflows"}, a[0])
 		},
 	}
 }
 
 // exportDownload streams a download to a new file, or to standard output if path is "-".
-func exportDownload[Q any](t *cli.Terminal, ctx context.Context, r api.Given[Q], q Q, path string) error {
+func exportDownload[Q any](t *cli.Terminal, ctx context.Context, r api.Download[Q], q Q, path string) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		write := FetchDownload(ctx, c, r, q)
 		if path == "-" {
@@ -214,7 +217,7 @@ func exportDownload[Q any](t *cli.Terminal, ctx context.Context, r api.Given[Q],
 }
 
 // FetchDownload returns a function that copies a file from the node to a writer.
-func FetchDownload[Q any](ctx context.Context, c *api.Client, r api.Given[Q], q Q) func(io.Writer) error {
+func FetchDownload[Q any](ctx context.Context, c *api.Client, r api.Download[Q], q Q) func(io.Writer) error {
 	return func(to io.Writer) error {
 		_, err := api.Fetch(ctx, c, r, q, to)
 		return err

@@ -14,25 +14,26 @@ import (
 )
 
 // showYearReport prints one of the [api.YearReportParts], or else the balance sheet and the income statement.
-func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportQ, part string) error {
+func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportRequest, part string) error {
 	switch part {
 	case "tax":
-		return cli.CallAndPrint(t, ctx, api.TaxSalesR, q, func(r api.TaxSalesA) {
+		return cli.CallAndPrint(t, ctx, api.TaxSalesRoute, q, func(r api.TaxSalesResponse) {
 			printReportScope(t, r.ReportScope)
 			printReportTable(t, part, r.Table(t.Language()))
 			t.Note("By accounting day: work counts when it was done, even if it was billed later.")
 			t.Note("This is not a tax return. For its figures, run coop tax report.")
 		})
 	case "unusual":
-		return cli.PrintAllPages(t, ctx, api.UnusualR, api.UnusualQ{YearReportQ: q}, func(r api.UnusualA) {
-			printReportScope(t, r.ReportScope)
-			printReportTable(t, part, r.Table(t.Language()))
-			if len(r.Entries) == 0 {
-				t.Note("No unusual payments.")
-			}
-		})
+		return cli.PrintAllPages(t, ctx, api.UnusualRoute, api.UnusualRequest{YearReportRequest: q},
+			func(r api.UnusualResponse) {
+				printReportScope(t, r.ReportScope)
+				printReportTable(t, part, r.Table(t.Language()))
+				if len(r.Entries) == 0 {
+					t.Note("No unusual payments.")
+				}
+			})
 	}
-	return cli.CallAndPrint(t, ctx, api.YearReportR, q, func(r api.YearReportA) {
+	return cli.CallAndPrint(t, ctx, api.YearReportRoute, q, func(r api.YearReportResponse) {
 		printReportScope(t, r.ReportScope)
 		for i, tab := range r.Tables(t.Language()) {
 			if name := api.YearReportParts()[i]; part == "" || part == name {
@@ -42,8 +43,8 @@ func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportQ, par
 	})
 }
 
-func showReportEntries(t *cli.Terminal, ctx context.Context, q api.ReportEntriesQ) error {
-	return cli.PrintAllPages(t, ctx, api.ReportEntriesR, q, func(r api.ReportEntriesA) {
+func showReportEntries(t *cli.Terminal, ctx context.Context, q api.ReportEntriesRequest) error {
+	return cli.PrintAllPages(t, ctx, api.ReportEntriesRoute, q, func(r api.ReportEntriesResponse) {
 		printReportScope(t, r.ReportScope)
 		printReportTable(t, "entries", r.Table(t.Language()))
 		for _, e := range r.Entries {
@@ -63,7 +64,7 @@ func printReportScope(t *cli.Terminal, scope api.ReportScope) {
 }
 
 func exportAccountsCmd(t *cli.Terminal) *cobra.Command {
-	var q api.AccountsFileQ
+	var q api.AccountsFileRequest
 	c := &cobra.Command{
 		Use: "accounts FILE", Short: "Export the co-op's books for an accountant or auditor",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -78,7 +79,7 @@ year's reports, entries and receipts.
 			if q.Format == "" && slices.Contains([]string{"csv", "xlsx", "zip"}, extension) {
 				q.Format = extension
 			}
-			return exportDownload(t, c.Context(), api.AccountsFileR, q, a[0])
+			return exportDownload(t, c.Context(), api.AccountsFileRoute, q, a[0])
 		},
 	}
 	c.Flags().StringVar(&q.Format, "format", "", "hledger, csv, xlsx or zip (default: by FILE's ending, else hledger)")

@@ -16,11 +16,11 @@ func shareCmd(t *cli.Terminal) *cobra.Command {
 		Short: "Buy, transfer and return member shares",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.SharesR, printShareRegister, &cobra.Command{
+		cli.ListCmd(t, api.SharesRoute, printShareRegister, &cobra.Command{
 			Use: "list", Aliases: []string{"register"}, Short: "Show the share register",
 			Annotations: cli.ListOf("Classes.Register"),
 		}, nil),
-		cli.QueryCmd(t, api.SharesR, printShareMovements, &cobra.Command{
+		cli.QueryCmd(t, api.SharesRoute, printShareMovements, &cobra.Command{
 			Use: "show [WHO]", Short: "Show how someone's shares have changed",
 		}, cli.BindWho),
 		shareBuyCmd(t), shareTransferCmd(t), shareReturnCmd(t),
@@ -28,7 +28,7 @@ func shareCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printShareRegister(t *cli.Terminal, out api.SharesA) {
+func printShareRegister(t *cli.Terminal, out api.SharesResponse) {
 	if len(out.Classes) == 0 {
 		t.Note("The co-op has no member shares.")
 		return
@@ -47,13 +47,13 @@ func printShareRegister(t *cli.Terminal, out api.SharesA) {
 	noteWaitingShares(t, out)
 }
 
-func noteWaitingShares(t *cli.Terminal, out api.SharesA) {
+func noteWaitingShares(t *cli.Terminal, out api.SharesResponse) {
 	for _, i := range out.Waiting {
 		t.Note("! a second officer must record the same: %s", cli.Line(i.What.Text))
 	}
 }
 
-func printShareMovements(t *cli.Terminal, out api.SharesA) {
+func printShareMovements(t *cli.Terminal, out api.SharesResponse) {
 	var rows [][]string
 	for _, c := range out.Classes {
 		for _, m := range c.Movements {
@@ -92,40 +92,40 @@ func shareClassFlag(c *cobra.Command, class *string) {
 func shareBuyCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "buy COUNT", Short: "Buy shares with money from your account",
-	}, func(w *wish.BuyShares, in *cli.Inputs) {
-		in.Required(&w.Count)
-		shareClassFlag(in.Cmd, &w.Class)
+	}, func(cmd *wish.BuyShares, in *cli.Inputs) {
+		in.Required(&cmd.Count)
+		shareClassFlag(in.Cmd, &cmd.Class)
 	}, "shares bought", "coop share show")
 }
 
 func shareTransferCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "transfer WHO COUNT", Short: "Give shares to another member, without payment",
-	}, func(w *wish.TransferShares, in *cli.Inputs) {
-		in.Required(&w.Who, &w.Count)
-		shareClassFlag(in.Cmd, &w.Class)
-		shareHolderFlag(in, &w.Holder)
-	}, func(ctx context.Context, w wish.TransferShares) error {
-		if w.Holder != "" {
-			return signForHolder(t, ctx, w)
+	}, func(cmd *wish.TransferShares, in *cli.Inputs) {
+		in.Required(&cmd.Who, &cmd.Count)
+		shareClassFlag(in.Cmd, &cmd.Class)
+		shareHolderFlag(in, &cmd.Holder)
+	}, func(ctx context.Context, cmd wish.TransferShares) error {
+		if cmd.Holder != "" {
+			return signForHolder(t, ctx, cmd)
 		}
-		return t.Sign(ctx, w, "shares transferred")
+		return t.Sign(ctx, cmd, "shares transferred")
 	})
 }
 
 func shareReturnCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "return COUNT", Short: "Give notice to have shares repaid",
-	}, func(w *wish.ReturnShares, in *cli.Inputs) {
-		in.Required(&w.Count)
-		shareClassFlag(in.Cmd, &w.Class)
-		in.BoolVar(&w.Gift, "gift", false, "let the co-op keep their price")
-		shareHolderFlag(in, &w.Holder)
-	}, func(ctx context.Context, w wish.ReturnShares) error {
-		if w.Holder != "" {
-			return signForHolder(t, ctx, w)
+	}, func(cmd *wish.ReturnShares, in *cli.Inputs) {
+		in.Required(&cmd.Count)
+		shareClassFlag(in.Cmd, &cmd.Class)
+		in.BoolVar(&cmd.Gift, "gift", false, "let the co-op keep their price")
+		shareHolderFlag(in, &cmd.Holder)
+	}, func(ctx context.Context, cmd wish.ReturnShares) error {
+		if cmd.Holder != "" {
+			return signForHolder(t, ctx, cmd)
 		}
-		return t.Sign(ctx, w, "notice given", "coop share show")
+		return t.Sign(ctx, cmd, "notice given", "coop share show")
 	})
 }
 
@@ -133,11 +133,11 @@ func shareHolderFlag(in *cli.Inputs, holder *string) {
 	in.StringVar(holder, "on-behalf-of", "", "a former member or one without a device; needs two officers")
 }
 
-func signForHolder(t *cli.Terminal, ctx context.Context, w wish.Wish) error {
-	if err := t.Sign(ctx, w, "recorded for the shareholder"); err != nil {
+func signForHolder(t *cli.Terminal, ctx context.Context, cmd wish.Command) error {
+	if err := t.Sign(ctx, cmd, "recorded for the shareholder"); err != nil {
 		return err
 	}
-	out, err := cli.CallRoute(t, ctx, api.SharesR, api.WhoQ{})
+	out, err := cli.CallRoute(t, ctx, api.SharesRoute, api.WhoRequest{})
 	noteWaitingShares(t, out)
 	return err
 }

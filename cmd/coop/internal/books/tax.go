@@ -19,12 +19,12 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "set [RATE...]", Short: "Set the tax rates in percent, the usual one first; 0 stops the tax",
 			Example: "coop tax set 19 7 --from 2027-01-01",
-		}, func(w *wish.SetTax, in *cli.Inputs) {
-			in.Remaining(&w.Rates, 0)
-			in.StringVar(&w.From, "from", "", "the first day whose work is taxed")
-			in.StringVar(&w.Name, "name", "", "what invoices call the tax (default: VAT)")
+		}, func(cmd *wish.SetTax, in *cli.Inputs) {
+			in.Remaining(&cmd.Rates, 0)
+			in.StringVar(&cmd.From, "from", "", "the first day whose work is taxed")
+			in.StringVar(&cmd.Name, "name", "", "what invoices call the tax (default: VAT)")
 		}, t.Tr("saved for future invoices")),
-		cli.QueryCmd(t, api.TaxReportR, printTaxReport, &cobra.Command{
+		cli.QueryCmd(t, api.TaxReportRoute, printTaxReport, &cobra.Command{
 			Use: "report", Short: "Show the tax on sales and purchases by rate",
 		}, bindTaxReport),
 		exportTaxCmd(t),
@@ -32,28 +32,28 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 			Use: "filed FIRST LAST", Short: "Record that you filed the return for these days",
 			Long:    "Later changes to these days then appear as corrections in the next report.",
 			Example: "coop tax filed 2026-10-01 2026-12-31",
-		}, func(w *wish.RecordTaxReturn, in *cli.Inputs) {
-			in.Required(&w.From, &w.Until)
-			in.StringVar(&w.Basis, "basis", "", "invoice or payment (default: as in the last return, or invoice)")
+		}, func(cmd *wish.RecordTaxReturn, in *cli.Inputs) {
+			in.Required(&cmd.From, &cmd.Until)
+			in.StringVar(&cmd.Basis, "basis", "", "invoice or payment (default: as in the last return, or invoice)")
 			in.OneOf("basis", "invoice", "payment")
-			in.StringVar(&w.Amount, "amount", "", "the amount that you filed, if the report now has another")
-			in.BoolVar(&w.Book, "book", false, "also book the tax from orders and the shop")
-			cli.UnitFlag(in.Cmd, &w.Unit)
+			in.StringVar(&cmd.Amount, "amount", "", "the amount that you filed, if the report now has another")
+			in.BoolVar(&cmd.Book, "book", false, "also book the tax from orders and the shop")
+			cli.UnitFlag(in.Cmd, &cmd.Unit)
 		}, t.Tr("return recorded")),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "withdraw DAY", Short: "Withdraw the record of the return that covers a day",
-		}, func(w *wish.WithdrawTaxReturn, in *cli.Inputs) {
-			in.Required(&w.Return)
-			cli.UnitFlag(in.Cmd, &w.Unit)
+		}, func(cmd *wish.WithdrawTaxReturn, in *cli.Inputs) {
+			in.Required(&cmd.Return)
+			cli.UnitFlag(in.Cmd, &cmd.Unit)
 		}, t.Tr("record withdrawn")),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "id NAME NUMBER", Short: "Set the tax ID of a supplier or customer",
-		}, func(w *wish.SetTaxNumber, in *cli.Inputs) { in.Required(&w.Party, &w.Number) }, t.Tr("tax ID saved")),
+		}, func(cmd *wish.SetTaxNumber, in *cli.Inputs) { in.Required(&cmd.Party, &cmd.Number) }, t.Tr("tax ID saved")),
 	)
 	return c
 }
 
-func bindTaxReport(q *api.TaxReportQ, in *cli.Inputs) {
+func bindTaxReport(q *api.TaxReportRequest, in *cli.Inputs) {
 	in.StringVar(&q.From, "from", "", "the report's first day")
 	in.StringVar(&q.Until, "until", "", "the report's last day")
 	in.StringVar(&q.Basis, "basis", "invoice", "the day on which an invoice counts: invoice or payment")
@@ -65,11 +65,11 @@ func exportTaxCmd(t *cli.Terminal) *cobra.Command {
 	var path string
 	return cli.Declare(t, &cobra.Command{
 		Use: "export FILE", Short: "Save the tax report and its invoices as an Excel file", Long: cli.NewFileHelp,
-	}, func(q *api.TaxReportQ, in *cli.Inputs) {
+	}, func(q *api.TaxReportRequest, in *cli.Inputs) {
 		in.Required(&path)
 		bindTaxReport(q, in)
-	}, func(ctx context.Context, q api.TaxReportQ) error {
-		file, err := cli.CallRoute(t, ctx, api.TaxFileR, q)
+	}, func(ctx context.Context, q api.TaxReportRequest) error {
+		file, err := cli.CallRoute(t, ctx, api.TaxFileRoute, q)
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func exportTaxCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
+func printTaxReport(t *cli.Terminal, r api.TaxReportResponse) {
 	if r.Basis == "payment" {
 		t.Note("Invoices count on the day of their payment.")
 	} else {
@@ -117,7 +117,7 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
 }
 
 // printTaxReturns prints a report's corrections, or the returns that were filed for its days.
-func printTaxReturns(t *cli.Terminal, r api.TaxReportA) {
+func printTaxReturns(t *cli.Terminal, r api.TaxReportResponse) {
 	for _, c := range r.Corrections {
 		printTexts(t, t.Tr("Correction for %s: %s", c.From+" – "+c.Until, t.Sum(c.Due, r.Unit)))
 		if len(c.Sales) > 0 {

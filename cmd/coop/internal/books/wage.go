@@ -14,46 +14,46 @@ import (
 func wageCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "wage", Aliases: []string{"wages"}, Short: "Set rates of pay and book each month's pay"}
 	c.AddCommand(wageRateCmd(t), wageShowCmd(t), wageEnterCmd(t), wageAdvanceCmd(t),
-		cli.QueryCmd(t, api.WagesR, printPayMonths, &cobra.Command{
+		cli.QueryCmd(t, api.WagesRoute, printPayMonths, &cobra.Command{
 			Use: "list", Short: "List the months' pay lists", Annotations: cli.ListOf("Months"),
 		}, nil),
-		cli.QueryCmd(t, api.WagesR, printPayRates, &cobra.Command{
+		cli.QueryCmd(t, api.WagesRoute, printPayRates, &cobra.Command{
 			Use: "rates", Short: "List the rates of pay", Annotations: cli.ListOf("Rates"),
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "sign MONTH [VERSION]", Short: "Give the second signature for a pay list"},
-			func(w *wish.ReviewWages, in *cli.Inputs) {
-				in.Required(&w.Month)
-				in.Optional(&w.Version)
+			func(cmd *wish.ReviewWages, in *cli.Inputs) {
+				in.Required(&cmd.Month)
+				in.Optional(&cmd.Version)
 			}, "pay list booked"),
 		cli.SignCmd(t, &cobra.Command{Use: "discard MONTH", Short: "Discard a pay list or correction that is waiting"},
-			func(w *wish.ReviewWages, in *cli.Inputs) {
-				w.Discard = true
-				in.Required(&w.Month)
+			func(cmd *wish.ReviewWages, in *cli.Inputs) {
+				cmd.Discard = true
+				in.Required(&cmd.Month)
 			}, "pay list discarded"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel MONTH", Short: "Cancel a booked pay list, and free its hours"},
-			func(w *wish.EnterWages, in *cli.Inputs) {
-				w.Cancel = true
-				in.Required(&w.Month)
+			func(cmd *wish.EnterWages, in *cli.Inputs) {
+				cmd.Cancel = true
+				in.Required(&cmd.Month)
 			}, "saved for a second person to sign"),
 	)
 	return c
 }
 
 func wageRateCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ProposePayRate
+	var cmd wish.ProposePayRate
 	c := &cobra.Command{
 		Use: "rate AMOUNT", Short: "Propose the gross pay for an hour or a month", Args: cli.Args(cobra.ExactArgs(1)),
 		Example: "coop wage rate 14.50 --class Probation --from 2027-01-01",
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Amount, w.Title = a[0], t.Tr("Rate of pay")
-			return t.Sign(c.Context(), w, "proposal opened", shared.VoteHint)
+			cmd.Amount, cmd.Title = a[0], t.Tr("Rate of pay")
+			return t.Sign(c.Context(), cmd, "proposal opened", shared.VoteHint)
 		},
 	}
-	cli.UnitFlag(c, &w.Unit)
-	c.Flags().BoolVar(&w.Monthly, "monthly", false, "the amount is for a month")
-	c.Flags().StringVar(&w.From, "from", "", "its first day, as YYYY-MM-DD (default: the start of this month)")
-	c.Flags().StringVar(&w.Who, "who", "", "set the rate of only this person")
-	c.Flags().StringVar(&w.Class, "class", "", "set the rate of only this class of member")
+	cli.UnitFlag(c, &cmd.Unit)
+	c.Flags().BoolVar(&cmd.Monthly, "monthly", false, "the amount is for a month")
+	c.Flags().StringVar(&cmd.From, "from", "", "its first day, as YYYY-MM-DD (default: the start of this month)")
+	c.Flags().StringVar(&cmd.Who, "who", "", "set the rate of only this person")
+	c.Flags().StringVar(&cmd.Class, "class", "", "set the rate of only this class of member")
 	return c
 }
 
@@ -63,7 +63,7 @@ func wageShowCmd(t *cli.Terminal) *cobra.Command {
 		Use: "show MONTH", Short: "Show a month's pay list, or its draft", Args: cli.Args(cobra.ExactArgs(1)),
 		Example: "coop wage show 2027-01 --csv > payroll.csv",
 		RunE: func(c *cobra.Command, a []string) error {
-			out, err := cli.CallRoute(t, c.Context(), api.PayListR, api.PayListQ{Month: a[0]})
+			out, err := cli.CallRoute(t, c.Context(), api.PayListRoute, api.PayListRequest{Month: a[0]})
 			if err != nil {
 				return err
 			}
@@ -87,16 +87,16 @@ func wageEnterCmd(t *cli.Terminal) *cobra.Command {
 		Example: "coop wage enter 2027-01 Ana=2400/1710.35/504 Bo=/980.10/252",
 		Args:    cli.Args(cobra.MinimumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			w := wish.EnterWages{Month: a[0], AddHours: addHours}
+			cmd := wish.EnterWages{Month: a[0], AddHours: addHours}
 			for _, typed := range a[1:] {
 				who, figures, err := cli.CutAssignment(typed, "WHO=GROSS/NET/EMPLOYER")
 				if err != nil {
 					return err
 				}
 				f := append(strings.SplitN(figures, "/", 3), "", "")
-				w.Slips = append(w.Slips, wish.WageFigures{Who: who, Gross: f[0], Net: f[1], Employer: f[2]})
+				cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: who, Gross: f[0], Net: f[1], Employer: f[2]})
 			}
-			return t.Sign(c.Context(), w, "saved for a second person to sign")
+			return t.Sign(c.Context(), cmd, "saved for a second person to sign")
 		},
 	}
 	c.Flags().BoolVar(&addHours, "add-hours", false,
@@ -106,11 +106,11 @@ func wageEnterCmd(t *cli.Terminal) *cobra.Command {
 
 func wageAdvanceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "advance WHO AMOUNT", Short: "Record an advance, which the next pay list deducts"}
-	return cli.SignCmd(t, c, func(w *wish.AdvanceWage, in *cli.Inputs) {
-		in.Required(&w.Who)
-		in.Required(&w.Amount)
-		in.StringVar(&w.Day, "day", "", "the day on which the money left, as YYYY-MM-DD")
-		bankAccountFlag(c, &w.Account)
+	return cli.SignCmd(t, c, func(cmd *wish.AdvanceWage, in *cli.Inputs) {
+		in.Required(&cmd.Who)
+		in.Required(&cmd.Amount)
+		in.StringVar(&cmd.Day, "day", "", "the day on which the money left, as YYYY-MM-DD")
+		bankAccountFlag(c, &cmd.Account)
 	}, "saved for a second person to sign")
 }
 
@@ -123,10 +123,10 @@ func payStatus(t *cli.Terminal, m api.PayMonth) string {
 	case m.Status == "waiting":
 		return t.Tr("needs a second signature")
 	}
-	return t.WithPending(t.Tr("booked"), m.Minuted)
+	return t.WithPending(t.Tr("booked"), m.Committed)
 }
 
-func printPayMonths(t *cli.Terminal, out api.WagesA) {
+func printPayMonths(t *cli.Terminal, out api.WagesResponse) {
 	var rows [][]string
 	for _, m := range out.Months {
 		rows = append(rows, []string{m.Month, t.Number(m.Cost), t.Unit(m.Unit), payStatus(t, m)})
@@ -141,7 +141,7 @@ func printPayMonths(t *cli.Terminal, out api.WagesA) {
 	}
 }
 
-func printPayRates(t *cli.Terminal, out api.WagesA) {
+func printPayRates(t *cli.Terminal, out api.WagesResponse) {
 	var rows [][]string
 	for _, r := range out.Rates {
 		rows = append(rows, []string{r.From, r.Amount, r.Unit, r.Per, cli.Line(r.What.Text)})
@@ -153,7 +153,7 @@ func printPayRates(t *cli.Terminal, out api.WagesA) {
 	t.PrintTable([]string{"DATE", cli.PipeOnly, cli.PipeOnly, cli.PipeOnly, "WHAT"}, rows)
 }
 
-func printPayList(t *cli.Terminal, l api.PayListA) {
+func printPayList(t *cli.Terminal, l api.PayListResponse) {
 	var rows [][]string
 	for _, s := range l.Slips {
 		rows = append(rows, []string{cli.Line(s.Who.Name), s.Hours, t.Number(s.Gross), t.Number(s.Net),

@@ -19,33 +19,33 @@ func addYearCommands(t *cli.Terminal, root *cobra.Command) {
 later entry cancels their signatures. The year is final once the members adopt its accounts.`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.YearsR, printYears, &cobra.Command{
+		cli.ListCmd(t, api.YearsRoute, printYears, &cobra.Command{
 			Use: "list", Short: "List the financial years, latest first",
 		}, nil),
-		cli.QueryCmd(t, api.YearR, printYear, &cobra.Command{
+		cli.QueryCmd(t, api.YearRoute, printYear, &cobra.Command{
 			Use: "show [YEAR]", Short: "Show what is still to do for a year, and who has signed it",
-		}, func(q *api.YearQ, in *cli.Inputs) { in.Optional(&q.Year) }),
+		}, func(q *api.YearRequest, in *cli.Inputs) { in.Optional(&q.Year) }),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "sign YEAR", Short: "Approve a year's accounts, as an auditor",
 			Example: `coop year sign 2026 --note "compared with the bank statements"`,
-		}, func(w *wish.SignYear, in *cli.Inputs) {
-			in.Required(&w.Year)
-			in.StringVar(&w.Note, "note", "", "what you checked or found")
-			in.StringVar(&w.Digest, "checksum", "", "sign only if the figures have this checksum")
-			in.BoolVar(&w.Incomplete, "incomplete", false, "sign although some things are still to do")
+		}, func(cmd *wish.SignYear, in *cli.Inputs) {
+			in.Required(&cmd.Year)
+			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
+			in.StringVar(&cmd.Digest, "checksum", "", "sign only if the figures have this checksum")
+			in.BoolVar(&cmd.Incomplete, "incomplete", false, "sign although some things are still to do")
 		}, "accounts signed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "withdraw YEAR", Short: "Take back your signature",
-		}, func(w *wish.WithdrawYearSignature, in *cli.Inputs) {
-			in.Required(&w.Year)
-			in.StringVar(&w.Note, "note", "", "what you checked or found")
+		}, func(cmd *wish.WithdrawYearSignature, in *cli.Inputs) {
+			in.Required(&cmd.Year)
+			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		}, "signature withdrawn"),
 		yearOpeningCmd(t),
 		&cobra.Command{
 			Use: "adopt YEAR", Short: "Propose to adopt a year's audited accounts", Args: cli.Args(cobra.ExactArgs(1)),
 			RunE: func(c *cobra.Command, a []string) error {
 				name := a[0] // if it is wrong, the proposal says so
-				if y, err := cli.CallRoute(t, c.Context(), api.YearR, api.YearQ{Year: name}); err == nil {
+				if y, err := cli.CallRoute(t, c.Context(), api.YearRoute, api.YearRequest{Year: name}); err == nil {
 					name = y.Name
 				}
 				return t.Sign(c.Context(), wish.OpenProposal{
@@ -72,7 +72,7 @@ func yearStatus(t *cli.Terminal, y api.FinancialYear) string {
 	return t.Tr("in progress")
 }
 
-func printYears(t *cli.Terminal, out api.YearsA) {
+func printYears(t *cli.Terminal, out api.YearsResponse) {
 	var rows [][]string
 	for _, y := range out.Years {
 		rows = append(rows, []string{y.Name, y.First, y.Last, yearStatus(t, y)})
@@ -80,7 +80,7 @@ func printYears(t *cli.Terminal, out api.YearsA) {
 	t.PrintTable([]string{"YEAR", "FIRST DAY", "LAST DAY", "STATUS"}, rows)
 }
 
-func printYear(t *cli.Terminal, y api.YearA) {
+func printYear(t *cli.Terminal, y api.YearResponse) {
 	t.Note("Financial year %s, %s to %s: %s", y.Name, y.First, y.Last, yearStatus(t, y.FinancialYear))
 	for _, g := range y.Missing {
 		t.Note("still to do: %s", cli.Line(g.What.Text))

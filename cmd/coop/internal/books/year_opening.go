@@ -51,7 +51,7 @@ left. A later sheet replaces the lines that it has.`,
 
 func previewOpening(
 	t *cli.Terminal, ctx context.Context, q wish.ProposeOpening, file string, choices []string,
-) (out api.OpeningSheetA, err error) {
+) (out api.OpeningSheetResponse, err error) {
 	if q.Table, err = t.ReadTable(file); err != nil {
 		return out, err
 	}
@@ -66,7 +66,7 @@ func previewOpening(
 		}
 		q.Assign[name] = means
 	}
-	out, err = cli.CallRoute(t, ctx, api.OpeningSheetR, q)
+	out, err = cli.CallRoute(t, ctx, api.OpeningSheetRoute, q)
 	if err != nil && api.AsError(err).Code == "opening/no-line" {
 		err = cli.UsageError("--assign: the table has no line named %q", api.AsError(err).Args[0])
 	}
@@ -74,8 +74,8 @@ func previewOpening(
 }
 
 // proposeOpening signs a preview whose warnings were printed, and prints each proposal that it opens.
-func proposeOpening(t *cli.Terminal, ctx context.Context, preview api.OpeningSheetA, canAsk bool) error {
-	countsTwice := func(w *api.Said) bool { return w.Code == "movein/counts-twice" }
+func proposeOpening(t *cli.Terminal, ctx context.Context, preview api.OpeningSheetResponse, canAsk bool) error {
+	countsTwice := func(w *api.Localized) bool { return w.Code == "movein/counts-twice" }
 	if canAsk && slices.ContainsFunc(preview.Warnings, countsTwice) {
 		if err := t.Confirm(cli.Msg("Propose this sheet anyway?"), "", false); err != nil {
 			return err

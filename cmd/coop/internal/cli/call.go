@@ -27,24 +27,24 @@ func (t *Terminal) WithClient(ctx context.Context, f func(context.Context, *api.
 // CallRoute calls a route of the node.
 func CallRoute[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q) (out A, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		out, err = api.Ask(ctx, c, r, q)
+		out, err = api.Call(ctx, c, r, q)
 		return err
 	})
 	return out, err
 }
 
 // Do executes a command.
-func (t *Terminal) Do(ctx context.Context, w wish.Wish) (out api.Made, err error) {
+func (t *Terminal) Do(ctx context.Context, cmd wish.Command) (out api.CommandResult, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		out, err = c.Do(ctx, w)
+		out, err = c.Do(ctx, cmd)
 		return err
 	})
 	return out, err
 }
 
 // Try returns the error that a command would fail with, or nil. It signs nothing.
-func (t *Terminal) Try(ctx context.Context, w wish.Wish) error {
-	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error { return c.Try(ctx, w) })
+func (t *Terminal) Try(ctx context.Context, cmd wish.Command) error {
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error { return c.Try(ctx, cmd) })
 }
 
 // CallAndConfirm calls a route that has no response, and prints a confirmation.
@@ -67,7 +67,7 @@ func CallAllPages[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A],
 
 // FetchAllPages is like [CallAllPages] with a given client. See [api.Whole].
 func FetchAllPages[Q, A any](ctx context.Context, c *api.Client, r api.Route[Q, A], q Q) (A, error) {
-	return api.Whole(q, func(q Q) (A, error) { return api.Ask(ctx, c, r, q) })
+	return api.Whole(q, func(q Q) (A, error) { return api.Call(ctx, c, r, q) })
 }
 
 // CallAndPrint runs a query and prints its response, as JSON or with print.

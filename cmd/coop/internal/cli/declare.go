@@ -120,10 +120,10 @@ func (in *Inputs) fill(t *Terminal, a []string) error {
 }
 
 // SignCmd completes c as a command that signs a W, and then prints the confirmation done and the next steps.
-func SignCmd[W wish.Wish](
+func SignCmd[W wish.Command](
 	t *Terminal, c *cobra.Command, bind func(*W, *Inputs), done string, next ...string,
 ) *cobra.Command {
-	return Declare(t, c, bind, func(ctx context.Context, w W) error { return t.Sign(ctx, w, done, next...) })
+	return Declare(t, c, bind, func(ctx context.Context, cmd W) error { return t.Sign(ctx, cmd, done, next...) })
 }
 
 // QueryCmd completes c as a command that calls a route and prints the response, as JSON or with print.
@@ -151,7 +151,7 @@ func ListCmd[Q, A any](
 }
 
 // BindID binds the only argument of a command that shows one thing.
-func BindID(q *api.IDQ, in *Inputs) { in.Required(&q.ID) }
+func BindID(q *api.IDRequest, in *Inputs) { in.Required(&q.ID) }
 
 // BindWho binds the optional argument of a command about one person, who is the user by default.
-func BindWho(q *api.WhoQ, in *Inputs) { in.Optional(&q.Who) }
+func BindWho(q *api.WhoRequest, in *Inputs) { in.Optional(&q.Who) }

@@ -50,9 +50,9 @@ func (e *commandError) Unwrap() error { return e.english }
 // Failure returns an error that the command itself found. Its code names only the
 // status, because that is all a script can act on.
 func Failure(status words.Status, hint, format string, args ...any) error {
-	said := api.Said{Code: "terminal/" + string(status), Text: sprintf(format, args), Hint: hint}
+	said := api.Localized{Code: "terminal/" + string(status), Text: sprintf(format, args), Hint: hint}
 	return &commandError{
-		english: &api.Error{Status: status, Said: said}, text: deferredText{format, args},
+		english: &api.Error{Status: status, Localized: said}, text: deferredText{format, args},
 		hint: deferredText{format: hint},
 	}
 }
@@ -111,8 +111,8 @@ func withReleasedCode(e *api.Error) *api.Error {
 	if e.Code != host.NoCoop && !strings.HasPrefix(e.Code, "desktop/") {
 		return e
 	}
-	said := api.Said{Code: "terminal/" + string(e.Status), Text: e.Text, Hint: e.Hint}
-	return &api.Error{Status: e.Status, Said: said}
+	said := api.Localized{Code: "terminal/" + string(e.Status), Text: e.Text, Hint: e.Hint}
+	return &api.Error{Status: e.Status, Localized: said}
 }
 
 // Fail prints an error and returns the exit status.

@@ -47,19 +47,19 @@ func (n hostObserver) WaitingForKeyring() {
 }
 
 func (n hostObserver) ReadOnly(why error) {
-	n.t.Note("! this data folder is open for reading only: %s", FormatMessage(&n.t.Localize(why).Said))
+	n.t.Note("! this data folder is open for reading only: %s", FormatMessage(&n.t.Localize(why).Localized))
 }
 
 func (n hostObserver) Failed(dir string, why error) {
 	n.t.Note("! Coop has stopped for %s", dir)
-	n.t.Warn(&n.t.Localize(why).Said)
+	n.t.Warn(&n.t.Localize(why).Localized)
 }
 
 // WorkStops is printed only once for a folder, so no flag silences it.
 func (n hostObserver) WorkStops(notice error) {
-	said := &n.t.Localize(notice).Said
+	said := &n.t.Localize(notice).Localized
 	if n.t.JSON {
-		_ = n.t.Encode(n.t.Err, map[string]*api.Said{"notice": said}) // there is nowhere to report a failure
+		_ = n.t.Encode(n.t.Err, map[string]*api.Localized{"notice": said}) // there is nowhere to report a failure
 		return
 	}
 	fmt.Fprintln(n.t.Err, n.t.ColourMark("! "+Line(said.Text)))
@@ -153,7 +153,7 @@ func (t *Terminal) Connect(ctx context.Context) (client *api.Client, done func()
 }
 
 // OpenKeys opens the keys of a data folder. It waits for other commands that have it open.
-func (t *Terminal) OpenKeys(ctx context.Context, dir string) (*keys.Home, error) {
+func (t *Terminal) OpenKeys(ctx context.Context, dir string) (*keys.DataDir, error) {
 	return host.OpenKeys(ctx, dir, t.Unlocker)
 }
 

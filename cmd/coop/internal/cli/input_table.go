@@ -71,7 +71,7 @@ func (t *Terminal) AskAboutTables(c *cobra.Command) {
 			if err == nil || !t.canAskAboutTable(c, args) {
 				return err
 			}
-			q := api.TableQuestionIn(t.Localize(err).Said)
+			q := api.TableQuestionIn(t.Localize(err).Localized)
 			if q == nil || asked[q.Option+q.Field] {
 				return err
 			}
@@ -106,7 +106,7 @@ func (t *Terminal) askAboutTable(q *api.TableQuestion) (answer string, ok bool) 
 }
 
 // PrintTableWarnings writes the warnings of an import to standard error, even with --quiet. JSON has them in a field.
-func (t *Terminal) PrintTableWarnings(warnings []*api.Said) {
+func (t *Terminal) PrintTableWarnings(warnings []*api.Localized) {
 	for _, w := range warnings {
 		fmt.Fprintln(t.Err, t.ColourMark("! "+Line(FormatMessage(w))))
 	}

@@ -69,7 +69,7 @@ func (t *Terminal) UnlockUnattended(try func(passphrase string) error) error {
 // Unlock gives the passphrase to a node.
 func (t *Terminal) Unlock(ctx context.Context, c *api.Client, fromPipe bool) error {
 	return t.withPassphrase(fromPipe, func(passphrase string) error {
-		_, err := api.Ask(ctx, c, api.UnlockR, api.UnlockQ{Passphrase: passphrase})
+		_, err := api.Call(ctx, c, api.UnlockRoute, api.UnlockRequest{Passphrase: passphrase})
 		return err
 	})
 }

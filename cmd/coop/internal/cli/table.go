@@ -80,7 +80,7 @@ type PendingRows struct {
 }
 
 // Cell counts a row unless why is nil, and returns its cell for a pipe.
-func (w *PendingRows) Cell(why *api.Said) string {
+func (w *PendingRows) Cell(why *api.Localized) string {
 	if why == nil {
 		return ""
 	}

@@ -136,22 +136,22 @@ func (t *Terminal) PrintResult(v any, show func()) error {
 }
 
 // WarnIfRejected warns, after a write, that a peer has rejected this node. It ignores nil.
-func (t *Terminal) WarnIfRejected(why *api.Said) {
+func (t *Terminal) WarnIfRejected(why *api.Localized) {
 	if why != nil {
 		t.Note("! %s. Changes made on this computer may have no effect", why.Text)
 	}
 }
 
 // Sign executes a command and prints the result. See [Terminal.PrintSigned].
-func (t *Terminal) Sign(ctx context.Context, w wish.Wish, did string, next ...string) error {
-	return t.SignAndDescribe(ctx, w, func(api.Made) string { return did }, next...)
+func (t *Terminal) Sign(ctx context.Context, cmd wish.Command, did string, next ...string) error {
+	return t.SignAndDescribe(ctx, cmd, func(api.CommandResult) string { return did }, next...)
 }
 
 // SignAndDescribe is like [Terminal.Sign], with a confirmation that depends on the result.
 func (t *Terminal) SignAndDescribe(
-	ctx context.Context, w wish.Wish, did func(api.Made) string, next ...string,
+	ctx context.Context, cmd wish.Command, did func(api.CommandResult) string, next ...string,
 ) error {
-	m, err := t.Do(ctx, w)
+	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
 	}
@@ -160,7 +160,7 @@ func (t *Terminal) SignAndDescribe(
 
 // PrintSigned prints the ID of a new record, a confirmation and the next steps. In a step,
 // " ID" stands for the record's ID.
-func (t *Terminal) PrintSigned(m api.Made, done string, next ...string) error {
+func (t *Terminal) PrintSigned(m api.CommandResult, done string, next ...string) error {
 	return t.PrintResult(m, func() {
 		if t.Quiet || !t.TTY {
 			fmt.Fprintln(t.Out, m.ID)
@@ -184,7 +184,7 @@ func (t *Terminal) PrintSigned(m api.Made, done string, next ...string) error {
 }
 
 // printWarnings writes the warnings of a command to standard error, even with --quiet.
-func (t *Terminal) printWarnings(m api.Made) {
+func (t *Terminal) printWarnings(m api.CommandResult) {
 	for _, w := range m.Warnings {
 		fmt.Fprintln(t.Err, t.ColourMark("! "+Line(w.Text)))
 		if w.Hint != "" {
@@ -194,7 +194,7 @@ func (t *Terminal) printWarnings(m api.Made) {
 }
 
 // FormatMessage returns a message and its hint on one line, or "" for nil.
-func FormatMessage(s *api.Said) string {
+func FormatMessage(s *api.Localized) string {
 	switch {
 	case s == nil:
 		return ""
@@ -205,7 +205,7 @@ func FormatMessage(s *api.Said) string {
 }
 
 // Warn prints a message as a warning, with its hint on the next line. It ignores nil.
-func (t *Terminal) Warn(s *api.Said) {
+func (t *Terminal) Warn(s *api.Localized) {
 	if s == nil {
 		return
 	}

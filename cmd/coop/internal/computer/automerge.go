@@ -117,9 +117,9 @@ func stopAutomerge(t *cli.Terminal, ctx context.Context) error {
 func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
 	route := automerge.ExportR
 	if id == "ledger" {
-		route = api.DocumentR
+		route = api.DocumentRoute
 	}
-	d, err := cli.CallRoute(t, ctx, route, api.IDQ{ID: id})
+	d, err := cli.CallRoute(t, ctx, route, api.IDRequest{ID: id})
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func importDocument(t *cli.Terminal, ctx context.Context, id, path string) error
 	}
 	var out automerge.Imported
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		out, err = api.Send(ctx, c, automerge.ImportR, api.IDQ{ID: id}, bytes.NewReader(file))
+		out, err = api.Send(ctx, c, automerge.ImportR, api.IDRequest{ID: id}, bytes.NewReader(file))
 		return err
 	})
 	if err != nil {

@@ -35,14 +35,14 @@ func createBackup(t *cli.Terminal, ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	return cli.CallAndPrint(t, ctx, api.BackupR, api.BackupQ{File: path}, func(out api.BackupA) {
+	return cli.CallAndPrint(t, ctx, api.BackupRoute, api.BackupRequest{File: path}, func(out api.BackupResponse) {
 		t.Note("✓ backup saved to %s: %s", file, describeBackup(t, out))
 		t.Note("  you need your recovery phrase to restore it")
 	})
 }
 
 // describeBackup counts the records and photos in a backup.
-func describeBackup(t *cli.Terminal, b api.BackupA) string {
+func describeBackup(t *cli.Terminal, b api.BackupResponse) string {
 	return t.CountRecords(b.Records) + ", " + t.CountPhotos(b.Photos)
 }
 
@@ -89,7 +89,7 @@ func openBackup(t *cli.Terminal, path string, read func(*os.File) error) error {
 // which it reports in here, and prompts only if there is none.
 func backupPhrase(t *cli.Terminal, ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
 	if file == "" {
-		if out, err := cli.CallRoute(t, ctx, api.WordsR, api.Nothing{}); err == nil {
+		if out, err := cli.CallRoute(t, ctx, api.WordsRoute, api.Nothing{}); err == nil {
 			phrase, err = keys.ParsePhrase(out.Words)
 			return phrase, true, err
 		} else if api.AsError(err).Code == keys.Locked {
@@ -106,7 +106,7 @@ func backupPhrase(t *cli.Terminal, ctx context.Context, file string) (phrase key
 }
 
 // printBackup prints a backup's owner, date and contents.
-func printBackup(t *cli.Terminal, b api.BackupA) {
+func printBackup(t *cli.Terminal, b api.BackupResponse) {
 	fmt.Fprintln(t.Out, cli.Line(b.Name))
 	t.PrintFields("owner", b.Person, "created", t.When(b.Time), "device", b.Computer, "contents", describeBackup(t, b),
 		"co-op", b.ID.String())
@@ -137,11 +137,11 @@ func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, devi
 		return err
 	}
 	// Opening the node makes it write the record that adds this device.
-	people, err := cli.CallRoute(t, ctx, api.MembersR, api.MembersQ{})
+	people, err := cli.CallRoute(t, ctx, api.MembersRoute, api.MembersRequest{})
 	if err != nil {
 		return err
 	}
-	status, err := cli.CallRoute(t, ctx, api.StatusR, api.StatusQ{})
+	status, err := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
 	if err != nil {
 		return err
 	}
@@ -170,13 +170,13 @@ func restoreIntoHome(
 	if err != nil {
 		return held, err
 	}
-	home, err := t.OpenKeys(ctx, dir)
+	dataDir, err := t.OpenKeys(ctx, dir)
 	if err != nil {
 		return held, err
 	}
-	defer home.Close()
-	if !home.Empty() {
-		return held, home.Taken() // fail before the user types the recovery phrase
+	defer dataDir.Close()
+	if !dataDir.Empty() {
+		return held, dataDir.Taken() // fail before the user types the recovery phrase
 	}
 	if words == "" {
 		words = "-"
@@ -185,5 +185,5 @@ func restoreIntoHome(
 	if err != nil {
 		return held, err
 	}
-	return start.Restore(home, f, typed, device)
+	return start.Restore(dataDir, f, typed, device)
 }

@@ -25,13 +25,13 @@ func bundleCmd(t *cli.Terminal) *cobra.Command {
 
 func bundleHaveCmd(t *cli.Terminal) *cobra.Command {
 	var photos bool
-	printNote := func(t *cli.Terminal, out api.HaveA) {
+	printNote := func(t *cli.Terminal, out api.HaveResponse) {
 		if photos {
 			out.Note = cmp.Or(out.PhotoNote, out.Note)
 		}
 		fmt.Fprintln(t.Out, out.Note)
 	}
-	return cli.QueryCmd(t, api.HaveR, printNote, &cobra.Command{
+	return cli.QueryCmd(t, api.HaveRoute, printNote, &cobra.Command{
 		Use: "have", Short: "Print a sync note that describes what this computer has",
 		Long: `Prints a one-line sync note. Send it to another member by any means. They can then create
 a sync file with only the changes you are missing: coop bundle write FILE --have NOTE`,
@@ -80,7 +80,7 @@ func readPassphrase(t *cli.Terminal, asked bool) (string, error) {
 }
 
 func bundleWriteCmd(t *cli.Terminal) *cobra.Command {
-	var q api.BundleQ
+	var q api.BundleRequest
 	var passphrase bool
 	c := &cobra.Command{
 		Use: "write FILE", Short: "Create a sync file", Aliases: []string{"export"}, Args: cli.Args(cobra.ExactArgs(1)),
@@ -107,12 +107,12 @@ passphrase. It contains every record unless you use --for, --have or --from.
 	return c
 }
 
-func writeBundle(t *cli.Terminal, ctx context.Context, q api.BundleQ, path string) error {
+func writeBundle(t *cli.Terminal, ctx context.Context, q api.BundleRequest, path string) error {
 	var records int
 	p := t.NewProgress(0)
 	write := func(to io.Writer) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-			records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
+			records, err = api.Fetch(ctx, c, api.BundleRoute, q, io.MultiWriter(to, p))
 			return err
 		})
 	}
@@ -143,7 +143,7 @@ func bundleReadCmd(t *cli.Terminal) *cobra.Command {
 		Long: `Imports sync files in any order. Importing a file twice is harmless. If a file is
 damaged, the part before the damage is imported, and an intact copy adds the rest.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			q := api.ReadBundleQ{Look: look}
+			q := api.ReadBundleRequest{Look: look}
 			var err error
 			if q.Passphrase, err = readPassphrase(t, passphrase); err != nil {
 				return err
@@ -161,11 +161,11 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 // importedBundle is the result of importing one sync file.
 type importedBundle struct {
 	File string `json:"file"`
-	api.ReadBundleA
+	api.ReadBundleResponse
 	Error *api.Error `json:"error,omitempty"` // set if nothing could be imported
 }
 
-func readBundles(t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) error {
+func readBundles(t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleRequest, paths []string) error {
 	all := importBundles(t, ctx, c, q, paths)
 	var first *api.Error // the error to return; later ones are printed as warnings
 	err := t.PrintResult(map[string][]importedBundle{"bundles": all}, func() {
@@ -179,7 +179,7 @@ func readBundles(t *cli.Terminal, ctx context.Context, c *api.Client, q api.Read
 		case first == nil:
 			first = why
 		case why.Code != notForUs || first.Code != notForUs:
-			t.Warn(&why.Said)
+			t.Warn(&why.Localized)
 		}
 	}
 	if err == nil && first != nil {
@@ -194,7 +194,7 @@ const notForUs = "bundle/not-for-us"
 // failure returns why the file was not imported completely, or nil if it was.
 func (f importedBundle) failure() *api.Error {
 	if f.Broken != nil {
-		return &api.Error{Status: cmp.Or(words.English.Says[f.Broken.Code].Status, words.Refused), Said: *f.Broken}
+		return &api.Error{Status: cmp.Or(words.English.Says[f.Broken.Code].Status, words.Refused), Localized: *f.Broken}
 	}
 	return f.Error
 }
@@ -202,7 +202,7 @@ func (f importedBundle) failure() *api.Error {
 // importBundles imports sync files in any order. It retries a file with missing dependencies until no retry adds a
 // record. It also retries one with a pending join request, which a later file may have approved.
 func importBundles(
-	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string,
+	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleRequest, paths []string,
 ) []importedBundle {
 	all := make([]importedBundle, len(paths))
 	for i, path := range paths {
@@ -233,7 +233,7 @@ func isRegularFile(path string) bool {
 }
 
 func importBundle(
-	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, path string,
+	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleRequest, path string,
 ) (out importedBundle) {
 	out.File = path
 	f, err := os.Open(path)
@@ -246,7 +246,7 @@ func importBundle(
 	if info, err := f.Stat(); err == nil {
 		size = info.Size()
 	}
-	out.ReadBundleA, err = api.Send(ctx, c, api.ReadBundleR, q, io.TeeReader(f, t.NewProgress(size)))
+	out.ReadBundleResponse, err = api.Send(ctx, c, api.ReadBundleRoute, q, io.TeeReader(f, t.NewProgress(size)))
 	if err != nil {
 		out.Error = t.Localize(err)
 	}

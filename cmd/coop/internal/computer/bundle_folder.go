@@ -22,7 +22,7 @@ type syncedFolder struct {
 
 // syncFolder syncs once through a folder of the form that package sharedfolder describes.
 func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string, photos bool) error {
-	before, err := api.Ask(ctx, c, api.HaveR, api.Nothing{})
+	before, err := api.Call(ctx, c, api.HaveRoute, api.Nothing{})
 	if err != nil {
 		return err
 	}
@@ -32,12 +32,12 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 		return cli.WithHint(cli.UsageError("%v", err),
 			"check that the drive is plugged in and the folder name is correct")
 	}
-	out := syncedFolder{Read: importBundles(t, ctx, c, api.ReadBundleQ{}, others)}
-	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // the import may have added devices
+	out := syncedFolder{Read: importBundles(t, ctx, c, api.ReadBundleRequest{}, others)}
+	now, err := api.Call(ctx, c, api.HaveRoute, api.Nothing{}) // the import may have added devices
 	if err != nil {
 		return err
 	}
-	q := api.BundleQ{Photos: photos, AskForPhotos: true}
+	q := api.BundleRequest{Photos: photos, AskForPhotos: true}
 	readers := slices.Clone(now.Recovering)
 	for _, s := range now.Others {
 		readers = append(readers, s.Key)
@@ -60,7 +60,7 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 		}
 		return err
 	}
-	status, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
+	status, err := api.Call(ctx, c, api.StatusRoute, api.StatusRequest{})
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 }
 
 // reportFolderSync reports what was imported, who has joined and what was saved for others.
-func reportFolderSync(t *cli.Terminal, before, now api.HaveA, out syncedFolder, isNew bool) {
+func reportFolderSync(t *cli.Terminal, before, now api.HaveResponse, out syncedFolder, isNew bool) {
 	// A new device cannot open the files of computers that have not heard of it. That is a problem only if none opens.
 	opened := slices.ContainsFunc(out.Read, func(f importedBundle) bool { return f.Error == nil })
 	skipped := 0
@@ -85,7 +85,7 @@ func reportFolderSync(t *cli.Terminal, before, now api.HaveA, out syncedFolder, 
 		case why.Code == notForUs && (opened || isNew):
 			skipped++
 		default:
-			t.Note("! %s: %s", f.File, cli.FormatMessage(&why.Said))
+			t.Note("! %s: %s", f.File, cli.FormatMessage(&why.Localized))
 		}
 	}
 	if skipped > 0 {
@@ -109,12 +109,12 @@ func reportFolderSync(t *cli.Terminal, before, now api.HaveA, out syncedFolder, 
 
 // writeOwnBundle replaces this device's sync file.
 func writeOwnBundle(
-	t *cli.Terminal, ctx context.Context, c *api.Client, q api.BundleQ, path string,
+	t *cli.Terminal, ctx context.Context, c *api.Client, q api.BundleRequest, path string,
 ) (out writtenBundle, err error) {
 	p := t.NewProgress(0)
 	out.File = path
 	err = cli.ReplaceAtomically(path, func(to io.Writer) (err error) {
-		out.Records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
+		out.Records, err = api.Fetch(ctx, c, api.BundleRoute, q, io.MultiWriter(to, p))
 		return err
 	})
 	out.Bytes = p.Bytes
@@ -122,7 +122,7 @@ func writeOwnBundle(
 }
 
 // printFolder prints the state of the shared folder, which may be nil.
-func printFolder(t *cli.Terminal, f *api.FolderA) {
+func printFolder(t *cli.Terminal, f *api.FolderResponse) {
 	if f == nil {
 		return
 	}

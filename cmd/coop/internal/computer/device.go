@@ -20,17 +20,17 @@ func deviceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "invite", Short: "Create a code to add another device of yours", Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			next := t.Tr("on your other device, run this and paste the code: coop join - --as DEVICE-NAME")
-			return people.CreateInvitation(t, c, api.InviteQ{Device: true}, next)
+			return people.CreateInvitation(t, c, api.InviteRequest{Device: true}, next)
 		},
 	}
-	list := cli.ListCmd(t, api.DevicesR, printDevices, &cobra.Command{
+	list := cli.ListCmd(t, api.DevicesRoute, printDevices, &cobra.Command{
 		Use: "list", Short: "List your devices", Aliases: []string{"ls"},
 	}, nil)
 	c.AddCommand(invite, list, deviceRevokeCmd(t), deviceSeatCmd(t), deviceTrustCmd(t))
 	return c
 }
 
-func printDevices(t *cli.Terminal, out api.DevicesA) {
+func printDevices(t *cli.Terminal, out api.DevicesResponse) {
 	var rows [][]string
 	for _, d := range out.Devices {
 		teller, here := "", ""
@@ -58,7 +58,7 @@ copies sign changes, the co-op blocks this device, including both copies.`,
 					cli.UsageError("if another copy of this data folder is also used, both copies will be blocked"),
 					"if this is the only copy in use, add --yes")
 			}
-			return t.CallAndConfirm(c.Context(), api.TrustHomeR, "this computer can sign changes again")
+			return t.CallAndConfirm(c.Context(), api.TrustHomeRoute, "this computer can sign changes again")
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that no other copy of this data folder is in use")
@@ -66,7 +66,7 @@ copies sign changes, the co-op blocks this device, including both copies.`,
 }
 
 func deviceRevokeCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.RevokeDevice
+	var cmd wish.RevokeDevice
 	var words string
 	c := &cobra.Command{
 		Use: "remove NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
@@ -83,22 +83,22 @@ If the device is a teller, use --seat-to to move that role to another of your de
 Unless you run the command on the teller itself, this requires your recovery phrase.`,
 		Example: "coop device remove laptop --seat-to desktop --words -",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if w.Words, err = readRecoveryPhrase(t, words); err != nil {
+			if cmd.Words, err = readRecoveryPhrase(t, words); err != nil {
 				return err
 			}
-			w.Device = a[0]
-			done := t.Tr("removed %s", w.Device)
-			if w.SeatTo != "" {
-				done = t.Tr("removed %s and made %s a teller", w.Device, w.SeatTo)
+			cmd.Device = a[0]
+			done := t.Tr("removed %s", cmd.Device)
+			if cmd.SeatTo != "" {
+				done = t.Tr("removed %s and made %s a teller", cmd.Device, cmd.SeatTo)
 			}
-			if err = t.Sign(c.Context(), w, done); err == nil {
+			if err = t.Sign(c.Context(), cmd, done); err == nil {
 				t.Note("! its pending payments and votes may not count. To see what to repeat: coop status")
 			}
 			return err
 		},
 	}
-	c.Flags().StringVar(&w.SeatTo, "seat-to", "", "your device that takes over as teller")
-	c.Flags().BoolVar(&w.Here, "yes", false, "confirm that you want to remove the computer you are using")
+	c.Flags().StringVar(&cmd.SeatTo, "seat-to", "", "your device that takes over as teller")
+	c.Flags().BoolVar(&cmd.Here, "yes", false, "confirm that you want to remove the computer you are using")
 	phraseFlag(c, &words)
 	return c
 }
@@ -136,7 +136,7 @@ var deviceWords = cli.WordTable{
 }
 
 func completeDevices(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.DevicesR, api.Nothing{})
+	all, err := cli.CallRoute(t, ctx, api.DevicesRoute, api.Nothing{})
 	for _, d := range all.Devices {
 		out = append(out, cli.Line(d.Name))
 	}

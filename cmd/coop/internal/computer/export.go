@@ -40,26 +40,26 @@ the changes with "coop listing import". The last column, "apart", shows conflict
 		Use: "decision ID FILE", Short: "Export an audit file for a decision", Args: cli.Args(cobra.ExactArgs(2)),
 		Long: cli.AuditFileHelp, ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportEvidence(t, c.Context(), api.EvidenceQ{Decision: a[0]}, a[1])
+			return exportEvidence(t, c.Context(), api.EvidenceRequest{Decision: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "record ID FILE", Short: "Export an audit file for a record", Args: cli.Args(cobra.ExactArgs(2)),
 		Long: cli.AuditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportEvidence(t, c.Context(), api.EvidenceQ{Record: a[0]}, a[1])
+			return exportEvidence(t, c.Context(), api.EvidenceRequest{Record: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: cli.AuditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportEvidence(t, c.Context(), api.EvidenceQ{Ledger: true}, a[0])
+			return exportEvidence(t, c.Context(), api.EvidenceRequest{Ledger: true}, a[0])
 		},
 	}, exportAllCmd(t))
 	return c
 }
 
-func exportEvidence(t *cli.Terminal, ctx context.Context, q api.EvidenceQ, path string) error {
-	e, err := cli.CallRoute(t, ctx, api.EvidenceR, q)
+func exportEvidence(t *cli.Terminal, ctx context.Context, q api.EvidenceRequest, path string) error {
+	e, err := cli.CallRoute(t, ctx, api.EvidenceRoute, q)
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func exportEvidence(t *cli.Terminal, ctx context.Context, q api.EvidenceQ, path 
 }
 
 func exportListings(t *cli.Terminal, ctx context.Context, path string) error {
-	mine, err := cli.CallAllPages(t, ctx, api.ListingsR, api.ListingsQ{Mine: true, All: true, Hidden: true})
+	mine, err := cli.CallAllPages(t, ctx, api.ListingsRoute, api.ListingsRequest{Mine: true, All: true, Hidden: true})
 	if err != nil {
 		return err
 	}

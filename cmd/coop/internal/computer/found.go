@@ -58,8 +58,8 @@ coop create --from OLD-FOLDER --unit rsd:2`,
 			if err := checkUnitNouns(in); err != nil {
 				return err
 			}
-			err := initHome(t, c.Context(), func(home *keys.Home, s *store.Store) (string, error) {
-				return start.Found(home, host.AppendTo(s), in, t.Now())
+			err := initHome(t, c.Context(), func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+				return start.Found(dataDir, host.AppendTo(s), in, t.Now())
 			}, t.Tr("created %s", in.Name), cli.Msg("start Coop with: coop up"),
 				cli.Msg("in another terminal, invite people with: coop invite"))
 			if err == nil {
@@ -122,16 +122,16 @@ func initHome(
 	if err != nil {
 		return err
 	}
-	home, err := t.OpenKeys(ctx, dir)
+	dataDir, err := t.OpenKeys(ctx, dir)
 	if err != nil {
 		return err
 	}
-	defer home.Close()
-	words, err := host.Fill(home, fill)
+	defer dataDir.Close()
+	words, err := host.Fill(dataDir, fill)
 	if err != nil {
 		return err
 	}
-	out := initializedHome{home.Secrets().Coop, words, dir}
+	out := initializedHome{dataDir.Secrets().Coop, words, dir}
 	return t.PrintResult(out, func() {
 		if t.Quiet {
 			fmt.Fprintln(t.Out, out.ID)

@@ -60,8 +60,8 @@ func onlySets(c *cobra.Command, name string) bool {
 
 // setFromHome changes the setting of a running node, which may be a service that has no terminal to restart it from.
 func setFromHome(t *cli.Terminal, c *cobra.Command, on bool) error {
-	q := api.SetFromHomeQ{On: on, AtHome: &on}
-	return cli.CallAndPrint(t, c.Context(), api.SetFromHomeR, q, func(api.Nothing) {
+	q := api.SetFromHomeRequest{On: on, AtHome: &on}
+	return cli.CallAndPrint(t, c.Context(), api.SetFromHomeRoute, q, func(api.Nothing) {
 		if on {
 			t.Note("✓ Coop is already running, and now syncs from home")
 			noteWhoSees(t)
@@ -78,7 +78,7 @@ func noteWhoSees(t *cli.Terminal) {
 
 // noteRememberedSettings names the settings that apply although the command may not have given them.
 func noteRememberedSettings(t *cli.Terminal, s *runningNode) {
-	fromHome, err := api.Ask(s.Context(), s.client, api.FromHomeR, api.Nothing{})
+	fromHome, err := api.Call(s.Context(), s.client, api.FromHomeRoute, api.Nothing{})
 	switch {
 	case err != nil || !fromHome.On:
 	case fromHome.Sync.State == api.CheckIll:
@@ -101,7 +101,7 @@ type afarReporter struct {
 	last string    // the code of the last message
 }
 
-func (r *afarReporter) report(says *api.Said) {
+func (r *afarReporter) report(says *api.Localized) {
 	if says == nil || says.Code == r.last || time.Now().Before(r.from) {
 		return
 	}

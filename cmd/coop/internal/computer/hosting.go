@@ -19,14 +19,14 @@ func addHostingCommands(t *cli.Terminal, root *cobra.Command) {
 	c := hostCmd(t)
 	c.AddCommand(
 		hostAddCmd(t),
-		cli.QueryCmd(t, api.HostR, printHost, &cobra.Command{
+		cli.QueryCmd(t, api.HostRoute, printHost, &cobra.Command{
 			Use: "show", Short: "Show the always-on node and what it could do",
 		}, nil),
 		&cobra.Command{
 			Use: "remove", Short: "Propose removing the always-on node", Args: cli.Args(cobra.NoArgs),
 			RunE: func(c *cobra.Command, _ []string) error {
-				w := wish.RemoveHost{Title: t.Tr("Remove the always-on node")}
-				return t.Sign(c.Context(), w, "proposal opened", shared.VoteHint)
+				cmd := wish.RemoveHost{Title: t.Tr("Remove the always-on node")}
+				return t.Sign(c.Context(), cmd, "proposal opened", shared.VoteHint)
 			},
 		},
 		&cobra.Command{
@@ -46,25 +46,25 @@ func addHostingCommands(t *cli.Terminal, root *cobra.Command) {
 }
 
 func hostAddCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.AddHost
+	var cmd wish.AddHost
 	var yes bool
 	c := &cobra.Command{
 		Use: "add NAME", Short: "Connect to a new always-on node and propose it to the members",
 		Example: "coop host add coop.example.org --teller", Args: cli.Args(cobra.ExactArgs(1)),
-		RunE: func(c *cobra.Command, a []string) error { return addHost(t, c.Context(), a[0], w, yes) },
+		RunE: func(c *cobra.Command, a []string) error { return addHost(t, c.Context(), a[0], cmd, yes) },
 	}
-	c.Flags().BoolVar(&w.Teller, "teller", false, "also make it a teller")
-	c.Flags().BoolVar(&w.App, "app", false, "also make it the address of the phone app")
+	c.Flags().BoolVar(&cmd.Teller, "teller", false, "also make it a teller")
+	c.Flags().BoolVar(&cmd.App, "app", false, "also make it the address of the phone app")
 	c.Flags().BoolVar(&yes, "yes", false, "don't ask whether the verification code matches")
 	return c
 }
 
-func addHost(t *cli.Terminal, ctx context.Context, name string, w wish.AddHost, yes bool) error {
-	found, err := cli.CallRoute(t, ctx, api.ConnectHostR, api.ConnectHostQ{Name: name})
+func addHost(t *cli.Terminal, ctx context.Context, name string, cmd wish.AddHost, yes bool) error {
+	found, err := cli.CallRoute(t, ctx, api.ConnectHostRoute, api.ConnectHostRequest{Name: name})
 	if err != nil {
 		return err
 	}
-	if w.App && !found.App {
+	if cmd.App && !found.App {
 		return reason.New("host/no-app", found.Name)
 	}
 	t.Note("  verification code: %s", found.Code)
@@ -75,14 +75,14 @@ func addHost(t *cli.Terminal, ctx context.Context, name string, w wish.AddHost, 
 			return err
 		}
 	}
-	w.Name, w.Device, w.Title = found.Name, found.Device.String(), t.Tr("Set up the always-on node")
-	return t.Sign(ctx, w, "proposal opened", shared.VoteHint)
+	cmd.Name, cmd.Device, cmd.Title = found.Name, found.Device.String(), t.Tr("Set up the always-on node")
+	return t.Sign(ctx, cmd, "proposal opened", shared.VoteHint)
 }
 
-func printHost(t *cli.Terminal, h api.HostA) {
+func printHost(t *cli.Terminal, h api.HostResponse) {
 	switch {
 	case h.Name == "":
-		t.Warn(&t.Localize(reason.New("host/none")).Said)
+		t.Warn(&t.Localize(reason.New("host/none")).Localized)
 	case h.Connected:
 		fmt.Fprintln(t.Out, h.Name)
 		t.Note("✓ connected to the node")

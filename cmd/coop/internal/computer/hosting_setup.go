@@ -117,7 +117,7 @@ func runHost(t *cli.Terminal, ctx context.Context, f hostFlags) error {
 	if err != nil {
 		return err
 	}
-	status, err := cli.CallRoute(t, ctx, api.StatusR, api.StatusQ{})
+	status, err := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
 	if err != nil {
 		return err
 	}
@@ -146,35 +146,35 @@ func runHost(t *cli.Terminal, ctx context.Context, f hostFlags) error {
 
 // joinAsHost makes sure that the folder has a join request, and returns its verification code.
 func joinAsHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags) (code string, err error) {
-	home, err := t.OpenKeys(ctx, dir)
+	dataDir, err := t.OpenKeys(ctx, dir)
 	if err != nil {
 		return "", err
 	}
-	defer home.Close()
-	if home.Empty() || f.again {
-		err = readHostInvitation(t, home, f)
+	defer dataDir.Close()
+	if dataDir.Empty() || f.again {
+		err = readHostInvitation(t, dataDir, f)
 	} else {
-		renameHost(t, home, f.Domain())
+		renameHost(t, dataDir, f.Domain())
 	}
-	return desk.WordsOf(home.Secrets().Card), err
+	return desk.WordsOf(dataDir.Secrets().JoinRequest), err
 }
 
 // renameHost corrects the name in a join request that has not been approved yet. If the invitation has expired, the
 // request stays as it is, and a new invitation replaces it.
-func renameHost(t *cli.Terminal, home *keys.Home, name string) {
-	secrets := home.Secrets()
-	card, err := member.ParseCard(secrets.Card)
-	if err != nil || secrets.Kept.Joined || card.DeviceName != desk.HostDeviceName || card.Name == name {
+func renameHost(t *cli.Terminal, dataDir *keys.DataDir, name string) {
+	secrets := dataDir.Secrets()
+	request, err := member.ParseJoinRequest(secrets.JoinRequest)
+	if err != nil || secrets.Kept.Joined || request.DeviceName != desk.HostDeviceName || request.Name == name {
 		return
 	}
-	_, _ = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
-		return "", start.JoinAgain(home, s, start.JoinAs{Code: secrets.Invite, As: name}, t.Now())
+	_, _ = host.Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+		return "", start.JoinAgain(dataDir, s, start.JoinAs{Code: secrets.Invite, As: name}, t.Now())
 	})
 }
 
 // readHostInvitation reads an invitation and prepares the join request. It does not show the recovery phrase, because
 // the node has nothing to recover.
-func readHostInvitation(t *cli.Terminal, home *keys.Home, f hostFlags) (err error) {
+func readHostInvitation(t *cli.Terminal, dataDir *keys.DataDir, f hostFlags) (err error) {
 	t.Note("  this computer needs an invitation from your co-op")
 	in := start.JoinAs{As: f.Domain(), Device: desk.HostDeviceName}
 	if in.Code, err = readInviteCode(t, "-"); err != nil {
@@ -183,11 +183,11 @@ func readHostInvitation(t *cli.Terminal, home *keys.Home, f hostFlags) (err erro
 	if invite, err := member.ParseInvite(in.Code); err == nil && (invite.ForDevice() || invite.ForRecovery()) {
 		return reason.New("host/is-member")
 	}
-	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
-		if home.Empty() {
-			return start.Join(home, in, t.Now())
+	_, err = host.Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+		if dataDir.Empty() {
+			return start.Join(dataDir, in, t.Now())
 		}
-		return "", start.JoinAgain(home, s, in, t.Now())
+		return "", start.JoinAgain(dataDir, s, in, t.Now())
 	})
 	return err
 }
@@ -204,7 +204,7 @@ func trySettings(t *cli.Terminal, ctx context.Context, dir string, s hosting.Set
 	defer server.Close()
 	t.Note("  checking that %s leads to this computer", s.Domain())
 	if why := server.CheckRouter(); why != nil { // the ports may have been forwarded by hand
-		t.Warn(&t.Localize(why).Said)
+		t.Warn(&t.Localize(why).Localized)
 	}
 	if err := server.CheckName(ctx); err != nil {
 		return err
@@ -215,7 +215,7 @@ func trySettings(t *cli.Terminal, ctx context.Context, dir string, s hosting.Set
 	}
 	t.Note("✓ %s has a certificate", s.Domain())
 	for _, fault := range (health.Report{Expires: expires}).Faults(s.Domain(), t.Now()) {
-		t.Warn(&t.Localize(fault).Said)
+		t.Warn(&t.Localize(fault).Localized)
 	}
 	return s.Save(dir)
 }

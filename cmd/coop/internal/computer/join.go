@@ -218,9 +218,9 @@ func awaitAdmission(t *cli.Terminal, s *runningNode, wait time.Duration) error {
 			t.Note("  %s", waits)
 		}
 		told = waits
-		if status.Waits != nil && !compared && status.CardWords != "" {
+		if status.Waits != nil && !compared && status.VerificationCode != "" {
 			compared = true
-			t.Note("  verification code: %s", verificationCode(t, status.CardWords))
+			t.Note("  verification code: %s", verificationCode(t, status.VerificationCode))
 		}
 		afar.report(status.Joining)
 		select {
@@ -267,17 +267,17 @@ func prepareJoin(t *cli.Terminal, ctx context.Context, in start.JoinAs, old *sta
 			return err
 		}
 	}
-	return initHome(t, ctx, func(home *keys.Home, s *store.Store) (string, error) {
-		if !home.Empty() {
-			return "", start.JoinAgain(home, s, in, t.Now())
+	return initHome(t, ctx, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+		if !dataDir.Empty() {
+			return "", start.JoinAgain(dataDir, s, in, t.Now())
 		}
-		if old != nil && old.Home != nil {
-			home.GuardLike(old.Home)
+		if old != nil && old.DataDir != nil {
+			dataDir.GuardLike(old.DataDir)
 		}
-		words, err := start.Join(home, in, t.Now())
+		words, err := start.Join(dataDir, in, t.Now())
 		if err == nil && old != nil {
-			_ = home.CallAnew() // on failure, lists tell the two co-ops apart by folder
-			err = old.CarryInto(home, host.RestoreTitle, t.Now())
+			_ = dataDir.CallAnew() // on failure, lists tell the two co-ops apart by folder
+			err = old.CarryInto(dataDir, host.RestoreTitle, t.Now())
 		}
 		return words, err
 	}, t.Tr("created your join request"))

@@ -16,22 +16,22 @@ func addMenuCommands(t *cli.Terminal, root *cobra.Command) {
 		Long: "This only affects menus. All commands and pages keep working.",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.PartsR, printParts, &cobra.Command{Use: "list", Short: "List the parts"}, noInputs),
+		cli.ListCmd(t, api.PartsRoute, printParts, &cobra.Command{Use: "list", Short: "List the parts"}, noInputs),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "set", Short: "Show or hide parts, as a membership admin",
 			Example: "coop parts set --main orders --hide shares,dividends",
-		}, func(w *wish.ChooseParts, in *cli.Inputs) {
-			in.StringVar(&w.Main, "main", "", "the main job: orders, shop, shifts, offers or hours")
-			in.StringSliceVar(&w.Show, "show", nil, "parts to show, separated by commas")
-			in.StringSliceVar(&w.Hide, "hide", nil, "parts to hide, separated by commas")
+		}, func(cmd *wish.ChooseParts, in *cli.Inputs) {
+			in.StringVar(&cmd.Main, "main", "", "the main job: orders, shop, shifts, offers or hours")
+			in.StringSliceVar(&cmd.Show, "show", nil, "parts to show, separated by commas")
+			in.StringSliceVar(&cmd.Hide, "hide", nil, "parts to hide, separated by commas")
 		}, "menus saved"),
 	)
-	root.AddCommand(c, cli.ListCmd(t, api.UpcomingR, printUpcoming, &cobra.Command{
+	root.AddCommand(c, cli.ListCmd(t, api.UpcomingRoute, printUpcoming, &cobra.Command{
 		Use: "upcoming", Short: "List your next deadlines, pickups, shifts and meetings",
 	}, noInputs))
 }
 
-func printParts(t *cli.Terminal, out api.PartsA) {
+func printParts(t *cli.Terminal, out api.PartsResponse) {
 	var rows [][]string
 	for _, p := range out.Parts {
 		status := "hidden"
@@ -45,7 +45,7 @@ func printParts(t *cli.Terminal, out api.PartsA) {
 	t.PrintTable([]string{"PART", "STATUS", "NAME"}, rows)
 }
 
-func printUpcoming(t *cli.Terminal, out api.UpcomingA) {
+func printUpcoming(t *cli.Terminal, out api.UpcomingResponse) {
 	var rows [][]string
 	for _, d := range out.Dates {
 		rows = append(rows, []string{t.ID(d.About.ID.String()), t.When(d.At), t.Cell(d.What), cli.Line(d.About.Title)})

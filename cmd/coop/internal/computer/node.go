@@ -29,7 +29,7 @@ has gone backwards, or if it has jumped far ahead. It then closes no votes and s
 deadlines, and coop status shows a warning. This lasts until the clocks agree or you run
 this command.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return t.CallAndConfirm(c.Context(), api.ClockOKR, "this computer's clock is confirmed as correct")
+			return t.CallAndConfirm(c.Context(), api.ClockOKRoute, "this computer's clock is confirmed as correct")
 		},
 	})
 	return c
@@ -44,14 +44,14 @@ func peersCmd(t *cli.Terminal) *cobra.Command {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
 			}
-			return cli.CallAndPrint(t, c.Context(), api.PeersR, api.Nothing{}, func(out api.PeersA) {
+			return cli.CallAndPrint(t, c.Context(), api.PeersRoute, api.Nothing{}, func(out api.PeersResponse) {
 				printPeers(t, out)
 			})
 		},
 	}
 }
 
-func printPeers(t *cli.Terminal, out api.PeersA) {
+func printPeers(t *cli.Terminal, out api.PeersResponse) {
 	t.Warn(out.OtherVersion)
 	var rows [][]string
 	for _, p := range out.Peers {
@@ -115,19 +115,20 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 			if follow {
 				return followLog(t, c.Context(), after)
 			}
-			return cli.PrintAllPages(t, c.Context(), api.LogR, api.LogQ{After: after}, func(out api.LogA) {
-				var rows [][]string
-				for _, e := range out.Entries {
-					rows = append(rows, logRow(t, e))
-				}
-				t.PrintTable([]string{"ID", "TIME", "NAME", "DEVICE", "KIND", "", ""}, rows)
-			})
+			return cli.PrintAllPages(t, c.Context(), api.LogRoute, api.LogRequest{After: after},
+				func(out api.LogResponse) {
+					var rows [][]string
+					for _, e := range out.Entries {
+						rows = append(rows, logRow(t, e))
+					}
+					t.PrintTable([]string{"ID", "TIME", "NAME", "DEVICE", "KIND", "", ""}, rows)
+				})
 		},
 	}
 	c.Flags().BoolVarP(&follow, "follow", "f", false, "Keep showing new records until interrupted")
 	cli.AtMostOne(c, "follow", "limit")
 	c.Flags().IntVar(&after, "after", 0, "Show only records after this position, which --json gives for each record")
-	c.AddCommand(cli.QueryCmd(t, api.RecordR, printRecord, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, api.RecordRoute, printRecord, &cobra.Command{
 		Use: "show ID", Short: "Show a record and who is known to have it",
 		Long: `Shows a record as it was signed, and who is known to have it. Someone is known to have a
 record if they wrote a later one that depends on it, or if their computer has reported it.
@@ -138,7 +139,7 @@ amounts in minor units. Empty fields appear only with --json.`,
 }
 
 // printRecord prints a record and how far it has spread.
-func printRecord(t *cli.Terminal, r api.RecordA) {
+func printRecord(t *cli.Terminal, r api.RecordResponse) {
 	printSignedRecord(t, r.Signed)
 	held := len(r.HeldBy)
 	t.PrintFields("held by", t.Tr("%d of %d people: %s", held, held+len(r.Unknown), cli.JoinNames(r.HeldBy)),
@@ -165,7 +166,7 @@ func printRecord(t *cli.Terminal, r api.RecordA) {
 
 func logRow(t *cli.Terminal, e api.LogEntry) []string {
 	state := t.PipedOr("not in the minutes yet", t.Tr("pending"))
-	if e.Minuted {
+	if e.Committed {
 		state = t.PipedOr("in the minutes", "") // nearly all are, and the table needs the room
 	}
 	return []string{
@@ -179,7 +180,7 @@ func followLog(t *cli.Terminal, ctx context.Context, after int) error {
 		return cli.ErrNotRunning()
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		return api.Follow(ctx, c, api.FollowR, api.FollowQ{After: after}, func(e api.LogEntry) error {
+		return api.Follow(ctx, c, api.FollowRoute, api.FollowRequest{After: after}, func(e api.LogEntry) error {
 			return t.PrintResult(e, func() { fmt.Fprintln(t.Out, cli.JoinTabSeparated(logRow(t, e))) })
 		})
 	})
@@ -200,7 +201,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
 			}
-			q := api.SyncQ{}
+			q := api.SyncRequest{}
 			if len(a) == 1 {
 				q.Peer = a[0]
 			}
@@ -212,7 +213,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 				if err != nil {
 					return err
 				}
-				q = api.SyncQ{Code: code}
+				q = api.SyncRequest{Code: code}
 			}
 			out, err := syncOnce(t, c.Context(), q, wait, timeout)
 			if err != nil {
@@ -226,7 +227,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 	return c
 }
 
-func printSyncResult(t *cli.Terminal, out api.SyncA) {
+func printSyncResult(t *cli.Terminal, out api.SyncResponse) {
 	t.Warn(out.OtherVersion)
 	if out.Peers == 0 && out.OtherVersion != nil {
 		return
@@ -240,10 +241,12 @@ func printSyncResult(t *cli.Terminal, out api.SyncA) {
 }
 
 // syncOnce asks peers for changes. With wait, it repeats until all have the same records.
-func syncOnce(t *cli.Terminal, ctx context.Context, q api.SyncQ, wait bool, timeout time.Duration) (api.SyncA, error) {
+func syncOnce(
+	t *cli.Terminal, ctx context.Context, q api.SyncRequest, wait bool, timeout time.Duration,
+) (api.SyncResponse, error) {
 	end := t.Now().Add(timeout)
 	for {
-		out, err := cli.CallRoute(t, ctx, api.SyncR, q)
+		out, err := cli.CallRoute(t, ctx, api.SyncRoute, q)
 		if err != nil || !wait || (out.Peers > 0 && out.Equal == out.Peers) {
 			return out, err
 		}

@@ -37,7 +37,7 @@ func browserFlag(t *cli.Terminal, c *cobra.Command) {
 
 // openRunning opens the web UI of the process that runs the data folder.
 func openRunning(t *cli.Terminal, ctx context.Context) error {
-	return cli.CallAndPrint(t, ctx, api.OpenR, api.OpenQ{Invite: t.OpenedInvite}, func(out api.OpenA) {
+	return cli.CallAndPrint(t, ctx, api.OpenRoute, api.OpenRequest{Invite: t.OpenedInvite}, func(out api.OpenResponse) {
 		browse(t, out.Address)
 	})
 }
@@ -70,7 +70,7 @@ func runApp(t *cli.Terminal, ctx context.Context, f networkFlags) error {
 		return err
 	}
 	for _, notice := range g.Notices() {
-		t.Warn(&t.Localize(notice).Said)
+		t.Warn(&t.Localize(notice).Localized)
 		if t.OpenedInvite == "" {
 			dir = "" // the list of co-ops shows them, which an older program's pages could not
 		}
@@ -88,7 +88,7 @@ func runApp(t *cli.Terminal, ctx context.Context, f networkFlags) error {
 	case api.AsError(err).Status == words.Usage:
 		return err
 	case !reason.Is(err, keys.Locked): // the page asks for the passphrase
-		t.Warn(&t.Localize(err).Said)
+		t.Warn(&t.Localize(err).Localized)
 	}
 	g.NoteOpenError(dir, err)
 	return chooseInBrowser(t, g, err)

@@ -43,7 +43,7 @@ func confirmOldRules(t *cli.Terminal, g *host.Group) (bool, error) {
 	}
 	return g.ConfirmOldRules(dirs, func(notices []error, address string) {
 		for _, notice := range notices {
-			t.Warn(&t.Localize(notice).Said)
+			t.Warn(&t.Localize(notice).Localized)
 		}
 		fmt.Fprintln(t.Err, t.Tr("Coop is running until you press Ctrl-C. Continue in your browser:"))
 		browse(t, address)

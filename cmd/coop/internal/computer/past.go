@@ -30,11 +30,11 @@ func pastCmd(t *cli.Terminal) *cobra.Command {
 Imported history is read-only and does not affect balances or votes. It is not synced to
 other members or included in backups, so keep the original export.`,
 		RunE: func(c *cobra.Command, a []string) error { return importPast(t, c.Context(), a[0]) },
-	}, cli.ListCmd(t, api.PastsR, printPasts, &cobra.Command{
+	}, cli.ListCmd(t, api.PastsRoute, printPasts, &cobra.Command{
 		Use: "list", Short: "List imported histories",
-	}, nil), cli.QueryCmd(t, api.PastR, printImportedHistory, &cobra.Command{
+	}, nil), cli.QueryCmd(t, api.PastRoute, printImportedHistory, &cobra.Command{
 		Use: "show NAME|ID", Short: "Show an imported history",
-	}, cli.BindID), cli.QueryCmd(t, api.RemovePastR, printRemovedPast, &cobra.Command{
+	}, cli.BindID), cli.QueryCmd(t, api.RemovePastRoute, printRemovedPast, &cobra.Command{
 		Use: "remove NAME|ID", Short: "Remove an imported history",
 	}, cli.BindID))
 	return c
@@ -53,7 +53,7 @@ func importPast(t *cli.Terminal, ctx context.Context, path string) error {
 		return err
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		out, err := api.Send(ctx, c, api.ImportPastR, api.Nothing{}, file)
+		out, err := api.Send(ctx, c, api.ImportPastRoute, api.Nothing{}, file)
 		if err != nil {
 			return err
 		}
@@ -64,7 +64,7 @@ func importPast(t *cli.Terminal, ctx context.Context, path string) error {
 	})
 }
 
-func printPasts(t *cli.Terminal, out api.PastsA) {
+func printPasts(t *cli.Terminal, out api.PastsResponse) {
 	var rows [][]string
 	for _, l := range out.Coops {
 		rows = append(rows, []string{t.ID(l.ID.String()), cli.Line(l.Name), fmt.Sprint(l.Records), t.When(l.Latest)})
@@ -76,7 +76,7 @@ func printRemovedPast(t *cli.Terminal, out archive.Label) {
 	t.Note("✓ removed the imported history of %s", cli.Line(out.Name))
 }
 
-func printImportedHistory(t *cli.Terminal, p api.PastA) {
+func printImportedHistory(t *cli.Terminal, p api.PastResponse) {
 	printAudit(t, p.Books)
 	var rows [][]string
 	for _, m := range p.People {

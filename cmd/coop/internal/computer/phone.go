@@ -51,11 +51,11 @@ their data under the address from which they installed the app, so choose it onc
 			case err != nil:
 				return err
 			case remove || address != "":
-				w := wish.OpenProposal{
+				cmd := wish.OpenProposal{
 					Title:   t.Tr("Address of the phone app"),
 					Effects: []string{"bylaw:" + member.AppAddress + "=" + address},
 				}
-				return t.Sign(c.Context(), w, "proposal opened", shared.VoteHint)
+				return t.Sign(c.Context(), cmd, "proposal opened", shared.VoteHint)
 			}
 			return t.PrintResult(current, func() {
 				if current.Value == "" {
@@ -72,7 +72,7 @@ their data under the address from which they installed the app, so choose it onc
 
 // appAddress returns the bylaw with the app's address.
 func appAddress(t *cli.Terminal, ctx context.Context) (api.Clause, error) {
-	all, err := cli.CallRoute(t, ctx, api.BylawsR, api.Nothing{})
+	all, err := cli.CallRoute(t, ctx, api.BylawsRoute, api.Nothing{})
 	if err != nil {
 		return api.Clause{}, err
 	}

@@ -37,13 +37,13 @@ func phraseCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "words", Short: "Manage your recovery phrase", Aliases: []string{"phrase"},
 	}
-	c.AddCommand(cli.QueryCmd(t, api.WordsR, printPhrase, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, api.WordsRoute, printPhrase, &cobra.Command{
 		Use: "show", Short: "Show your recovery phrase",
 	}, nil), forgetPhraseCmd(t), sparePhraseCmd(t))
 	return c
 }
 
-func printPhrase(t *cli.Terminal, out api.WordsA) { fmt.Fprintln(t.Out, out.Words) }
+func printPhrase(t *cli.Terminal, out api.WordsResponse) { fmt.Fprintln(t.Out, out.Words) }
 
 func sparePhraseCmd(t *cli.Terminal) *cobra.Command {
 	var paper, words string
@@ -57,20 +57,20 @@ Anyone who has the spare phrase can take over your account, which disables your 
 phrase and devices. Keep it safe, in a different place from your recovery phrase.`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if paper == "" {
-				out := api.WordsA{Words: start.NewWords(), Asked: []int{}}
+				out := api.WordsResponse{Words: start.NewWords(), Asked: []int{}}
 				return t.PrintResult(out, func() {
 					fmt.Fprintln(t.Out, out.Words)
 					t.Note("  next: write this phrase on paper, then activate it: coop words spare --spare-words -")
 				})
 			}
-			var w wish.NameSpare
-			if w.Spare, err = readPhrase(t, paper, sparePhrasePrompt); err != nil {
+			var cmd wish.NameSpare
+			if cmd.Spare, err = readPhrase(t, paper, sparePhrasePrompt); err != nil {
 				return err
 			}
-			if w.Words, err = readRecoveryPhrase(t, words); err != nil {
+			if cmd.Words, err = readRecoveryPhrase(t, words); err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), w, "spare recovery phrase activated")
+			return t.Sign(c.Context(), cmd, "spare recovery phrase activated")
 		},
 	}
 	c.Flags().StringVar(&paper, "spare-words", "", "file with your spare recovery phrase (- to type it)")
@@ -84,13 +84,13 @@ func forgetPhraseCmd(t *cli.Terminal) *cobra.Command {
 		Use: "forget [--yes]", Short: "Remove your recovery phrase from this computer after writing it down",
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			var q api.ForgetWordsQ
+			var q api.ForgetWordsRequest
 			if !yes {
 				if q.Paper, err = askPhraseWords(t, c.Context()); err != nil {
 					return err
 				}
 			}
-			out, err := cli.CallRoute(t, c.Context(), api.ForgetWordsR, q)
+			out, err := cli.CallRoute(t, c.Context(), api.ForgetWordsRoute, q)
 			if err != nil {
 				return err
 			}
@@ -103,7 +103,7 @@ func forgetPhraseCmd(t *cli.Terminal) *cobra.Command {
 
 // askPhraseWords asks the user for some words of the written recovery phrase, and returns them for the node to check.
 func askPhraseWords(t *cli.Terminal, ctx context.Context) (paper string, err error) {
-	words, err := cli.CallRoute(t, ctx, api.WordsR, api.Nothing{})
+	words, err := cli.CallRoute(t, ctx, api.WordsRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}

@@ -21,7 +21,7 @@ import (
 func addReminderCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "reminders", Short: "Get reminders by email or on the desktop"}
 	c.AddCommand(
-		cli.QueryCmd(t, api.RemindersR, printReminders,
+		cli.QueryCmd(t, api.RemindersRoute, printReminders,
 			&cobra.Command{Use: "show", Short: "Show your reminder settings"}, nil),
 		remindersSetCmd(t), remindersMailCmd(t),
 	)
@@ -52,19 +52,19 @@ func remindersSetCmd(t *cli.Terminal) *cobra.Command {
 		return &value
 	}
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		q := api.SetRemindersQ{Email: given("email", email), Quiet: given("quiet-hours", quiet)}
+		q := api.SetRemindersRequest{Email: given("email", email), Quiet: given("quiet-hours", quiet)}
 		if list := given("topics", topics); list != nil {
 			q.Topics = new(strings.Fields(strings.ReplaceAll(*list, ",", " ")))
 		}
 		q.Desktop = cli.IfGiven(c, "desktop", &desktop)
-		return cli.CallAndPrint(t, c.Context(), api.SetRemindersR, q, func(out api.RemindersA) {
+		return cli.CallAndPrint(t, c.Context(), api.SetRemindersRoute, q, func(out api.RemindersResponse) {
 			printReminders(t, out)
 		})
 	}
 	return c
 }
 
-func printReminders(t *cli.Terminal, out api.RemindersA) {
+func printReminders(t *cli.Terminal, out api.RemindersResponse) {
 	desktop := t.Tr("off")
 	if out.Desktop {
 		desktop = t.Tr("on")
@@ -75,7 +75,7 @@ func printReminders(t *cli.Terminal, out api.RemindersA) {
 		t.Note("%s", cli.Line(out.Email.What.Text))
 	}
 	if out.Host == "" && out.Address != "" {
-		t.Warn(&t.Localize(reason.New("reminder/no-host")).Said)
+		t.Warn(&t.Localize(reason.New("reminder/no-host")).Localized)
 	}
 	if out.Pending {
 		t.Note("your topics and quiet hours have not reached %s yet", out.Host)

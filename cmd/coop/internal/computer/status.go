@@ -12,18 +12,18 @@ import (
 )
 
 func statusCmd(t *cli.Terminal) *cobra.Command {
-	var q api.StatusQ
-	var dismiss api.DismissQ
+	var q api.StatusRequest
+	var dismiss api.DismissRequest
 	c := &cobra.Command{
 		Use: "status", Aliases: []string{"todo"}, Short: "Show your balance, tasks and sync status",
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("dismiss") {
-				if _, err := cli.CallRoute(t, c.Context(), api.DismissTaskR, dismiss); err != nil {
+				if _, err := cli.CallRoute(t, c.Context(), api.DismissTaskRoute, dismiss); err != nil {
 					return err
 				}
 			}
-			s, err := cli.CallRoute(t, c.Context(), api.StatusR, q)
+			s, err := cli.CallRoute(t, c.Context(), api.StatusRoute, q)
 			if err != nil {
 				return err
 			}
@@ -52,7 +52,7 @@ func printLimited[T any](t *cli.Terminal, kind string, all []T, besides int, oth
 }
 
 func printStatus(t *cli.Terminal, s api.Status) {
-	for _, wrong := range append([]*api.Said{s.Clock, s.Damage, s.Broken}, s.Bugs...) {
+	for _, wrong := range append([]*api.Localized{s.Clock, s.Damage, s.Broken}, s.Bugs...) {
 		if wrong != nil {
 			fmt.Fprintf(t.Out, "! %s\n", cli.Line(wrong.Text))
 			t.PrintFields("next", wrong.Hint)
@@ -96,11 +96,11 @@ func printStatus(t *cli.Terminal, s api.Status) {
 func printOwnBalances(t *cli.Terminal, s api.Status) {
 	for _, b := range s.Balances {
 		available := t.Sum(b.Available, b.Unit)
-		if b.Minuted == b.Balance {
+		if b.Committed == b.Balance {
 			t.PrintFields("balance", t.Tr("%s (available: %s)", b.Sum, available))
 		} else {
 			t.PrintFields("balance", t.Tr("%s (available: %s; confirmed: %s)", b.Sum, available,
-				t.Sum(b.Minuted, b.Unit)))
+				t.Sum(b.Committed, b.Unit)))
 		}
 	}
 	switch {
@@ -116,9 +116,9 @@ func printOwnBalances(t *cli.Terminal, s api.Status) {
 
 // printStatusNotices prints what needs attention but is not a task.
 func printStatusNotices(t *cli.Terminal, s api.Status) {
-	if s.News > 0 {
-		t.PrintFields("unread", t.Tr(cli.Pluralize(s.News, "%d notification", "%d notifications"),
-			s.News)+"   coop notifications")
+	if s.Notifications > 0 {
+		t.PrintFields("unread", t.Tr(cli.Pluralize(s.Notifications, "%d notification", "%d notifications"),
+			s.Notifications)+"   coop notifications")
 	}
 	printFolder(t, s.Folder)
 	t.PrintFields("advice", cli.FormatMessage(s.TellerWarning()))
@@ -126,7 +126,7 @@ func printStatusNotices(t *cli.Terminal, s api.Status) {
 		t.PrintFields("problems",
 			t.Tr(cli.Pluralize(n, "%d needs attention", "%d need attention"), n)+"   coop problems")
 	}
-	for _, r := range s.Reseatings {
+	for _, r := range s.ForcedChanges {
 		if len(r.Took) > 0 {
 			fmt.Fprintf(t.Out, "! %s   coop tellers\n", describeReplacement(t, r))
 		}
@@ -166,7 +166,8 @@ func printOutsiderStatus(t *cli.Terminal, s api.Status) {
 			waits = t.Tr("no one in the co-op can be reached. Leave `coop up` running, or run `coop join` again")
 		}
 	}
-	t.PrintFields("waiting", waits, "refused", cli.FormatMessage(s.ShutOut), "code", verificationCode(t, s.CardWords))
+	t.PrintFields("waiting", waits, "refused", cli.FormatMessage(s.ShutOut), "code",
+		verificationCode(t, s.VerificationCode))
 	if s.ShutOut != nil {
 		t.Note("  %s", t.Tr(newCodeHint))
 	}
@@ -204,7 +205,7 @@ func printStatusDetails(t *cli.Terminal, s api.Status) {
 		succeeds = s.Succeeds.String()
 	}
 	t.PrintFields("device", s.DeviceName, "key", s.Device.String(), "co-op", s.Coop.ID.String(), "succeeds", succeeds,
-		"records", t.Tr("%d (%d confirmed)", s.Records, s.Minuted),
+		"records", t.Tr("%d (%d confirmed)", s.Records, s.Committed),
 		"heads", strings.Join(heads, " "), "digest", s.Full.Digest, "people", cli.FormatMessage(s.Heard))
 	for _, one := range s.Full.Tellers {
 		t.PrintFields("teller", t.Tr("%s (%s), last record: %s", one.Member.Name, one.Device,

@@ -16,7 +16,7 @@ import (
 func TestManyJoinRequestsTakeFewLines(t *testing.T) {
 	s := api.Status{Joined: true, Me: &api.Who{Name: "Ana"}, MoreTasks: map[string]int{"admit": 40}}
 	for i := range 160 {
-		what := &api.Said{Text: fmt.Sprintf("somebody says to be P%d", i)}
+		what := &api.Localized{Text: fmt.Sprintf("somebody says to be P%d", i)}
 		s.Tasks = append(s.Tasks, api.Task{Kind: "admit", What: what, Newcomer: &api.Newcomer{}})
 	}
 	var out bytes.Buffer
@@ -29,7 +29,7 @@ func TestManyJoinRequestsTakeFewLines(t *testing.T) {
 // TestConfirmedBalanceIsShownWhilePending checks that the status and the ledger show the confirmed balance while
 // payments are pending.
 func TestConfirmedBalanceIsShownWhilePending(t *testing.T) {
-	apart := api.Balance{Who: api.Who{Name: "Bo"}, Unit: "hour", Sum: "-3.00 hours", Balance: "-3.00", Minuted: "-1.00", Available: "47.00"}
+	apart := api.Balance{Who: api.Who{Name: "Bo"}, Unit: "hour", Sum: "-3.00 hours", Balance: "-3.00", Committed: "-1.00", Available: "47.00"}
 	var out bytes.Buffer
 	bo := &cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}
 	printStatus(bo, api.Status{Joined: true, Me: &apart.Who, Balances: []api.Balance{apart}})
@@ -46,7 +46,7 @@ func TestConfirmedBalanceIsShownWhilePending(t *testing.T) {
 func TestSyncingNewcomerNeedsNoAction(t *testing.T) {
 	var out bytes.Buffer
 	bo := &cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}
-	printStatus(bo, api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
+	printStatus(bo, api.Status{VerificationCode: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
 	if want := "joining (syncing, records left: 45203). No action is needed\n"; out.String() != want {
 		t.Errorf("the status says\n%s", &out)
 	}
@@ -56,7 +56,7 @@ func TestSyncingNewcomerNeedsNoAction(t *testing.T) {
 // sentence.
 func TestUnknownTaskKindPrintsItsSentence(t *testing.T) {
 	bo := api.Who{Name: "Bo"}
-	task := api.Task{Kind: "new-kind", What: &api.Said{Text: "call Bo"}, People: []api.Who{bo}}
+	task := api.Task{Kind: "new-kind", What: &api.Localized{Text: "call Bo"}, People: []api.Who{bo}}
 	var out bytes.Buffer
 	printTasks(&cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})
 	if want := "  to do      call Bo   coop member show " + bo.ID.Short() + "\n"; out.String() != want {
@@ -67,7 +67,7 @@ func TestUnknownTaskKindPrintsItsSentence(t *testing.T) {
 // TestCustomerTaskIsNoPaymentRequest checks that a customer's request does not lead to "coop request", which is for
 // payments.
 func TestCustomerTaskIsNoPaymentRequest(t *testing.T) {
-	task := api.Task{Kind: "answer-request", What: &api.Said{Text: "answer"}, About: &api.Thing{Kind: "request"}}
+	task := api.Task{Kind: "answer-request", What: &api.Localized{Text: "answer"}, About: &api.Item{Kind: "request"}}
 	var out bytes.Buffer
 	printTasks(&cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})
 	if want := "  to do      answer   coop sale customer " + task.About.ID.Short() + "\n"; out.String() != want {

@@ -52,14 +52,14 @@ func foundSuccessor(t *cli.Terminal, ctx context.Context, in start.FoundAs, from
 	if err != nil {
 		return err
 	}
-	err = initHome(t, ctx, func(home *keys.Home, s *store.Store) (string, error) {
-		if old.Home != nil {
-			home.GuardLike(old.Home)
+	err = initHome(t, ctx, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+		if old.DataDir != nil {
+			dataDir.GuardLike(old.DataDir)
 		}
-		if err := start.Refound(home, host.AppendTo(s), old, in, words, t.Now()); err != nil {
+		if err := start.Refound(dataDir, host.AppendTo(s), old, in, words, t.Now()); err != nil {
 			return "", err
 		}
-		return "", old.CarryInto(home, host.RestoreTitle, t.Now())
+		return "", old.CarryInto(dataDir, host.RestoreTitle, t.Now())
 	}, t.Tr("created the new co-op. Your recovery phrase stays the same"))
 	if err != nil {
 		return err
@@ -87,7 +87,7 @@ func copyListingsOrExplain(t *cli.Terminal, ctx context.Context, old *start.Old,
 		e := t.Localize(err)
 		return cli.WithHint(cli.Failure(e.Status, "",
 			"this computer is set up, but your listings could not be copied: %s",
-			cli.FormatMessage(&e.Said)), "to copy them later: coop listing import --from %s", from)
+			cli.FormatMessage(&e.Localized)), "to copy them later: coop listing import --from %s", from)
 	}
 	market.NoteImported(t, len(out.IDs))
 	return nil
@@ -100,9 +100,9 @@ type founding struct {
 }
 
 func (s *runningNode) founding() (f founding, err error) {
-	asked := s.Node.Read(s.Context(), func(d *desk.Desk) {
-		f.coop, f.me = d.State.People.Coop, d.Me.ID
-		f.Founding, err = member.ParseFounding(d.Load(0).Body)
+	asked := s.Node.Read(s.Context(), func(v *desk.View) {
+		f.coop, f.me = v.State.People.Coop, v.Me.ID
+		f.Founding, err = member.ParseFounding(v.Load(0).Body)
 	})
 	return f, errors.Join(asked, err)
 }

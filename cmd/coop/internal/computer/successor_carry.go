@@ -10,9 +10,9 @@ import (
 
 // pendingCarryOver is something of the predecessor that is not in the successor yet.
 type pendingCarryOver struct {
-	Kind string   `json:"kind"`
-	Name string   `json:"name"`
-	Why  api.Said `json:"why"`
+	Kind string        `json:"kind"`
+	Name string        `json:"name"`
+	Why  api.Localized `json:"why"`
 
 	cause error // the reason behind Why
 }
@@ -20,14 +20,14 @@ type pendingCarryOver struct {
 func describePendingCarryOver(items []successor.Item) []pendingCarryOver {
 	all := []pendingCarryOver{}
 	for _, item := range items {
-		all = append(all, pendingCarryOver{item.Kind, item.Name, api.AsError(item.Why).Said, item.Why})
+		all = append(all, pendingCarryOver{item.Kind, item.Name, api.AsError(item.Why).Localized, item.Why})
 	}
 	return all
 }
 
 func printPendingCarryOver(t *cli.Terminal, all []pendingCarryOver) {
 	for _, u := range all {
-		switch why := cli.FormatMessage(&t.Localize(u.cause).Said); {
+		switch why := cli.FormatMessage(&t.Localize(u.cause).Localized); {
 		case u.Kind == successor.KindBalance || u.Kind == successor.KindCoop:
 			t.Note("! %s", why)
 		case u.Name == "":

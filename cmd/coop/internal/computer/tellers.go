@@ -16,7 +16,7 @@ import (
 )
 
 func tellersCmd(t *cli.Terminal) *cobra.Command {
-	c := cli.QueryCmd(t, api.TellersR, printTellers, &cobra.Command{
+	c := cli.QueryCmd(t, api.TellersRoute, printTellers, &cobra.Command{
 		Use: "tellers", Short: "Show or replace the members who confirm payments and votes",
 		Long: `Tellers are the members whose computers confirm payments and votes. This command shows
 when each was last active, and any past replacements.
@@ -49,7 +49,7 @@ func lastActive(t *cli.Terminal, s api.Teller, word func(string) string) string 
 	return t.When(*s.Wrote)
 }
 
-func printTellers(t *cli.Terminal, out api.TellersA) {
+func printTellers(t *cli.Terminal, out api.TellersResponse) {
 	var rows [][]string
 	for _, s := range out.Tellers {
 		rows = append(rows, []string{
@@ -67,7 +67,7 @@ func printTellers(t *cli.Terminal, out api.TellersA) {
 	if out.Advice != nil {
 		t.Note("  advice: %s", cli.FormatMessage(out.Advice))
 	}
-	for _, r := range out.Reseatings {
+	for _, r := range out.ForcedChanges {
 		t.Note("! %s", describeReplacement(t, r))
 		for _, id := range r.Took {
 			t.Note("    %s", t.ID(id.String()))
@@ -76,7 +76,7 @@ func printTellers(t *cli.Terminal, out api.TellersA) {
 }
 
 // describeReplacement describes a teller replacement.
-func describeReplacement(t *cli.Terminal, r api.Reseating) string {
+func describeReplacement(t *cli.Terminal, r api.ForcedChange) string {
 	text := t.Tr("the tellers were replaced with %s, signed by %s", formatTellers(r.Tellers), cli.JoinNames(r.Signed))
 	if n := len(r.Took); n > 0 {
 		text += ". " + t.Tr(cli.Pluralize(n, "%d confirmed change had to be confirmed again",
@@ -130,7 +130,7 @@ takes effect as soon as enough have signed.
 					"run `coop up`, wait a minute and try again. If you are sure they are gone, add --force",
 					"Coop is not running, so it cannot check whether the tellers are reachable")
 			}
-			return signReplacement(t, c.Context(), a[0], api.ReplaceTellersR, in)
+			return signReplacement(t, c.Context(), a[0], api.ReplaceTellersRoute, in)
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "sign the replacement")
@@ -141,7 +141,7 @@ takes effect as soon as enough have signed.
 
 func tellersSignCmd(t *cli.Terminal) *cobra.Command {
 	var yes bool
-	var in wish.SignReseat
+	var in wish.SignForcedChange
 	c := &cobra.Command{
 		Use: "sign FILE [--yes]", Short: "Review or sign a teller replacement", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Shows the replacement in FILE. With --yes, adds your signature to the file. The replacement
@@ -153,10 +153,10 @@ takes effect as soon as enough members have signed.
 				return err
 			}
 			if yes {
-				return signReplacement(t, c.Context(), a[0], api.SignReseatR, in)
+				return signReplacement(t, c.Context(), a[0], api.SignReseatRoute, in)
 			}
 			in.Look = true
-			return cli.CallAndPrint(t, c.Context(), api.SignReseatR, in, func(out api.ReseatA) {
+			return cli.CallAndPrint(t, c.Context(), api.SignReseatRoute, in, func(out api.ReseatResponse) {
 				t.PrintFields("tellers", formatTellers(out.Tellers), "signed", cli.JoinNames(out.Signed),
 					"not yet", cli.JoinNames(out.Missing),
 					"needs", t.Tr(cli.Pluralize(out.Needs, "%d signature", "%d signatures"), out.Needs))
@@ -176,8 +176,10 @@ func againFlag(c *cobra.Command, again *bool) {
 
 // signReplacement has the node sign a teller replacement, and writes the result to path atomically. It signs nothing if
 // the file cannot be created, because that signature could not be passed on.
-func signReplacement[Q any](t *cli.Terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatA], q Q) error {
-	var out api.ReseatA
+func signReplacement[Q any](
+	t *cli.Terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatResponse], q Q,
+) error {
+	var out api.ReseatResponse
 	err := cli.ReplaceAtomically(path, func(to io.Writer) (err error) {
 		if out, err = cli.CallRoute(t, ctx, r, q); err == nil {
 			_, err = to.Write(out.File)
@@ -194,7 +196,7 @@ func signReplacement[Q any](t *cli.Terminal, ctx context.Context, path string, r
 }
 
 // reportSignatures reports how many signatures a teller replacement has, or that it is complete.
-func reportSignatures(t *cli.Terminal, path string, out api.ReseatA) {
+func reportSignatures(t *cli.Terminal, path string, out api.ReseatResponse) {
 	if out.ID != nil {
 		t.Note("✓ enough members have signed. The tellers are now %s", formatTellers(out.Tellers))
 		return

@@ -12,7 +12,7 @@ import (
 )
 
 func tellersReversalsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.ReversalsR, printReversals, &cobra.Command{
+	return cli.QueryCmd(t, api.ReversalsRoute, printReversals, &cobra.Command{
 		Use: "reversals", Short: "Show payments and decisions that lost their confirmation",
 	}, nil)
 }
@@ -20,10 +20,10 @@ func tellersReversalsCmd(t *cli.Terminal) *cobra.Command {
 func tellersRepeatCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "repeat ID", Short: "Propose a decision again that was undone",
-	}, func(w *wish.RepeatProposal, in *cli.Inputs) { in.Required(&w.ID) }, "proposed again", "coop vote ID yes")
+	}, func(cmd *wish.RepeatProposal, in *cli.Inputs) { in.Required(&cmd.ID) }, "proposed again", "coop vote ID yes")
 }
 
-func printReversals(t *cli.Terminal, out api.ReversalsA) {
+func printReversals(t *cli.Terminal, out api.ReversalsResponse) {
 	if len(out.Reversals) == 0 {
 		t.Note("  nothing that was confirmed on this computer has been undone")
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 func troubleCmd(t *cli.Terminal) *cobra.Command {
-	c := cli.ListCmd(t, api.TroubleL, printTroubles, &cobra.Command{
+	c := cli.ListCmd(t, api.TroublesRoute, printTroubles, &cobra.Command{
 		Use: "trouble", Short: "List conflicts and rule violations", Aliases: []string{"problems"},
 		Long: `Lists problems such as devices that sent conflicting records, payments that exceeded a
 credit limit, contradictory votes, overused invitations and failed consistency checks. Many
@@ -19,7 +19,7 @@ happen by accident when people work offline. Harmless ones are listed separately
 
 For an explanation and the signed records, use "coop trouble show ID".`,
 	}, nil)
-	c.AddCommand(cli.QueryCmd(t, api.TroubleR, printTrouble, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, api.TroubleRoute, printTrouble, &cobra.Command{
 		Use: "show ID", Short: "Explain a problem and show its signed records",
 		Long: `Shows what happened, what it means and what to do. With --json, the output includes the
 signed records in base64, so that anyone can check the signatures.`,
@@ -28,7 +28,7 @@ signed records in base64, so that anyone can check the signatures.`,
 }
 
 // printTroubles prints the reports. A terminal gets the harmless ones in a second table, and a pipe gets one list.
-func printTroubles(t *cli.Terminal, out api.TroublesA) {
+func printTroubles(t *cli.Terminal, out api.TroublesResponse) {
 	out = cli.Limited(t, out)
 	var listed, harmless []api.Trouble
 	for _, r := range out.Troubles {

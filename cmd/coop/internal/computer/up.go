@@ -164,7 +164,7 @@ func upAll(t *cli.Terminal, ctx context.Context, f networkFlags) (err error) {
 			t.Note("  Coop is already running for %s", dir)
 		} else if one, err := startInGroup(t, ctx, g, dir); err != nil {
 			t.Note("! Coop could not start for %s", dir)
-			t.Warn(&t.Localize(err).Said)
+			t.Warn(&t.Localize(err).Localized)
 		} else {
 			ready = append(ready, one)
 		}
@@ -193,24 +193,24 @@ func startInGroup(t *cli.Terminal, ctx context.Context, g *host.Group, dir strin
 	if err != nil {
 		return out, err
 	}
-	peers, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.PeersR, api.Nothing{})
+	peers, err := api.Call(ctx, api.Dial(keys.Socket(dir)), api.PeersRoute, api.Nothing{})
 	out.Addrs = peers.Addrs
 	return out, err
 }
 
 // readyResult is the result of "coop up": the node is running, and can be reached as described.
 type readyResult struct {
-	Ready       bool      `json:"ready"`
-	Home        string    `json:"home"`
-	Addrs       []string  `json:"addrs"`
-	Window      string    `json:"window"`                // a single-use link into the web UI
-	Unreachable *api.Said `json:"unreachable,omitempty"` // why no other computer can reach the node
+	Ready       bool           `json:"ready"`
+	Home        string         `json:"home"`
+	Addrs       []string       `json:"addrs"`
+	Window      string         `json:"window"`                // a single-use link into the web UI
+	Unreachable *api.Localized `json:"unreachable,omitempty"` // why no other computer can reach the node
 }
 
 func printReady(t *cli.Terminal, s *runningNode, dir string, archive bool) error {
 	out := readyResult{Ready: true, Home: dir, Addrs: s.Net.Addrs(), Window: s.Address()}
 	if why := s.Net.Unreachable(); !why.Zero() {
-		out.Unreachable = &t.Localize(&why).Said
+		out.Unreachable = &t.Localize(&why).Localized
 	}
 	return t.PrintResult(out, func() {
 		for _, a := range out.Addrs {
@@ -220,7 +220,7 @@ func printReady(t *cli.Terminal, s *runningNode, dir string, archive bool) error
 		noteFolder(t, s)
 		t.Warn(out.Unreachable)
 		if why := s.Net.ListenFault(); why != nil {
-			t.Warn(&t.Localize(why).Said)
+			t.Warn(&t.Localize(why).Localized)
 		}
 		if status, err := s.status(); err == nil {
 			t.Warn(status.Clock)
@@ -256,13 +256,13 @@ func serve(t *cli.Terminal, ctx context.Context, dir string, f networkFlags, dur
 }
 
 func (s *runningNode) status() (api.Status, error) {
-	return api.Ask(s.Context(), s.client, api.StatusR, api.StatusQ{})
+	return api.Call(s.Context(), s.client, api.StatusRoute, api.StatusRequest{})
 }
 
 // maintain runs until the node stops. It reports whatever keeps this computer from
 // taking part, and when that is over, so the user knows what they are waiting for.
 func maintain(t *cli.Terminal, s *runningNode) {
-	var reported *api.Said
+	var reported *api.Localized
 	s.Maintain(func(canSign bool) {
 		if canSign && reported == nil {
 			return // there is nothing to say, so save the cost of a status
@@ -284,14 +284,16 @@ func maintain(t *cli.Terminal, s *runningNode) {
 }
 
 // obstacle returns what keeps a computer from taking part, or nil.
-func obstacle(t *cli.Terminal, s api.Status) *api.Said {
+func obstacle(t *cli.Terminal, s api.Status) *api.Localized {
 	switch {
 	case s.Broken != nil:
 		return s.Broken
 	case s.Joined:
 		return nil
 	case s.ShutOut != nil:
-		return &api.Said{Code: s.ShutOut.Code, Args: s.ShutOut.Args, Text: s.ShutOut.Text, Hint: t.Label(newCodeHint)}
+		return &api.Localized{
+			Code: s.ShutOut.Code, Args: s.ShutOut.Args, Text: s.ShutOut.Text, Hint: t.Label(newCodeHint),
+		}
 	}
-	return &t.Localize(reason.New("node/not-admitted")).Said
+	return &t.Localize(reason.New("node/not-admitted")).Localized
 }

@@ -31,7 +31,7 @@ func (f *networkFlags) readFolder(c *cobra.Command) error {
 
 // setFolder changes the shared folder of a running node.
 func setFolder(t *cli.Terminal, c *cobra.Command, dir string) error {
-	return cli.CallAndPrint(t, c.Context(), api.SetFolderR, api.SetFolderQ{Path: dir}, func(api.Nothing) {
+	return cli.CallAndPrint(t, c.Context(), api.SetFolderRoute, api.SetFolderRequest{Path: dir}, func(api.Nothing) {
 		if dir == "" {
 			t.Note("✓ Coop is already running, and no longer syncs through a folder")
 		} else {
@@ -42,7 +42,7 @@ func setFolder(t *cli.Terminal, c *cobra.Command, dir string) error {
 
 // noteFolder names the shared folder, which the command may not have given.
 func noteFolder(t *cli.Terminal, s *runningNode) {
-	if folder, err := api.Ask(s.Context(), s.client, api.FolderR, api.Nothing{}); err == nil && folder.Path != "" {
+	if folder, err := api.Call(s.Context(), s.client, api.FolderRoute, api.Nothing{}); err == nil && folder.Path != "" {
 		t.Note("  syncing through the folder %s", folder.Path)
 	}
 }

@@ -132,7 +132,7 @@ func continueUpgrade(
 	if !keys.Taken(dir) {
 		return nil, reason.New(host.NoCoop, dir)
 	}
-	status, err := cli.CallRoute(t, ctx, api.StatusR, api.StatusQ{})
+	status, err := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
 	if err != nil {
 		return nil, err
 	}
@@ -167,13 +167,13 @@ func useAnotherCode(t *cli.Terminal, ctx context.Context, dir string, status api
 		}
 		return err
 	}
-	home, err := t.OpenKeys(ctx, dir)
+	dataDir, err := t.OpenKeys(ctx, dir)
 	if err != nil {
 		return err
 	}
-	defer home.Close()
-	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
-		return "", start.JoinAgain(home, s, start.JoinAs{Code: code}, t.Now())
+	defer dataDir.Close()
+	_, err = host.Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
+		return "", start.JoinAgain(dataDir, s, start.JoinAs{Code: code}, t.Now())
 	})
 	return err
 }

@@ -42,7 +42,7 @@ signed by more dishonest tellers than the report allows for.`,
 			}
 			if err != nil {
 				return cli.Failure(words.Refused, "", "this file could not be verified: %s",
-					cli.FormatMessage(&t.Localize(err).Said))
+					cli.FormatMessage(&t.Localize(err).Localized))
 			}
 			return cmp.Or(t.PrintResult(out, func() { printVerification(t, out) }), out.Failure())
 		},
@@ -108,7 +108,7 @@ func forkedDevices(t *cli.Terminal, all []api.Seat) string {
 func printAudit(t *cli.Terminal, a api.Audited) {
 	fmt.Fprintf(t.Out, "%s\n", cli.Line(a.Name))
 	t.PrintFields("co-op", a.Coop.String(),
-		"records", t.Tr("%d with valid signatures, %d confirmed", a.Records, a.Minuted),
+		"records", t.Tr("%d with valid signatures, %d confirmed", a.Records, a.Committed),
 		"as of", t.Tr("%s, by the tellers' clocks", t.When(a.Latest)),
 		"ends with", t.Tr("%s by %s. Later records are not in this file", a.Leader.String(), a.LeaderBy.Name),
 		"tellers", describeTellers(t, a.Tellers, a.MayLie))
@@ -116,7 +116,7 @@ func printAudit(t *cli.Terminal, a api.Audited) {
 	if len(a.Forked) > 0 {
 		t.PrintFields("warning", t.Tr("these devices signed conflicting records: %s", forkedDevices(t, a.Forked)))
 	}
-	for _, r := range a.Reseatings {
+	for _, r := range a.ForcedChanges {
 		fmt.Fprintf(t.Out, "! %s\n", describeReplacement(t, r))
 	}
 	fmt.Fprintln(t.Out)
@@ -125,12 +125,13 @@ func printAudit(t *cli.Terminal, a api.Audited) {
 		decide.PrintProposal(t, *a.Proposal)
 		t.PrintFields("entitled", cli.JoinNames(a.Entitled))
 		decide.PrintSecretAudit(t, a.Secret)
-	case a.Minutes != nil:
-		decide.PrintMinutes(t, *a.Minutes)
+	case a.Log != nil:
+		decide.PrintMinutes(t, *a.Log)
 	case a.Record != nil:
 		printSignedRecord(t, *a.Record)
 	default:
-		books.PrintLedger(t, books.LedgerResult{AccountsA: *a.Accounts, Budgets: a.Budgets, Payments: a.Payments})
+		books.PrintLedger(t,
+			books.LedgerResult{AccountsResponse: *a.Accounts, Budgets: a.Budgets, Payments: a.Payments})
 		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("The balances in each currency add up to zero."))
 	}
 }

@@ -21,17 +21,17 @@ powers are all, none, or kinds of change joined by +.`,
 coop proposal open --title Roof --board Board --effect 'budget:Bo,200 euro,roof'`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.BoardsR, printBoards, &cobra.Command{
+		cli.ListCmd(t, api.BoardsRoute, printBoards, &cobra.Command{
 			Use: "list", Short: "List the boards with their members and limits",
 		}, nil),
-		cli.ListCmd(t, api.BoardDecisionsR, printBoardDecisions, &cobra.Command{
+		cli.ListCmd(t, api.BoardDecisionsRoute, printBoardDecisions, &cobra.Command{
 			Use: "decisions BOARD", Short: "List a board's proposals, latest first",
-		}, func(q *api.BoardDecisionsQ, in *cli.Inputs) { in.Words(&q.Board, 1) }),
+		}, func(q *api.BoardDecisionsRequest, in *cli.Inputs) { in.Words(&q.Board, 1) }),
 	)
 	root.AddCommand(c)
 }
 
-func printBoards(t *cli.Terminal, out api.BoardsA) {
+func printBoards(t *cli.Terminal, out api.BoardsResponse) {
 	var rows [][]string
 	for _, b := range out.Boards {
 		var roles []string
@@ -46,7 +46,7 @@ func printBoards(t *cli.Terminal, out api.BoardsA) {
 	t.PrintTable([]string{"NAME", "SEATS", "LIMIT", "LEFT", "TOTAL", "CURRENCY", "ROLES", "MEMBERS", "POWERS"}, rows)
 }
 
-func printBoardDecisions(t *cli.Terminal, out api.ProposalsA) {
+func printBoardDecisions(t *cli.Terminal, out api.ProposalsResponse) {
 	var rows [][]string
 	for _, p := range out.Proposals {
 		rows = append(rows, []string{

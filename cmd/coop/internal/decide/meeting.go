@@ -21,13 +21,13 @@ func addMeetingCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "meeting", Short: "Call meetings, record attendance and sign minutes"}
 	c.AddCommand(
 		meetingCallCmd(t),
-		cli.ListCmd(t, api.MeetingsR, printMeetings, &cobra.Command{
+		cli.ListCmd(t, api.MeetingsRoute, printMeetings, &cobra.Command{
 			Use: "list", Short: "List meetings",
-		}, func(q *api.MeetingsQ, in *cli.Inputs) {
+		}, func(q *api.MeetingsRequest, in *cli.Inputs) {
 			in.StringVar(&q.Search, "search", "", "words in the title, agenda or minutes")
 		}),
 		ballotPaperCmd(t), proxyFormCmd(t),
-		cli.QueryCmd(t, api.MeetingR, printMeeting, &cobra.Command{
+		cli.QueryCmd(t, api.MeetingRoute, printMeeting, &cobra.Command{
 			Use: "show ID", Short: "Show a meeting with its agenda and minutes",
 		}, cli.BindID),
 		meetingAttendCmd(t), meetingWriteCmd(t), meetingSignCmd(t), meetingAppointCmd(t),
@@ -46,47 +46,47 @@ func meetingCallCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "call", Short: "Give notice of a meeting",
 		Example: `coop meeting call --title AGM --from "2027-03-04 18:00" --secretary Bo --agenda - < agenda.md`,
-	}, func(w *wish.CallMeeting, in *cli.Inputs) {
-		in.StringVar(&w.Title, "title", "", "the name of the meeting")
-		in.StringVar(&w.Start, "from", "", "its date and start time")
-		in.StringVar(&w.End, "until", "", "the time at which it ends")
-		in.StringVar(&w.Place, "place", "", "its place or video link")
-		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
-		in.StringVar(&w.Board, "board", "", "the board that meets (default: all members)")
-		officerFlags(in.Cmd, &w.Chair, &w.Secretary)
-		in.OrStdin(&w.Agenda)
+	}, func(cmd *wish.CallMeeting, in *cli.Inputs) {
+		in.StringVar(&cmd.Title, "title", "", "the name of the meeting")
+		in.StringVar(&cmd.Start, "from", "", "its date and start time")
+		in.StringVar(&cmd.End, "until", "", "the time at which it ends")
+		in.StringVar(&cmd.Place, "place", "", "its place or video link")
+		in.StringVar(&cmd.Agenda, "agenda", "", "its agenda, or - to read standard input")
+		in.StringVar(&cmd.Board, "board", "", "the board that meets (default: all members)")
+		officerFlags(in.Cmd, &cmd.Chair, &cmd.Secretary)
+		in.OrStdin(&cmd.Agenda)
 	}, "notice sent")
 }
 
 func meetingAppointCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "appoint ID", Short: "Change the chair or secretary of a meeting",
-	}, func(w *wish.AppointOfficers, in *cli.Inputs) {
-		in.Required(&w.Meeting)
-		officerFlags(in.Cmd, &w.Chair, &w.Secretary)
+	}, func(cmd *wish.AppointOfficers, in *cli.Inputs) {
+		in.Required(&cmd.Meeting)
+		officerFlags(in.Cmd, &cmd.Chair, &cmd.Secretary)
 	}, "meeting updated")
 }
 
 func meetingAttendCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "attend ID", Short: "Record that you are present at a meeting",
-	}, func(w *wish.AttendMeeting, in *cli.Inputs) {
-		in.Required(&w.Meeting)
-		in.BoolVar(&w.Absent, "absent", false, "withdraw your attendance")
+	}, func(cmd *wish.AttendMeeting, in *cli.Inputs) {
+		in.Required(&cmd.Meeting)
+		in.BoolVar(&cmd.Absent, "absent", false, "withdraw your attendance")
 	}, "attendance recorded")
 }
 
 func meetingWriteCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "write ID TEXT", Short: "Replace the text of a meeting's minutes",
-	}, func(w *wish.WriteMinutes, in *cli.Inputs) {
-		in.Required(&w.Meeting, &w.Text)
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.WriteMinutes, in *cli.Inputs) {
+		in.Required(&cmd.Meeting, &cmd.Text)
+		in.OrStdin(&cmd.Text)
 	}, "minutes saved")
 }
 
 func meetingSignCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.SignMinutes
+	var cmd wish.SignMinutes
 	var version []string
 	f := finalStep{Terminal: t}
 	c := &cobra.Command{
@@ -98,16 +98,16 @@ func meetingSignCmd(t *cli.Terminal) *cobra.Command {
 				if err != nil {
 					return cli.UsageError("--version takes the version that \"coop meeting show\" prints")
 				}
-				w.Version = append(w.Version, id)
+				cmd.Version = append(cmd.Version, id)
 			}
-			w.Meeting = a[0]
-			if err := f.confirmMinutes(c.Context(), w.Meeting); err != nil {
+			cmd.Meeting = a[0]
+			if err := f.confirmMinutes(c.Context(), cmd.Meeting); err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), w, "minutes signed")
+			return t.Sign(c.Context(), cmd, "minutes signed")
 		},
 	}
-	c.Flags().StringArrayVar(&w.Present, "present", nil, "someone who was present; repeat it to give the whole list")
+	c.Flags().StringArrayVar(&cmd.Present, "present", nil, "someone who was present; repeat it to give the whole list")
 	c.Flags().StringSliceVar(&version, "version", nil, "sign only if the text is still this version")
 	cli.YesFlag(c, &f.yes)
 	return c
@@ -117,15 +117,15 @@ func meetingCorrectCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "correct ID [TEXT]", Short: "Add a correction to signed minutes",
 		Long: "The correction follows the signed text once the chair and the secretary have signed it.",
-	}, func(w *wish.CorrectMinutes, in *cli.Inputs) {
-		in.Required(&w.Meeting)
-		in.Optional(&w.Text)
-		in.StringVar(&w.Confirm, "confirm", "", "sign the correction that has this ID")
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.CorrectMinutes, in *cli.Inputs) {
+		in.Required(&cmd.Meeting)
+		in.Optional(&cmd.Text)
+		in.StringVar(&cmd.Confirm, "confirm", "", "sign the correction that has this ID")
+		in.OrStdin(&cmd.Text)
 	}, "correction signed")
 }
 
-func printMeetings(t *cli.Terminal, out api.MeetingsA) {
+func printMeetings(t *cli.Terminal, out api.MeetingsResponse) {
 	var rows [][]string
 	for _, m := range out.Meetings {
 		rows = append(rows, []string{
@@ -197,7 +197,7 @@ func exportMinutesCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "minutes ID FILE", Short: "Save the minutes of a meeting as Markdown", Args: cli.Args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
-			m, err := cli.CallRoute(t, c.Context(), api.MeetingMinutesR, api.IDQ{ID: a[0]})
+			m, err := cli.CallRoute(t, c.Context(), api.MeetingMinutesRoute, api.IDRequest{ID: a[0]})
 			if err == nil && evidence != "" {
 				err = saveMeetingEvidence(t, c.Context(), m, evidence)
 			}
@@ -212,8 +212,8 @@ func exportMinutesCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func saveMeetingEvidence(t *cli.Terminal, ctx context.Context, m api.MeetingMinutes, path string) error {
-	e, err := cli.CallRoute(t, ctx, api.MeetingEvidenceR,
-		api.MeetingEvidenceQ{ID: m.Meeting.ID.String(), Records: m.Records})
+	e, err := cli.CallRoute(t, ctx, api.MeetingEvidenceRoute,
+		api.MeetingEvidenceRequest{ID: m.Meeting.ID.String(), Records: m.Records})
 	if err != nil {
 		return err
 	}
@@ -228,7 +228,7 @@ func exportICalCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "ical FILE", Short: "Save meetings and deadlines for a calendar app", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			out, err := cli.CallRoute(t, c.Context(), api.ICalR, api.Nothing{})
+			out, err := cli.CallRoute(t, c.Context(), api.ICalRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}

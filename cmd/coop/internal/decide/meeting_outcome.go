@@ -15,10 +15,10 @@ import (
 func outcomeCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "outcome", Short: "Follow how decisions are carried out"}
 	c.AddCommand(
-		cli.ListCmd(t, api.OutcomesR, printOutcomes, &cobra.Command{
+		cli.ListCmd(t, api.OutcomesRoute, printOutcomes, &cobra.Command{
 			Use: "list", Short: "List the decisions that have a task or a report",
 		}, nil),
-		cli.QueryCmd(t, api.OutcomeR, printOutcome, &cobra.Command{
+		cli.QueryCmd(t, api.OutcomeRoute, printOutcome, &cobra.Command{
 			Use: "show ID", Short: "Show the progress reports on a decision",
 		}, cli.BindID),
 		outcomeReportCmd(t),
@@ -33,7 +33,7 @@ func outcomeState(t *cli.Terminal, state string) string {
 	}[state])
 }
 
-func printOutcomes(t *cli.Terminal, out api.OutcomesA) {
+func printOutcomes(t *cli.Terminal, out api.OutcomesResponse) {
 	var rows [][]string
 	for _, o := range out.Outcomes {
 		rows = append(rows, []string{
@@ -61,12 +61,12 @@ func outcomeReportCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "report ID", Short: "Report progress on a decision",
 		Example: `coop outcome report k3fabcde --progress 40 --review 2027-05-01 --text "Two quotes are in"`,
-	}, func(w *wish.ReportOutcome, in *cli.Inputs) {
-		in.Required(&w.Proposal)
-		in.StringVar(&w.Text, "text", "", "what has happened")
-		in.OrStdin(&w.Text)
-		in.StringVar(&w.State, "status", "", "planned, started, done or dropped")
-		cli.FlagOrNil(in, in.Int, &w.Progress, "progress", "how much is done, in percent")
-		cli.FlagOrNil(in, in.String, &w.Review, "review", "the day of the next review")
+	}, func(cmd *wish.ReportOutcome, in *cli.Inputs) {
+		in.Required(&cmd.Proposal)
+		in.StringVar(&cmd.Text, "text", "", "what has happened")
+		in.OrStdin(&cmd.Text)
+		in.StringVar(&cmd.State, "status", "", "planned, started, done or dropped")
+		cli.FlagOrNil(in, in.Int, &cmd.Progress, "progress", "how much is done, in percent")
+		cli.FlagOrNil(in, in.String, &cmd.Review, "review", "the day of the next review")
 	}, "report posted")
 }

@@ -12,14 +12,14 @@ import (
 )
 
 func ballotPaperCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.BallotPaperR, printPaperForm, &cobra.Command{
+	return cli.QueryCmd(t, api.BallotPaperRoute, printPaperForm, &cobra.Command{
 		Use: "ballot-paper PROPOSAL", Short: "Print a ballot paper for a vote at a meeting",
 		ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 	}, cli.BindID)
 }
 
 func proxyFormCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.ProxyFormR, printPaperForm, &cobra.Command{
+	return cli.QueryCmd(t, api.ProxyFormRoute, printPaperForm, &cobra.Command{
 		Use: "proxy-form ID", Short: "Print a proxy form for a meeting",
 	}, cli.BindID)
 }

@@ -31,7 +31,7 @@ func (f *finalStep) confirm(question string) error {
 
 // previewItem prints an item and its votes so far. If it cannot be read, signing gives the reason.
 func (f *finalStep) previewItem(ctx context.Context, id string) (p api.Proposal, ok bool) {
-	p, err := cli.CallRoute(f.Terminal, ctx, api.ProposalR, api.IDQ{ID: id})
+	p, err := cli.CallRoute(f.Terminal, ctx, api.ProposalRoute, api.IDRequest{ID: id})
 	if err != nil || p.Item == nil || p.Item.Stage != "waiting" {
 		return p, false
 	}
@@ -63,31 +63,31 @@ func meetingConcludeCmd(t *cli.Terminal) *cobra.Command {
 		Long: "The vote ends when both the chair and the secretary have done this.",
 		Example: `coop meeting conclude 5k2mq7xa
 coop meeting conclude 5k2mq7xa Ana=yes Bo=yes Cy=no --note "Cy=It costs too much"`,
-	}, func(w *wish.ConcludeItem, in *cli.Inputs) {
-		in.Required(&w.Proposal)
+	}, func(cmd *wish.ConcludeItem, in *cli.Inputs) {
+		in.Required(&cmd.Proposal)
 		in.Remaining(&votes, 0)
 		in.StringArrayVar(&notes, "note", nil, "a board member's reason for their vote, as WHO=TEXT")
 		in.StringVar(&casting, "casting-vote", "", "the chair's vote on a tied motion: yes or no")
 		in.BoolVar(&onPaper, "paper", false, "a board voted in secret; give the totals as CHOICE=N")
 		cli.YesFlag(in.Cmd, &f.yes)
-	}, func(ctx context.Context, w wish.ConcludeItem) (err error) {
-		w.Room = new(wish.BoardVotes)
+	}, func(ctx context.Context, cmd wish.ConcludeItem) (err error) {
+		cmd.Room = new(wish.BoardVotes)
 		if onPaper {
-			w.Room.Papers = votes
-		} else if w.Room.Votes, err = readDirectorVotes(votes, notes); err != nil {
+			cmd.Room.Papers = votes
+		} else if cmd.Room.Votes, err = readDirectorVotes(votes, notes); err != nil {
 			return err
 		}
-		w.Room.CastingVote = casting
-		if p, ok := f.previewItem(ctx, w.Proposal); ok {
+		cmd.Room.CastingVote = casting
+		if p, ok := f.previewItem(ctx, cmd.Proposal); ok {
 			previewConclusion(t, p.Item, votes)
 			if len(votes) == 0 && p.Item.VotesRecord != nil {
-				w.Room.Confirm = p.Item.VotesRecord.String()
+				cmd.Room.Confirm = p.Item.VotesRecord.String()
 			}
 			if err := f.confirm(cli.Msg("End this vote?")); err != nil {
 				return err
 			}
 		}
-		return t.Sign(ctx, w, "request signed")
+		return t.Sign(ctx, cmd, "request signed")
 	})
 }
 
@@ -142,17 +142,17 @@ func meetingPostponeCmd(t *cli.Terminal) *cobra.Command {
 	f := finalStep{Terminal: t}
 	return cli.Declare(t, &cobra.Command{
 		Use: "postpone PROPOSAL", Short: "Take a proposal off the agenda, or to another meeting",
-	}, func(w *wish.PostponeItem, in *cli.Inputs) {
-		in.Required(&w.Proposal)
-		in.StringVar(&w.Meeting, "meeting", "", "the meeting that takes it up")
+	}, func(cmd *wish.PostponeItem, in *cli.Inputs) {
+		in.Required(&cmd.Proposal)
+		in.StringVar(&cmd.Meeting, "meeting", "", "the meeting that takes it up")
 		cli.YesFlag(in.Cmd, &f.yes)
-	}, func(ctx context.Context, w wish.PostponeItem) error {
-		if _, ok := f.previewItem(ctx, w.Proposal); ok {
+	}, func(ctx context.Context, cmd wish.PostponeItem) error {
+		if _, ok := f.previewItem(ctx, cmd.Proposal); ok {
 			if err := f.confirm(cli.Msg("Postpone it and discard its votes?")); err != nil {
 				return err
 			}
 		}
-		return t.Sign(ctx, w, "proposal postponed")
+		return t.Sign(ctx, cmd, "proposal postponed")
 	})
 }
 
@@ -160,23 +160,24 @@ func meetingCancelCmd(t *cli.Terminal) *cobra.Command {
 	f := finalStep{Terminal: t}
 	return cli.Declare(t, &cobra.Command{
 		Use: "cancel ID", Short: "Cancel a meeting that you called",
-	}, func(w *wish.CancelMeeting, in *cli.Inputs) {
-		in.Required(&w.Meeting)
+	}, func(cmd *wish.CancelMeeting, in *cli.Inputs) {
+		in.Required(&cmd.Meeting)
 		cli.YesFlag(in.Cmd, &f.yes)
-	}, func(ctx context.Context, w wish.CancelMeeting) error {
-		if m, err := cli.CallRoute(t, ctx, api.MeetingR, api.IDQ{ID: w.Meeting}); err == nil && f.previewLapses(m) {
+	}, func(ctx context.Context, cmd wish.CancelMeeting) error {
+		m, err := cli.CallRoute(t, ctx, api.MeetingRoute, api.IDRequest{ID: cmd.Meeting})
+		if err == nil && f.previewLapses(m) {
 			if err := f.confirm(cli.Msg("Cancel the meeting?")); err != nil {
 				return err
 			}
 		}
-		return t.Sign(ctx, w, "meeting cancelled")
+		return t.Sign(ctx, cmd, "meeting cancelled")
 	})
 }
 
 // confirmMinutes shows what has changed since an earlier signature, and what final minutes would leave out. If the
 // meeting cannot be read, signing gives the reason.
 func (f *finalStep) confirmMinutes(ctx context.Context, id string) error {
-	m, err := cli.CallRoute(f.Terminal, ctx, api.MeetingR, api.IDQ{ID: id})
+	m, err := cli.CallRoute(f.Terminal, ctx, api.MeetingRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return nil
 	}

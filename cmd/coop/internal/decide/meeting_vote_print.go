@@ -49,7 +49,7 @@ func printItemWarnings(t *cli.Terminal, i *api.AgendaItem) {
 
 // warnOfFewScrutineers tells the author of an item if too few scrutineers could count it, while there is time to act.
 func warnOfFewScrutineers(t *cli.Terminal, ctx context.Context, item record.ID) {
-	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: item.String()})
+	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: item.String()})
 	if err == nil && p.Item != nil && p.Item.AppOnly != nil && p.Item.AppOnly.Code == "room/scrutineers-concerned" {
 		t.Note("! %s", cli.FormatMessage(p.Item.AppOnly))
 	}

@@ -19,7 +19,7 @@ func addPollCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t), discussionCmd(t))
 	cli.MustFind(root, "proposal").AddCommand(append(manageCmds(t), pollTemplateCmd(t))...)
 	cli.MustFind(root, "proposal").AddCommand(secretCmds(t)...)
-	cli.MustFind(root, "proposal").AddCommand(cli.ListCmd(t, api.PollTypesR, printPollTypes, &cobra.Command{
+	cli.MustFind(root, "proposal").AddCommand(cli.ListCmd(t, api.PollTypesRoute, printPollTypes, &cobra.Command{
 		Use: "types", Short: "List the types of poll",
 	}, nil))
 	cli.MustFind(root, "export").AddCommand(exportBallotsCmd(t), exportBeleniosCmd(t))
@@ -28,18 +28,18 @@ func addPollCommands(t *cli.Terminal, root *cobra.Command) {
 // pollFlags holds the flags of "proposal open" that describe options.
 type pollFlags struct{ options, candidates, effects []string }
 
-func (f *pollFlags) add(fs *pflag.FlagSet, w *wish.OpenProposal) {
-	fs.StringVar(&w.Type, "type", "", `the type of poll; see "coop proposal types" (default: yes, no or abstain)`)
+func (f *pollFlags) add(fs *pflag.FlagSet, cmd *wish.OpenProposal) {
+	fs.StringVar(&cmd.Type, "type", "", `the type of poll; see "coop proposal types" (default: yes, no or abstain)`)
 	fs.StringArrayVar(&f.options, "option", nil, `an option, or a time such as "2027-01-14 18:00-20:00" (repeatable)`)
 	fs.StringArrayVar(&f.candidates, "candidate", nil, "a member as an option (repeatable)")
 	fs.StringArrayVar(&f.effects, "option-effect", nil, "N=EFFECT: a change to make if option N wins (repeatable)")
-	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1; for a board, all its seats)")
-	fs.IntVar(&w.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
-	fs.StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
-	fs.StringVar(&w.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
-	fs.StringArrayVar(&w.Stay, "stay", nil, "a holder of the role whose seat is not up for election (repeatable)")
-	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
-	fs.StringVar(&w.Template, "template", "", "the name of a template that fills in what you leave out")
+	fs.IntVar(&cmd.Seats, "seats", 0, "how many options or people win (default: 1; for a board, all its seats)")
+	fs.IntVar(&cmd.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
+	fs.StringVar(&cmd.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
+	fs.StringVar(&cmd.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
+	fs.StringArrayVar(&cmd.Stay, "stay", nil, "a holder of the role whose seat is not up for election (repeatable)")
+	fs.BoolVar(&cmd.Secret, "secret", false, secretFlagHelp)
+	fs.StringVar(&cmd.Template, "template", "", "the name of a template that fills in what you leave out")
 }
 
 // pollOptions returns the options that the flags describe.
@@ -66,7 +66,7 @@ func warnOfPastOptions(t *cli.Terminal, ctx context.Context, poll record.ID) err
 	if t.Quiet || t.JSON {
 		return nil
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: poll.String()})
+	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: poll.String()})
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func warnOfPastOptions(t *cli.Terminal, ctx context.Context, poll record.ID) err
 	return nil
 }
 
-func printPollTypes(t *cli.Terminal, out api.PollTypesA) {
+func printPollTypes(t *cli.Terminal, out api.PollTypesResponse) {
 	var rows [][]string
 	for _, p := range out.Types {
 		rows = append(rows, []string{p.Type, p.Name.Text, p.Name.Hint})
@@ -95,7 +95,7 @@ func exportBallotsCmd(t *cli.Terminal) *cobra.Command {
 
 ` + cli.NewFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			file, err := cli.CallRoute(t, c.Context(), api.BallotFileR, api.IDQ{ID: a[0]})
+			file, err := cli.CallRoute(t, c.Context(), api.BallotFileRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

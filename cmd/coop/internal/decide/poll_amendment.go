@@ -16,7 +16,7 @@ func amendmentCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "amendment", Short: "Propose and answer changes to a proposal's text"}
 	c.AddCommand(
 		amendmentProposeCmd(t),
-		cli.QueryCmd(t, api.AmendmentR, printAmendment, &cobra.Command{
+		cli.QueryCmd(t, api.AmendmentRoute, printAmendment, &cobra.Command{
 			Use: "show ID", Short: "Show what an amendment would change",
 		}, cli.BindID),
 		amendmentAcceptCmd(t), amendmentRefuseCmd(t), amendmentPromoteCmd(t),
@@ -27,11 +27,11 @@ func amendmentCmd(t *cli.Terminal) *cobra.Command {
 func amendmentProposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose PROPOSAL --text T", Short: "Propose another text for an open proposal",
-	}, func(w *wish.ProposeAmendment, in *cli.Inputs) {
-		in.Required(&w.Proposal)
-		in.StringVar(&w.Text, "text", "", "the complete new text (- reads standard input)")
-		in.StringVar(&w.Reason, "note", "", "why the text should change")
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.ProposeAmendment, in *cli.Inputs) {
+		in.Required(&cmd.Proposal)
+		in.StringVar(&cmd.Text, "text", "", "the complete new text (- reads standard input)")
+		in.StringVar(&cmd.Reason, "note", "", "why the text should change")
+		in.OrStdin(&cmd.Text)
 	}, "amendment proposed", "coop amendment show ID")
 }
 
@@ -75,27 +75,27 @@ func amendmentAcceptCmd(t *cli.Terminal) *cobra.Command {
 		Use: "accept ID", Short: "Accept an amendment to your proposal",
 		Long: `Replaces the text of your proposal and asks everyone to vote again. Votes against it keep
 counting until they are changed. If the author has left, three voters can accept instead.`,
-	}, func(w *wish.AcceptAmendment, in *cli.Inputs) {
-		in.Required(&w.Amendment)
-		in.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	}, func(cmd *wish.AcceptAmendment, in *cli.Inputs) {
+		in.Required(&cmd.Amendment)
+		in.IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
 	}, "you accepted the amendment")
 }
 
 func amendmentRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", SuggestFor: []string{"refuse"}, Short: "Decline an amendment to your proposal",
-	}, func(w *wish.RefuseAmendment, in *cli.Inputs) {
-		in.Required(&w.Amendment)
-		in.StringVar(&w.Note, "note", "", "why you decline it")
+	}, func(cmd *wish.RefuseAmendment, in *cli.Inputs) {
+		in.Required(&cmd.Amendment)
+		in.StringVar(&cmd.Note, "note", "", "why you decline it")
 	}, "amendment refused")
 }
 
 func amendmentPromoteCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "promote ID", Short: "Start a separate vote on a refused amendment",
-	}, func(w *wish.PromoteAmendment, in *cli.Inputs) {
-		in.Required(&w.Amendment)
-		in.StringVar(&w.Title, "title", "", "a short title")
-		in.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	}, func(cmd *wish.PromoteAmendment, in *cli.Inputs) {
+		in.Required(&cmd.Amendment)
+		in.StringVar(&cmd.Title, "title", "", "a short title")
+		in.IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
 	}, "proposal opened", "coop proposal show ID")
 }

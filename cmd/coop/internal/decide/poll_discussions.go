@@ -16,22 +16,22 @@ func discussionCmd(t *cli.Terminal) *cobra.Command {
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
 			Use: "open --title T [--text T]", SuggestFor: []string{"start"}, Short: "Start a discussion",
-		}, func(w *wish.StartDiscussion, in *cli.Inputs) {
-			in.StringVar(&w.Title, "title", "", "a short title")
-			in.StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
-			in.OrStdin(&w.Text)
+		}, func(cmd *wish.StartDiscussion, in *cli.Inputs) {
+			in.StringVar(&cmd.Title, "title", "", "a short title")
+			in.StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
+			in.OrStdin(&cmd.Text)
 		}, "discussion started"),
-		cli.ListCmd(t, api.DiscussionsR, printDiscussions, &cobra.Command{
+		cli.ListCmd(t, api.DiscussionsRoute, printDiscussions, &cobra.Command{
 			Use: "list", Short: "List discussions", Aliases: []string{"ls"},
 		}, nil),
-		cli.QueryCmd(t, api.DiscussionR, printDiscussion, &cobra.Command{
+		cli.QueryCmd(t, api.DiscussionRoute, printDiscussion, &cobra.Command{
 			Use: "show ID", Short: "Show a discussion and its comments",
 		}, cli.BindID),
 	)
 	return c
 }
 
-func printDiscussions(t *cli.Terminal, out api.DiscussionsA) {
+func printDiscussions(t *cli.Terminal, out api.DiscussionsResponse) {
 	var rows [][]string
 	for _, d := range out.Discussions {
 		rows = append(rows, []string{t.ID(d.ID.String()), cli.Line(d.Title), cli.Line(d.Opening.Author.Name)})

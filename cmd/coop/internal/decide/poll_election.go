@@ -20,7 +20,7 @@ mandate first: coop proposal open --title T --effect mandate:treasurer,1,elect,N
 	}
 	c.AddCommand(
 		electionNominationsCmd(t), electionOpenCmd(t),
-		cli.ListCmd(t, api.RolesR, printRoles, &cobra.Command{
+		cli.ListCmd(t, api.RolesRoute, printRoles, &cobra.Command{
 			Use: "list", Short: "List roles with their holders and terms", Aliases: []string{"ls"},
 		}, nil),
 	)
@@ -28,62 +28,62 @@ mandate first: coop proposal open --title T --effect mandate:treasurer,1,elect,N
 }
 
 // addElectionFlags adds the flags that both steps of an election have.
-func addElectionFlags(c *cobra.Command, w *wish.OpenProposal) {
-	c.Flags().StringVar(&w.Title, "title", "", "a short title")
-	c.Flags().StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
-	c.Flags().IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
-	c.Flags().StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
+func addElectionFlags(c *cobra.Command, cmd *wish.OpenProposal) {
+	c.Flags().StringVar(&cmd.Title, "title", "", "a short title")
+	c.Flags().StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
+	c.Flags().IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	c.Flags().StringVar(&cmd.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
 }
 
 func electionNominationsCmd(t *cli.Terminal) *cobra.Command {
-	w := wish.OpenProposal{Type: string(tally.TypeOptIn)}
+	cmd := wish.OpenProposal{Type: string(tally.TypeOptIn)}
 	c := &cobra.Command{
 		Use: "nominations ROLE", Short: "Ask members to stand as candidates", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if w.Text, err = t.ReadText(w.Text); err != nil {
+			if cmd.Text, err = t.ReadText(cmd.Text); err != nil {
 				return err
 			}
-			w.Role, w.Title = a[0], cmp.Or(w.Title, t.Tr("Nominations: %s", t.Word(a[0])))
-			return t.Sign(c.Context(), w, "nominations opened", "to stand as a candidate: coop vote ID yes")
+			cmd.Role, cmd.Title = a[0], cmp.Or(cmd.Title, t.Tr("Nominations: %s", t.Word(a[0])))
+			return t.Sign(c.Context(), cmd, "nominations opened", "to stand as a candidate: coop vote ID yes")
 		},
 	}
-	addElectionFlags(c, &w)
+	addElectionFlags(c, &cmd)
 	return c
 }
 
 func electionOpenCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.OpenProposal
+	var cmd wish.OpenProposal
 	var everyone bool
 	c := &cobra.Command{
 		Use: "open ROLE", Short: "Start the election among the candidates", Args: cli.Args(cobra.ExactArgs(1)),
 		Example: "coop election open board --seats 5 --until 2028-06-30",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if w.Text, err = t.ReadText(w.Text); err != nil {
+			if cmd.Text, err = t.ReadText(cmd.Text); err != nil {
 				return err
 			}
 			if everyone {
-				w.Type, w.Top = cmp.Or(w.Type, string(tally.TypeDraw)), 1
+				cmd.Type, cmd.Top = cmp.Or(cmd.Type, string(tally.TypeDraw)), 1
 			}
-			if everyone && w.Type != string(tally.TypeDraw) {
+			if everyone && cmd.Type != string(tally.TypeDraw) {
 				return cli.UsageError("--everyone needs --type draw")
 			}
-			w.Role, w.Title = a[0], cmp.Or(w.Title, t.Tr("Election: %s", t.Word(a[0])))
-			return t.Sign(c.Context(), w, "election opened", "coop proposal show ID")
+			cmd.Role, cmd.Title = a[0], cmp.Or(cmd.Title, t.Tr("Election: %s", t.Word(a[0])))
+			return t.Sign(c.Context(), cmd, "election opened", "coop proposal show ID")
 		},
 	}
-	addElectionFlags(c, &w)
+	addElectionFlags(c, &cmd)
 	fs := c.Flags()
-	fs.StringVar(&w.Type, "type", "", "elect (the default), approve, or draw, which needs no nominations")
-	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1; for a board, all its seats)")
-	fs.StringVar(&w.Until, "until", "", "the last day of the term, as YYYY-MM-DD")
-	fs.StringVar(&w.Follows, "nominations", "", "the ID of the nominations (default: the latest)")
-	fs.StringArrayVar(&w.Stay, "stay", nil, "a holder of the role whose seat is not up for election (repeatable)")
-	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
+	fs.StringVar(&cmd.Type, "type", "", "elect (the default), approve, or draw, which needs no nominations")
+	fs.IntVar(&cmd.Seats, "seats", 0, "how many options or people win (default: 1; for a board, all its seats)")
+	fs.StringVar(&cmd.Until, "until", "", "the last day of the term, as YYYY-MM-DD")
+	fs.StringVar(&cmd.Follows, "nominations", "", "the ID of the nominations (default: the latest)")
+	fs.StringArrayVar(&cmd.Stay, "stay", nil, "a holder of the role whose seat is not up for election (repeatable)")
+	fs.BoolVar(&cmd.Secret, "secret", false, secretFlagHelp)
 	fs.BoolVar(&everyone, "everyone", false, "draw among all members who do not opt out")
 	return c
 }
 
-func printRoles(t *cli.Terminal, out api.RolesA) {
+func printRoles(t *cli.Terminal, out api.RolesResponse) {
 	var rows [][]string
 	for _, r := range out.Roles {
 		rows = append(rows, []string{

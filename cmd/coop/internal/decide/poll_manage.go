@@ -20,44 +20,44 @@ func manageCmds(t *cli.Terminal) []*cobra.Command {
 	all := []*cobra.Command{
 		cli.Declare(t, &cobra.Command{
 			Use: "extend ID", Short: "Move the deadline of your proposal", Long: secondHelp,
-		}, func(w *wish.ExtendProposal, in *cli.Inputs) {
-			in.Required(&w.Proposal)
-			in.IntVar(&w.Days, "days", 0, "how many days to add")
-			in.StringVar(&w.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
-			in.StringVar(&w.Note, "note", "", "an explanation for the other members")
-		}, func(ctx context.Context, w wish.ExtendProposal) error {
-			return signOrRequest(t, ctx, w, w.Proposal, t.Tr("deadline moved"))
+		}, func(cmd *wish.ExtendProposal, in *cli.Inputs) {
+			in.Required(&cmd.Proposal)
+			in.IntVar(&cmd.Days, "days", 0, "how many days to add")
+			in.StringVar(&cmd.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
+			in.StringVar(&cmd.Note, "note", "", "an explanation for the other members")
+		}, func(ctx context.Context, cmd wish.ExtendProposal) error {
+			return signOrRequest(t, ctx, cmd, cmd.Proposal, t.Tr("deadline moved"))
 		}),
 		cli.Declare(t, &cobra.Command{
 			Use: "withdraw ID", Short: "Withdraw your proposal", Long: secondHelp,
-		}, func(w *wish.WithdrawPoll, in *cli.Inputs) {
-			in.Required(&w.Proposal)
-			in.StringVar(&w.Note, "note", "", "an explanation for the other members")
-		}, func(ctx context.Context, w wish.WithdrawPoll) error {
-			return signOrRequest(t, ctx, w, w.Proposal, t.Tr("proposal withdrawn"))
+		}, func(cmd *wish.WithdrawPoll, in *cli.Inputs) {
+			in.Required(&cmd.Proposal)
+			in.StringVar(&cmd.Note, "note", "", "an explanation for the other members")
+		}, func(ctx context.Context, cmd wish.WithdrawPoll) error {
+			return signOrRequest(t, ctx, cmd, cmd.Proposal, t.Tr("proposal withdrawn"))
 		}),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "second ID", Short: "Agree that a proposal is extended or withdrawn",
-		}, func(w *wish.SecondChange, in *cli.Inputs) {
-			in.Required(&w.Proposal)
-			in.BoolVar(&w.Cancel, "cancel", false, "take back your own request instead")
+		}, func(cmd *wish.SecondChange, in *cli.Inputs) {
+			in.Required(&cmd.Proposal)
+			in.BoolVar(&cmd.Cancel, "cancel", false, "take back your own request instead")
 		}, "request answered"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add-option ID [OPTION]", Short: "Add an option or a date to your poll",
-		}, func(w *wish.AddOption, in *cli.Inputs) {
-			in.Required(&w.Proposal)
-			in.Optional(&w.Text)
-			in.StringVar(&w.Person, "candidate", "", "a member as the option")
+		}, func(cmd *wish.AddOption, in *cli.Inputs) {
+			in.Required(&cmd.Proposal)
+			in.Optional(&cmd.Text)
+			in.StringVar(&cmd.Person, "candidate", "", "a member as the option")
 		}, "option added"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "remind ID", Short: "Remind those who have not voted on your proposal",
-		}, func(w *wish.RemindVoters, in *cli.Inputs) { in.Required(&w.Proposal) }, "voters reminded"),
+		}, func(cmd *wish.RemindVoters, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "voters reminded"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "retitle ID TITLE", Short: "Correct the title of your proposal or draft",
 			Long: "A proposal is withdrawn and opened again with a new ID. Votes are not carried over.",
-		}, func(w *wish.CorrectTitle, in *cli.Inputs) {
-			in.Required(&w.Proposal, &w.Title)
-			in.BoolVar(&w.Restart, "restart", false, "start again even if others have voted or the meeting is close")
+		}, func(cmd *wish.CorrectTitle, in *cli.Inputs) {
+			in.Required(&cmd.Proposal, &cmd.Title)
+			in.BoolVar(&cmd.Restart, "restart", false, "start again even if others have voted or the meeting is close")
 		}, "title corrected"),
 		meetCmd(t),
 	}
@@ -70,21 +70,21 @@ func manageCmds(t *cli.Terminal) []*cobra.Command {
 func meetCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "meet ID", Short: "Call a meeting on the date that won a poll",
-	}, func(w *wish.MeetAsPolled, in *cli.Inputs) {
-		in.Required(&w.Proposal)
-		in.StringVar(&w.Time, "time", "", "when it starts, such as 18:00 (default: as in the poll)")
-		in.StringVar(&w.Place, "place", "", "where it takes place")
-		in.StringVar(&w.Secretary, "secretary", "", "who takes the minutes (default: someone who can come)")
+	}, func(cmd *wish.MeetAsPolled, in *cli.Inputs) {
+		in.Required(&cmd.Proposal)
+		in.StringVar(&cmd.Time, "time", "", "when it starts, such as 18:00 (default: as in the poll)")
+		in.StringVar(&cmd.Place, "place", "", "where it takes place")
+		in.StringVar(&cmd.Secretary, "secretary", "", "who takes the minutes (default: someone who can come)")
 	}, "meeting called")
 }
 
 // signOrRequest signs a change to a proposal, and says so if it has to wait for a second member.
-func signOrRequest(t *cli.Terminal, ctx context.Context, w wish.Wish, proposal, done string) error {
-	m, err := t.Do(ctx, w)
+func signOrRequest(t *cli.Terminal, ctx context.Context, cmd wish.Command, proposal, done string) error {
+	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: proposal})
+	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: proposal})
 	if err == nil && p.Poll != nil && p.Poll.Request != nil {
 		return t.PrintSigned(m, "change requested",
 			t.Tr("another member must agree: coop proposal second %s", p.ID.Short()))

@@ -17,7 +17,7 @@ func isSimple(p api.Proposal) bool { return p.Poll == nil || p.Type == string(ta
 
 // pollStatus returns a proposal's status for people, and marks a result that is not confirmed.
 func pollStatus(t *cli.Terminal, p api.Proposal) string {
-	return t.WithPending(statusWord(t, p), p.Minuted || p.Status == "open")
+	return t.WithPending(statusWord(t, p), p.Committed || p.Status == "open")
 }
 
 // statusWord names a proposal's status. Only a motion passes or is rejected.
@@ -52,7 +52,7 @@ func describeTurnout(t *cli.Terminal, p api.Proposal) string {
 // printPollFacts prints the fields that only some proposals have.
 func printPollFacts(t *cli.Terminal, p api.Proposal) {
 	poll, r := p.Poll, p.Result
-	for _, said := range []*api.Said{r.Warning, r.Cause} {
+	for _, said := range []*api.Localized{r.Warning, r.Cause} {
 		if said != nil {
 			t.PrintFields("warning", said.Text+" "+said.Hint)
 		}

@@ -33,7 +33,7 @@ func proposalCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func proposalOpenCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.OpenProposal
+	var cmd wish.OpenProposal
 	var poll pollFlags
 	c := &cobra.Command{
 		Use: "open --title T [--text T] [--effect E]… | open --draft ID", Aliases: []string{"create"},
@@ -42,52 +42,52 @@ func proposalOpenCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop proposal open --title "Make Bo treasurer" --effect office:Bo,treasurer
 coop proposal open --title "Paint" --type rank --option Red --option Green --option Blue`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			if w.Title == "" && w.Draft == "" && w.Template == "" {
+			if cmd.Title == "" && cmd.Draft == "" && cmd.Template == "" {
 				return cli.UsageError("give the proposal a title with --title")
 			}
-			if c.Flags().Changed("days") && w.Days == 0 {
+			if c.Flags().Changed("days") && cmd.Days == 0 {
 				return cli.UsageError("--days must be at least 1")
 			}
-			if w.Text, err = t.ReadText(w.Text); err != nil {
+			if cmd.Text, err = t.ReadText(cmd.Text); err != nil {
 				return err
 			}
-			if w.Options, err = poll.pollOptions(); err != nil {
+			if cmd.Options, err = poll.pollOptions(); err != nil {
 				return err
 			}
 			next := shared.VoteHint
-			if w.Secret {
+			if cmd.Secret {
 				next = shared.SupportHint(t)
-			} else if w.Type != "" {
-				next = t.Tr("cast your vote: coop vote ID %s", BallotSyntax(w.Type))
-			} else if w.Template != "" {
+			} else if cmd.Type != "" {
+				next = t.Tr("cast your vote: coop vote ID %s", BallotSyntax(cmd.Type))
+			} else if cmd.Template != "" {
 				next = "coop proposal show ID"
 			}
-			m, err := t.Do(c.Context(), w)
+			m, err := t.Do(c.Context(), cmd)
 			if err != nil {
 				return err
 			}
-			if len(w.Effects) > 0 || w.Draft != "" || w.Template != "" {
+			if len(cmd.Effects) > 0 || cmd.Draft != "" || cmd.Template != "" {
 				next = shared.HintAfterOpening(t, c.Context(), m, next)
 			}
-			if w.Meeting != "" {
+			if cmd.Meeting != "" {
 				warnOfFewScrutineers(t, c.Context(), m.ID)
 			}
-			if err := t.PrintSigned(m, "proposal opened", next); err != nil || w.Type != string(tally.TypeTime) {
+			if err := t.PrintSigned(m, "proposal opened", next); err != nil || cmd.Type != string(tally.TypeTime) {
 				return err
 			}
 			return warnOfPastOptions(t, c.Context(), m.ID)
 		},
 	}
 	fs := c.Flags()
-	fs.StringVar(&w.Title, "title", "", "a short title")
-	fs.StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
-	fs.StringVar(&w.Draft, "draft", "", "start the vote on the draft with this ID")
-	fs.StringArrayVar(&w.Effects, "effect", nil, "a change to make if the proposal passes (repeatable)")
-	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the lowest rule allowed)")
-	fs.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
-	fs.StringVar(&w.Board, "board", "", "the board that decides it (default: all members)")
-	fs.BoolVar(&w.ByMembers, "by-members", false, "all members decide it, although it is for a board's meeting")
-	poll.add(fs, &w)
+	fs.StringVar(&cmd.Title, "title", "", "a short title")
+	fs.StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
+	fs.StringVar(&cmd.Draft, "draft", "", "start the vote on the draft with this ID")
+	fs.StringArrayVar(&cmd.Effects, "effect", nil, "a change to make if the proposal passes (repeatable)")
+	fs.StringVar(&cmd.Rule, "rule", "", "ordinary, governance or constitutional (default: the lowest rule allowed)")
+	fs.IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	fs.StringVar(&cmd.Board, "board", "", "the board that decides it (default: all members)")
+	fs.BoolVar(&cmd.ByMembers, "by-members", false, "all members decide it, although it is for a board's meeting")
+	poll.add(fs, &cmd)
 	c.Long += "\n\n" + effectsHelp(t) + "\n\n" + t.Tr(placeholderHelp)
 	return c
 }
@@ -140,46 +140,46 @@ func effectsHelp(t *cli.Terminal) string {
 }
 
 func proposalDraftCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.DraftProposal
+	var cmd wish.DraftProposal
 	c := &cobra.Command{
 		Use: "draft --title T [--text T]", Short: "Create a draft that all members can edit",
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			if w.Title == "" {
+			if cmd.Title == "" {
 				return cli.UsageError("give the draft a title with --title")
 			}
-			if w.Text, err = t.ReadText(w.Text); err != nil {
+			if cmd.Text, err = t.ReadText(cmd.Text); err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), w, "draft created",
+			return t.Sign(c.Context(), cmd, "draft created",
 				"coop proposal edit ID --text …", "coop proposal open --draft ID")
 		},
 	}
-	c.Flags().StringVar(&w.Title, "title", "", "a short title")
-	c.Flags().StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
+	c.Flags().StringVar(&cmd.Title, "title", "", "a short title")
+	c.Flags().StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
 	return c
 }
 
 func proposalEditCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.EditText
+	var cmd wish.EditText
 	c := &cobra.Command{
 		Use: "edit ID --text T", Short: "Edit a draft", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			switch {
-			case c.Flags().Changed("text") == (w.Restore != ""):
+			case c.Flags().Changed("text") == (cmd.Restore != ""):
 				return cli.UsageError("use either --text with the new text or --restore with an earlier version")
-			case w.Restore == "":
-				if w.Text, err = t.ReadText(w.Text); err != nil {
+			case cmd.Restore == "":
+				if cmd.Text, err = t.ReadText(cmd.Text); err != nil {
 					return err
 				}
 			}
-			w.Draft = a[0]
-			return t.Sign(c.Context(), w, "draft updated")
+			cmd.Draft = a[0]
+			return t.Sign(c.Context(), cmd, "draft updated")
 		},
 	}
-	c.Flags().StringVar(&w.Text, "text", "", "the complete new text (- reads standard input)")
-	c.Flags().StringVar(&w.Restore, "restore", "", `restore the version with this ID from "coop history"`)
+	c.Flags().StringVar(&cmd.Text, "text", "", "the complete new text (- reads standard input)")
+	c.Flags().StringVar(&cmd.Restore, "restore", "", `restore the version with this ID from "coop history"`)
 	return c
 }
 
@@ -212,7 +212,7 @@ func proposalListCmd(t *cli.Terminal) *cobra.Command {
 			out := proposalList{[]api.Proposal{}, []api.Draft{}}
 			err := t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) error {
 				if status != "draft" {
-					all, err := cli.FetchAllPages(ctx, c, api.ProposalsR, api.ProposalsQ{Status: status})
+					all, err := cli.FetchAllPages(ctx, c, api.ProposalsRoute, api.ProposalsRequest{Status: status})
 					if err != nil {
 						return err
 					}
@@ -221,7 +221,7 @@ func proposalListCmd(t *cli.Terminal) *cobra.Command {
 				if status != "" && status != "draft" {
 					return nil
 				}
-				drafts, err := cli.FetchAllPages(ctx, c, api.DraftsR, api.DraftsQ{})
+				drafts, err := cli.FetchAllPages(ctx, c, api.DraftsRoute, api.DraftsRequest{})
 				out.Drafts = drafts.Drafts
 				return err
 			})
@@ -341,15 +341,15 @@ func proposalShowCmd(t *cli.Terminal) *cobra.Command {
 		ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) error {
-				q := api.IDQ{ID: a[0]}
-				p, notProposal := api.Ask(ctx, c, api.ProposalR, q)
+				q := api.IDRequest{ID: a[0]}
+				p, notProposal := api.Call(ctx, c, api.ProposalRoute, q)
 				if notProposal == nil {
 					return t.PrintResult(p, func() {
 						PrintProposal(t, p)
 						shared.PrintComments(t, p.ID, p.Comments, p.MoreComments)
 					})
 				}
-				d, err := api.Ask(ctx, c, api.DraftR, q)
+				d, err := api.Call(ctx, c, api.DraftRoute, q)
 				if err != nil {
 					return notProposal
 				}
@@ -375,7 +375,7 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 	if p.Over {
 		status += ": " + t.Tr(DeadlinePassed)
 	}
-	if p.Minuted {
+	if p.Committed {
 		confirmed = t.Tr("confirmed")
 	}
 	t.PrintFields("status", status, "rule", t.Word(p.Rule), "votes", describeTally(t, p), "by", p.Author.Name,

@@ -12,7 +12,7 @@ func proxyCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "proxy", Short: "Let another member vote for you"}
 	c.AddCommand(
 		proxySetCmd(t),
-		cli.ListCmd(t, api.ProxiesR, printProxies, &cobra.Command{
+		cli.ListCmd(t, api.ProxiesRoute, printProxies, &cobra.Command{
 			Use: "list", Short: "List who votes for whom", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd[wish.RevokeProxy](t, &cobra.Command{
@@ -27,14 +27,14 @@ func proxySetCmd(t *cli.Terminal) *cobra.Command {
 		Use: "set NAME", Short: "Choose your proxy",
 		Long: `If you have not voted when a poll closes, this member's vote counts for you too. Your own vote
 always comes first. Proxies do not apply to sign-ups, draws, expulsions or suspensions.`,
-	}, func(w *wish.SetProxy, in *cli.Inputs) {
-		in.Required(&w.Holder)
-		in.StringVar(&w.Proposal, "proposal", "", "only for the proposal with this ID")
-		in.StringVar(&w.Meeting, "meeting", "", "only for the meeting with this ID")
+	}, func(cmd *wish.SetProxy, in *cli.Inputs) {
+		in.Required(&cmd.Holder)
+		in.StringVar(&cmd.Proposal, "proposal", "", "only for the proposal with this ID")
+		in.StringVar(&cmd.Meeting, "meeting", "", "only for the meeting with this ID")
 	}, "proxy saved")
 }
 
-func printProxies(t *cli.Terminal, out api.ProxiesA) {
+func printProxies(t *cli.Terminal, out api.ProxiesResponse) {
 	var rows [][]string
 	for _, p := range out.Proxies {
 		scope := describeLink(t, p.Proposal)

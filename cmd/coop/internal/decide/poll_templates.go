@@ -16,19 +16,20 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
 			Use: "save NAME ID", Short: "Save a poll as a template for all members",
-		}, func(w *wish.SavePollTemplate, in *cli.Inputs) { in.Required(&w.Name, &w.Proposal) }, "template saved"),
-		cli.ListCmd(t, api.PollTemplatesR, printPollTemplates, &cobra.Command{
+		}, func(cmd *wish.SavePollTemplate, in *cli.Inputs) { in.Required(&cmd.Name, &cmd.Proposal) },
+			"template saved"),
+		cli.ListCmd(t, api.PollTemplatesRoute, printPollTemplates, &cobra.Command{
 			Use: "list", Short: "List the templates for polls", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "remove NAME", SuggestFor: []string{"delete"}, Short: "Delete one of your templates",
-		}, func(w *wish.DeletePollTemplate, in *cli.Inputs) { in.Required(&w.Template) }, "template deleted"),
+		}, func(cmd *wish.DeletePollTemplate, in *cli.Inputs) { in.Required(&cmd.Template) }, "template deleted"),
 		cli.Declare(t, &cobra.Command{
 			Use: "export NAME FILE", Short: "Write a template to a file for another co-op", Long: cli.NewFileHelp,
 		}, func(q *transfer, in *cli.Inputs) {
 			in.Required(&q.name, &q.path)
 		}, func(ctx context.Context, q transfer) error {
-			template, err := cli.CallRoute(t, ctx, api.PollTemplateR, api.IDQ{ID: q.name})
+			template, err := cli.CallRoute(t, ctx, api.PollTemplateRoute, api.IDRequest{ID: q.name})
 			if err != nil {
 				return err
 			}
@@ -48,17 +49,17 @@ func importTemplateCmd(t *cli.Terminal) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		w, err := api.ReadPollTemplate(file, encoding)
+		cmd, err := api.ReadPollTemplate(file, encoding)
 		if err != nil {
 			return err
 		}
-		return t.Sign(ctx, w, "template saved")
+		return t.Sign(ctx, cmd, "template saved")
 	})
 	cli.EncodingFlag(c, &encoding)
 	return c
 }
 
-func printPollTemplates(t *cli.Terminal, out api.PollTemplatesA) {
+func printPollTemplates(t *cli.Terminal, out api.PollTemplatesResponse) {
 	var rows [][]string
 	for _, p := range out.Templates {
 		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Name), p.Type, cli.Line(p.Author.Name)})

@@ -27,11 +27,11 @@ You can change your vote while the proposal is open.`,
 coop vote k3fabcde object --note "It costs too much"
 coop vote k3fabcde Green Blue Red
 coop vote k3fabcde Green=7 Blue=3`,
-	}, func(w *wish.CastBallot, in *cli.Inputs) {
-		in.Required(&w.Proposal)
-		in.Remaining(&w.Choices, 1)
-		in.StringVar(&w.Reason, "note", "", "a short explanation of your vote")
-	}, func(ctx context.Context, w wish.CastBallot) error { return castVote(t, ctx, w) })
+	}, func(cmd *wish.CastBallot, in *cli.Inputs) {
+		in.Required(&cmd.Proposal)
+		in.Remaining(&cmd.Choices, 1)
+		in.StringVar(&cmd.Reason, "note", "", "a short explanation of your vote")
+	}, func(ctx context.Context, cmd wish.CastBallot) error { return castVote(t, ctx, cmd) })
 	c.Long += "\n\n" + t.Tr(choicesHelp) + "\n\n" + t.Tr(secretVoteHelp)
 	return c
 }
@@ -66,25 +66,26 @@ func translateAnswer(p api.Proposal, typed string) (string, error) {
 	return typed, nil
 }
 
-func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err error) {
-	typed := w.Choices
-	if w.Choices, err = readChoices(t, ctx, w.Proposal, typed); err != nil {
+func castVote(t *cli.Terminal, ctx context.Context, cmd wish.CastBallot) (err error) {
+	typed := cmd.Choices
+	if cmd.Choices, err = readChoices(t, ctx, cmd.Proposal, typed); err != nil {
 		return err
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
-		if len(w.Choices) == 1 && (p.Poll == nil || len(p.Poll.Options) == 0) {
-			answer, err := translateAnswer(p, w.Choices[0])
+		// the command reports the same error
+		p, _ := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal})
+		if len(cmd.Choices) == 1 && (p.Poll == nil || len(p.Poll.Options) == 0) {
+			answer, err := translateAnswer(p, cmd.Choices[0])
 			if err != nil {
 				return err
 			}
-			w.Choices = []string{answer}
+			cmd.Choices = []string{answer}
 		}
-		m, err := c.Do(ctx, w)
+		m, err := c.Do(ctx, cmd)
 		if err != nil {
 			return err
 		}
-		p, unread := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal})
+		p, unread := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal})
 		if p.Secret != nil {
 			return reportSecretBallot(t, m, p, typed)
 		}
@@ -112,7 +113,7 @@ func describeBallot(t *cli.Terminal, v api.Vote) string {
 
 // reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
 func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api.Proposal, vote record.ID) error {
-	s, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
+	s, err := api.Call(ctx, c, api.StatusRoute, api.StatusRequest{})
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 // closeVoting signs a teller's close, and warns if that has cut a sole teller's wait for voters short.
 func closeVoting(t *cli.Terminal, ctx context.Context, id string) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		before, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: id}) // the command reports the same error
+		before, _ := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: id}) // the command reports the same error
 		m, err := c.Do(ctx, wish.CloseProposal{Proposal: id})
 		if err != nil {
 			return err

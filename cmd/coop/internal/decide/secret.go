@@ -30,14 +30,14 @@ func secretCmds(t *cli.Terminal) []*cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "support ID", Short: "Support a secret ballot, so that voting can begin",
 			ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
-		}, func(w *wish.SupportProposal, in *cli.Inputs) { in.Required(&w.Proposal) }, "support recorded"),
-		cli.QueryCmd(t, api.TrusteesR, printTrustees, &cobra.Command{
+		}, func(cmd *wish.SupportProposal, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "support recorded"),
+		cli.QueryCmd(t, api.TrusteesRoute, printTrustees, &cobra.Command{
 			Use: "trustees", Short: "Show who holds the keys for secret ballots",
 		}, nil),
 	}
 }
 
-func printTrustees(t *cli.Terminal, out api.TrusteesA) {
+func printTrustees(t *cli.Terminal, out api.TrusteesResponse) {
 	for _, seat := range out.Trustees {
 		t.PrintFields("trustee", seat.Member.Name+" ("+seat.Device+")")
 	}
@@ -54,7 +54,7 @@ func readChoices(t *cli.Terminal, ctx context.Context, poll string, typed []stri
 	if !slices.Equal(typed, []string{"-"}) {
 		return typed, nil
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: poll})
+	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: poll})
 	if err != nil || slices.ContainsFunc(p.Result.Options, func(o api.OptionTotal) bool { return o.Name == "-" }) {
 		return typed, err
 	}
@@ -88,7 +88,7 @@ func readBallotInput(t *cli.Terminal, p api.Proposal) (string, error) {
 }
 
 // reportSecretBallot prints the tracking code of the ballot m. The choices that were typed as arguments stay unsaid.
-func reportSecretBallot(t *cli.Terminal, m api.Made, p api.Proposal, typed []string) error {
+func reportSecretBallot(t *cli.Terminal, m api.CommandResult, p api.Proposal, typed []string) error {
 	if err := t.PrintSigned(m, "secret vote recorded"); err != nil || t.Quiet || t.JSON {
 		return err
 	}
@@ -108,16 +108,16 @@ func describeSecretBallot(t *cli.Terminal, b api.SecretBallot) string {
 		b.Device.Device) + " " + b.Sentence.Text
 }
 
-func castProxyVote(t *cli.Terminal, ctx context.Context, w wish.VoteByProxy) (err error) {
-	typed := w.Choices
-	if w.Choices, err = readChoices(t, ctx, w.Proposal, typed); err != nil {
+func castProxyVote(t *cli.Terminal, ctx context.Context, cmd wish.VoteByProxy) (err error) {
+	typed := cmd.Choices
+	if cmd.Choices, err = readChoices(t, ctx, cmd.Proposal, typed); err != nil {
 		return err
 	}
-	m, err := t.Do(ctx, w)
+	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
 	}
-	if p, _ := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: w.Proposal}); p.Secret != nil {
+	if p, _ := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal}); p.Secret != nil {
 		return reportSecretBallot(t, m, p, typed)
 	}
 	return t.PrintSigned(m, "proxy vote recorded")

@@ -28,7 +28,7 @@ to vote, use "coop export decision" and "coop verify".
   belenios-tool election verify-diff --dir1 ballots --dir2 election
   belenios-tool election compute-result --dir election`,
 		RunE: func(c *cobra.Command, a []string) error {
-			file, err := cli.CallRoute(t, c.Context(), api.BeleniosR, api.IDQ{ID: a[0]})
+			file, err := cli.CallRoute(t, c.Context(), api.BeleniosRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

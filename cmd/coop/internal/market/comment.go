@@ -16,15 +16,15 @@ func commentCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop comment k3fabcde "Is this still available?"`,
 
 		ValidArgsFunction: t.CompleteWith(completeListings),
-	}, func(w *wish.Comment, in *cli.Inputs) {
-		in.Required(&w.About, &w.Text)
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.Comment, in *cli.Inputs) {
+		in.Required(&cmd.About, &cmd.Text)
+		in.OrStdin(&cmd.Text)
 	}, "comment posted")
 	c.AddCommand(
-		cli.ListCmd(t, api.CommentsR, printAllComments, &cobra.Command{
+		cli.ListCmd(t, api.CommentsRoute, printAllComments, &cobra.Command{
 			Use: "list ID", Short: "List all comments on a listing or a proposal", Aliases: []string{"ls"},
-		}, func(q *api.CommentsQ, in *cli.Inputs) { in.Required(&q.ID) }),
-		cli.QueryCmd(t, api.CommentR, shared.PrintComment, &cobra.Command{
+		}, func(q *api.CommentsRequest, in *cli.Inputs) { in.Required(&q.ID) }),
+		cli.QueryCmd(t, api.CommentRoute, shared.PrintComment, &cobra.Command{
 			Use: "show ID", Short: "Show a comment, even if it is hidden",
 		}, cli.BindID),
 		commentEditCmd(t), commentWithdrawCmd(t), commentReplyCmd(t), commentReactCmd(t),
@@ -35,27 +35,27 @@ func commentCmd(t *cli.Terminal) *cobra.Command {
 func commentReplyCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "reply ID TEXT", Short: "Reply to a comment",
-	}, func(w *wish.Reply, in *cli.Inputs) {
-		in.Required(&w.Comment, &w.Text)
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.Reply, in *cli.Inputs) {
+		in.Required(&cmd.Comment, &cmd.Text)
+		in.OrStdin(&cmd.Text)
 	}, "reply posted")
 }
 
 func commentReactCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "react ID [agree|disagree|thanks|celebrate|unsure]", Short: "React to a comment, or remove your reaction",
-	}, func(w *wish.React, in *cli.Inputs) {
-		in.Required(&w.Comment)
-		in.Optional(&w.Emoji)
+	}, func(cmd *wish.React, in *cli.Inputs) {
+		in.Required(&cmd.Comment)
+		in.Optional(&cmd.Emoji)
 	}, "reaction saved")
 }
 
 func commentEditCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "edit ID TEXT", Short: "Edit your comment",
-	}, func(w *wish.EditComment, in *cli.Inputs) {
-		in.Required(&w.ID, &w.Text)
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.EditComment, in *cli.Inputs) {
+		in.Required(&cmd.ID, &cmd.Text)
+		in.OrStdin(&cmd.Text)
 	}, "comment updated")
 }
 
@@ -64,10 +64,10 @@ func commentWithdrawCmd(t *cli.Terminal) *cobra.Command {
 		Use: "withdraw ID", Short: "Withdraw your comment", SuggestFor: []string{"delete"},
 		Long: `Replaces your comment with a placeholder, so that replies still make sense. The text
 stays on the computers that already have it. To delete it there too, use "coop erase".`,
-	}, func(w *wish.WithdrawComment, in *cli.Inputs) { in.Required(&w.ID) }, "comment withdrawn")
+	}, func(cmd *wish.WithdrawComment, in *cli.Inputs) { in.Required(&cmd.ID) }, "comment withdrawn")
 }
 
-func printAllComments(t *cli.Terminal, out api.CommentsA) {
+func printAllComments(t *cli.Terminal, out api.CommentsResponse) {
 	for _, one := range cli.Limited(t, out).Comments {
 		shared.PrintComment(t, one)
 	}

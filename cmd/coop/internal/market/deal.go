@@ -37,15 +37,15 @@ func addDealCommands(t *cli.Terminal, root *cobra.Command) {
 
 // stepDeal takes a step in the deal that id names, or starts one if id is empty. It confirms with the deal's latest
 // event, which may be an automatic one.
-func stepDeal(t *cli.Terminal, ctx context.Context, w wish.Wish, id string) error {
-	m, err := t.Do(ctx, w)
+func stepDeal(t *cli.Terminal, ctx context.Context, cmd wish.Command, id string) error {
+	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
 	}
 	if id == "" {
 		id = m.ID.String()
 	}
-	d, err := cli.CallRoute(t, ctx, api.DealR, api.IDQ{ID: id})
+	d, err := cli.CallRoute(t, ctx, api.DealRoute, api.IDRequest{ID: id})
 	if err != nil { // the step was signed, so this is no failure
 		return t.PrintSigned(m, "signed")
 	}
@@ -89,7 +89,7 @@ func bindDealStep(in *cli.Inputs, deal, note *string) {
 // dealNoteCmd returns a command that names a deal and takes only a note.
 func dealNoteCmd[W interface {
 	wish.AcceptDeal | wish.DeclineDeal | wish.CancelDeal | wish.ReturnLoan | wish.DisputeDeal
-	wish.Wish
+	wish.Command
 }](t *cli.Terminal, verb, short string) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{Use: verb + " ID", Short: short},
 		func(w *wish.DealNote, in *cli.Inputs) {
@@ -105,50 +105,50 @@ func dealRequestCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop deal request k3fabcde --count 2
 coop deal request k3fabcde --amount "90 min"
 coop deal request k3fabcde --from "2027-01-31 09:00" --until "2027-01-31 13:00"`,
-	}, func(w *wish.RequestDeal, in *cli.Inputs) {
-		w.Count = new(int64)
-		bindDealStep(in, &w.Listing, &w.Note)
-		shared.MessageFlag(in.Cmd, &w.Message)
-		in.Int64Var(w.Count, "count", 1, "the number of items")
-		in.StringVar(&w.Amount, "amount", "", "the total (default: the listing's price for each item)")
-		in.StringVar(&w.Unit, "unit", "", "currency of the total (default: that of the price)")
-		in.StringVar(&w.From, "from", "", "the first day, or the day and time of the start")
-		in.StringVar(&w.Until, "until", "", "the last day, or the day and time of the end")
-		in.BoolVar(&w.Loan, "loan", false, "the item is lent and must be returned")
-	}, func(ctx context.Context, w wish.RequestDeal) error { return stepDeal(t, ctx, w, "") })
+	}, func(cmd *wish.RequestDeal, in *cli.Inputs) {
+		cmd.Count = new(int64)
+		bindDealStep(in, &cmd.Listing, &cmd.Note)
+		shared.MessageFlag(in.Cmd, &cmd.Message)
+		in.Int64Var(cmd.Count, "count", 1, "the number of items")
+		in.StringVar(&cmd.Amount, "amount", "", "the total (default: the listing's price for each item)")
+		in.StringVar(&cmd.Unit, "unit", "", "currency of the total (default: that of the price)")
+		in.StringVar(&cmd.From, "from", "", "the first day, or the day and time of the start")
+		in.StringVar(&cmd.Until, "until", "", "the last day, or the day and time of the end")
+		in.BoolVar(&cmd.Loan, "loan", false, "the item is lent and must be returned")
+	}, func(ctx context.Context, cmd wish.RequestDeal) error { return stepDeal(t, ctx, cmd, "") })
 }
 
 func dealDeliverCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "deliver ID", Short: "Mark a deal as done, or correct its amount",
 		Example: `coop deal deliver k3fabcde --amount "1 h 30 min"`,
-	}, func(w *wish.DeliverDeal, in *cli.Inputs) {
-		bindDealStep(in, &w.Deal, &w.Note)
-		in.StringVar(&w.Amount, "amount", "", "the actual total (default: the agreed one)")
-		in.StringVar(&w.Day, "day", "", "the date of the work (default: today)")
-	}, func(ctx context.Context, w wish.DeliverDeal) error { return stepDeal(t, ctx, w, w.Deal) })
+	}, func(cmd *wish.DeliverDeal, in *cli.Inputs) {
+		bindDealStep(in, &cmd.Deal, &cmd.Note)
+		in.StringVar(&cmd.Amount, "amount", "", "the actual total (default: the agreed one)")
+		in.StringVar(&cmd.Day, "day", "", "the date of the work (default: today)")
+	}, func(ctx context.Context, cmd wish.DeliverDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
 }
 
 func dealReceiveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "receive ID", Short: "Confirm receipt and pay",
-	}, func(w *wish.ReceiveDeal, in *cli.Inputs) {
-		bindDealStep(in, &w.Deal, &w.Note)
-		in.StringVar(&w.Amount, "amount", "", "pay only if this is the amount that is due")
-	}, func(ctx context.Context, w wish.ReceiveDeal) error { return stepDeal(t, ctx, w, w.Deal) })
+	}, func(cmd *wish.ReceiveDeal, in *cli.Inputs) {
+		bindDealStep(in, &cmd.Deal, &cmd.Note)
+		in.StringVar(&cmd.Amount, "amount", "", "pay only if this is the amount that is due")
+	}, func(ctx context.Context, cmd wish.ReceiveDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
 }
 
 func dealSettleCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "settle ID [AMOUNT]", Short: "Propose an amount for a disputed deal, or agree to the other person's",
-	}, func(w *wish.SettleDeal, in *cli.Inputs) {
-		bindDealStep(in, &w.Deal, &w.Note)
-		in.Optional(&w.Amount)
-	}, func(ctx context.Context, w wish.SettleDeal) error { return stepDeal(t, ctx, w, w.Deal) })
+	}, func(cmd *wish.SettleDeal, in *cli.Inputs) {
+		bindDealStep(in, &cmd.Deal, &cmd.Note)
+		in.Optional(&cmd.Amount)
+	}, func(ctx context.Context, cmd wish.SettleDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
 }
 
 func dealReviewCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.ReviewDeal
+	var cmd wish.ReviewDeal
 	c := &cobra.Command{
 		Use: "review ID yes|no", Short: "Say whether you recommend the other person",
 		Args:    cli.Args(cobra.ExactArgs(2)),
@@ -157,13 +157,13 @@ func dealReviewCmd(t *cli.Terminal) *cobra.Command {
 			if a[1] != "yes" && a[1] != "no" {
 				return cli.UsageError("usage: %s", cli.UsageLine(c))
 			}
-			w.Deal, w.Recommends = a[0], a[1] == "yes"
-			if w.Text, err = t.ReadText(w.Text); err != nil {
+			cmd.Deal, cmd.Recommends = a[0], a[1] == "yes"
+			if cmd.Text, err = t.ReadText(cmd.Text); err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), w, "review saved. It appears when you have both written one, or after 14 days")
+			return t.Sign(c.Context(), cmd, "review saved. It appears when you have both written one, or after 14 days")
 		},
 	}
-	c.Flags().StringVar(&w.Text, "text", "", "up to 1,000 characters (- reads standard input)")
+	c.Flags().StringVar(&cmd.Text, "text", "", "up to 1,000 characters (- reads standard input)")
 	return c
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func listingStockCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.SetStock
+	var cmd wish.SetStock
 	var count int64
 	var loan bool
 	c := &cobra.Command{
@@ -24,22 +24,22 @@ func listingStockCmd(t *cli.Terminal) *cobra.Command {
 coop listing stock k3fabcde --mode bookable --loan`,
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Count, w.Loan = cli.IfGiven(c, "count", &count), cli.IfGiven(c, "loan", &loan)
-			if w == (wish.SetStock{}) {
+			cmd.Count, cmd.Loan = cli.IfGiven(c, "count", &count), cli.IfGiven(c, "loan", &loan)
+			if cmd == (wish.SetStock{}) {
 				return showStock(t, c.Context(), a[0])
 			}
-			w.Listing = a[0]
-			return t.Sign(c.Context(), w, "stock saved")
+			cmd.Listing = a[0]
+			return t.Sign(c.Context(), cmd, "stock saved")
 		},
 	}
 	c.Flags().Int64Var(&count, "count", 0, "the unsold items, or how many can be booked at once")
-	c.Flags().StringVar(&w.Mode, "mode", "", "manual, first-come, bookable or unlimited")
+	c.Flags().StringVar(&cmd.Mode, "mode", "", "manual, first-come, bookable or unlimited")
 	c.Flags().BoolVar(&loan, "loan", false, "the item is lent and must be returned")
 	return c
 }
 
 func showStock(t *cli.Terminal, ctx context.Context, id string) error {
-	return cli.CallAndPrint(t, ctx, api.StockR, api.IDQ{ID: id}, func(s api.Stock) {
+	return cli.CallAndPrint(t, ctx, api.StockRoute, api.IDRequest{ID: id}, func(s api.Stock) {
 		loan := t.Cell("no")
 		if s.Loan {
 			loan = t.Cell("yes")
@@ -54,12 +54,12 @@ func showStock(t *cli.Terminal, ctx context.Context, id string) error {
 }
 
 func listingMatchesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.MatchesR, printMatches, &cobra.Command{
+	return cli.ListCmd(t, api.MatchesRoute, printMatches, &cobra.Command{
 		Use: "matches [ID]", Short: "Find offers for your needs, and needs for your offers",
-	}, func(q *api.MatchesQ, in *cli.Inputs) { in.Optional(&q.Listing) })
+	}, func(q *api.MatchesRequest, in *cli.Inputs) { in.Optional(&q.Listing) })
 }
 
-func printMatches(t *cli.Terminal, out api.MatchesA) {
+func printMatches(t *cli.Terminal, out api.MatchesResponse) {
 	var rows [][]string
 	for _, m := range out.Matches {
 		for _, l := range m.With {
@@ -74,7 +74,7 @@ func printMatches(t *cli.Terminal, out api.MatchesA) {
 }
 
 func saveSearchCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.SaveSearchR, func(t *cli.Terminal, _ api.Nothing) {
+	return cli.QueryCmd(t, api.SaveSearchRoute, func(t *cli.Terminal, _ api.Nothing) {
 		t.Note("✓ search saved on this computer. Matches appear in `coop news`")
 	}, &cobra.Command{
 		Use: "save-search WORDS…", Short: "Get notified of new listings that contain these words",
@@ -85,12 +85,12 @@ func saveSearchCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func searchesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.SearchesR, printSearches, &cobra.Command{
+	return cli.ListCmd(t, api.SearchesRoute, printSearches, &cobra.Command{
 		Use: "searches", Short: "List your saved searches",
 	}, nil)
 }
 
-func printSearches(t *cli.Terminal, out api.SearchesA) {
+func printSearches(t *cli.Terminal, out api.SearchesResponse) {
 	var rows [][]string
 	for _, s := range out.Searches {
 		rows = append(rows, []string{cli.Line(s.Words), t.Cell(s.Kind)})
@@ -100,7 +100,7 @@ func printSearches(t *cli.Terminal, out api.SearchesA) {
 }
 
 func deleteSearchCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.DeleteSearchR, func(t *cli.Terminal, _ api.Nothing) {
+	return cli.QueryCmd(t, api.DeleteSearchRoute, func(t *cli.Terminal, _ api.Nothing) {
 		t.Note("✓ search deleted")
 	}, &cobra.Command{
 		Use: "remove-search WORDS…", SuggestFor: []string{"delete-search"}, Short: "Delete a saved search",

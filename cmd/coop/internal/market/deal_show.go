@@ -12,16 +12,16 @@ import (
 )
 
 func dealListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.DealsR, printDeals, &cobra.Command{
+	return cli.ListCmd(t, api.DealsRoute, printDeals, &cobra.Command{
 		Use: "list", Short: "List your deals", Aliases: []string{"ls"},
-	}, func(q *api.DealsQ, in *cli.Inputs) {
+	}, func(q *api.DealsRequest, in *cli.Inputs) {
 		in.BoolVar(&q.Open, "open", false, "show only unfinished deals")
 		in.StringVar(&q.Who, "who", "", "show this person's deals instead")
 		in.StringVar(&q.Listing, "listing", "", "show everyone's deals on this listing")
 	})
 }
 
-func printDeals(t *cli.Terminal, out api.DealsA) {
+func printDeals(t *cli.Terminal, out api.DealsResponse) {
 	var rows [][]string
 	for _, d := range out.Deals {
 		rows = append(rows, []string{
@@ -54,7 +54,7 @@ func formatBooking(t *cli.Terminal, d api.Deal) (starts, ends string) {
 }
 
 func dealShowCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.DealR, printDeal, &cobra.Command{
+	return cli.QueryCmd(t, api.DealRoute, printDeal, &cobra.Command{
 		Use: "show ID", Short: "Show a deal and its history",
 	}, cli.BindID)
 }
@@ -119,12 +119,12 @@ func describeVerdict(t *cli.Terminal, r api.Review) (verdict string) {
 }
 
 func dealReviewsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ReviewsR, printReviews, &cobra.Command{
+	return cli.ListCmd(t, api.ReviewsRoute, printReviews, &cobra.Command{
 		Use: "reviews [WHO]", Short: "List the reviews of a person",
 	}, cli.BindWho)
 }
 
-func printReviews(t *cli.Terminal, out api.ReviewsA) {
+func printReviews(t *cli.Terminal, out api.ReviewsResponse) {
 	var rows [][]string
 	for _, r := range out.Reviews {
 		rows = append(rows, []string{
@@ -136,16 +136,16 @@ func printReviews(t *cli.Terminal, out api.ReviewsA) {
 }
 
 func dealCalendarCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.CalendarR, printCalendar, &cobra.Command{
+	return cli.ListCmd(t, api.CalendarRoute, printCalendar, &cobra.Command{
 		Use: "calendar [LISTING]", Short: "List your bookings, or those of a listing",
 		Annotations: cli.ListOf("Bookings", "Sales"),
-	}, func(q *api.CalendarQ, in *cli.Inputs) {
+	}, func(q *api.CalendarRequest, in *cli.Inputs) {
 		in.Optional(&q.Listing)
 		in.StringVar(&q.Month, "month", "", "a month, such as 2027-01 (default: this one)")
 	})
 }
 
-func printCalendar(t *cli.Terminal, out api.CalendarA) {
+func printCalendar(t *cli.Terminal, out api.CalendarResponse) {
 	var rows [][]string
 	for _, d := range out.Bookings {
 		starts, ends := formatBooking(t, d)

@@ -22,14 +22,14 @@ Erasing someone else's content requires a proposal. Proposals themselves cannot 
 		Example: `coop erase k3fabcde
 coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 		RunE: func(c *cobra.Command, a []string) error {
-			e, err := cli.CallRoute(t, c.Context(), api.ErasureR, api.IDQ{ID: a[0]})
+			e, err := cli.CallRoute(t, c.Context(), api.ErasureRoute, api.IDRequest{ID: a[0]})
 			if err == nil && e.Mine && !e.ReliedOn && e.By == nil { // otherwise the node refuses, with its own reason
 				err = confirmErasure(t, e, yes)
 			}
 			if err != nil {
 				return err
 			}
-			return t.SignAndDescribe(c.Context(), wish.Erase{ID: e.ID.String()}, func(m api.Made) string {
+			return t.SignAndDescribe(c.Context(), wish.Erase{ID: e.ID.String()}, func(m api.CommandResult) string {
 				if m.Waits != nil {
 					return t.Word("to be erased")
 				}
@@ -41,7 +41,7 @@ coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 	return c
 }
 
-func confirmErasure(t *cli.Terminal, e api.ErasureA, yes bool) error {
+func confirmErasure(t *cli.Terminal, e api.ErasureResponse, yes bool) error {
 	if !t.JSON && !t.Quiet {
 		t.Note("! after %.60q is erased, this will remain:", cli.Line(cmp.Or(e.Title, e.Text, e.ID.Short())))
 		for _, s := range e.Stays {

@@ -9,7 +9,7 @@ import (
 )
 
 func hideCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.Hide
+	var cmd wish.Hide
 	c := &cobra.Command{
 		Use: "hide ID", Short: "Hide a listing or a comment", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completeListings),
@@ -20,15 +20,15 @@ Nothing is deleted. To see hidden items, use "coop listing list --hidden",
 "coop listing show" or "coop comment show".`,
 		Example: `coop hide k3fabcde --from-all "spam"`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.ID = a[0]
+			cmd.ID = a[0]
 			if c.Flags().Changed("from-all") {
-				return t.Sign(c.Context(), w, "hidden for everyone",
-					t.Tr("to undo this: coop unhide --for-all %s", w.ID))
+				return t.Sign(c.Context(), cmd, "hidden for everyone",
+					t.Tr("to undo this: coop unhide --for-all %s", cmd.ID))
 			}
-			return hideLocally(t, c, api.HideQ{ID: w.ID}, t.Tr("hidden on this computer"))
+			return hideLocally(t, c, api.HideRequest{ID: cmd.ID}, t.Tr("hidden on this computer"))
 		},
 	}
-	c.Flags().StringVar(&w.Why, "from-all", "", "hide it for everyone, with this reason (moderators only)")
+	c.Flags().StringVar(&cmd.Why, "from-all", "", "hide it for everyone, with this reason (moderators only)")
 	return c
 }
 
@@ -40,13 +40,13 @@ func unhideCmd(t *cli.Terminal) *cobra.Command {
 			if all {
 				return t.Sign(c.Context(), wish.Show{ID: a[0]}, "visible to everyone again")
 			}
-			return hideLocally(t, c, api.HideQ{ID: a[0], Show: true}, t.Tr("visible on this computer again"))
+			return hideLocally(t, c, api.HideRequest{ID: a[0], Show: true}, t.Tr("visible on this computer again"))
 		},
 	}
 	c.Flags().BoolVar(&all, "for-all", false, "unhide it for everyone (moderators only)")
 	return c
 }
 
-func hideLocally(t *cli.Terminal, c *cobra.Command, q api.HideQ, did string) error {
-	return cli.CallAndPrint(t, c.Context(), api.HideR, q, func(api.Nothing) { t.Note("✓ %s", did) })
+func hideLocally(t *cli.Terminal, c *cobra.Command, q api.HideRequest, did string) error {
+	return cli.CallAndPrint(t, c.Context(), api.HideRoute, q, func(api.Nothing) { t.Note("✓ %s", did) })
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func historyCmd(t *cli.Terminal) *cobra.Command {
-	var q api.TextQ
+	var q api.TextRequest
 	var words bool
 	c := &cobra.Command{
 		Use: "history ID", Short: "Show the edit history of a listing, a draft or a proposal",
@@ -26,13 +26,14 @@ an edit with --at to see that version, or with --since to see what has changed s
 					return cli.ErrCombined("--limit", "--words/--at/--since")
 				}
 				q.ID = a[0]
-				return cli.CallAndPrint(t, c.Context(), api.TextR, q, func(out api.TextA) {
+				return cli.CallAndPrint(t, c.Context(), api.TextRoute, q, func(out api.TextResponse) {
 					printVersion(t, out, words, q.Since != "")
 				})
 			}
-			return cli.PrintAllPages(t, c.Context(), api.HistoryR, api.HistoryQ{ID: a[0]}, func(out api.HistoryA) {
-				printHistory(t, cli.Limited(t, out).Edits)
-			})
+			return cli.PrintAllPages(t, c.Context(), api.HistoryRoute, api.HistoryRequest{ID: a[0]},
+				func(out api.HistoryResponse) {
+					printHistory(t, cli.Limited(t, out).Edits)
+				})
 		},
 	}
 	c.Flags().BoolVar(&words, "words", false, "show who wrote each part of the text")
@@ -42,7 +43,7 @@ an edit with --at to see that version, or with --since to see what has changed s
 }
 
 // printVersion prints a version of a document, or its authorship if words is set, or its changes if since is set.
-func printVersion(t *cli.Terminal, a api.TextA, words, since bool) {
+func printVersion(t *cli.Terminal, a api.TextResponse, words, since bool) {
 	switch {
 	case words:
 		var rows [][]string

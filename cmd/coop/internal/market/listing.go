@@ -25,7 +25,7 @@ func listingCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		listingAddCmd(t), listingListCmd(t),
-		cli.QueryCmd(t, api.ListingR, PrintListing, &cobra.Command{
+		cli.QueryCmd(t, api.ListingRoute, PrintListing, &cobra.Command{
 			Use: "show ID", Short: "Show a listing and its comments",
 			ValidArgsFunction: t.CompleteWith(completeListings),
 		}, cli.BindID),
@@ -33,11 +33,11 @@ func listingCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "close ID", Short: "Close your listing",
 			ValidArgsFunction: t.CompleteWith(completeListings),
-		}, func(w *wish.CloseListing, in *cli.Inputs) { in.Required(&w.ID) }, "listing closed"),
+		}, func(cmd *wish.CloseListing, in *cli.Inputs) { in.Required(&cmd.ID) }, "listing closed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "reopen ID", Short: "Reopen your closed listing",
 			ValidArgsFunction: t.CompleteWith(completeListings),
-		}, func(w *wish.ReopenListing, in *cli.Inputs) { in.Required(&w.ID) }, "listing reopened"),
+		}, func(cmd *wish.ReopenListing, in *cli.Inputs) { in.Required(&cmd.ID) }, "listing reopened"),
 	)
 	return c
 }
@@ -138,8 +138,8 @@ func listingAddCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			w := wish.AddListing{Listing: l, For: person}
-			return t.Sign(c.Context(), w, "listing published", "coop listing list --mine")
+			cmd := wish.AddListing{Listing: l, For: person}
+			return t.Sign(c.Context(), cmd, "listing published", "coop listing list --mine")
 		},
 	}
 	f.bind(c)
@@ -176,10 +176,10 @@ func listingEditCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func listingListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ListingsR, printFoundListings, &cobra.Command{
+	return cli.ListCmd(t, api.ListingsRoute, printFoundListings, &cobra.Command{
 		Use: "list", Short: "Browse and search listings", Aliases: []string{"ls"},
 		Example: "coop listing list --search bread --sort price",
-	}, func(q *api.ListingsQ, in *cli.Inputs) {
+	}, func(q *api.ListingsRequest, in *cli.Inputs) {
 		in.StringVar(&q.Search, "search", "", "show listings that contain all of these words")
 		in.StringVar(&q.Kind, "kind", "", "filter by kind: offer or need")
 		in.StringVar(&q.Category, "category", "", "filter by category")
@@ -194,7 +194,7 @@ func listingListCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printFoundListings(t *cli.Terminal, out api.ListingsA) {
+func printFoundListings(t *cli.Terminal, out api.ListingsResponse) {
 	PrintListings(t, out.Listings)
 	t.Warn(out.Incomplete)
 }
@@ -264,7 +264,7 @@ var listingWords = cli.WordTable{
 }
 
 func completeListings(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.ListingsR, api.ListingsQ{})
+	all, err := cli.CallRoute(t, ctx, api.ListingsRoute, api.ListingsRequest{})
 	for _, l := range all.Listings {
 		out = append(out, cobra.CompletionWithDesc(l.ID.Short(), cli.Line(l.Title)))
 	}

@@ -13,18 +13,18 @@ import (
 )
 
 // CopyListings copies the user's open listings from a predecessor.
-func CopyListings(t *cli.Terminal, ctx context.Context, old *start.Old) (api.Made, error) {
-	w := wish.BringListings{Listings: []wish.Listing{}}
+func CopyListings(t *cli.Terminal, ctx context.Context, old *start.Old) (api.CommandResult, error) {
+	cmd := wish.BringListings{Listings: []wish.Listing{}}
 	for _, d := range old.Drafts(t.Now()) {
 		photos, err := copyPhotos(t, ctx, old, d.Photos)
 		if err != nil {
-			return api.Made{}, err
+			return api.CommandResult{}, err
 		}
 		fields := successor.ListingFields(d)
 		fields.Photos = &photos
-		w.Listings = append(w.Listings, fields)
+		cmd.Listings = append(cmd.Listings, fields)
 	}
-	return t.Do(ctx, w)
+	return t.Do(ctx, cmd)
 }
 
 // copyPhotos copies photos from a predecessor and returns their new names. It skips those that were never
@@ -33,11 +33,11 @@ func copyPhotos(
 	t *cli.Terminal, ctx context.Context, old *start.Old, photos []listing.Photo,
 ) (names []string, err error) {
 	for _, p := range photos {
-		b := old.Album.Read(p.Large)
+		b := old.PhotoStore.Read(p.Large)
 		if b == nil {
 			continue
 		}
-		added, err := cli.CallRoute(t, ctx, api.AddPhotoR, api.AddPhotoQ{Picture: b})
+		added, err := cli.CallRoute(t, ctx, api.AddPhotoRoute, api.AddPhotoRequest{Picture: b})
 		if err != nil {
 			return nil, err
 		}

@@ -20,7 +20,7 @@ import (
 
 // importFlags holds the flags of "listing import".
 type importFlags struct {
-	api.ImportQ
+	api.ImportRequest
 	columns []string // the values of --map, as FIELD=COLUMN
 	yes     bool
 }
@@ -85,7 +85,7 @@ already copied are skipped.`,
 
 // importFile imports a price list. It asks for confirmation if existing listings would change.
 func importFile(t *cli.Terminal, ctx context.Context, f importFlags, fromInput bool) error {
-	look := f.ImportQ
+	look := f.ImportRequest
 	look.Look = true
 	would, err := callImport(t, ctx, look)
 	if err != nil {
@@ -106,7 +106,7 @@ func importFile(t *cli.Terminal, ctx context.Context, f importFlags, fromInput b
 			return err
 		}
 	}
-	out, err := callImport(t, ctx, f.ImportQ)
+	out, err := callImport(t, ctx, f.ImportRequest)
 	if err != nil {
 		return err
 	}
@@ -114,12 +114,12 @@ func importFile(t *cli.Terminal, ctx context.Context, f importFlags, fromInput b
 }
 
 // callImport runs or previews an import. While that takes long, it reports that it is still working.
-func callImport(t *cli.Terminal, ctx context.Context, q api.ImportQ) (out api.ImportA, err error) {
+func callImport(t *cli.Terminal, ctx context.Context, q api.ImportRequest) (out api.ImportResponse, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		done, started := make(chan error, 1), time.Now()
 		go func() {
 			var err error
-			out, err = api.Ask(ctx, c, api.ImportR, q)
+			out, err = api.Call(ctx, c, api.ImportRoute, q)
 			done <- err
 		}()
 		for tick := time.Tick(cli.ProgressInterval); ; {
@@ -136,7 +136,7 @@ func callImport(t *cli.Terminal, ctx context.Context, q api.ImportQ) (out api.Im
 	return out, err
 }
 
-func reportImport(t *cli.Terminal, out api.ImportA, closeGone bool) {
+func reportImport(t *cli.Terminal, out api.ImportResponse, closeGone bool) {
 	printImportedIDs(t, out.IDs)
 	if len(out.New) == len(out.IDs) && out.Same+len(out.Gone) == 0 {
 		NoteImported(t, len(out.New))
@@ -155,7 +155,7 @@ func NoteImported(t *cli.Terminal, n int) {
 	t.Note(cli.Pluralize(n, "✓ %d listing imported", "✓ %d listings imported"), n)
 }
 
-func importSummary(t *cli.Terminal, out api.ImportA, closeGone bool) string {
+func importSummary(t *cli.Terminal, out api.ImportResponse, closeGone bool) string {
 	added := len(out.New)
 	changed := len(out.Changed)
 	missing := len(out.Gone)
@@ -172,7 +172,7 @@ func importSummary(t *cli.Terminal, out api.ImportA, closeGone bool) string {
 const maxPreviewRows = 5
 
 // printImportPreview prints what an import would do.
-func printImportPreview(t *cli.Terminal, out api.ImportA, closeGone bool) {
+func printImportPreview(t *cli.Terminal, out api.ImportResponse, closeGone bool) {
 	t.Note("%s", importSummary(t, out, closeGone))
 	for _, list := range []struct {
 		what   string
@@ -213,7 +213,7 @@ func printImportChanges(t *cli.Terminal, changes []wish.ImportChange) {
 }
 
 // printImportNotes prints the guesses that were made in reading the file, and what was skipped.
-func printImportNotes(t *cli.Terminal, out api.ImportA) {
+func printImportNotes(t *cli.Terminal, out api.ImportResponse) {
 	if out.Shown != "" {
 		t.Note("  detected the decimal separator (%s) from %s", t.Word(out.Decimals), out.Shown)
 	}
@@ -249,7 +249,7 @@ func printImportedIDs(t *cli.Terminal, ids []record.ID) {
 }
 
 // reportCopiedListings prints the response of "listing import --from".
-func reportCopiedListings(t *cli.Terminal, out api.Made) error {
+func reportCopiedListings(t *cli.Terminal, out api.CommandResult) error {
 	return t.PrintResult(out, func() {
 		printImportedIDs(t, out.IDs)
 		NoteImported(t, len(out.IDs))

@@ -19,23 +19,23 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 		Long: "To pay someone in another co-op, give their address to `coop pay`.",
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.NetworkR, printNetwork, &cobra.Command{
+		cli.QueryCmd(t, api.NetworkRoute, printNetwork, &cobra.Command{
 			Use: "show [NAME]", Short: "Show your address, the co-op's balance and payments on their way",
 		}, cli.BindWho),
 		proposeCmd(t),
 		shareCmd(t, &cobra.Command{Use: "share ID", Short: "Share a listing with the network"}, true),
 		shareCmd(t, &cobra.Command{Use: "unshare ID", Short: "Stop sharing a listing"}, false),
 		cli.SignCmd(t, &cobra.Command{Use: "ask ID TEXT", Short: "Ask about a listing from another co-op"},
-			func(w *wish.AskNetwork, in *cli.Inputs) {
-				in.Required(&w.Listing)
-				in.Required(&w.Text)
+			func(cmd *wish.AskNetwork, in *cli.Inputs) {
+				in.Required(&cmd.Listing)
+				in.Required(&cmd.Text)
 			}, "your delegates will pass your question on"),
 		cli.SignCmd(t, &cobra.Command{Use: "pass ID", Short: "Pass on a question, as a delegate"},
-			func(w *wish.PassOnQuestion, in *cli.Inputs) { in.Required(&w.ID) }, "question passed on"),
+			func(cmd *wish.PassOnQuestion, in *cli.Inputs) { in.Required(&cmd.ID) }, "question passed on"),
 		cli.SignCmd(t, &cobra.Command{Use: "finish ID", Short: "Mark a payment as arrived by hand"},
-			func(w *wish.FinishNetworkPayment, in *cli.Inputs) {
-				in.Required(&w.Payment)
-				in.BoolVar(&w.Return, "return", false, "return it to the payer instead")
+			func(cmd *wish.FinishNetworkPayment, in *cli.Inputs) {
+				in.Required(&cmd.Payment)
+				in.BoolVar(&cmd.Return, "return", false, "return it to the payer instead")
 			}, "payment finished"),
 		approveCmd(t),
 		cli.SignCmd(t, &cobra.Command{
@@ -45,7 +45,7 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "sync", Short: "Carry payments and listings now, as a delegate", Args: cli.Args(cobra.NoArgs),
 			Long: "Coop does this automatically while it runs. Use this command between two syncs by USB drive.",
 			RunE: func(c *cobra.Command, _ []string) error {
-				return t.CallAndConfirm(c.Context(), api.SyncNetworkR, "all that is confirmed was passed on")
+				return t.CallAndConfirm(c.Context(), api.SyncNetworkRoute, "all that is confirmed was passed on")
 			},
 		},
 	)
@@ -76,25 +76,25 @@ func proposeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "propose [CODE]", Short: "Propose joining a network, or other delegates or another limit",
 		Long:    "`coop network show` in the network prints the code and the unit. Give both, as CODE/UNIT.",
 		Example: "coop network propose CODE --max 50 --delegate Ana --delegate Bo",
-	}, func(w *wish.ProposeNetwork, in *cli.Inputs) {
-		in.Optional(&w.Code)
-		in.StringVar(&w.Limit, "max", "", "how much the co-op may owe or be owed; 0 closes the account")
-		in.StringArrayVar(&w.Delegates, "delegate", nil, "a delegate; repeat it for each one")
+	}, func(cmd *wish.ProposeNetwork, in *cli.Inputs) {
+		in.Optional(&cmd.Code)
+		in.StringVar(&cmd.Limit, "max", "", "how much the co-op may owe or be owed; 0 closes the account")
+		in.StringArrayVar(&cmd.Delegates, "delegate", nil, "a delegate; repeat it for each one")
 	}, "proposal opened")
 }
 
 func shareCmd(t *cli.Terminal, c *cobra.Command, shared bool) *cobra.Command {
-	return cli.SignCmd(t, c, func(w *wish.EditListing, in *cli.Inputs) {
-		w.Shared = &shared
-		in.Required(&w.ID)
+	return cli.SignCmd(t, c, func(cmd *wish.EditListing, in *cli.Inputs) {
+		cmd.Shared = &shared
+		in.Required(&cmd.ID)
 	}, "listing saved")
 }
 
 func approveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "approve ID", Short: "Approve money from the network for a delegate, on their word",
-	}, bindAnswer(false), func(ctx context.Context, w wish.AnswerNetworkRequest) error {
-		return t.SignAndDescribe(ctx, w, func(m api.Made) string {
+	}, bindAnswer(false), func(ctx context.Context, cmd wish.AnswerNetworkRequest) error {
+		return t.SignAndDescribe(ctx, cmd, func(m api.CommandResult) string {
 			if m.NotCredited() != nil {
 				return t.Tr("request closed, and nothing was paid")
 			}
@@ -104,13 +104,13 @@ func approveCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func bindAnswer(decline bool) func(*wish.AnswerNetworkRequest, *cli.Inputs) {
-	return func(w *wish.AnswerNetworkRequest, in *cli.Inputs) {
-		w.Decline = decline
-		in.Required(&w.Request)
+	return func(cmd *wish.AnswerNetworkRequest, in *cli.Inputs) {
+		cmd.Decline = decline
+		in.Required(&cmd.Request)
 	}
 }
 
-func printNetwork(t *cli.Terminal, a api.NetworkA) {
+func printNetwork(t *cli.Terminal, a api.NetworkResponse) {
 	t.PrintFields("name", a.Name, "code", a.Code, "address", a.Address, "balance", t.Sum(a.Balance, a.Unit),
 		"limit", t.Sum(a.Limit, a.Unit), "delegates", cli.JoinNames(a.Delegates), "co-ops", strings.Join(a.Coops, ", "))
 	if a.Code != "" { // scripts search this text for the code, and would find it twice if it had the full code too

@@ -32,34 +32,36 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "add NAME", Short: "Add a client",
 			Long:    "The name is permanent. Give a private person a short label, and their name with --billing-name.",
 			Example: `coop client add "Elm School" --rate 28.50 --address "1 Elm Road, Leeds"`,
-		}, func(w *wish.SaveClient, in *cli.Inputs) {
-			w.New = true
-			bindClient(w, in)
-		}, func(ctx context.Context, w wish.SaveClient) error { return addClient(t, ctx, w) }),
+		}, func(cmd *wish.SaveClient, in *cli.Inputs) {
+			cmd.New = true
+			bindClient(cmd, in)
+		}, func(ctx context.Context, cmd wish.SaveClient) error { return addClient(t, ctx, cmd) }),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit CLIENT", Short: "Change a client's rate, terms or billing details",
 			Example: `coop client edit "Elm School" --rate 30 --from 2027-01-01`,
-		}, func(w *wish.SaveClient, in *cli.Inputs) {
-			bindClient(w, in)
-			in.StringVar(&w.From, "from", "", "the first day of the rate; without it, the latest rate is corrected")
-			in.StringVar(&w.DropRate, "drop-rate", "", "remove the rate that starts on this day")
-			cli.FlagOrNil(in, in.Bool, &w.Archived, "archived", "leave the client out of lists and forms")
+		}, func(cmd *wish.SaveClient, in *cli.Inputs) {
+			bindClient(cmd, in)
+			in.StringVar(&cmd.From, "from", "", "the first day of the rate; without it, the latest rate is corrected")
+			in.StringVar(&cmd.DropRate, "drop-rate", "", "remove the rate that starts on this day")
+			cli.FlagOrNil(in, in.Bool, &cmd.Archived, "archived", "leave the client out of lists and forms")
 		}, "client saved"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "notes CLIENT TEXT", Short: "Replace the notes that only planners and assigned workers can read",
-		}, func(w *wish.SetClientNotes, in *cli.Inputs) {
-			in.Required(&w.Client, &w.Text)
-			in.OrStdin(&w.Text)
+		}, func(cmd *wish.SetClientNotes, in *cli.Inputs) {
+			in.Required(&cmd.Client, &cmd.Text)
+			in.OrStdin(&cmd.Text)
 		}, "client saved"),
-		cli.ListCmd(t, api.ClientsR, printClients, &cobra.Command{Use: "list", Short: "List the clients"},
-			func(q *api.ClientsQ, in *cli.Inputs) { in.BoolVar(&q.All, "all", false, "include archived clients") }),
-		cli.QueryCmd(t, api.ClientR, printClient, &cobra.Command{Use: "show CLIENT", Short: "Show a client"},
+		cli.ListCmd(t, api.ClientsRoute, printClients, &cobra.Command{Use: "list", Short: "List the clients"},
+			func(q *api.ClientsRequest, in *cli.Inputs) {
+				in.BoolVar(&q.All, "all", false, "include archived clients")
+			}),
+		cli.QueryCmd(t, api.ClientRoute, printClient, &cobra.Command{Use: "show CLIENT", Short: "Show a client"},
 			cli.BindID),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "offer LISTING", Short: "Make your listing the co-op's offer, whose bookings become jobs",
-		}, func(w *wish.OfferService, in *cli.Inputs) {
-			in.Required(&w.Listing)
-			in.BoolVar(&w.Off, "undo", false, "make it its author's own offer again")
+		}, func(cmd *wish.OfferService, in *cli.Inputs) {
+			in.Required(&cmd.Listing)
+			in.BoolVar(&cmd.Off, "undo", false, "make it its author's own offer again")
 		}, "offer saved"),
 		jobCmd(t), visitCmd(t), weekCmd(t),
 	)
@@ -67,30 +69,30 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 }
 
 // addClient prints the new client's ID, which is derived from its name. In JSON, id is always the record.
-func addClient(t *cli.Terminal, ctx context.Context, w wish.SaveClient) error {
-	made, err := t.Do(ctx, w)
+func addClient(t *cli.Terminal, ctx context.Context, cmd wish.SaveClient) error {
+	made, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
 	}
-	if added, err := cli.CallRoute(t, ctx, api.ClientR, api.IDQ{ID: w.Client}); err == nil && !t.JSON {
+	if added, err := cli.CallRoute(t, ctx, api.ClientRoute, api.IDRequest{ID: cmd.Client}); err == nil && !t.JSON {
 		made.ID = added.ID
 	}
 	return t.PrintSigned(made, "client saved")
 }
 
-func bindClient(w *wish.SaveClient, in *cli.Inputs) {
-	in.Required(&w.Client)
-	in.StringVar(&w.Rate, "rate", "", "the price of an hour")
-	cli.FlagOrNil(in, in.Int, &w.Days, "days", "days to pay an invoice (14 for a new client)")
-	cli.FlagOrNil(in, in.String, &w.Language, "language", "the language of invoices: en, de or es")
-	cli.FlagOrNil(in, in.String, &w.BillingName, "billing-name", "the full name on invoices")
-	cli.FlagOrNil(in, in.String, &w.Address, "address", "the address on invoices")
-	cli.FlagOrNil(in, in.String, &w.TaxNumber, "tax-number", "the client's tax number")
-	cli.FlagOrNil(in, in.String, &w.Email, "email", "the client's email address")
-	cli.FlagOrNil(in, in.String, &w.Reference, "reference", "what the client wants on every invoice")
+func bindClient(cmd *wish.SaveClient, in *cli.Inputs) {
+	in.Required(&cmd.Client)
+	in.StringVar(&cmd.Rate, "rate", "", "the price of an hour")
+	cli.FlagOrNil(in, in.Int, &cmd.Days, "days", "days to pay an invoice (14 for a new client)")
+	cli.FlagOrNil(in, in.String, &cmd.Language, "language", "the language of invoices: en, de or es")
+	cli.FlagOrNil(in, in.String, &cmd.BillingName, "billing-name", "the full name on invoices")
+	cli.FlagOrNil(in, in.String, &cmd.Address, "address", "the address on invoices")
+	cli.FlagOrNil(in, in.String, &cmd.TaxNumber, "tax-number", "the client's tax number")
+	cli.FlagOrNil(in, in.String, &cmd.Email, "email", "the client's email address")
+	cli.FlagOrNil(in, in.String, &cmd.Reference, "reference", "what the client wants on every invoice")
 }
 
-func printClients(t *cli.Terminal, out api.ClientsA) {
+func printClients(t *cli.Terminal, out api.ClientsResponse) {
 	if len(out.Clients) == 0 {
 		t.Note("No clients yet.")
 		return
@@ -108,7 +110,7 @@ func printClients(t *cli.Terminal, out api.ClientsA) {
 	t.PrintTable([]string{"ID", "NAME", "PER HOUR", "CURRENCY", "DAYS TO PAY", "STATUS"}, rows)
 }
 
-func printClient(t *cli.Terminal, c api.ClientA) {
+func printClient(t *cli.Terminal, c api.ClientResponse) {
 	fmt.Fprintln(t.Out, cli.Line(c.Name))
 	oneLine := strings.NewReplacer("\n", ", ").Replace
 	fields := []string{
@@ -127,5 +129,5 @@ func printClient(t *cli.Terminal, c api.ClientA) {
 	if c.NotesClosed != nil {
 		t.PrintFields(t.Tr("note"), c.NotesClosed.Text)
 	}
-	printJobs(t, api.JobsA{Jobs: c.Jobs})
+	printJobs(t, api.JobsResponse{Jobs: c.Jobs})
 }

@@ -19,17 +19,17 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add CLIENT", Short: "Plan a job, once or repeating",
 			Example: `coop client job add "Elm School" --from "2027-01-04 16:00" --until 19:00 --on mon,thu --who Bo`,
-		}, func(w *wish.PlanJob, in *cli.Inputs) {
-			in.Required(&w.Client)
-			bindJob(w, in)
-			in.StringVar(&w.Booking, "booking", "", "take the title and times from this sale in the storefront")
+		}, func(cmd *wish.PlanJob, in *cli.Inputs) {
+			in.Required(&cmd.Client)
+			bindJob(cmd, in)
+			in.StringVar(&cmd.Booking, "booking", "", "take the title and times from this sale in the storefront")
 		}, "job saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "edit JOB", Short: "Change all coming visits of a job"},
-			func(w *wish.PlanJob, in *cli.Inputs) {
-				in.Required(&w.Job)
-				bindJob(w, in)
-				in.StringVar(&w.Client, "client", "", "the client that the job is for")
-				in.StringVar(&w.Since, "starting", "", "the day from which the change applies (default: today)")
+			func(cmd *wish.PlanJob, in *cli.Inputs) {
+				in.Required(&cmd.Job)
+				bindJob(cmd, in)
+				in.StringVar(&cmd.Client, "client", "", "the client that the job is for")
+				in.StringVar(&cmd.Since, "starting", "", "the day from which the change applies (default: today)")
 			}, "job saved"),
 		cli.Declare(t, &cobra.Command{Use: "end JOB [DAY]", Short: "End a job after today, or after another day"},
 			bindVisit,
@@ -37,24 +37,26 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 				last := cmp.Or(w.Date, time.Now().Format(time.DateOnly))
 				return t.Sign(ctx, wish.PlanJob{Job: w.Job, Last: &last}, "job saved")
 			}),
-		cli.ListCmd(t, api.JobsR, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
-			func(q *api.JobsQ, in *cli.Inputs) {
+		cli.ListCmd(t, api.JobsRoute, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
+			func(q *api.JobsRequest, in *cli.Inputs) {
 				in.Optional(&q.Client)
 				in.BoolVar(&q.All, "all", false, "include jobs that have ended")
 			}),
-		cli.QueryCmd(t, api.JobR, func(t *cli.Terminal, j api.JobA) { printVisits(t, api.WeekA{Visits: j.Visits}) },
+		cli.QueryCmd(t, api.JobRoute, func(t *cli.Terminal, j api.JobResponse) {
+			printVisits(t, api.WeekResponse{Visits: j.Visits})
+		},
 			&cobra.Command{Use: "show JOB", Short: "Show a job's next visits"}, cli.BindID),
 	)
 	return c
 }
 
-func bindJob(w *wish.PlanJob, in *cli.Inputs) {
-	bindTimesAndWorkers(&w.From, &w.Until, &w.Workers, in)
-	in.StringVar(&w.Title, "title", "", "what is to be done")
-	cli.FlagOrNil(in, in.Int, &w.Every, "every", "weeks between visits, or 0 for a single visit")
-	in.BoolVar(&w.Monthly, "monthly", false, "repeat it each month, such as on the second Tuesday")
-	in.StringSliceVar(&w.Weekdays, "on", nil, "the weekdays on which it repeats, such as mon,thu")
-	cli.FlagOrNil(in, in.String, &w.Last, "last-day", "the job's last day, or empty for no end")
+func bindJob(cmd *wish.PlanJob, in *cli.Inputs) {
+	bindTimesAndWorkers(&cmd.From, &cmd.Until, &cmd.Workers, in)
+	in.StringVar(&cmd.Title, "title", "", "what is to be done")
+	cli.FlagOrNil(in, in.Int, &cmd.Every, "every", "weeks between visits, or 0 for a single visit")
+	in.BoolVar(&cmd.Monthly, "monthly", false, "repeat it each month, such as on the second Tuesday")
+	in.StringSliceVar(&cmd.Weekdays, "on", nil, "the weekdays on which it repeats, such as mon,thu")
+	cli.FlagOrNil(in, in.String, &cmd.Last, "last-day", "the job's last day, or empty for no end")
 }
 
 func bindTimesAndWorkers(from, until *string, workers **[]string, in *cli.Inputs) {
@@ -74,47 +76,47 @@ func visitCmd(t *cli.Terminal) *cobra.Command {
 		Long: "JOB is a job's ID, or the name of a client that has one job. DAY defaults to today.",
 	}
 	cancels := func(cancelled bool) func(*wish.ChangeVisit, *cli.Inputs) {
-		return func(w *wish.ChangeVisit, in *cli.Inputs) {
-			w.Cancelled = &cancelled
-			bindVisit(&w.JobVisit, in)
+		return func(cmd *wish.ChangeVisit, in *cli.Inputs) {
+			cmd.Cancelled = &cancelled
+			bindVisit(&cmd.JobVisit, in)
 		}
 	}
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{Use: "done JOB [DAY]", Short: "Record the hours of a visit"},
-			func(w *wish.RecordVisit, in *cli.Inputs) {
-				bindVisit(&w.JobVisit, in)
-				in.StringVar(&w.Hours, "hours", "", "the time worked, if it differs from the plan")
-				in.StringVar(&w.Who, "who", "", "record and confirm someone else's hours")
-				in.StringVar(&w.Note, "note", "", "what the work was")
+			func(cmd *wish.RecordVisit, in *cli.Inputs) {
+				bindVisit(&cmd.JobVisit, in)
+				in.StringVar(&cmd.Hours, "hours", "", "the time worked, if it differs from the plan")
+				in.StringVar(&cmd.Who, "who", "", "record and confirm someone else's hours")
+				in.StringVar(&cmd.Note, "note", "", "what the work was")
 			}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit JOB [DAY]", Aliases: []string{"change"}, Short: "Move a visit, or assign other people to it",
-		}, func(w *wish.ChangeVisit, in *cli.Inputs) {
-			bindVisit(&w.JobVisit, in)
-			bindTimesAndWorkers(&w.From, &w.Until, &w.Workers, in)
+		}, func(cmd *wish.ChangeVisit, in *cli.Inputs) {
+			bindVisit(&cmd.JobVisit, in)
+			bindTimesAndWorkers(&cmd.From, &cmd.Until, &cmd.Workers, in)
 		}, "visit saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel JOB [DAY]", Short: "Cancel a visit"}, cancels(true), "visit saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "restore JOB [DAY]", Short: "Restore a cancelled visit"}, cancels(false),
 			"visit saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "decline JOB [DAY]", Short: "Tell the planners that you can't come"},
-			func(w *wish.DeclineVisit, in *cli.Inputs) {
-				bindVisit(&w.JobVisit, in)
-				in.BoolVar(&w.Undo, "undo", false, "say that you can come after all")
+			func(cmd *wish.DeclineVisit, in *cli.Inputs) {
+				bindVisit(&cmd.JobVisit, in)
+				in.BoolVar(&cmd.Undo, "undo", false, "say that you can come after all")
 			}, "visit saved"),
 	)
 	return c
 }
 
 func weekCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.WeekR, printVisits, &cobra.Command{Use: "week [DAY]", Short: "List a week's visits"},
-		func(q *api.WeekQ, in *cli.Inputs) {
+	return cli.ListCmd(t, api.WeekRoute, printVisits, &cobra.Command{Use: "week [DAY]", Short: "List a week's visits"},
+		func(q *api.WeekRequest, in *cli.Inputs) {
 			in.Optional(&q.Day)
 			in.StringVar(&q.Who, "who", "", "only this worker")
 			in.BoolVar(&q.ToRecord, "to-record", false, "your recent visits that have no hours")
 		})
 }
 
-func printJobs(t *cli.Terminal, out api.JobsA) {
+func printJobs(t *cli.Terminal, out api.JobsResponse) {
 	if len(out.Jobs) == 0 {
 		t.Note("No jobs are planned.")
 		return
@@ -137,7 +139,7 @@ func printJobs(t *cli.Terminal, out api.JobsA) {
 	t.PrintTable([]string{"ID", "CLIENT", "WHEN", "TIME", "WEEKS APART", "UNTIL", "WHO", "TITLE"}, rows)
 }
 
-func printVisits(t *cli.Terminal, out api.WeekA) {
+func printVisits(t *cli.Terminal, out api.WeekResponse) {
 	if len(out.Visits) == 0 {
 		t.Note("No visits found.")
 		return

@@ -19,48 +19,48 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add HOURS", Short: "Record hours worked, for a second person to confirm",
 			Example: "coop hours add 7:30 --note Baking",
-		}, func(w *wish.AddHours, in *cli.Inputs) {
-			in.Required(&w.Hours)
-			in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
-			in.StringVar(&w.Who, "who", "", "record and confirm someone else's hours")
-			in.StringVar(&w.Note, "note", "", "what the work was")
-			in.StringVar(&w.Client, "client", "", "the client that the work was for")
-			in.StringVar(&w.BilledAs, "billed-as", "", "a price of the client, in place of their hourly rate")
-			bindHoursKind(&w.Kind, in)
-			in.StringVar(&w.Until, "until", "", "repeat leave or sickness from Monday to Friday until this day")
+		}, func(cmd *wish.AddHours, in *cli.Inputs) {
+			in.Required(&cmd.Hours)
+			in.StringVar(&cmd.Day, "day", "", "the day of the work, as YYYY-MM-DD")
+			in.StringVar(&cmd.Who, "who", "", "record and confirm someone else's hours")
+			in.StringVar(&cmd.Note, "note", "", "what the work was")
+			in.StringVar(&cmd.Client, "client", "", "the client that the work was for")
+			in.StringVar(&cmd.BilledAs, "billed-as", "", "a price of the client, in place of their hourly rate")
+			bindHoursKind(&cmd.Kind, in)
+			in.StringVar(&cmd.Until, "until", "", "repeat leave or sickness from Monday to Friday until this day")
 		}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{Use: "from-shifts [WHO]", Short: "Record attended shifts as hours worked"},
-			func(w *wish.AddShiftHours, in *cli.Inputs) {
-				in.Optional(&w.Who)
-				in.BoolVar(&w.All, "all", false, "also the shifts that seem to be recorded already")
+			func(cmd *wish.AddShiftHours, in *cli.Inputs) {
+				in.Optional(&cmd.Who)
+				in.BoolVar(&cmd.All, "all", false, "also the shifts that seem to be recorded already")
 			}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{Use: "confirm [ID...]", Short: "Confirm other members' hours"},
-			func(w *wish.ReviewHours, in *cli.Inputs) {
-				in.Remaining(&w.Entries, 0)
-				in.BoolVar(&w.All, "all", false, "all entries that wait for your confirmation")
+			func(cmd *wish.ReviewHours, in *cli.Inputs) {
+				in.Remaining(&cmd.Entries, 0)
+				in.BoolVar(&cmd.All, "all", false, "all entries that wait for your confirmation")
 			}, "hours confirmed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID...", Aliases: []string{"withdraw"}, Short: "Decline hours, or withdraw your own",
-		}, func(w *wish.ReviewHours, in *cli.Inputs) {
-			w.Decline = true
-			in.Remaining(&w.Entries, 1)
-			in.StringVar(&w.Note, "note", "", "what you checked or found")
+		}, func(cmd *wish.ReviewHours, in *cli.Inputs) {
+			cmd.Decline = true
+			in.Remaining(&cmd.Entries, 1)
+			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		}, "these hours no longer count"),
 		hoursCorrectCmd(t), hoursMonthCmd(t),
-		cli.ListCmd(t, api.HoursR, printHours, &cobra.Command{Use: "list [WHO]", Short: "List hours worked"},
-			func(q *api.HoursQ, in *cli.Inputs) {
+		cli.ListCmd(t, api.HoursRoute, printHours, &cobra.Command{Use: "list [WHO]", Short: "List hours worked"},
+			func(q *api.HoursRequest, in *cli.Inputs) {
 				in.Optional(&q.Who)
 				in.BoolVar(&q.ToConfirm, "to-confirm", false, "all entries that wait for your confirmation")
 				in.StringVar(&q.Search, "search", "", "text in the note")
 				in.StringVar(&q.Client, "client", "", "the client that the work was for")
 				in.StringVar(&q.Month, "month", "", "only the hours that count in this month, as YYYY-MM")
 			}),
-		cli.QueryCmd(t, api.HoursEntryR, printHoursEntry, &cobra.Command{
+		cli.QueryCmd(t, api.HoursEntryRoute, printHoursEntry, &cobra.Command{
 			Use: "show ID", Short: "Show an entry of hours and its history",
 		}, cli.BindID),
-		cli.ListCmd(t, api.HoursTotalsR, printHoursTotals, &cobra.Command{
+		cli.ListCmd(t, api.HoursTotalsRoute, printHoursTotals, &cobra.Command{
 			Use: "totals", Short: "Total each member's hours, by default in this financial year",
-		}, func(q *api.HoursTotalsQ, in *cli.Inputs) {
+		}, func(q *api.HoursTotalsRequest, in *cli.Inputs) {
 			in.StringVar(&q.From, "from", "", "the first day to count, as YYYY-MM-DD")
 			in.StringVar(&q.To, "until", "", "the last day to count, as YYYY-MM-DD")
 		}),
@@ -70,14 +70,14 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 
 func hoursCorrectCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "correct ID [HOURS]", Short: "Correct hours; your own then need confirming again"}
-	return cli.SignCmd(t, c, func(w *wish.CorrectHours, in *cli.Inputs) {
-		in.Required(&w.Entry)
-		in.Optional(&w.Hours)
-		in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
-		cli.FlagOrNil(in, in.String, &w.Note, "note", "what the work was")
-		cli.FlagOrNil(in, in.String, &w.Client, "client", "the client that the work was for")
-		cli.FlagOrNil(in, in.String, &w.BilledAs, "billed-as", "a price of the client, in place of their hourly rate")
-		bindHoursKind(&w.Kind, in)
+	return cli.SignCmd(t, c, func(cmd *wish.CorrectHours, in *cli.Inputs) {
+		in.Required(&cmd.Entry)
+		in.Optional(&cmd.Hours)
+		in.StringVar(&cmd.Day, "day", "", "the day of the work, as YYYY-MM-DD")
+		cli.FlagOrNil(in, in.String, &cmd.Note, "note", "what the work was")
+		cli.FlagOrNil(in, in.String, &cmd.Client, "client", "the client that the work was for")
+		cli.FlagOrNil(in, in.String, &cmd.BilledAs, "billed-as", "a price of the client, in place of their hourly rate")
+		bindHoursKind(&cmd.Kind, in)
 	}, "hours corrected")
 }
 
@@ -86,9 +86,9 @@ func bindHoursKind(kind *string, in *cli.Inputs) {
 	in.OneOf("kind", "work", "travel", "leave", "sick")
 }
 
-func clientName(c *api.Thing) string { return cli.Line(cmp.Or(c, &api.Thing{}).Title) }
+func clientName(c *api.Item) string { return cli.Line(cmp.Or(c, &api.Item{}).Title) }
 
-func printHours(t *cli.Terminal, out api.HoursA) {
+func printHours(t *cli.Terminal, out api.HoursResponse) {
 	if len(out.Entries) == 0 {
 		t.Note("No hours found.")
 		return
@@ -107,17 +107,17 @@ func printHours(t *cli.Terminal, out api.HoursA) {
 	}
 }
 
-func printHoursEntry(t *cli.Terminal, e api.HoursEntryA) {
+func printHoursEntry(t *cli.Terminal, e api.HoursEntryResponse) {
 	fmt.Fprintln(t.Out, cli.Line(e.Who.Name))
 	t.PrintFields(t.Tr("date"), e.Day, t.Tr("worked"), e.Hours, t.Tr("note"), e.Note,
 		t.Tr("client"), clientName(e.Client), t.Tr("kind"), t.Cell(e.Kind), t.Tr("price"), cli.Line(e.BilledAs))
 	for _, h := range e.History {
 		what := fmt.Sprintf("%s, %s: %s, %s", t.When(h.Time), h.By.Name, h.Day, h.Hours)
-		t.PrintFields(t.Cell(h.Status), t.WithPending(what, h.Minuted), "", h.Answer)
+		t.PrintFields(t.Cell(h.Status), t.WithPending(what, h.Committed), "", h.Answer)
 	}
 }
 
-func printHoursTotals(t *cli.Terminal, out api.HoursTotalsA) {
+func printHoursTotals(t *cli.Terminal, out api.HoursTotalsResponse) {
 	var rows [][]string
 	for _, total := range out.Totals {
 		rows = append(rows, []string{cli.Line(total.Who.Name), total.Confirmed.Hours, total.Waiting.Hours})

@@ -21,7 +21,7 @@ func listFormat(t *cli.Terminal, chosen, path, usage string) (string, error) {
 }
 
 // saveList writes a list to a new file, or to standard output.
-func saveList(t *cli.Terminal, list api.OrderFileA, path string) error {
+func saveList(t *cli.Terminal, list api.OrderFileResponse, path string) error {
 	if isStandardOutput(path) {
 		return t.PrintResult(list, func() { _, _ = t.Out.Write(list.File) })
 	}

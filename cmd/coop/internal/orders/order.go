@@ -40,7 +40,7 @@ func parseBasketLines(typed []string) (lines []wish.BasketLine, err error) {
 }
 
 func orderBasketCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.FillBasket
+	var cmd wish.FillBasket
 	var empty bool
 	c := &cobra.Command{
 		Use: "basket ID [CODE=COUNT[+TOLERANCE]]…", Short: "Fill or show your basket",
@@ -53,21 +53,21 @@ much more you would take to fill a case. To get an article only up to a price, a
 price, as in flour=2@1.80.`,
 		Example: "coop order basket k3fabcde flour=2+1 potatoes=1.5kg",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if w.Add = w.Add || w.Renew; empty && (len(a) > 1 || w.Add) {
+			if cmd.Add = cmd.Add || cmd.Renew; empty && (len(a) > 1 || cmd.Add) {
 				return cli.UsageError("usage: %s", "coop order basket ID --clear")
 			}
-			if len(a) == 1 && !empty && !w.Renew {
+			if len(a) == 1 && !empty && !cmd.Renew {
 				return showBasket(t, c.Context(), a[0])
 			}
-			w.Order = a[0]
-			if w.Lines, err = parseBasketLines(a[1:]); err != nil {
+			cmd.Order = a[0]
+			if cmd.Lines, err = parseBasketLines(a[1:]); err != nil {
 				return err
 			}
 			noteHousehold(t, c.Context())
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Basket: &w}); err != nil {
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Basket: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				if o.Mine == nil {
 					return t.Tr("your basket is now empty")
 				}
@@ -82,8 +82,8 @@ price, as in flour=2@1.80.`,
 			})
 		},
 	}
-	c.Flags().BoolVar(&w.Add, "add", false, "keep the other articles in your basket (CODE=0 removes one)")
-	c.Flags().BoolVar(&w.Renew, "renew", false, "keep your basket, and accept its present prices")
+	c.Flags().BoolVar(&cmd.Add, "add", false, "keep the other articles in your basket (CODE=0 removes one)")
+	c.Flags().BoolVar(&cmd.Renew, "renew", false, "keep your basket, and accept its present prices")
 	c.Flags().BoolVar(&empty, "clear", false, "empty your basket")
 	return c
 }
@@ -94,23 +94,24 @@ func noteHousehold(t *cli.Terminal, ctx context.Context) {
 		return
 	}
 	// The command itself reports any error.
-	status, _ := cli.CallRoute(t, ctx, api.StatusR, api.StatusQ{})
+	status, _ := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
 	if status.Me == nil {
 		return
 	}
-	if me, _ := cli.CallRoute(t, ctx, api.MemberR, api.WhoQ{Who: status.Me.ID.String()}); me.Household != nil {
+	me, _ := cli.CallRoute(t, ctx, api.MemberRoute, api.WhoRequest{Who: status.Me.ID.String()})
+	if me.Household != nil {
 		t.Note("! this is your own basket. For your household's, add --on-behalf-of %s", me.Household.ID.Short())
 	}
 }
 
 // askAboutDoubts warns of quantities that are probably mistyped. It asks for confirmation only on a terminal, because
 // scripts must go on working.
-func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsQ) error {
+func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsRequest) error {
 	if t.JSON || t.Quiet {
 		return nil
 	}
 	// The command itself reports any error.
-	out, _ := cli.CallRoute(t, ctx, api.DoubtsR, q)
+	out, _ := cli.CallRoute(t, ctx, api.DoubtsRoute, q)
 	for _, doubt := range out.Doubts {
 		t.Warn(doubt)
 	}
@@ -124,12 +125,14 @@ func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsQ) error {
 }
 
 // changeOrder executes a command, and confirms it with a sentence about the order afterwards.
-func changeOrder(t *cli.Terminal, ctx context.Context, w wish.Wish, id string, did func(api.OrderA) string) error {
-	var made api.Made
-	var o api.OrderA
+func changeOrder(
+	t *cli.Terminal, ctx context.Context, cmd wish.Command, id string, did func(api.OrderResponse) string,
+) error {
+	var made api.CommandResult
+	var o api.OrderResponse
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		if made, err = c.Do(ctx, w); err == nil {
-			o, err = api.Ask(ctx, c, api.OrderR, api.OrderQ{ID: id})
+		if made, err = c.Do(ctx, cmd); err == nil {
+			o, err = api.Call(ctx, c, api.OrderRoute, api.OrderRequest{ID: id})
 		}
 		return err
 	})
@@ -144,7 +147,7 @@ func changeOrder(t *cli.Terminal, ctx context.Context, w wish.Wish, id string, d
 }
 
 // printOrderSteps says whether a payment is held back, and tells a buyer what to do next.
-func printOrderSteps(t *cli.Terminal, o api.OrderA) {
+func printOrderSteps(t *cli.Terminal, o api.OrderResponse) {
 	t.Warn(o.Requests)
 	t.Warn(o.Outgrown)
 	for _, warning := range o.BuyerWarnings {
@@ -167,11 +170,11 @@ func orderReleaseCmd(t *cli.Terminal) *cobra.Command {
 		Use: "release ID", Short: "Release your reservation in an overdue order",
 		Long: `Frees the money that your basket has reserved, once a closed order has waited too long for its
 delivery. If your goods still arrive, you are asked before you pay for them.`,
-	}, func(w *wish.ReleaseBasket, in *cli.Inputs) { in.Required(&w.Order) }, "reservation released")
+	}, func(cmd *wish.ReleaseBasket, in *cli.Inputs) { in.Required(&cmd.Order) }, "reservation released")
 }
 
 func orderStandingCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.RepeatBasket
+	var cmd wish.RepeatBasket
 	var until string
 	var resume bool
 	c := &cobra.Command{
@@ -180,27 +183,27 @@ func orderStandingCmd(t *cli.Terminal) *cobra.Command {
 supplier. An article is left out if its measure has changed or its price has risen by more
 than 25%. You can change each basket until its order closes.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			switch w.Order = a[0]; {
-			case (resume || until != "") && (w != wish.RepeatBasket{Order: w.Order} || (resume && until != "")):
+			switch cmd.Order = a[0]; {
+			case (resume || until != "") && (cmd != wish.RepeatBasket{Order: cmd.Order} || (resume && until != "")):
 				return cli.UsageError("usage: %s", "coop order standing ID --pause-until DAY | --resume")
 			case resume:
 				t.Note("for an order that is already open, run: coop order standing ID --now")
-				return t.Sign(c.Context(), wish.PauseStanding{Order: w.Order}, "standing order resumed")
+				return t.Sign(c.Context(), wish.PauseStanding{Order: cmd.Order}, "standing order resumed")
 			case until != "":
-				return t.Sign(c.Context(), wish.PauseStanding{Order: w.Order, Until: until}, "standing order paused")
-			case w.Now:
-				return t.Sign(c.Context(), w, "standing order placed")
-			case w.Stop:
-				return t.Sign(c.Context(), w, "standing order stopped")
+				return t.Sign(c.Context(), wish.PauseStanding{Order: cmd.Order, Until: until}, "standing order paused")
+			case cmd.Now:
+				return t.Sign(c.Context(), cmd, "standing order placed")
+			case cmd.Stop:
+				return t.Sign(c.Context(), cmd, "standing order stopped")
 			}
-			return t.Sign(c.Context(), w, "standing order saved")
+			return t.Sign(c.Context(), cmd, "standing order saved")
 		},
 	}
-	c.Flags().BoolVar(&w.Now, "now", false, "put your standing order into this order's basket")
-	c.Flags().BoolVar(&w.Stop, "stop", false, "stop your standing order")
+	c.Flags().BoolVar(&cmd.Now, "now", false, "put your standing order into this order's basket")
+	c.Flags().BoolVar(&cmd.Stop, "stop", false, "stop your standing order")
 	c.Flags().StringVar(&until, "pause-until", "", "skip the orders that are collected before this day")
 	c.Flags().BoolVar(&resume, "resume", false, "end a pause now")
-	c.Flags().Uint32Var(&w.Orders, "orders", 0, "number of orders to fill (default 12)")
-	c.Flags().StringVar(&w.Max, "max", "", "the most that one basket may cost")
+	c.Flags().Uint32Var(&cmd.Orders, "orders", 0, "number of orders to fill (default 12)")
+	c.Flags().StringVar(&cmd.Max, "max", "", "the most that one basket may cost")
 	return c
 }

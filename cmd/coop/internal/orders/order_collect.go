@@ -8,20 +8,20 @@ import (
 )
 
 func orderCollectCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.CollectOrder
+	var cmd wish.CollectOrder
 	c := &cobra.Command{
 		Use: "collect ID WHO…", Short: "Record that members have collected their goods",
 		Args:    cli.Args(cobra.MinimumNArgs(2)),
 		Long:    `Fixes what they get. If you correct the delivery afterwards, only the others get less or more.`,
 		Example: "coop order collect k3fabcde Bo Chi",
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Order, w.Who = a[0], a[1:]
-			if w.Undo {
-				return t.Sign(c.Context(), w, "their goods no longer count as collected")
+			cmd.Order, cmd.Who = a[0], a[1:]
+			if cmd.Undo {
+				return t.Sign(c.Context(), cmd, "their goods no longer count as collected")
 			}
-			return t.Sign(c.Context(), w, "their goods count as collected")
+			return t.Sign(c.Context(), cmd, "their goods count as collected")
 		},
 	}
-	c.Flags().BoolVar(&w.Undo, "undo", false, "they have not collected after all")
+	c.Flags().BoolVar(&cmd.Undo, "undo", false, "they have not collected after all")
 	return c
 }

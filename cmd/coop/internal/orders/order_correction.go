@@ -17,11 +17,11 @@ func orderCorrectionCmds(t *cli.Terminal) []*cobra.Command {
 		orderArticleCmd(t), orderCasesCmd(t), orderEnterCmd(t), orderHandOutCmd(t), orderAdjustCmd(t), orderOwedCmd(t),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "withdraw ID CODE…", Short: "Take articles out of an open order and its baskets",
-		}, func(w *wish.AmendOrder, in *cli.Inputs) {
-			in.Required(&w.Order)
-			in.Remaining(&w.Withdraw, 1)
+		}, func(cmd *wish.AmendOrder, in *cli.Inputs) {
+			in.Required(&cmd.Order)
+			in.Remaining(&cmd.Withdraw, 1)
 		}, "articles withdrawn"),
-		cli.ListCmd(t, api.SettlementR, printAdjustments, &cobra.Command{
+		cli.ListCmd(t, api.SettlementRoute, printAdjustments, &cobra.Command{
 			Use: "adjustments ID", Short: "List the refunds and charges that followed a settlement",
 			Annotations: cli.ListOf("Adjustments"),
 		}, cli.BindID),
@@ -35,10 +35,10 @@ func orderArticleCmd(t *cli.Terminal) *cobra.Command {
 An article that the supplier's list lacks needs --new, --name and --price. The catalogue does
 not change. In a delivered order, --arrived adds goods that came instead of others.`,
 		Example: `coop order article k3fabcde rye --new --name "Rye flour" --price 1.80 --tax 7 --case 6`,
-	}, func(w *wish.AmendOrder, in *cli.Inputs) {
-		w.Articles = make([]wish.ArticleCorrection, 1)
-		a := &w.Articles[0]
-		in.Required(&w.Order, &a.Code)
+	}, func(cmd *wish.AmendOrder, in *cli.Inputs) {
+		cmd.Articles = make([]wish.ArticleCorrection, 1)
+		a := &cmd.Articles[0]
+		in.Required(&cmd.Order, &a.Code)
 		cli.FlagOrNil(in, in.String, &a.Name, "name", "name of the article")
 		cli.FlagOrNil(in, in.String, &a.Measure, "measure", `what one piece is, such as "500 ml"`)
 		cli.FlagOrNil(in, in.String, &a.Category, "category", "category of the article")
@@ -88,8 +88,8 @@ that the baskets fill.`,
 			if err != nil {
 				return err
 			}
-			w := wish.SetOrderCases{Order: a[0], Cases: cases}
-			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+			cmd := wish.SetOrderCases{Order: a[0], Cases: cases}
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				return t.Tr("cases saved. The net value is now %s", t.Sum(o.Value, o.Unit))
 			})
 		},
@@ -108,11 +108,11 @@ settlement, the member is asked to accept whatever goes beyond the maximum that 
 			if err != nil {
 				return err
 			}
-			w := wish.EnterBasket{Order: a[0], Who: a[1], Lines: lines}
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Entered: &w}); err != nil {
+			cmd := wish.EnterBasket{Order: a[0], Who: a[1], Lines: lines}
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Entered: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				return t.Tr("basket saved. The net value is now %s", t.Sum(o.Value, o.Unit))
 			})
 		},
@@ -133,11 +133,11 @@ WHO= without a quantity returns to what the order gives that member.`,
 			if err != nil {
 				return err
 			}
-			w := wish.HandOut{Order: a[0], Portions: portions}
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{HandOut: &w}); err != nil {
+			cmd := wish.HandOut{Order: a[0], Portions: portions}
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{HandOut: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				return t.Tr("portions saved. The members will pay %s", t.Sum(o.Charged, o.Unit))
 			})
 		},
@@ -145,7 +145,7 @@ WHO= without a quantity returns to what the order gives that member.`,
 }
 
 func orderAdjustCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.AdjustOrder
+	var cmd wish.AdjustOrder
 	var refunds, charges []string
 	var look, yes bool
 	c := &cobra.Command{
@@ -157,38 +157,38 @@ allowance. With --article, an amount for a member replaces their part, and 0 lea
 		Example: `coop order adjust k3fabcde "Chi took Bo's potatoes" --refund Bo=4.20 --charge Chi=4.20
 coop order adjust k3fabcde "Flour was cheaper" --article flour --refund-each 0.20`,
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			w.Order, w.Reason = a[0], strings.Join(a[1:], " ")
+			cmd.Order, cmd.Reason = a[0], strings.Join(a[1:], " ")
 			amount := func(who, n string) wish.MemberAmount { return wish.MemberAmount{Who: who, Amount: n} }
-			if w.Refunds, err = parseAssignments(refunds, "WHO=AMOUNT", amount); err != nil {
+			if cmd.Refunds, err = parseAssignments(refunds, "WHO=AMOUNT", amount); err != nil {
 				return err
 			}
-			if w.Charges, err = parseAssignments(charges, "WHO=AMOUNT", amount); err != nil {
+			if cmd.Charges, err = parseAssignments(charges, "WHO=AMOUNT", amount); err != nil {
 				return err
 			}
-			return adjustOrder(t, c.Context(), w, look, yes)
+			return adjustOrder(t, c.Context(), cmd, look, yes)
 		},
 	}
 	fs := c.Flags()
 	fs.StringArrayVar(&refunds, "refund", nil, "amount to pay back, as WHO=AMOUNT (repeatable)")
 	fs.StringArrayVar(&charges, "charge", nil, "amount to charge, as WHO=AMOUNT (repeatable)")
-	fs.StringVar(&w.Article, "article", "", "refund or charge everyone who got this article")
-	fs.StringVar(&w.RefundEach, "refund-each", "", "amount to pay back for each piece or kilogram of it")
-	fs.StringVar(&w.ChargeEach, "charge-each", "", "amount to charge for each piece or kilogram of it")
-	fs.StringVar(&w.RefundAll, "refund-all", "", "total to pay back, shared by the value of the goods")
-	fs.StringVar(&w.ChargeAll, "charge-all", "", "total to charge, shared by the value of the goods")
+	fs.StringVar(&cmd.Article, "article", "", "refund or charge everyone who got this article")
+	fs.StringVar(&cmd.RefundEach, "refund-each", "", "amount to pay back for each piece or kilogram of it")
+	fs.StringVar(&cmd.ChargeEach, "charge-each", "", "amount to charge for each piece or kilogram of it")
+	fs.StringVar(&cmd.RefundAll, "refund-all", "", "total to pay back, shared by the value of the goods")
+	fs.StringVar(&cmd.ChargeAll, "charge-all", "", "total to charge, shared by the value of the goods")
 	fs.BoolVar(&look, "dry-run", false, "show the charges without making them")
 	cli.YesFlag(c, &yes)
 	return c
 }
 
 // adjustOrder shows what an adjustment does, and signs it once the user has confirmed it.
-func adjustOrder(t *cli.Terminal, ctx context.Context, w wish.AdjustOrder, look, yes bool) error {
-	preview, err := cli.CallRoute(t, ctx, api.AdjustmentPreviewR, w)
+func adjustOrder(t *cli.Terminal, ctx context.Context, cmd wish.AdjustOrder, look, yes bool) error {
+	preview, err := cli.CallRoute(t, ctx, api.AdjustmentPreviewRoute, cmd)
 	if err != nil {
 		return err
 	}
 	if look || !yes {
-		err = t.Try(ctx, w)
+		err = t.Try(ctx, cmd)
 	}
 	if err != nil {
 		return err
@@ -213,12 +213,12 @@ func adjustOrder(t *cli.Terminal, ctx context.Context, w wish.AdjustOrder, look,
 		if err := t.Confirm("Record these amounts?", "an adjustment moves money", false); err != nil {
 			return err
 		}
-		w.Seen = &preview.Seen
+		cmd.Seen = &preview.Seen
 	}
-	return t.Sign(ctx, w, "amounts recorded")
+	return t.Sign(ctx, cmd, "amounts recorded")
 }
 
-func noteAdjustment(t *cli.Terminal, preview api.AdjustmentPreviewA) {
+func noteAdjustment(t *cli.Terminal, preview api.AdjustmentPreviewResponse) {
 	for _, l := range preview.Lines {
 		switch name := cli.Line(l.Who.Name); {
 		case l.SetOff != "":
@@ -243,7 +243,7 @@ func noteSetOff(t *cli.Terminal, l api.AdjustmentLine, unit string) {
 	}
 }
 
-func printAdjustments(t *cli.Terminal, out api.SettlementA) {
+func printAdjustments(t *cli.Terminal, out api.SettlementResponse) {
 	var rows [][]string
 	for _, a := range out.Adjustments {
 		rows = append(rows, []string{t.When(a.Time), cli.Line(a.Who.Name), t.Amount(a.Amount, a.Unit),

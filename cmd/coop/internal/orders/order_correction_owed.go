@@ -18,38 +18,38 @@ func orderOwedCmd(t *cli.Terminal) *cobra.Command {
 If they dispute it, a buyer can waive it or ask again.`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.DebtsR, printDebts, &cobra.Command{
+		cli.ListCmd(t, api.DebtsRoute, printDebts, &cobra.Command{
 			Use: "list [ORDER]", Short: "List what you owe for orders, latest first",
-		}, func(q *api.DebtsQ, in *cli.Inputs) {
+		}, func(q *api.DebtsRequest, in *cli.Inputs) {
 			in.Optional(&q.Order)
 			in.BoolVar(&q.Everyone, "everyone", false, "include what other members owe")
 			in.BoolVar(&q.Ended, "all", false, "include amounts that were paid or waived")
 		}),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Pay an amount that you owe"},
-			func(w *wish.AcceptDebt, in *cli.Inputs) { in.Required(&w.Debt) }, "amount paid"),
+			func(cmd *wish.AcceptDebt, in *cli.Inputs) { in.Required(&cmd.Debt) }, "amount paid"),
 		cli.SignCmd(t, &cobra.Command{Use: "dispute ID [NOTE…]", Short: "Tell the buyers that an amount is wrong"},
-			func(w *wish.DisputeDebt, in *cli.Inputs) {
-				in.Required(&w.Debt)
-				in.Words(&w.Note, 0)
+			func(cmd *wish.DisputeDebt, in *cli.Inputs) {
+				in.Required(&cmd.Debt)
+				in.Words(&cmd.Note, 0)
 			}, "amount disputed"),
 		cli.SignCmd(t, &cobra.Command{Use: "waive ID [NOTE…]", Short: "Drop an owed amount (buyers only)"},
-			func(w *wish.WaiveDebt, in *cli.Inputs) {
-				in.Required(&w.Debt)
-				in.Words(&w.Note, 0)
+			func(cmd *wish.WaiveDebt, in *cli.Inputs) {
+				in.Required(&cmd.Debt)
+				in.Words(&cmd.Note, 0)
 			}, "amount waived"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "ask ID REASON…", Short: "Ask a member again, or for another amount (buyers only)",
 			Example: `coop order owed ask m2qabcde "The cheese weighed 580 g" --amount 1.10`,
-		}, func(w *wish.RenewDebt, in *cli.Inputs) {
-			in.Required(&w.Debt)
-			in.Words(&w.Reason, 1)
-			in.StringVar(&w.Amount, "amount", "", "amount to ask for (default: the same as before)")
+		}, func(cmd *wish.RenewDebt, in *cli.Inputs) {
+			in.Required(&cmd.Debt)
+			in.Words(&cmd.Reason, 1)
+			in.StringVar(&cmd.Amount, "amount", "", "amount to ask for (default: the same as before)")
 		}, "member asked again"),
 	)
 	return c
 }
 
-func printDebts(t *cli.Terminal, out api.DebtsA) {
+func printDebts(t *cli.Terminal, out api.DebtsResponse) {
 	var rows [][]string
 	for _, d := range out.Debts {
 		rows = append(rows, []string{t.ID(d.ID.String()), cli.Line(d.Who.Name), t.Amount(d.Amount, d.Unit),

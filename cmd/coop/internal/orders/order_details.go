@@ -45,8 +45,8 @@ func ownGoodsCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "own NAME", Short: "Say that a supplier stands for the co-op's own goods",
 		Long: `For its own goods, such as its bread, the co-op keeps what is paid and owes no supplier.`,
-	}, func(w *wish.SetOwnGoods, in *cli.Inputs) {
-		in.Required(&w.Supplier)
-		in.BoolVar(&w.Own, "own", true, "--own=false makes it an outside supplier again")
+	}, func(cmd *wish.SetOwnGoods, in *cli.Inputs) {
+		in.Required(&cmd.Supplier)
+		in.BoolVar(&cmd.Own, "own", true, "--own=false makes it an outside supplier again")
 	}, "supplier changed")
 }

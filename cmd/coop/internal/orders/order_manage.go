@@ -17,15 +17,15 @@ func orderPriceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "price ID CODE=NET…", Short: "Change prices in an open order", Args: cli.Args(cobra.MinimumNArgs(2)),
 		Example: "coop order price k3fabcde flour=1.60",
 		RunE: func(c *cobra.Command, a []string) error {
-			w := wish.ChangeOrderPrices{Order: a[0]}
+			cmd := wish.ChangeOrderPrices{Order: a[0]}
 			for _, typed := range a[1:] {
 				code, net, err := cli.CutAssignment(typed, "CODE=NET")
 				if err != nil {
 					return err
 				}
-				w.Prices = append(w.Prices, wish.ArticlePrice{Code: code, Net: net})
+				cmd.Prices = append(cmd.Prices, wish.ArticlePrice{Code: code, Net: net})
 			}
-			return t.Sign(c.Context(), w, "prices changed")
+			return t.Sign(c.Context(), cmd, "prices changed")
 		},
 	}
 }
@@ -34,7 +34,7 @@ func orderCloseCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "close ID", Short: "Close an order and work out the cases to buy", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return changeOrder(t, c.Context(), wish.CloseOrder{Order: a[0]}, a[0], func(o api.OrderA) string {
+			return changeOrder(t, c.Context(), wish.CloseOrder{Order: a[0]}, a[0], func(o api.OrderResponse) string {
 				if o.Status == "failed" {
 					return t.Tr("the order failed: %s is below the minimum of %s, so nobody is charged",
 						t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
@@ -52,11 +52,11 @@ func orderCloseCmd(t *cli.Terminal) *cobra.Command {
 func orderCancelCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "cancel ID", Short: "Cancel an order without charging anyone",
-	}, func(w *wish.CancelOrder, in *cli.Inputs) {
-		in.Required(&w.Order)
-		in.BoolVar(&w.Later, "later", false, "also stop repeating it, and cancel its later orders that are open")
-	}, func(ctx context.Context, w wish.CancelOrder) error {
-		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
+	}, func(cmd *wish.CancelOrder, in *cli.Inputs) {
+		in.Required(&cmd.Order)
+		in.BoolVar(&cmd.Later, "later", false, "also stop repeating it, and cancel its later orders that are open")
+	}, func(ctx context.Context, cmd wish.CancelOrder) error {
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string {
 			if o.Repeat != nil {
 				return t.Tr("order cancelled. It still repeats; to stop that: coop order edit %s --repeat=false",
 					o.ID.Short())
@@ -77,20 +77,20 @@ the invoiced net price after an @. The goods are then shared out again. Until th
 settled, you can run the command again to replace the delivery, or with --add to amend it.`,
 		Example: `coop order deliver k3fabcde flour=10 oil=@4.20 --weight cheese:Bo=520g`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w, err := parseDelivery(a[1:], weights)
+			cmd, err := parseDelivery(a[1:], weights)
 			if err != nil {
 				return err
 			}
-			w.Order = a[0]
-			w.Add = add
-			w.Portioned = portioned
-			for i := range w.Arrivals {
-				w.Arrivals[i].WithTax = withTax
+			cmd.Order = a[0]
+			cmd.Add = add
+			cmd.Portioned = portioned
+			for i := range cmd.Arrivals {
+				cmd.Arrivals[i].WithTax = withTax
 			}
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Delivery: &w}); err != nil {
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Delivery: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				return t.Tr("delivery recorded. The members will pay %s", t.Sum(o.Charged, o.Unit))
 			})
 		},
@@ -102,24 +102,24 @@ settled, you can run the command again to replace the delivery, or with --add to
 	return c
 }
 
-func parseDelivery(arrivals, weights []string) (w wish.DeliverOrder, err error) {
+func parseDelivery(arrivals, weights []string) (cmd wish.DeliverOrder, err error) {
 	for _, typed := range arrivals {
 		code, value, err := cli.CutAssignment(typed, "CODE=QUANTITY[@NET]")
 		if err != nil {
-			return w, err
+			return cmd, err
 		}
 		quantity, net, _ := strings.Cut(value, "@")
-		w.Arrivals = append(w.Arrivals, wish.ArticleArrival{Code: code, Quantity: quantity, Net: net})
+		cmd.Arrivals = append(cmd.Arrivals, wish.ArticleArrival{Code: code, Quantity: quantity, Net: net})
 	}
 	for _, typed := range weights {
 		portion, weight, err := cli.CutAssignment(typed, "CODE:WHO=WEIGHT")
 		i := strings.LastIndex(portion, ":")
 		if err != nil || i < 0 {
-			return w, cli.UsageError("%q must have the form %s", typed, "CODE:WHO=WEIGHT")
+			return cmd, cli.UsageError("%q must have the form %s", typed, "CODE:WHO=WEIGHT")
 		}
-		w.Weights = append(w.Weights, wish.PortionWeight{Code: portion[:i], Who: portion[i+1:], Weight: weight})
+		cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: portion[:i], Who: portion[i+1:], Weight: weight})
 	}
-	return w, nil
+	return cmd, nil
 }
 
 func orderSettleCmd(t *cli.Terminal) *cobra.Command {
@@ -127,9 +127,9 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "settle ID", Short: "Charge the members for a delivered order", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			w := wish.SettleOrder{Order: a[0]}
+			cmd := wish.SettleOrder{Order: a[0]}
 			asks := !yes && !t.JSON && !t.Quiet && t.CanPrompt()
-			o, cost, err := reviewSettlement(t, c.Context(), &w)
+			o, cost, err := reviewSettlement(t, c.Context(), &cmd)
 			if err == nil && (look || asks) {
 				err = printSettlement(t, o, cost)
 			}
@@ -142,7 +142,7 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 					return err
 				}
 			}
-			err = changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+			err = changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				return t.Tr("order settled. The members paid %s", t.Sum(o.Charged, o.Unit))
 			})
 			leftOver := func(a api.OrderArticle) bool { return a.Surplus != "0" }
@@ -159,24 +159,24 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 
 // reviewSettlement returns the order as it would be settled, and what its supplier gets. It binds w to its totals.
 func reviewSettlement(
-	t *cli.Terminal, ctx context.Context, w *wish.SettleOrder,
-) (o api.OrderA, cost string, err error) {
+	t *cli.Terminal, ctx context.Context, cmd *wish.SettleOrder,
+) (o api.OrderResponse, cost string, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		if err := c.Try(ctx, *w); err != nil {
+		if err := c.Try(ctx, *cmd); err != nil {
 			return err
 		}
-		money, err := api.Ask(ctx, c, api.SettlementR, api.IDQ{ID: w.Order})
+		money, err := api.Call(ctx, c, api.SettlementRoute, api.IDRequest{ID: cmd.Order})
 		if err == nil {
-			o, err = api.Ask(ctx, c, api.OrderR, api.OrderQ{ID: w.Order, Members: true})
+			o, err = api.Call(ctx, c, api.OrderRoute, api.OrderRequest{ID: cmd.Order, Members: true})
 		}
-		w.Charged = o.Charged
-		w.Gross = o.Gross
-		w.Owed = o.Owed
-		w.Invoiced = money.Invoiced
+		cmd.Charged = o.Charged
+		cmd.Gross = o.Gross
+		cmd.Owed = o.Owed
+		cmd.Invoiced = money.Invoiced
 		if err != nil {
 			return err
 		}
-		summary, err := api.Ask(ctx, c, api.InvoiceSummaryR, api.IDQ{ID: w.Order})
+		summary, err := api.Call(ctx, c, api.InvoiceSummaryRoute, api.IDRequest{ID: cmd.Order})
 		cost, o.Margin = summary.SupplierGets, summary.Difference
 		return err
 	})
@@ -184,7 +184,7 @@ func reviewSettlement(
 }
 
 // noteOwedAmounts lists what members would be asked to accept.
-func noteOwedAmounts(t *cli.Terminal, o api.OrderA) {
+func noteOwedAmounts(t *cli.Terminal, o api.OrderResponse) {
 	for _, m := range o.Members {
 		if strings.Trim(m.Owed, "0.") != "" {
 			t.Note("! %s is charged %s, and is asked to accept %s more", cli.Line(m.Who.Name), t.Sum(m.Charge, o.Unit),
@@ -193,7 +193,7 @@ func noteOwedAmounts(t *cli.Terminal, o api.OrderA) {
 	}
 }
 
-func printSettlement(t *cli.Terminal, o api.OrderA, cost string) error {
+func printSettlement(t *cli.Terminal, o api.OrderResponse, cost string) error {
 	return t.PrintResult(o, func() {
 		printOrderAmounts(t, o)
 		t.Note("the members pay %s, the goods cost %s, and the co-op keeps %s",
@@ -203,26 +203,26 @@ func printSettlement(t *cli.Terminal, o api.OrderA, cost string) error {
 }
 
 func orderRefundCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.RefundOrder
+	var cmd wish.RefundOrder
 	c := &cobra.Command{
 		Use: "refund ID WHO CODE=COUNT", Short: "Refund spoiled goods or a deposit", Args: cli.Args(cobra.ExactArgs(3)),
 		Example: "coop order refund k3fabcde Bo juice=6 --empties",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			w.Order = a[0]
-			w.Who = a[1]
-			w.Code = a[2]
-			if w.Undo {
-				return t.Sign(c.Context(), w, "refunds undone; they are asked for what exceeds their maximum")
+			cmd.Order = a[0]
+			cmd.Who = a[1]
+			cmd.Code = a[2]
+			if cmd.Undo {
+				return t.Sign(c.Context(), cmd, "refunds undone; they are asked for what exceeds their maximum")
 			}
-			if w.Code, w.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {
+			if cmd.Code, cmd.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {
 				return err
 			}
-			return signRefund(t, c.Context(), w, t.Tr("refund sent"), api.OrderR, api.OrderQ{ID: w.Order},
-				func(o api.OrderA) *api.Said { return o.Held })
+			return signRefund(t, c.Context(), cmd, t.Tr("refund sent"), api.OrderRoute, api.OrderRequest{ID: cmd.Order},
+				func(o api.OrderResponse) *api.Localized { return o.Held })
 		},
 	}
-	c.Flags().BoolVar(&w.Empties, "empties", false, "refund only the deposit of returned containers")
-	c.Flags().BoolVar(&w.Undo, "undo", false, "take back all their refunds for CODE, given without a count")
+	c.Flags().BoolVar(&cmd.Empties, "empties", false, "refund only the deposit of returned containers")
+	c.Flags().BoolVar(&cmd.Undo, "undo", false, "take back all their refunds for CODE, given without a count")
 	return c
 }
 
@@ -251,6 +251,6 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 
 // waitingCosts returns the latest costs that await approval.
 func waitingCosts(t *cli.Terminal, ctx context.Context) []api.Cost {
-	out, _ := cli.CallRoute(t, ctx, api.CostsR, api.CostsQ{Open: true})
+	out, _ := cli.CallRoute(t, ctx, api.CostsRoute, api.CostsRequest{Open: true})
 	return slices.DeleteFunc(out.Costs, func(c api.Cost) bool { return c.Status != "waiting" })
 }

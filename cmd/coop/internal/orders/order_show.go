@@ -15,14 +15,14 @@ import (
 )
 
 func orderListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.OrdersR, printOrders, &cobra.Command{
+	return cli.ListCmd(t, api.OrdersRoute, printOrders, &cobra.Command{
 		Use: "list", Short: "List orders, latest first",
-	}, func(q *api.OrdersQ, in *cli.Inputs) {
+	}, func(q *api.OrdersRequest, in *cli.Inputs) {
 		in.BoolVar(&q.Active, "open", false, "list only orders that are in progress")
 	})
 }
 
-func printOrders(t *cli.Terminal, out api.OrdersA) {
+func printOrders(t *cli.Terminal, out api.OrdersResponse) {
 	var rows [][]string
 	for _, o := range out.Orders {
 		rows = append(rows, []string{t.ID(o.ID.String()), cli.Line(o.Title), orderStatus(t, o.Status),
@@ -33,7 +33,7 @@ func printOrders(t *cli.Terminal, out api.OrdersA) {
 
 func orderShowCmd(t *cli.Terminal) *cobra.Command {
 	var list string
-	q := api.OrderQ{Members: true}
+	q := api.OrderRequest{Members: true}
 	c := &cobra.Command{
 		Use: "show ID", Short: "Show an order with its articles, or one of its lists",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -45,7 +45,9 @@ func orderShowCmd(t *cli.Terminal) *cobra.Command {
 			if list != "" && (q.Page != 0 || q.Search+q.Category+q.Only != "") {
 				return cli.UsageError("usage: %s", "coop order show ID --list LIST")
 			}
-			return cli.CallAndPrint(t, c.Context(), api.OrderR, q, func(o api.OrderA) { printOrderList(t, o, list) })
+			return cli.CallAndPrint(t, c.Context(), api.OrderRoute, q, func(o api.OrderResponse) {
+				printOrderList(t, o, list)
+			})
 		},
 	}
 	orderListFlag(c, &list)
@@ -60,7 +62,7 @@ func orderListFlag(c *cobra.Command, list *string) {
 	c.Flags().StringVar(list, "list", "", "supplier (what to order), members or articles (packing lists), or amounts")
 }
 
-func printOrderList(t *cli.Terminal, o api.OrderA, list string) {
+func printOrderList(t *cli.Terminal, o api.OrderResponse, list string) {
 	var shares []api.Share
 	switch list {
 	case "":
@@ -116,7 +118,7 @@ func formatWantedQuantity(t *cli.Terminal, count, tolerance string, weighed bool
 	return t.Number(count) + "+" + t.Quantity(tolerance, weighed)
 }
 
-func printOrder(t *cli.Terminal, o api.OrderA) {
+func printOrder(t *cli.Terminal, o api.OrderResponse) {
 	if t.Quiet {
 		fmt.Fprintln(t.Out, o.ID)
 		return
@@ -201,7 +203,7 @@ func printOrderShares(t *cli.Terminal, shares []api.Share, unit string) {
 	t.PrintTable([]string{"MEMBER", "CODE", "ARTICLE", "ORDERED", "GETS", "AMOUNT", "PRICE", "CUSTOMER"}, rows)
 }
 
-func printOrderAmounts(t *cli.Terminal, o api.OrderA) {
+func printOrderAmounts(t *cli.Terminal, o api.OrderResponse) {
 	var rows [][]string
 	for _, m := range o.Members {
 		rows = append(rows, []string{cli.Line(m.Who.Name), t.Amount(m.Charge, o.Unit), t.Amount(m.Refunded, o.Unit),
@@ -211,7 +213,7 @@ func printOrderAmounts(t *cli.Terminal, o api.OrderA) {
 }
 
 func showBasket(t *cli.Terminal, ctx context.Context, id string) error {
-	o, err := cli.CallRoute(t, ctx, api.OrderR, api.OrderQ{ID: id})
+	o, err := cli.CallRoute(t, ctx, api.OrderRoute, api.OrderRequest{ID: id})
 	if err != nil {
 		return err
 	}
@@ -224,7 +226,7 @@ func showBasket(t *cli.Terminal, ctx context.Context, id string) error {
 }
 
 // printBasketTotals says what the user's basket will cost, or did.
-func printBasketTotals(t *cli.Terminal, o api.OrderA) {
+func printBasketTotals(t *cli.Terminal, o api.OrderResponse) {
 	m := o.Mine
 	sum := func(n string) string { return t.Sum(n, o.Unit) }
 	isZero := func(n string) bool { return strings.Trim(n, "0.") == "" }
@@ -257,7 +259,7 @@ func printBasketTotals(t *cli.Terminal, o api.OrderA) {
 	}
 }
 
-func printBasketWarnings(t *cli.Terminal, o api.OrderA) {
+func printBasketWarnings(t *cli.Terminal, o api.OrderResponse) {
 	for _, why := range o.Warnings {
 		t.Note("! %s", cli.FormatMessage(why))
 	}
@@ -267,7 +269,7 @@ func printBasketWarnings(t *cli.Terminal, o api.OrderA) {
 }
 
 func orderExportCmd(t *cli.Terminal) *cobra.Command {
-	var q api.OrderFileQ
+	var q api.OrderFileRequest
 	c := &cobra.Command{
 		Use: "export ID [FILE]", Short: "Save an order's lists as CSV or xlsx", Args: cli.Args(cobra.RangeArgs(1, 2)),
 		Long: `Writes a list to a new file, or as CSV to standard output. A CSV file holds one list, by default
@@ -283,7 +285,7 @@ is free of members' names.`,
 			if q.Format, err = listFormat(t, q.Format, path, "coop order export ID FILE.xlsx"); err != nil {
 				return err
 			}
-			list, err := cli.CallRoute(t, c.Context(), api.OrderFileR, q)
+			list, err := cli.CallRoute(t, c.Context(), api.OrderFileRoute, q)
 			if err != nil {
 				return err
 			}

@@ -19,13 +19,13 @@ func supplierCmd(t *cli.Terminal) *cobra.Command {
 		Aliases: []string{"suppliers"},
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.SuppliersR, printSuppliers, &cobra.Command{
+		cli.ListCmd(t, api.SuppliersRoute, printSuppliers, &cobra.Command{
 			Use: "list", Short: "List the suppliers and what the co-op owes them",
 		}, nil),
-		cli.ListCmd(t, api.CatalogueR, printCatalogue, &cobra.Command{
+		cli.ListCmd(t, api.CatalogueRoute, printCatalogue, &cobra.Command{
 			Use: "show NAME", Short: "Show a supplier's catalogue",
 			Annotations: cli.ListOf("Articles"),
-		}, func(q *api.CatalogueQ, in *cli.Inputs) {
+		}, func(q *api.CatalogueRequest, in *cli.Inputs) {
 			in.Required(&q.Supplier)
 			in.StringVar(&q.Search, "search", "", "only articles that have all these words")
 			in.StringVar(&q.Category, "category", "", "only articles of this category")
@@ -35,7 +35,7 @@ func supplierCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printSuppliers(t *cli.Terminal, out api.SuppliersA) {
+func printSuppliers(t *cli.Terminal, out api.SuppliersResponse) {
 	var rows [][]string
 	for _, s := range out.Suppliers {
 		rows = append(rows, []string{t.ID(s.ID.String()), cli.Line(s.Name), strconv.Itoa(s.Articles),
@@ -44,7 +44,7 @@ func printSuppliers(t *cli.Terminal, out api.SuppliersA) {
 	t.PrintTable([]string{"ID", "NAME", "ARTICLES", "OWED"}, rows)
 }
 
-func printCatalogue(t *cli.Terminal, out api.CatalogueA) {
+func printCatalogue(t *cli.Terminal, out api.CatalogueResponse) {
 	var rows [][]string
 	for _, a := range out.Articles {
 		rows = append(rows, []string{cli.Line(a.Code), articleName(a), cli.Line(a.Category),
@@ -56,17 +56,18 @@ func printCatalogue(t *cli.Terminal, out api.CatalogueA) {
 func supplierAddCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "add NAME", Short: "Add a supplier without a catalogue",
-	}, func(w *wish.AddSupplier, in *cli.Inputs) {
-		in.Required(&w.Name)
-		cli.UnitFlag(in.Cmd, &w.Unit)
-	}, func(ctx context.Context, w wish.AddSupplier) error {
+	}, func(cmd *wish.AddSupplier, in *cli.Inputs) {
+		in.Required(&cmd.Name)
+		cli.UnitFlag(in.Cmd, &cmd.Unit)
+	}, func(ctx context.Context, cmd wish.AddSupplier) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-			made, err := c.Do(ctx, w)
+			made, err := c.Do(ctx, cmd)
 			if err != nil {
 				return err
 			}
 			// A supplier's ID is derived from its name. In JSON, id is always the record.
-			if added, err := api.Ask(ctx, c, api.CatalogueR, api.CatalogueQ{Supplier: w.Name}); err == nil && !t.JSON {
+			if added, err := api.Call(ctx, c, api.CatalogueRoute,
+				api.CatalogueRequest{Supplier: cmd.Name}); err == nil && !t.JSON {
 				made.ID = added.Supplier.ID
 			}
 			return t.PrintSigned(made, "supplier added")
@@ -75,7 +76,7 @@ func supplierAddCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func supplierImportCmd(t *cli.Terminal) *cobra.Command {
-	var q api.ImportCatalogueQ
+	var q api.ImportCatalogueRequest
 	var file supplierFileFlags
 	var yes bool
 	c := &cobra.Command{
@@ -109,8 +110,8 @@ If the heading does not say what a price buys or whether it includes tax, Coop a
 
 // askAboutNewNames asks which of the renamed articles are still the same, and returns the preview with those answers.
 func askAboutNewNames(
-	t *cli.Terminal, ctx context.Context, q *api.ImportCatalogueQ, out api.StockedA,
-) (api.StockedA, error) {
+	t *cli.Terminal, ctx context.Context, q *api.ImportCatalogueRequest, out api.StockedResponse,
+) (api.StockedResponse, error) {
 	if len(q.Same) > 0 { // the flags have decided
 		return out, nil
 	}
@@ -127,8 +128,8 @@ func askAboutNewNames(
 	}
 	var err error
 	if len(q.Same) > 0 {
-		out, err = cli.CallRoute(t, ctx, api.ImportCatalogueR,
-			api.ImportCatalogueQ{ImportCatalogue: q.ImportCatalogue, Look: true})
+		out, err = cli.CallRoute(t, ctx, api.ImportCatalogueRoute,
+			api.ImportCatalogueRequest{ImportCatalogue: q.ImportCatalogue, Look: true})
 	}
 	for i := range out.Catalogues {
 		out.Catalogues[i].Renamed = nil
@@ -136,9 +137,9 @@ func askAboutNewNames(
 	return out, err
 }
 
-func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogueQ, yes, fromInput bool) error {
-	out, err := cli.CallRoute(t, ctx, api.ImportCatalogueR,
-		api.ImportCatalogueQ{ImportCatalogue: q.ImportCatalogue, Look: true})
+func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogueRequest, yes, fromInput bool) error {
+	out, err := cli.CallRoute(t, ctx, api.ImportCatalogueRoute,
+		api.ImportCatalogueRequest{ImportCatalogue: q.ImportCatalogue, Look: true})
 	if err != nil {
 		return err
 	}
@@ -161,7 +162,7 @@ func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogue
 			return err
 		}
 	}
-	if out, err = cli.CallRoute(t, ctx, api.ImportCatalogueR, q); err != nil {
+	if out, err = cli.CallRoute(t, ctx, api.ImportCatalogueRoute, q); err != nil {
 		return err
 	}
 	return t.PrintResult(out, func() {

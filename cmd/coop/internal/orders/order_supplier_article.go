@@ -13,24 +13,24 @@ func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add SUPPLIER NAME", Short: "Add an article to a catalogue",
 			Example: "coop supplier article add Mill Oats --price 2.60 --tax 7 --measure '500 g' --case 6",
-		}, func(w *wish.AddCatalogueArticle, in *cli.Inputs) {
-			w.Name = new("")
-			in.Required(&w.Supplier, w.Name)
-			bindCatalogueFields(&w.CatalogueFields, in)
+		}, func(cmd *wish.AddCatalogueArticle, in *cli.Inputs) {
+			cmd.Name = new("")
+			in.Required(&cmd.Supplier, cmd.Name)
+			bindCatalogueFields(&cmd.CatalogueFields, in)
 		}, "article added to the catalogue"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit SUPPLIER ARTICLE", Short: "Change an article of a catalogue",
 			Example: "coop supplier article edit Mill oats --price 2.75",
-		}, func(w *wish.EditCatalogueArticle, in *cli.Inputs) {
-			in.Required(&w.Supplier, &w.Article)
-			cli.FlagOrNil(in, in.String, &w.Name, "name", "new name of the article")
-			bindCatalogueFields(&w.CatalogueFields, in)
+		}, func(cmd *wish.EditCatalogueArticle, in *cli.Inputs) {
+			in.Required(&cmd.Supplier, &cmd.Article)
+			cli.FlagOrNil(in, in.String, &cmd.Name, "name", "new name of the article")
+			bindCatalogueFields(&cmd.CatalogueFields, in)
 		}, "article changed in the catalogue"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "remove SUPPLIER ARTICLE...", Short: "Remove articles from a catalogue",
-		}, func(w *wish.RemoveCatalogueArticles, in *cli.Inputs) {
-			in.Required(&w.Supplier)
-			in.Remaining(&w.Articles, 1)
+		}, func(cmd *wish.RemoveCatalogueArticles, in *cli.Inputs) {
+			in.Required(&cmd.Supplier)
+			in.Remaining(&cmd.Articles, 1)
 		}, "removed from the catalogue"),
 		describeCmd(t, &cobra.Command{
 			Use: "describe SUPPLIER ARTICLE", Short: "Give an article a photo, a description or a limit",

@@ -24,33 +24,34 @@ func orderEditCmd(t *cli.Terminal) *cobra.Command {
 pickup time or the minimum. Members are told of a new closing time or pickup time. If the
 order repeats, later orders follow the new terms, unless you add --only-this.`,
 		Example: `coop order edit k3fabcde --until "2030-05-14 18:00"`,
-	}, func(w *wish.EditOrder, in *cli.Inputs) {
-		in.Required(&w.Order)
-		cli.FlagOrNil(in, in.String, &w.Title, "title", "new title")
-		cli.FlagOrNil(in, in.String, &w.Note, "note", "note for the members, such as when to collect the goods")
-		cli.FlagOrNil(in, in.String, &w.Closes, "until",
+	}, func(cmd *wish.EditOrder, in *cli.Inputs) {
+		in.Required(&cmd.Order)
+		cli.FlagOrNil(in, in.String, &cmd.Title, "title", "new title")
+		cli.FlagOrNil(in, in.String, &cmd.Note, "note", "note for the members, such as when to collect the goods")
+		cli.FlagOrNil(in, in.String, &cmd.Closes, "until",
 			`when the order closes automatically, such as "2030-05-14 18:00"`)
-		cli.FlagOrNil(in, in.String, &w.Pickup, "pickup", `when members collect the goods, such as "2030-05-17 16:00"`)
-		cli.FlagOrNil(in, in.String, &w.Minimum, "minimum",
+		cli.FlagOrNil(in, in.String, &cmd.Pickup, "pickup",
+			`when members collect the goods, such as "2030-05-17 16:00"`)
+		cli.FlagOrNil(in, in.String, &cmd.Minimum, "minimum",
 			"least net value; below it, the closed order waits for a buyer")
-		cli.FlagOrNil(in, in.Bool, &w.Repeat, "repeat", "repeat the order every week (--repeat=false stops that)")
-		cli.FlagOrNil(in, in.String, &w.Every, "every",
+		cli.FlagOrNil(in, in.Bool, &cmd.Repeat, "repeat", "repeat the order every week (--repeat=false stops that)")
+		cli.FlagOrNil(in, in.String, &cmd.Every, "every",
 			"repeat after this number of weeks, or each month or month-end on the same weekday")
-		cli.FlagOrNil(in, in.String, &w.Markup, "markup", "percentage that the co-op adds to the prices")
-		cli.FlagOrNil(in, in.String, &w.Fund, "fund", "fund that the members pay, also in later orders")
-		cli.FlagOrNil(in, in.String, &w.Series, "series", "move it and later orders to the series with this name")
-		cli.FlagOrNil(in, in.StringArray, &w.Categories, "category",
+		cli.FlagOrNil(in, in.String, &cmd.Markup, "markup", "percentage that the co-op adds to the prices")
+		cli.FlagOrNil(in, in.String, &cmd.Fund, "fund", "fund that the members pay, also in later orders")
+		cli.FlagOrNil(in, in.String, &cmd.Series, "series", "move it and later orders to the series with this name")
+		cli.FlagOrNil(in, in.StringArray, &cmd.Categories, "category",
 			"offer only this category, also in later orders (repeatable; empty offers all)")
-		in.BoolVar(&w.Once, "only-this", false, "change only this order, and not the later ones")
-	}, func(ctx context.Context, w wish.EditOrder) error {
-		if w.Series != nil {
+		in.BoolVar(&cmd.Once, "only-this", false, "change only this order, and not the later ones")
+	}, func(ctx context.Context, cmd wish.EditOrder) error {
+		if cmd.Series != nil {
 			t.Note("standing orders stay with their series. With a new name, members must set them up again")
 		}
-		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string { return orderUpdated(t, o) })
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string { return orderUpdated(t, o) })
 	})
 }
 
-func orderUpdated(t *cli.Terminal, o api.OrderA) string {
+func orderUpdated(t *cli.Terminal, o api.OrderResponse) string {
 	if o.Repeat != nil {
 		return t.Tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
 			orderTime(t, o.Repeat.Closes))
@@ -63,12 +64,12 @@ func orderSkipCmd(t *cli.Terminal) *cobra.Command {
 		Use: "skip ID DAY", Short: "Make a repeating order skip holidays",
 		Long:    `No order opens whose pickup, or else whose deadline, is on one of these days.`,
 		Example: "coop order skip k3fabcde 2030-12-24 --until 2031-01-06",
-	}, func(w *wish.SkipOrderDates, in *cli.Inputs) {
-		in.Required(&w.Order, &w.First)
-		in.StringVar(&w.Last, "until", "", "the last day to skip")
-		in.BoolVar(&w.Undo, "undo", false, "remove the break that has this day")
-	}, func(ctx context.Context, w wish.SkipOrderDates) error {
-		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string { return orderUpdated(t, o) })
+	}, func(cmd *wish.SkipOrderDates, in *cli.Inputs) {
+		in.Required(&cmd.Order, &cmd.First)
+		in.StringVar(&cmd.Last, "until", "", "the last day to skip")
+		in.BoolVar(&cmd.Undo, "undo", false, "remove the break that has this day")
+	}, func(ctx context.Context, cmd wish.SkipOrderDates) error {
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string { return orderUpdated(t, o) })
 	})
 }
 
@@ -85,11 +86,11 @@ func orderReopenCmd(t *cli.Terminal) *cobra.Command {
 		Use: "reopen ID", Short: "Let members change their baskets in a closed order again",
 		Long: `Opens a closed order again, with its baskets. If its closing time has passed and you give no
 new one, it stays open until you close it. Later orders of a repeating one keep their times.`,
-	}, func(w *wish.ReopenOrder, in *cli.Inputs) {
-		in.Required(&w.Order)
-		in.StringVar(&w.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
-	}, func(ctx context.Context, w wish.ReopenOrder) error {
-		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
+	}, func(cmd *wish.ReopenOrder, in *cli.Inputs) {
+		in.Required(&cmd.Order)
+		in.StringVar(&cmd.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
+	}, func(ctx context.Context, cmd wish.ReopenOrder) error {
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string {
 			if o.Closes == nil {
 				return t.Tr("order reopened until you close it")
 			}
@@ -100,17 +101,17 @@ new one, it stays open until you close it. Later orders of a repeating one keep 
 
 func orderNextCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{Use: "next ID", Short: "Open the next order of a repeating one now"},
-		func(w *wish.OpenNextOrder, in *cli.Inputs) { in.Required(&w.Order) }, "next order opened",
+		func(cmd *wish.OpenNextOrder, in *cli.Inputs) { in.Required(&cmd.Order) }, "next order opened",
 		"see the articles: coop order show ID")
 }
 
 func orderDatesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.OrderDatesR, printOrderDates, &cobra.Command{
+	return cli.ListCmd(t, api.OrderDatesRoute, printOrderDates, &cobra.Command{
 		Use: "dates", Short: "List the coming deadlines and pickups",
 	}, func(*api.Nothing, *cli.Inputs) {})
 }
 
-func printOrderDates(t *cli.Terminal, out api.OrderDatesA) {
+func printOrderDates(t *cli.Terminal, out api.OrderDatesResponse) {
 	var rows [][]string
 	for _, d := range out.Dates {
 		what := d.What
@@ -123,7 +124,7 @@ func printOrderDates(t *cli.Terminal, out api.OrderDatesA) {
 }
 
 func orderPickupCmd(t *cli.Terminal) *cobra.Command {
-	var q api.PickupFileQ
+	var q api.PickupFileRequest
 	var output string
 	c := &cobra.Command{
 		Use: "pickup [DAY]", Short: "Show or save one packing list for all orders of a pickup day",
@@ -135,7 +136,7 @@ func orderPickupCmd(t *cli.Terminal) *cobra.Command {
 				q.Day = a[0]
 			}
 			if output == "" && q.Format == "" && !q.DecimalComma {
-				return cli.CallAndPrint(t, c.Context(), api.PickupR, q.PickupQ, func(p api.PickupA) {
+				return cli.CallAndPrint(t, c.Context(), api.PickupRoute, q.PickupRequest, func(p api.PickupResponse) {
 					printPickup(t, p)
 				})
 			}
@@ -149,18 +150,18 @@ func orderPickupCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // savePickup writes the packing list to a new file, or to standard output if path is empty.
-func savePickup(t *cli.Terminal, ctx context.Context, q api.PickupFileQ, path string) (err error) {
+func savePickup(t *cli.Terminal, ctx context.Context, q api.PickupFileRequest, path string) (err error) {
 	if q.Format, err = listFormat(t, q.Format, path, "coop order pickup [DAY] --output FILE.xlsx"); err != nil {
 		return err
 	}
-	list, err := cli.CallRoute(t, ctx, api.PickupFileR, q)
+	list, err := cli.CallRoute(t, ctx, api.PickupFileRoute, q)
 	if err != nil {
 		return err
 	}
 	return saveList(t, list, path)
 }
 
-func printPickup(t *cli.Terminal, p api.PickupA) {
+func printPickup(t *cli.Terminal, p api.PickupResponse) {
 	var rows [][]string
 	for _, m := range p.Members {
 		for _, l := range m.Lines {

@@ -22,42 +22,42 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 	c.AddCommand(dayCommands(t)...)
 	c.AddCommand(
 		saleAddCmd(t),
-		cli.ListCmd(t, api.SalesR, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
-			func(q *api.SalesQ, in *cli.Inputs) {
+		cli.ListCmd(t, api.SalesRoute, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
+			func(q *api.SalesRequest, in *cli.Inputs) {
 				in.BoolVar(&q.Unpaid, "unpaid", false, "only those with a payment or a refund due")
 				in.BoolVar(&q.Open, "open", false, "only those that are not handed over yet")
 				in.BoolVar(&q.Mine, "mine", false, "only those that you accepted")
 			}),
-		cli.QueryCmd(t, api.SaleR, printSale,
+		cli.QueryCmd(t, api.SaleRoute, printSale,
 			&cobra.Command{Use: "show ID", Short: "Show a sale, by its ID or reference"}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "complete ID", Short: "Record that the customer has the goods"},
-			func(w *wish.CloseSale, in *cli.Inputs) {
-				in.Required(&w.Sale)
-				in.StringVar(&w.Date, "day", "", "the day of the hand-over")
+			func(cmd *wish.CloseSale, in *cli.Inputs) {
+				in.Required(&cmd.Sale)
+				in.StringVar(&cmd.Date, "day", "", "the day of the hand-over")
 			}, "sale completed"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a sale, and make its goods available again"},
-			func(w *wish.CloseSale, in *cli.Inputs) {
-				w.Cancel = true
-				in.BoolVar(&w.Unordered, "unordered", false, "also take its goods off a closed order's supplier list")
-				in.Required(&w.Sale)
+			func(cmd *wish.CloseSale, in *cli.Inputs) {
+				cmd.Cancel = true
+				in.BoolVar(&cmd.Unordered, "unordered", false, "also take its goods off a closed order's supplier list")
+				in.Required(&cmd.Sale)
 			}, "sale cancelled"),
 		cli.SignCmd(t, &cobra.Command{Use: "reprice ID AMOUNT", Short: "Correct the total of a sale"},
-			func(w *wish.RepriceSale, in *cli.Inputs) {
-				in.Required(&w.Sale, &w.Amount)
-				in.StringVar(&w.For, "for", "", "the article or tax rate that the difference is for")
+			func(cmd *wish.RepriceSale, in *cli.Inputs) {
+				in.Required(&cmd.Sale, &cmd.Amount)
+				in.StringVar(&cmd.For, "for", "", "the article or tax rate that the difference is for")
 			}, "total corrected"),
 		cli.SignCmd(t, &cobra.Command{Use: "pay ID [AMOUNT]", Short: "Record a customer's payment"},
 			bindSalePayment, "entry signed. It is booked once a second person confirms it"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "collect ID...", Short: "Record that customers paid in full and have their goods",
-		}, func(w *wish.PaySales, in *cli.Inputs) {
-			in.Remaining(&w.Sales, 1)
-			in.StringVar(&w.Account, "account", "", "the bank or cash account (default: the cash box)")
+		}, func(cmd *wish.PaySales, in *cli.Inputs) {
+			in.Remaining(&cmd.Sales, 1)
+			in.StringVar(&cmd.Account, "account", "", "the bank or cash account (default: the cash box)")
 		}, "entry signed. It is booked once a second person confirms it"),
 		cli.SignCmd(t, &cobra.Command{Use: "refund ID [AMOUNT]", Short: "Record a refund to a customer"},
-			func(w *wish.PaySale, in *cli.Inputs) {
-				w.Refund = true
-				bindSalePayment(w, in)
+			func(cmd *wish.PaySale, in *cli.Inputs) {
+				cmd.Refund = true
+				bindSalePayment(cmd, in)
 			}, "entry signed. It is booked once a second person confirms it"),
 	)
 	front := &cobra.Command{Use: "storefront", Short: "Manage the public website"}
@@ -67,11 +67,11 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 	cli.MustFind(root, "listing").AddCommand(publishCommands(t)...)
 }
 
-func bindSalePayment(w *wish.PaySale, in *cli.Inputs) {
-	in.Required(&w.Sale)
-	in.Optional(&w.Amount)
-	in.StringVar(&w.Account, "account", "", "the bank or cash account (default: the cash box)")
-	in.StringVar(&w.Date, "day", "", "the day of the payment, as YYYY-MM-DD")
+func bindSalePayment(cmd *wish.PaySale, in *cli.Inputs) {
+	in.Required(&cmd.Sale)
+	in.Optional(&cmd.Amount)
+	in.StringVar(&cmd.Account, "account", "", "the bank or cash account (default: the cash box)")
+	in.StringVar(&cmd.Date, "day", "", "the day of the payment, as YYYY-MM-DD")
 }
 
 func describeSaleLines(t *cli.Terminal, lines ...api.SaleLine) string {
@@ -115,7 +115,7 @@ func printWithGoods(t *cli.Terminal, head []string, rows [][]string) {
 	t.PrintTable(head, rows)
 }
 
-func printSales(t *cli.Terminal, out api.SalesA) {
+func printSales(t *cli.Terminal, out api.SalesResponse) {
 	if len(out.Sales) == 0 {
 		t.Note("No sales found.")
 		return
@@ -134,9 +134,9 @@ func printSales(t *cli.Terminal, out api.SalesA) {
 	printWithGoods(t, []string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "GOODS"}, rows)
 }
 
-func printSale(t *cli.Terminal, x api.SaleA) {
+func printSale(t *cli.Terminal, x api.SaleResponse) {
 	fmt.Fprintln(t.Out, describeGoods(t, x.Lines))
-	t.PrintFields(t.Tr("reference"), x.Reference, t.Tr("status"), t.WithPending(t.Cell(x.Status), x.Minuted),
+	t.PrintFields(t.Tr("reference"), x.Reference, t.Tr("status"), t.WithPending(t.Cell(x.Status), x.Committed),
 		t.Tr("date"), t.When(x.Time), t.Tr("seller"), x.By.Name, t.Tr("total"), t.Sum(x.Amount, x.Unit),
 		t.Tr("paid"), t.Sum(x.Paid, x.Unit))
 	for _, a := range x.Adjustments {

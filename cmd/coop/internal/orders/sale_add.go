@@ -53,7 +53,8 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 	}
 	for _, id := range made.IDs {
 		if named && err == nil {
-			_, err = cli.CallRoute(t, ctx, api.SetCustomerR, api.SetCustomerQ{Sale: id.String(), Customer: s.customer})
+			_, err = cli.CallRoute(t, ctx, api.SetCustomerRoute,
+				api.SetCustomerRequest{Sale: id.String(), Customer: s.customer})
 		}
 	}
 	return cmp.Or(t.PrintSigned(made, "sale recorded"), err)
@@ -61,7 +62,7 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 
 // items finds each of the goods by its code or title.
 func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.SaleItem, err error) {
-	all, err := cli.CallAllPages(t, ctx, api.ProductsR, api.ProductsQ{Late: true})
+	all, err := cli.CallAllPages(t, ctx, api.ProductsRoute, api.ProductsRequest{Late: true})
 	if err != nil {
 		return nil, err
 	}

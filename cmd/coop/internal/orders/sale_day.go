@@ -15,20 +15,20 @@ import (
 // dayCommands returns the commands for a pickup day of the co-op's own goods.
 func dayCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.QueryCmd(t, api.SaleDayR, printSaleDay,
+		cli.QueryCmd(t, api.SaleDayRoute, printSaleDay,
 			&cobra.Command{Use: "day [ORDER]", Short: "Show what to make and hand over, and the takings"},
-			func(q *api.SaleDayQ, in *cli.Inputs) { in.Optional(&q.ID) }),
+			func(q *api.SaleDayRequest, in *cli.Inputs) { in.Optional(&q.ID) }),
 		saleMadeCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "hand-over ID...", Short: "Record that several customers have their goods"},
-			func(w *wish.HandOver, in *cli.Inputs) {
-				in.Remaining(&w.Sales, 1)
-				in.BoolVar(&w.Cash, "cash", false, "they paid what was still due in cash")
-				in.StringVar(&w.Coin, "coin", "", "the smallest coin, to which cash is rounded")
+			func(cmd *wish.HandOver, in *cli.Inputs) {
+				in.Remaining(&cmd.Sales, 1)
+				in.BoolVar(&cmd.Cash, "cash", false, "they paid what was still due in cash")
+				in.StringVar(&cmd.Coin, "coin", "", "the smallest coin, to which cash is rounded")
 			}, "sale completed"),
 		cli.SignCmd(t, &cobra.Command{Use: "reopen ID", Short: "Take back that a customer has their goods"},
-			func(w *wish.ReopenSale, in *cli.Inputs) { in.Required(&w.Sale) }, "sale reopened"),
+			func(cmd *wish.ReopenSale, in *cli.Inputs) { in.Required(&cmd.Sale) }, "sale reopened"),
 		cli.SignCmd(t, &cobra.Command{Use: "finish ORDER", Short: "Finish a pickup day, and charge its members"},
-			func(w *wish.SettleOrder, in *cli.Inputs) { in.Required(&w.Order) }, "day finished"),
+			func(cmd *wish.SettleOrder, in *cli.Inputs) { in.Required(&cmd.Order) }, "day finished"),
 	}
 }
 
@@ -36,20 +36,20 @@ func saleMadeCmd(t *cli.Terminal) *cobra.Command {
 	var made []string
 	return cli.Declare(t, &cobra.Command{
 		Use: "made ORDER [CODE=QUANTITY]...", Short: "Mark a day's goods as ready, with any quantities that differ",
-	}, func(w *wish.DeliverOrder, in *cli.Inputs) {
-		w.Add = true
-		in.Required(&w.Order)
+	}, func(cmd *wish.DeliverOrder, in *cli.Inputs) {
+		cmd.Add = true
+		in.Required(&cmd.Order)
 		in.Remaining(&made, 0)
-	}, func(ctx context.Context, w wish.DeliverOrder) error {
+	}, func(ctx context.Context, cmd wish.DeliverOrder) error {
 		for _, typed := range made {
 			code, quantity, _ := cli.CutLastEquals(typed)
-			w.Arrivals = append(w.Arrivals, wish.ArticleArrival{Code: code, Quantity: cmp.Or(quantity, typed)})
+			cmd.Arrivals = append(cmd.Arrivals, wish.ArticleArrival{Code: code, Quantity: cmp.Or(quantity, typed)})
 		}
-		return t.Sign(ctx, w, "goods marked as ready")
+		return t.Sign(ctx, cmd, "goods marked as ready")
 	})
 }
 
-func printSaleDay(t *cli.Terminal, d api.SaleDayA) {
+func printSaleDay(t *cli.Terminal, d api.SaleDayResponse) {
 	o := d.Order
 	t.PrintFields(t.Tr("order"), o.Title+" ("+o.ID.Short()+")")
 	if o.Pickup != nil {

@@ -27,41 +27,41 @@ var SaleTasks = shared.TaskFormats{
 func customerCommands(t *cli.Terminal) []*cobra.Command {
 	var everywhere bool
 	return []*cobra.Command{
-		cli.ListCmd(t, api.RequestsR, printCustomerRequests,
+		cli.ListCmd(t, api.RequestsRoute, printCustomerRequests,
 			&cobra.Command{Use: "requests", Short: "List the customers' requests that wait for you"}, nil),
-		cli.QueryCmd(t, api.AcceptRequestR, printCustomerRequest,
+		cli.QueryCmd(t, api.AcceptRequestRoute, printCustomerRequest,
 			&cobra.Command{Use: "accept ID", Short: "Accept a customer's request, and record the sale"},
-			func(q *api.AcceptRequestQ, in *cli.Inputs) {
+			func(q *api.AcceptRequestRequest, in *cli.Inputs) {
 				in.Required(&q.ID)
 				in.StringVar(&q.Amount, "total", "", "the total, if not at the listed prices")
 			}),
-		cli.QueryCmd(t, api.AcceptRequestsR, printAcceptedRequests, &cobra.Command{
+		cli.QueryCmd(t, api.AcceptRequestsRoute, printAcceptedRequests, &cobra.Command{
 			Use: "accept-all [ID]...", Short: "Accept several requests, oldest first",
 			Long: `Accepts the requests that you name, or else all that have a total and no warning.`,
-		}, func(q *api.AcceptRequestsQ, in *cli.Inputs) { in.Remaining(&q.IDs, 0) }),
-		cli.QueryCmd(t, api.DeclineRequestR, printCustomerRequest,
+		}, func(q *api.AcceptRequestsRequest, in *cli.Inputs) { in.Remaining(&q.IDs, 0) }),
+		cli.QueryCmd(t, api.DeclineRequestRoute, printCustomerRequest,
 			&cobra.Command{Use: "decline ID", Short: "Decline a customer's request"}, cli.BindID),
 		cli.Declare(t, &cobra.Command{Use: "customer ID", Short: "Show the customer of a request or a sale"},
 			cli.BindID,
-			func(ctx context.Context, q api.IDQ) error {
-				return cli.CallAndPrint(t, ctx, api.RequestR, requestOf(t, ctx, q),
+			func(ctx context.Context, q api.IDRequest) error {
+				return cli.CallAndPrint(t, ctx, api.RequestRoute, requestOf(t, ctx, q),
 					func(r api.CustomerRequest) { printCustomerRequest(t, r) })
 			}),
-		cli.QueryCmd(t, api.SetCustomerR, printCustomerRequest,
+		cli.QueryCmd(t, api.SetCustomerRoute, printCustomerRequest,
 			&cobra.Command{Use: "set-customer ID", Short: "Replace the details of a sale's customer"},
-			func(q *api.SetCustomerQ, in *cli.Inputs) {
+			func(q *api.SetCustomerRequest, in *cli.Inputs) {
 				in.Required(&q.Sale)
 				bindCustomer(&q.Customer, in)
 			}),
 		cli.Declare(t, &cobra.Command{Use: "forget ID", Short: "Delete a customer's details from this device"},
-			func(q *api.IDQ, in *cli.Inputs) {
+			func(q *api.IDRequest, in *cli.Inputs) {
 				in.Required(&q.ID)
 				in.BoolVar(&everywhere, "everywhere", false, "also from the other sellers' devices")
 			},
-			func(ctx context.Context, q api.IDQ) error {
-				route := api.ForgetCustomerR
+			func(ctx context.Context, q api.IDRequest) error {
+				route := api.ForgetCustomerRoute
 				if everywhere {
-					route = api.PurgeCustomerR
+					route = api.PurgeCustomerRoute
 				}
 				return cli.CallAndPrint(t, ctx, route, requestOf(t, ctx, q),
 					func(api.Nothing) { t.Note("✓ customer's details deleted") })
@@ -76,14 +76,14 @@ func bindCustomer(c *api.Customer, in *cli.Inputs) {
 }
 
 // requestOf returns the ID of a sale's request, or q if that names no sale.
-func requestOf(t *cli.Terminal, ctx context.Context, q api.IDQ) api.IDQ {
-	if x, err := cli.CallRoute(t, ctx, api.SaleR, q); err == nil {
+func requestOf(t *cli.Terminal, ctx context.Context, q api.IDRequest) api.IDRequest {
+	if x, err := cli.CallRoute(t, ctx, api.SaleRoute, q); err == nil {
 		q.ID = x.Source.String()
 	}
 	return q
 }
 
-func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
+func printCustomerRequests(t *cli.Terminal, out api.RequestsResponse) {
 	t.Warn(out.Unreadable)
 	if len(out.Requests) == 0 {
 		if out.Unreadable == nil {
@@ -109,7 +109,7 @@ func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
 	}
 }
 
-func printAcceptedRequests(t *cli.Terminal, out api.RequestsA) {
+func printAcceptedRequests(t *cli.Terminal, out api.RequestsResponse) {
 	var rows [][]string
 	for _, r := range out.Requests {
 		rows = append(rows, []string{t.ID(r.ID.String()), cli.Line(r.Customer.Name), t.Cell(r.Status)})

@@ -15,11 +15,11 @@ import (
 func publishCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
 		cli.SignCmd(t, &cobra.Command{Use: "publish ID...", Short: "Show your offers in the public storefront"},
-			func(w *wish.PublishListings, in *cli.Inputs) { in.Remaining(&w.Listings, 1) }, "storefront updated"),
+			func(cmd *wish.PublishListings, in *cli.Inputs) { in.Remaining(&cmd.Listings, 1) }, "storefront updated"),
 		cli.SignCmd(t, &cobra.Command{Use: "unpublish ID...", Short: "Remove your offers from the public storefront"},
-			func(w *wish.PublishListings, in *cli.Inputs) {
-				w.Private = true
-				in.Remaining(&w.Listings, 1)
+			func(cmd *wish.PublishListings, in *cli.Inputs) {
+				cmd.Private = true
+				in.Remaining(&cmd.Listings, 1)
 			}, "storefront updated"),
 	}
 }
@@ -27,40 +27,40 @@ func publishCommands(t *cli.Terminal) []*cobra.Command {
 // storefrontSettingCommands returns the commands that show and correct the storefront.
 func storefrontSettingCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.QueryCmd(t, api.StorefrontR, printStorefront,
+		cli.QueryCmd(t, api.StorefrontRoute, printStorefront,
 			&cobra.Command{Use: "show", Short: "Show the storefront's settings"}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "edit", Short: "Change the storefront's texts and logo, without a vote"},
 			bindStorefrontDetails, "storefront updated"),
-		cli.ListCmd(t, api.ProductsR, printProducts,
+		cli.ListCmd(t, api.ProductsRoute, printProducts,
 			&cobra.Command{Use: "products [WORDS...]", Short: "List what the storefront offers"},
-			func(q *api.ProductsQ, in *cli.Inputs) { in.Words(&q.Search, 0) }),
+			func(q *api.ProductsRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 	}
 }
 
-func bindStorefrontDetails(w *wish.EditStorefront, in *cli.Inputs) {
+func bindStorefrontDetails(cmd *wish.EditStorefront, in *cli.Inputs) {
 	text := func(field **string, flag, help string) { in.OrStdin(cli.FlagOrNil(in, in.String, field, flag, help)) }
-	text(&w.Name, "name", cli.Msg("the name that customers see"))
-	text(&w.Tagline, "tagline", cli.Msg("one line below the name"))
-	text(&w.Colour, "colour", cli.Msg("a colour, such as #2f6b3c"))
-	text(&w.Language, "site-language", cli.Msg("the site's language: en, de or es"))
-	text(&w.Contact, "contact", cli.Msg("how customers reach the co-op"))
-	text(&w.Pickup, "pickup", cli.Msg("where and when customers collect their goods"))
-	text(&w.Legal, "legal", cli.Msg("the legal notice, or - for standard input"))
-	text(&w.Privacy, "privacy", cli.Msg("the privacy notice, or - for standard input"))
-	cli.FlagOrNil(in, in.Bool, &w.Prepay, "prepay", cli.Msg("ask customers to pay fixed prices in advance"))
+	text(&cmd.Name, "name", cli.Msg("the name that customers see"))
+	text(&cmd.Tagline, "tagline", cli.Msg("one line below the name"))
+	text(&cmd.Colour, "colour", cli.Msg("a colour, such as #2f6b3c"))
+	text(&cmd.Language, "site-language", cli.Msg("the site's language: en, de or es"))
+	text(&cmd.Contact, "contact", cli.Msg("how customers reach the co-op"))
+	text(&cmd.Pickup, "pickup", cli.Msg("where and when customers collect their goods"))
+	text(&cmd.Legal, "legal", cli.Msg("the legal notice, or - for standard input"))
+	text(&cmd.Privacy, "privacy", cli.Msg("the privacy notice, or - for standard input"))
+	cli.FlagOrNil(in, in.Bool, &cmd.Prepay, "prepay", cli.Msg("ask customers to pay fixed prices in advance"))
 	logo := in.String("logo", "", "a picture file, or an empty value to remove the logo")
 	in.Checks = append(in.Checks, func(t *cli.Terminal) (err error) {
 		if in.Changed("logo") {
-			w.Logo = &[]byte{}
+			cmd.Logo = &[]byte{}
 		}
 		if *logo != "" {
-			*w.Logo, err = t.ReadInputWith(*logo, node.ReadPicture)
+			*cmd.Logo, err = t.ReadInputWith(*logo, node.ReadPicture)
 		}
 		return err
 	})
 }
 
-func printStorefront(t *cli.Terminal, f api.StorefrontA) {
+func printStorefront(t *cli.Terminal, f api.StorefrontResponse) {
 	if !f.Open {
 		t.Note("There is no storefront. To propose one: coop proposal open --title Storefront --effect storefront")
 		return
@@ -81,7 +81,7 @@ func printStorefront(t *cli.Terminal, f api.StorefrontA) {
 	}
 }
 
-func printProducts(t *cli.Terminal, out api.ProductsA) {
+func printProducts(t *cli.Terminal, out api.ProductsResponse) {
 	var rows [][]string
 	for _, p := range out.Products {
 		stock, pickup := "", ""

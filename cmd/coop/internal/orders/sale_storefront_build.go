@@ -32,12 +32,12 @@ func storefrontBuildCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func buildStorefront(t *cli.Terminal, ctx context.Context, client *api.Client, dir string) error {
-	content, err := api.Ask(ctx, client, api.PublicSiteR, api.Nothing{})
+	content, err := api.Call(ctx, client, api.PublicSiteRoute, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	site := storefront.New(content, func(id record.ID) ([]byte, error) {
-		photo, err := api.Ask(ctx, client, api.PhotoR, api.IDQ{ID: id.String()})
+		photo, err := api.Call(ctx, client, api.PhotoRoute, api.IDRequest{ID: id.String()})
 		return photo.JPEG, err
 	})
 	out := builtSite{Folder: dir, Products: len(content.Products)}

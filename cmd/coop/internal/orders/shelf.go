@@ -20,34 +20,35 @@ func addShelfCommands(t *cli.Terminal, root *cobra.Command) {
 		Use:        "shelf", Short: "Buy from the co-op's stock, and manage it",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.ShelfR, printShelf, &cobra.Command{
+		cli.ListCmd(t, api.ShelfRoute, printShelf, &cobra.Command{
 			Use: "list", Short: "List the items on the shelf",
 		}, nil),
 		shelfTakeCmd(t), shelfStockCmd(t), shelfEditCmd(t),
 		describeCmd(t, &cobra.Command{
 			Use: "describe CODE", Short: "Give an item a photo, a description or a limit (buyers only)",
 		}, true),
-		cli.ListCmd(t, api.BookingsR, printBookings, &cobra.Command{
+		cli.ListCmd(t, api.BookingsRoute, printBookings, &cobra.Command{
 			Use: "purchases", Short: "List the latest purchases from the shelf",
-		}, func(q *api.BookingsQ, in *cli.Inputs) {
+		}, func(q *api.BookingsRequest, in *cli.Inputs) {
 			in.BoolVar(&q.All, "everyone", false, "list everyone's purchases")
 		}),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "surplus ORDER", Short: "Put what is left from an order on the shelf (buyers only)",
-		}, func(w *wish.ShelveSurplus, in *cli.Inputs) { in.Required(&w.Order) }, "stock updated"),
+		}, func(cmd *wish.ShelveSurplus, in *cli.Inputs) { in.Required(&cmd.Order) }, "stock updated"),
 		cli.SignCmd(t, &cobra.Command{Use: "pay ID", Short: "Pay an unpaid purchase"},
-			func(w *wish.PayBooking, in *cli.Inputs) { in.Required(&w.Booking) }, "purchase paid"),
+			func(cmd *wish.PayBooking, in *cli.Inputs) { in.Required(&cmd.Booking) }, "purchase paid"),
 		cli.Declare(t, &cobra.Command{Use: "refund ID", Short: "Reverse someone else's purchase (buyers only)"},
-			func(w *wish.RefundBooking, in *cli.Inputs) { in.Required(&w.Booking) },
-			func(ctx context.Context, w wish.RefundBooking) error {
-				return signRefund(t, ctx, w, t.Tr("purchase reversed"), api.BookingR, api.IDQ{ID: w.Booking},
-					func(b api.ShelfBooking) *api.Said { return b.Held })
+			func(cmd *wish.RefundBooking, in *cli.Inputs) { in.Required(&cmd.Booking) },
+			func(ctx context.Context, cmd wish.RefundBooking) error {
+				return signRefund(t, ctx, cmd, t.Tr("purchase reversed"), api.BookingRoute,
+					api.IDRequest{ID: cmd.Booking},
+					func(b api.ShelfBooking) *api.Localized { return b.Held })
 			}),
 	)
 	root.AddCommand(c, paymentCodeCmd(t))
 }
 
-func printShelf(t *cli.Terminal, out api.ShelfA) {
+func printShelf(t *cli.Terminal, out api.ShelfResponse) {
 	var rows [][]string
 	for _, i := range out.Items {
 		rows = append(rows, []string{
@@ -63,19 +64,19 @@ func shelfTakeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "take ITEM[=QUANTITY]...", Short: "Buy items from the shelf", Args: cli.Args(cobra.MinimumNArgs(1)),
 		Example: "coop shelf take oil rice=750g",
 		RunE: func(c *cobra.Command, a []string) error {
-			var w wish.TakeFromShelf
+			var cmd wish.TakeFromShelf
 			for _, typed := range a {
 				code, quantity, ok := cli.CutLastEquals(typed)
 				if !ok {
 					quantity = "1"
 				}
-				w.Items = append(w.Items, wish.TakenItem{Code: code, Quantity: quantity})
+				cmd.Items = append(cmd.Items, wish.TakenItem{Code: code, Quantity: quantity})
 			}
-			made, err := t.Do(c.Context(), w)
+			made, err := t.Do(c.Context(), cmd)
 			if err != nil {
 				return err
 			}
-			b, err := cli.CallRoute(t, c.Context(), api.BookingR, api.IDQ{ID: made.ID.String()})
+			b, err := cli.CallRoute(t, c.Context(), api.BookingRoute, api.IDRequest{ID: made.ID.String()})
 			if err != nil {
 				return err
 			}
@@ -89,9 +90,9 @@ func shelfStockCmd(t *cli.Terminal) *cobra.Command {
 		Use: "stock CODE", Short: "Add, change, count or remove an item (buyers only)",
 		Example: `coop shelf stock rice --name "Basmati rice" --weighed --price 3.20 --add 25kg
 coop shelf stock rice --counted 18.5kg`,
-	}, func(w *wish.StockShelf, in *cli.Inputs) {
-		w.Items = make([]wish.ShelfItem, 1)
-		item := &w.Items[0]
+	}, func(cmd *wish.StockShelf, in *cli.Inputs) {
+		cmd.Items = make([]wish.ShelfItem, 1)
+		item := &cmd.Items[0]
 		in.Required(&item.Code)
 		in.StringVar(&item.Name, "name", "", "name of the item; a new one needs it")
 		in.StringVar(&item.Price, "price", "", "price per piece or kilogram")
@@ -99,8 +100,8 @@ coop shelf stock rice --counted 18.5kg`,
 		in.StringVar(&item.Add, "add", "", "quantity to add")
 		in.StringVar(&item.Counted, "counted", "", "quantity found in a stocktake, which replaces the stock")
 		in.BoolVar(&item.Remove, "remove", false, "remove the item from the shelf")
-		in.StringVar(&w.Unit, "unit", "", "currency of the price")
-		in.StringVar(&w.Fund, "fund", "", "fund that is paid for the item (default: the treasury)")
+		in.StringVar(&cmd.Unit, "unit", "", "currency of the price")
+		in.StringVar(&cmd.Fund, "fund", "", "fund that is paid for the item (default: the treasury)")
 	}, "stock updated")
 }
 
@@ -109,21 +110,21 @@ func shelfEditCmd(t *cli.Terminal) *cobra.Command {
 		Use: "edit CODE", Short: "Change an item's name, price or measure (buyers only)",
 		Example: `coop shelf edit rice --name "Brown rice" --price 3.40
 coop shelf edit rice --per piece --price 1.70 --counted 12`,
-	}, func(w *wish.StockShelf, in *cli.Inputs) {
-		w.Items = make([]wish.ShelfItem, 1)
-		item := &w.Items[0]
+	}, func(cmd *wish.StockShelf, in *cli.Inputs) {
+		cmd.Items = make([]wish.ShelfItem, 1)
+		item := &cmd.Items[0]
 		in.Required(&item.Code)
 		in.StringVar(&item.Name, "name", "", "new name of the item")
 		in.StringVar(&item.Price, "price", "", "price per piece or kilogram")
 		in.StringVar(&item.Per, "per", "", "what the price is for: piece or kg")
 		in.StringVar(&item.Counted, "counted", "", "quantity found in a stocktake, which replaces the stock")
 		in.StringVar(&item.Unit, "unit", "", "currency of the price")
-		in.StringVar(&w.Fund, "fund", "", "fund that is paid for the item")
+		in.StringVar(&cmd.Fund, "fund", "", "fund that is paid for the item")
 		item.Existing = true
 	}, "item saved")
 }
 
-func printBookings(t *cli.Terminal, out api.BookingsA) {
+func printBookings(t *cli.Terminal, out api.BookingsResponse) {
 	var rows [][]string
 	for _, b := range out.Bookings {
 		var goods []string
@@ -139,11 +140,11 @@ func printBookings(t *cli.Terminal, out api.BookingsA) {
 }
 
 func paymentCodeCmd(t *cli.Terminal) *cobra.Command {
-	create := cli.QueryCmd(t, api.MakeCodeR, func(t *cli.Terminal, c api.Code) {
+	create := cli.QueryCmd(t, api.MakeCodeRoute, func(t *cli.Terminal, c api.Code) {
 		fmt.Fprintln(t.Out, c.Text)
 	}, &cobra.Command{
 		Use: "create [AMOUNT]", Short: "Print the text of a QR code that prepares a payment to you",
-	}, func(q *api.MakeCodeQ, in *cli.Inputs) {
+	}, func(q *api.MakeCodeRequest, in *cli.Inputs) {
 		in.Optional(&q.Amount)
 		in.StringVar(&q.Unit, "unit", "", "currency of the payment")
 		in.StringVar(&q.For, "for", "", "ID of the listing or payment request that it is for")
@@ -151,9 +152,9 @@ func paymentCodeCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "code", Short: "Create and read payment codes"}
 	c.AddCommand(
 		create,
-		cli.QueryCmd(t, api.ReadCodeR, printPaymentCode, &cobra.Command{
+		cli.QueryCmd(t, api.ReadCodeRoute, printPaymentCode, &cobra.Command{
 			Use: "read TEXT", Short: "Show what a scanned payment code or shelf label prepares",
-		}, func(q *api.ReadCodeQ, in *cli.Inputs) { in.Required(&q.Text) }),
+		}, func(q *api.ReadCodeRequest, in *cli.Inputs) { in.Required(&q.Text) }),
 	)
 	return c
 }

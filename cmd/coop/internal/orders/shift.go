@@ -18,18 +18,19 @@ func addShiftCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "shift", Short: "Plan work shifts, sign up and count participation"}
 	c.AddCommand(
 		shiftOpenCmd(t), shiftEditCmd(t),
-		cli.ListCmd(t, api.ShiftsR, printShifts, &cobra.Command{
+		cli.ListCmd(t, api.ShiftsRoute, printShifts, &cobra.Command{
 			Use: "list", Short: "List the upcoming shifts",
 		}, nil),
-		cli.ListCmd(t, api.ShiftR, printShift, &cobra.Command{
+		cli.ListCmd(t, api.ShiftRoute, printShift, &cobra.Command{
 			Use: "show ID", Short: "List all dates of a shift",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "join ID", Short: "Sign up for a shift, or join its waiting list"},
-			func(w *wish.JoinShift, in *cli.Inputs) { bindShiftDate(in, &w.Shift, &w.Date) }, "sign-up saved"),
+			func(cmd *wish.JoinShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) }, "sign-up saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "leave ID", Short: "Withdraw from a shift"},
-			func(w *wish.LeaveShift, in *cli.Inputs) { bindShiftDate(in, &w.Shift, &w.Date) }, "sign-up withdrawn"),
+			func(cmd *wish.LeaveShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) },
+			"sign-up withdrawn"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a date of a shift that you organize"},
-			func(w *wish.CancelShift, in *cli.Inputs) { bindShiftDate(in, &w.Shift, &w.Date) }, "date cancelled"),
+			func(cmd *wish.CancelShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) }, "date cancelled"),
 		shiftConfirmCmd(t), shiftPointsCmd(t),
 	)
 	root.AddCommand(c)
@@ -39,15 +40,15 @@ func shiftOpenCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "open", Short: "Plan a shift",
 		Example: `coop shift open --title "Unload van" --from "2027-01-05 16:00" --until 18:00 --places 2 --dates 4`,
-	}, func(w *wish.OpenShift, in *cli.Inputs) {
-		in.StringVar(&w.Title, "title", "", "what needs to be done")
-		in.StringVar(&w.Note, "note", "", "a note, such as where to meet")
-		in.StringVar(&w.Start, "from", "", "first date and start time")
-		in.StringVar(&w.End, "until", "", "end time")
-		in.Uint32Var(&w.Places, "places", 1, "people needed")
-		in.Uint32Var(&w.Points, "points", 1, "points for attending")
-		in.Uint32Var(&w.Dates, "dates", 1, "number of dates")
-		in.Uint32Var(&w.Every, "every", 7, "days between dates")
+	}, func(cmd *wish.OpenShift, in *cli.Inputs) {
+		in.StringVar(&cmd.Title, "title", "", "what needs to be done")
+		in.StringVar(&cmd.Note, "note", "", "a note, such as where to meet")
+		in.StringVar(&cmd.Start, "from", "", "first date and start time")
+		in.StringVar(&cmd.End, "until", "", "end time")
+		in.Uint32Var(&cmd.Places, "places", 1, "people needed")
+		in.Uint32Var(&cmd.Points, "points", 1, "points for attending")
+		in.Uint32Var(&cmd.Dates, "dates", 1, "number of dates")
+		in.Uint32Var(&cmd.Every, "every", 7, "days between dates")
 	}, "shift published")
 }
 
@@ -57,17 +58,17 @@ func shiftEditCmd(t *cli.Terminal) *cobra.Command {
 		Long: "Everyone who signed up is notified. Dates that are confirmed or cancelled do not change.",
 		Example: `coop shift edit ID --places 3 --note "At the back door"
 coop shift edit ID --number 2 --from "2027-01-13 17:00" --until 19:00 --later`,
-	}, func(w *wish.EditShift, in *cli.Inputs) {
-		bindShiftDate(in, &w.Shift, &w.Date)
-		cli.FlagOrNil(in, in.String, &w.Title, "title", "what needs to be done")
-		cli.FlagOrNil(in, in.String, &w.Note, "note", "a note, such as where to meet")
-		cli.FlagOrNil(in, in.Uint32, &w.Places, "places", "people needed")
-		cli.FlagOrNil(in, in.Uint32, &w.Points, "points", "points for attending")
-		in.StringVar(&w.Start, "from", "", "new start time, with or without a date")
-		in.StringVar(&w.End, "until", "", "end time")
-		in.BoolVar(&w.Later, "later", false, "change the later dates in the same way")
-		in.Uint32Var(&w.Add, "add", 0, "number of dates to add")
-		in.Uint32Var(&w.Every, "every", 7, "days between dates")
+	}, func(cmd *wish.EditShift, in *cli.Inputs) {
+		bindShiftDate(in, &cmd.Shift, &cmd.Date)
+		cli.FlagOrNil(in, in.String, &cmd.Title, "title", "what needs to be done")
+		cli.FlagOrNil(in, in.String, &cmd.Note, "note", "a note, such as where to meet")
+		cli.FlagOrNil(in, in.Uint32, &cmd.Places, "places", "people needed")
+		cli.FlagOrNil(in, in.Uint32, &cmd.Points, "points", "points for attending")
+		in.StringVar(&cmd.Start, "from", "", "new start time, with or without a date")
+		in.StringVar(&cmd.End, "until", "", "end time")
+		in.BoolVar(&cmd.Later, "later", false, "change the later dates in the same way")
+		in.Uint32Var(&cmd.Add, "add", 0, "number of dates to add")
+		in.Uint32Var(&cmd.Every, "every", 7, "days between dates")
 	}, "shift saved")
 }
 
@@ -80,21 +81,21 @@ func shiftConfirmCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "confirm ID [NAME...]", Short: "Confirm who attended a shift",
 		Long: "The organizer confirms everyone else, and one of them then confirms the organizer.",
-	}, func(w *wish.ConfirmShift, in *cli.Inputs) {
-		bindShiftDate(in, &w.Shift, &w.Date)
-		in.Remaining(&w.Attended, 0)
+	}, func(cmd *wish.ConfirmShift, in *cli.Inputs) {
+		bindShiftDate(in, &cmd.Shift, &cmd.Date)
+		in.Remaining(&cmd.Attended, 0)
 	}, "attendance confirmed")
 }
 
 // printShift prints the dates of one shift, and its note.
-func printShift(t *cli.Terminal, out api.ShiftsA) {
+func printShift(t *cli.Terminal, out api.ShiftsResponse) {
 	printShifts(t, out)
 	if note := out.Dates[0].Note; note != "" {
 		t.Note("note: %s", cli.Line(note))
 	}
 }
 
-func printShifts(t *cli.Terminal, out api.ShiftsA) {
+func printShifts(t *cli.Terminal, out api.ShiftsResponse) {
 	var rows [][]string
 	for _, d := range out.Dates {
 		when, people := d.From.Format(time.RFC3339), d.SignedUp
@@ -117,14 +118,14 @@ func printShifts(t *cli.Terminal, out api.ShiftsA) {
 }
 
 func shiftPointsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ParticipationR, printParticipation, &cobra.Command{
+	return cli.ListCmd(t, api.ParticipationRoute, printParticipation, &cobra.Command{
 		Use: "points", Short: "Show everyone's participation in a period",
-	}, func(q *api.ParticipationQ, in *cli.Inputs) {
+	}, func(q *api.ParticipationRequest, in *cli.Inputs) {
 		in.StringVar(&q.Day, "day", "", "any day in the period (default: today)")
 	})
 }
 
-func printParticipation(t *cli.Terminal, out api.ParticipationA) {
+func printParticipation(t *cli.Terminal, out api.ParticipationResponse) {
 	var rows [][]string
 	for _, p := range out.People {
 		rows = append(rows, []string{

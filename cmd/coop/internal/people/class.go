@@ -19,11 +19,11 @@ coop proposal open --title Workers --effect class-move:Workers,Bo`,
 	}
 	c.AddCommand(
 		probationCmd(t),
-		cli.ListCmd(t, api.ClassesR, printClasses, &cobra.Command{
+		cli.ListCmd(t, api.ClassesRoute, printClasses, &cobra.Command{
 			Use: "list", Short: "List the classes with their terms and members",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "consent CLASS", Short: "Agree to be moved to a class that has no vote"},
-			func(w *wish.ConsentToClass, in *cli.Inputs) { in.Words(&w.Class, 1) },
+			func(cmd *wish.ConsentToClass, in *cli.Inputs) { in.Words(&cmd.Class, 1) },
 			"consent recorded; you keep your vote until the members move you"),
 		cli.SignCmd[wish.WithdrawClassConsent](t, &cobra.Command{
 			Use: "withdraw", Short: "Withdraw that consent before you are moved",
@@ -32,7 +32,7 @@ coop proposal open --title Workers --effect class-move:Workers,Bo`,
 	root.AddCommand(c)
 }
 
-func printClasses(t *cli.Terminal, out api.ClassesA) {
+func printClasses(t *cli.Terminal, out api.ClassesResponse) {
 	var rows [][]string
 	for _, c := range out.Classes {
 		vote := "no"

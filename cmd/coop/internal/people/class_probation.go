@@ -15,16 +15,16 @@ func probationCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "probation NAME", Short: "Propose a guest as a member without a vote",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
-	}, func(w *wish.ProposeProbation, in *cli.Inputs) {
-		in.Required(&w.Who)
-		in.StringVar(&w.Class, "class", "", "the class, if several have no vote")
-		in.BoolVar(&w.End, "passed", false, "propose that they get a vote")
-	}, func(ctx context.Context, w wish.ProposeProbation) error {
-		w.Title = fmt.Sprintf(t.Tr("Probation for %s"), w.Who)
-		if w.End {
-			w.Title = fmt.Sprintf(t.Tr("Full membership for %s"), w.Who)
+	}, func(cmd *wish.ProposeProbation, in *cli.Inputs) {
+		in.Required(&cmd.Who)
+		in.StringVar(&cmd.Class, "class", "", "the class, if several have no vote")
+		in.BoolVar(&cmd.End, "passed", false, "propose that they get a vote")
+	}, func(ctx context.Context, cmd wish.ProposeProbation) error {
+		cmd.Title = fmt.Sprintf(t.Tr("Probation for %s"), cmd.Who)
+		if cmd.End {
+			cmd.Title = fmt.Sprintf(t.Tr("Full membership for %s"), cmd.Who)
 		}
-		m, err := t.Do(ctx, w)
+		m, err := t.Do(ctx, cmd)
 		if err != nil {
 			return err
 		}

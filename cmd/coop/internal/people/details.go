@@ -14,15 +14,15 @@ func detailsCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "details", Short: "Give private details to the membership admins"}
 	c.AddCommand(
 		detailsEditCmd(t),
-		cli.QueryCmd(t, api.PrivateDetailsR, printPrivateDetails, &cobra.Command{
+		cli.QueryCmd(t, api.PrivateDetailsRoute, printPrivateDetails, &cobra.Command{
 			Use: "show [PERSON]", Short: "Show a person's private details, and who can read them",
 		}, cli.BindWho),
-		cli.ListCmd(t, api.PrivateRegisterR, printPrivateRegister, &cobra.Command{
+		cli.ListCmd(t, api.PrivateRegisterRoute, printPrivateRegister, &cobra.Command{
 			Use: "list", Short: "List the private details that you can read",
 		}, nil),
 		detailsExportCmd(t),
 		confirmedCmd(t, &cobra.Command{Use: "erase [PERSON] --yes", Short: "Erase a person's private details"},
-			func(w *wish.ErasePrivateDetails, in *cli.Inputs) { in.Optional(&w.Who) }),
+			func(cmd *wish.ErasePrivateDetails, in *cli.Inputs) { in.Optional(&cmd.Who) }),
 	)
 	return c
 }
@@ -32,23 +32,23 @@ func detailsEditCmd(t *cli.Terminal) *cobra.Command {
 		Use: "edit [PERSON]", SuggestFor: []string{"set"},
 		Short:   "Change your private details or, as an admin, anyone's",
 		Example: `coop details edit --address "14 Alder Row" --telephone "555 0134"`,
-	}, func(w *wish.SavePrivateDetails, in *cli.Inputs) {
-		in.Optional(&w.Who)
-		cli.FlagOrNil(in, in.String, &w.LegalName, "name", "full legal name")
-		cli.FlagOrNil(in, in.String, &w.Address, "address", "postal address")
-		cli.FlagOrNil(in, in.String, &w.Phone, "telephone", "phone number")
-		cli.FlagOrNil(in, in.String, &w.Email, "email", "email address")
-		cli.FlagOrNil(in, in.String, &w.Notes, "text", "anything else")
-	}, func(ctx context.Context, w wish.SavePrivateDetails) (err error) {
-		if w == (wish.SavePrivateDetails{Who: w.Who}) {
+	}, func(cmd *wish.SavePrivateDetails, in *cli.Inputs) {
+		in.Optional(&cmd.Who)
+		cli.FlagOrNil(in, in.String, &cmd.LegalName, "name", "full legal name")
+		cli.FlagOrNil(in, in.String, &cmd.Address, "address", "postal address")
+		cli.FlagOrNil(in, in.String, &cmd.Phone, "telephone", "phone number")
+		cli.FlagOrNil(in, in.String, &cmd.Email, "email", "email address")
+		cli.FlagOrNil(in, in.String, &cmd.Notes, "text", "anything else")
+	}, func(ctx context.Context, cmd wish.SavePrivateDetails) (err error) {
+		if cmd == (wish.SavePrivateDetails{Who: cmd.Who}) {
 			return cli.UsageError("give --name, --address, --telephone, --email or --text")
 		}
-		if w.Notes != nil {
-			if *w.Notes, err = t.ReadText(*w.Notes); err != nil {
+		if cmd.Notes != nil {
+			if *cmd.Notes, err = t.ReadText(*cmd.Notes); err != nil {
 				return err
 			}
 		}
-		return t.Sign(ctx, w, "private details saved")
+		return t.Sign(ctx, cmd, "private details saved")
 	})
 }
 
@@ -57,7 +57,7 @@ func detailsExportCmd(t *cli.Terminal) *cobra.Command {
 		Use: "export FILE|-", Short: "Save the register of members with their private details, as CSV",
 	}, func(file *string, in *cli.Inputs) { in.Required(file) }, func(ctx context.Context, file string) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-			all, err := cli.FetchAllPages(ctx, c, api.PrivateRegisterR, api.PrivateRegisterQ{})
+			all, err := cli.FetchAllPages(ctx, c, api.PrivateRegisterRoute, api.PrivateRegisterRequest{})
 			if err != nil {
 				return err
 			}
@@ -76,14 +76,14 @@ func detailsExportCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printPrivateDetails(t *cli.Terminal, p api.PersonDetailsA) {
+func printPrivateDetails(t *cli.Terminal, p api.PersonDetailsResponse) {
 	t.PrintFields("name", p.LegalName, "address", p.Address, "telephone", p.Phone, "email", p.Email, "text", p.Notes,
 		"readers", cli.JoinNames(p.Readers))
 	t.Warn(p.Unreadable)
 	t.Warn(p.Warning)
 }
 
-func printPrivateRegister(t *cli.Terminal, out api.PrivateRegisterA) {
+func printPrivateRegister(t *cli.Terminal, out api.PrivateRegisterResponse) {
 	var rows [][]string
 	for _, p := range out.People {
 		d := p.Details
@@ -97,7 +97,7 @@ func printPrivateRegister(t *cli.Terminal, out api.PrivateRegisterA) {
 	t.Warn(out.Warning)
 }
 
-func warnOfUnreadable(t *cli.Terminal, out api.PrivateRegisterA) {
+func warnOfUnreadable(t *cli.Terminal, out api.PrivateRegisterResponse) {
 	for _, p := range out.People {
 		if why := p.Details.Unreadable; why != nil {
 			t.Note("! %s", cli.Line(p.Name)+": "+why.Text)

@@ -23,19 +23,19 @@ func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add NAME", Short: "Let someone act on your account, or change what they may do",
 			Example: "coop helper add Bo --limit 50 --may order,pay",
-		}, func(w *wish.AddHelper, in *cli.Inputs) {
-			bindHelper(&w.Helper, &w.Of, in)
-			bindPowers(&w.Powers, in)
+		}, func(cmd *wish.AddHelper, in *cli.Inputs) {
+			bindHelper(&cmd.Helper, &cmd.Of, in)
+			bindPowers(&cmd.Powers, in)
 		}, "helper saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "renew NAME", Short: "Make a helper's whole total available again"},
-			func(w *wish.RenewHelper, in *cli.Inputs) { bindHelper(&w.Helper, &w.Of, in) }, "total renewed"),
+			func(cmd *wish.RenewHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "total renewed"),
 		cli.SignCmd(t, &cobra.Command{Use: "remove NAME", Short: "Stop someone from acting on your account"},
-			func(w *wish.RemoveHelper, in *cli.Inputs) { bindHelper(&w.Helper, &w.Of, in) }, "helper removed"),
-		cli.ListCmd(t, api.HelpersR, printHelpers, &cobra.Command{
+			func(cmd *wish.RemoveHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "helper removed"),
+		cli.ListCmd(t, api.HelpersRoute, printHelpers, &cobra.Command{
 			Use: "list [WHO]", Short: "List a person's helpers, and the people they help", Aliases: []string{"ls"},
 			Annotations: cli.ListOf("Helpers", "Accounts"),
 		}, cli.BindWho),
-		cli.QueryCmd(t, api.InviteHouseholdR, func(t *cli.Terminal, out api.InviteA) {
+		cli.QueryCmd(t, api.InviteHouseholdRoute, func(t *cli.Terminal, out api.InviteResponse) {
 			printInvitationCode(t, out, t.Tr("whoever joins with it can spend from your account"))
 		}, &cobra.Command{Use: "invite", Short: "Invite someone in your household to share your account"}, bindPowers),
 	)
@@ -85,17 +85,17 @@ func memberProposeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "propose NAME…", Short: "Propose guests for membership",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Example:           `coop member propose --without-device "Mrs Lind" --helper Bo`,
-	}, func(w *wish.ProposeWithoutDevice, in *cli.Inputs) {
-		in.Remaining(&w.Names, 1)
-		bindWithoutDevice(&withoutDevice, &w.Helpers, &w.Powers, in)
-	}, func(ctx context.Context, w wish.ProposeWithoutDevice) error {
-		if err := checkWithoutDevice(withoutDevice, w.Helpers, w.Powers); err != nil {
+	}, func(cmd *wish.ProposeWithoutDevice, in *cli.Inputs) {
+		in.Remaining(&cmd.Names, 1)
+		bindWithoutDevice(&withoutDevice, &cmd.Helpers, &cmd.Powers, in)
+	}, func(ctx context.Context, cmd wish.ProposeWithoutDevice) error {
+		if err := checkWithoutDevice(withoutDevice, cmd.Helpers, cmd.Powers); err != nil {
 			return err
 		}
 		if !withoutDevice {
-			return proposeMembers(t, ctx, w.Names)
+			return proposeMembers(t, ctx, cmd.Names)
 		}
-		m, err := t.Do(ctx, w.Titled(t.Tr("New members without a device")))
+		m, err := t.Do(ctx, cmd.Titled(t.Tr("New members without a device")))
 		if err != nil {
 			return err
 		}
@@ -106,25 +106,25 @@ func memberProposeCmd(t *cli.Terminal) *cobra.Command {
 func memberLinkCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "link NAME [GUEST]", Short: "Give a member their first device, which has joined as a guest",
-	}, func(w *wish.ChangeMember, in *cli.Inputs) {
-		w.What = member.ChangeLink
-		in.Required(&w.Who)
-		in.Optional(&w.Guest)
-	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
+	}, func(cmd *wish.ChangeMember, in *cli.Inputs) {
+		cmd.What = member.ChangeLink
+		in.Required(&cmd.Who)
+		in.Optional(&cmd.Guest)
+	}, func(ctx context.Context, cmd wish.ChangeMember) error { return changeMember(t, ctx, cmd) })
 }
 
 func memberDisputeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "dispute NAME", SuggestFor: []string{"object"},
 		Short: "Object to a member's first device before it is confirmed",
-	}, func(w *wish.ObjectToLink, in *cli.Inputs) {
-		in.Required(&w.Who)
-		in.BoolVar(&w.Withdraw, "withdraw", false, "withdraw your objection")
-	}, func(ctx context.Context, w wish.ObjectToLink) error {
-		if w.Withdraw {
-			return t.Sign(ctx, w, "objection withdrawn")
+	}, func(cmd *wish.ObjectToLink, in *cli.Inputs) {
+		in.Required(&cmd.Who)
+		in.BoolVar(&cmd.Withdraw, "withdraw", false, "withdraw your objection")
+	}, func(ctx context.Context, cmd wish.ObjectToLink) error {
+		if cmd.Withdraw {
+			return t.Sign(ctx, cmd, "objection withdrawn")
 		}
-		return t.Sign(ctx, w, "objection recorded")
+		return t.Sign(ctx, cmd, "objection recorded")
 	})
 }
 
@@ -133,25 +133,25 @@ func memberRecordCmd(t *cli.Terminal) *cobra.Command {
 		Use: "record WHO CHANGE [NAME]", Short: "Record a change to a member without a device",
 		Long:    "CHANGE is resigned, died or returned, which two officers sign; withdraw; or name.",
 		Example: `coop member record "Mrs Lind" resigned`,
-	}, func(w *wish.ChangeMember, in *cli.Inputs) {
-		in.Required(&w.Who, &w.What)
-		in.Optional(&w.Name)
-	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
+	}, func(cmd *wish.ChangeMember, in *cli.Inputs) {
+		in.Required(&cmd.Who, &cmd.What)
+		in.Optional(&cmd.Name)
+	}, func(ctx context.Context, cmd wish.ChangeMember) error { return changeMember(t, ctx, cmd) })
 }
 
 // changeMember signs a change, and says if it still needs a second officer.
-func changeMember(t *cli.Terminal, ctx context.Context, w wish.ChangeMember) error {
-	if err := t.Sign(ctx, w, "change signed"); err != nil || t.JSON || w.What == member.ChangeName {
+func changeMember(t *cli.Terminal, ctx context.Context, cmd wish.ChangeMember) error {
+	if err := t.Sign(ctx, cmd, "change signed"); err != nil || t.JSON || cmd.What == member.ChangeName {
 		return err
 	}
-	now, err := cli.CallRoute(t, ctx, api.HelpersR, api.WhoQ{Who: w.Who})
+	now, err := cli.CallRoute(t, ctx, api.HelpersRoute, api.WhoRequest{Who: cmd.Who})
 	if err == nil { // the change is signed even if it cannot be described
 		printWaiting(t, now)
 	}
 	return nil
 }
 
-func printWaiting(t *cli.Terminal, out api.HelpersA) {
+func printWaiting(t *cli.Terminal, out api.HelpersResponse) {
 	if c := out.Change; c != nil {
 		t.Note("! a second officer must confirm: %s", c.Says.Text)
 	}
@@ -160,7 +160,7 @@ func printWaiting(t *cli.Terminal, out api.HelpersA) {
 	}
 }
 
-func printHelpers(t *cli.Terminal, out api.HelpersA) {
+func printHelpers(t *cli.Terminal, out api.HelpersResponse) {
 	var rows [][]string
 	for _, a := range append(out.Helpers, out.Accounts...) {
 		who := []string{cli.Line(a.Owner.Name), cli.Line(a.Name), strings.Join(a.May, ",")}

@@ -15,7 +15,7 @@ import (
 )
 
 func inviteCmd(t *cli.Terminal) *cobra.Command {
-	var q api.InviteQ
+	var q api.InviteRequest
 	var expires string
 	c := &cobra.Command{
 		Use: "invite", Short: "Create an invitation code", Args: cli.Args(cobra.NoArgs),
@@ -63,7 +63,7 @@ func parseValidityHours(text string, now time.Time, hours *int) error {
 }
 
 // CreateInvitation creates an invitation for a person or a device, and prints its code and the next step.
-func CreateInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteQ, next string) error {
+func CreateInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteRequest, next string) error {
 	if !t.IsRunning() {
 		t.Note("! Coop is not running, so this code has no address for reaching you. Run `coop up` first")
 		t.Note("  by USB drive, the code works as it is. Both of you run: coop bundle sync FOLDER")
@@ -72,13 +72,13 @@ func CreateInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteQ, next str
 }
 
 // printInvitation creates an invitation and prints its code, followed by the given instructions.
-func printInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteQ, next ...string) error {
-	return cli.CallAndPrint(t, c.Context(), api.InviteR, q, func(out api.InviteA) {
+func printInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteRequest, next ...string) error {
+	return cli.CallAndPrint(t, c.Context(), api.InviteRoute, q, func(out api.InviteResponse) {
 		printInvitationCode(t, out, next...)
 	})
 }
 
-func printInvitationCode(t *cli.Terminal, out api.InviteA, next ...string) {
+func printInvitationCode(t *cli.Terminal, out api.InviteResponse, next ...string) {
 	fmt.Fprintln(t.Out, out.Code)
 	until := t.Date(out.Expires) + " " + out.Expires.Local().Format("15:04")
 	t.Note(cli.Pluralize(out.Uses, "  valid for %d use until %s. Anyone who has the code can use it",
@@ -109,11 +109,13 @@ func inviteListCmd(t *cli.Terminal) *cobra.Command {
 	}, func(all *bool, in *cli.Inputs) {
 		in.BoolVar(all, "all", false, "include expired, used and revoked invitations")
 	}, func(ctx context.Context, all bool) error {
-		q := api.InvitesQ{State: "open"}
+		q := api.InvitesRequest{State: "open"}
 		if all {
 			q.State = ""
 		}
-		return cli.PrintAllPages(t, ctx, api.InvitesR, q, func(out api.InvitesA) { printInvitations(t, out.Invites) })
+		return cli.PrintAllPages(t, ctx, api.InvitesRoute, q, func(out api.InvitesResponse) {
+			printInvitations(t, out.Invites)
+		})
 	})
 }
 
@@ -136,7 +138,7 @@ func inviteRevokeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "remove CODE|KEY", Short: "Revoke an invitation", SuggestFor: []string{"take-back", "revoke"},
 		Long: `Revokes an invitation, given its code or its key from "coop invite list". People who have
 already joined with it are not affected.`,
-	}, func(w *wish.TakeBackInvite, in *cli.Inputs) { in.Required(&w.Invite) }, "invitation revoked")
+	}, func(cmd *wish.TakeBackInvite, in *cli.Inputs) { in.Required(&cmd.Invite) }, "invitation revoked")
 }
 
 // inviteWords are the words on screen for invitations.

@@ -15,31 +15,31 @@ import (
 func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 	agreement := &cobra.Command{Use: "agreement", Short: "Read and accept the membership agreement"}
 	agreement.AddCommand(
-		cli.QueryCmd(t, api.JoiningR, printJoining, &cobra.Command{
+		cli.QueryCmd(t, api.JoiningRoute, printJoining, &cobra.Command{
 			Use: "show", Short: "Show the membership agreement and the questions for guests",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Accept the membership agreement"},
-			func(w *wish.AcceptAgreement, in *cli.Inputs) { in.Required(&w.Agreement) }, "agreement accepted"),
+			func(cmd *wish.AcceptAgreement, in *cli.Inputs) { in.Required(&cmd.Agreement) }, "agreement accepted"),
 	)
 	profile := &cobra.Command{Use: "profile", Short: "Share your skills and contact details"}
 	profile.AddCommand(
 		profileSetCmd(t),
-		cli.ListCmd(t, api.ProfilesR, printProfiles, &cobra.Command{
+		cli.ListCmd(t, api.ProfilesRoute, printProfiles, &cobra.Command{
 			Use: "list [WORD...]", Short: "List profiles, or search them by name or skill",
-		}, func(q *api.ProfilesQ, in *cli.Inputs) { in.Words(&q.Search, 0) }),
+		}, func(q *api.ProfilesRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 		profileEraseCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "forget NAME", Short: "Erase a former member's profile at their request"},
-			func(w *wish.ForgetProfile, in *cli.Inputs) { in.Required(&w.Who) }, "request saved"),
+			func(cmd *wish.ForgetProfile, in *cli.Inputs) { in.Required(&cmd.Who) }, "request saved"),
 	)
 	root.AddCommand(agreement, profile)
 	cli.MustFind(root, "member").AddCommand(
 		memberApplyCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "endorse NAME", Short: "Support a guest's membership"},
-			func(w *wish.Endorse, in *cli.Inputs) { in.Required(&w.Who) }, "endorsement saved"),
+			func(cmd *wish.Endorse, in *cli.Inputs) { in.Required(&cmd.Who) }, "endorsement saved"),
 	)
 }
 
-func printJoining(t *cli.Terminal, out api.JoiningA) {
+func printJoining(t *cli.Terminal, out api.JoiningResponse) {
 	printAgreement(t, out.Agreement)
 	if out.Questions != "" && !t.Quiet {
 		t.PrintLines("\n" + t.Tr("Questions for guests:") + "\n" + out.Questions)
@@ -66,9 +66,9 @@ func printAgreement(t *cli.Terminal, a *api.Agreement) {
 func memberApplyCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "apply TEXT", Short: "Answer the questions for guests (- reads standard input)",
-	}, func(w *wish.AnswerQuestions, in *cli.Inputs) {
-		in.Required(&w.Text)
-		in.OrStdin(&w.Text)
+	}, func(cmd *wish.AnswerQuestions, in *cli.Inputs) {
+		in.Required(&cmd.Text)
+		in.OrStdin(&cmd.Text)
 	}, "answers saved")
 }
 
@@ -76,19 +76,19 @@ func profileSetCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "edit", SuggestFor: []string{"set"}, Short: "Change your profile, which everyone in the co-op can read",
 		Example: `coop profile edit --skills "Bike repair, Spanish" --contact "Flat 3"`,
-	}, func(w *wish.SaveProfile, in *cli.Inputs) {
-		cli.FlagOrNil(in, in.String, &w.Bio, "bio", "a few words about you")
-		cli.FlagOrNil(in, in.String, &w.Skills, "skills", "what you can help with")
-		cli.FlagOrNil(in, in.String, &w.Contact, "contact", "how people can reach you")
-	}, func(ctx context.Context, w wish.SaveProfile) error {
-		if w == (wish.SaveProfile{}) {
+	}, func(cmd *wish.SaveProfile, in *cli.Inputs) {
+		cli.FlagOrNil(in, in.String, &cmd.Bio, "bio", "a few words about you")
+		cli.FlagOrNil(in, in.String, &cmd.Skills, "skills", "what you can help with")
+		cli.FlagOrNil(in, in.String, &cmd.Contact, "contact", "how people can reach you")
+	}, func(ctx context.Context, cmd wish.SaveProfile) error {
+		if cmd == (wish.SaveProfile{}) {
 			return cli.UsageError("give --bio, --skills or --contact")
 		}
-		return t.Sign(ctx, w, "profile saved")
+		return t.Sign(ctx, cmd, "profile saved")
 	})
 }
 
-func printProfiles(t *cli.Terminal, out api.ProfilesA) {
+func printProfiles(t *cli.Terminal, out api.ProfilesResponse) {
 	var rows [][]string
 	for _, p := range out.Profiles {
 		rows = append(rows,

@@ -19,12 +19,12 @@ func memberCmd(t *cli.Terminal) *cobra.Command {
 		Aliases: []string{"members", "people"},
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.MembersR, printMembers, &cobra.Command{
+		cli.ListCmd(t, api.MembersRoute, printMembers, &cobra.Command{
 			Use: "list", Short: "List everyone in the co-op", Aliases: []string{"ls"},
-		}, func(q *api.MembersQ, _ *cli.Inputs) { q.Gone = true }),
-		cli.QueryCmd(t, api.MemberR, printMember, &cobra.Command{
+		}, func(q *api.MembersRequest, _ *cli.Inputs) { q.Gone = true }),
+		cli.QueryCmd(t, api.MemberRoute, printMember, &cobra.Command{
 			Use: "show WHO", Short: "Show a person's details", ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
-		}, func(q *api.WhoQ, in *cli.Inputs) { in.Required(&q.Who) }),
+		}, func(q *api.WhoRequest, in *cli.Inputs) { in.Required(&q.Who) }),
 		memberProposeCmd(t), memberRegisterCmd(t), memberWaitingCmd(t), memberAdmitCmd(t), memberRefuseCmd(t),
 		memberRecoverCmd(t), memberRenameCmd(t), memberLeaveCmd(t), memberAllowCmd(t),
 	)
@@ -39,7 +39,7 @@ func memberAllowCmd(t *cli.Terminal) *cobra.Command {
 affected. This command raises the limit for a day. Ask the person what they are sending
 first, because every member will store it permanently.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return cli.CallAndPrint(t, c.Context(), api.AllowR, api.AllowQ{Who: a[0]}, func(api.Nothing) {
+			return cli.CallAndPrint(t, c.Context(), api.AllowRoute, api.AllowRequest{Who: a[0]}, func(api.Nothing) {
 				t.Note("✓ raised the limit for %s for one day", a[0])
 				t.Note("  if the changes came in a sync file, import it again")
 			})
@@ -47,7 +47,7 @@ first, because every member will store it permanently.`,
 	}
 }
 
-func printMembers(t *cli.Terminal, out api.MembersA) {
+func printMembers(t *cli.Terminal, out api.MembersResponse) {
 	var rows [][]string
 	for _, m := range out.Members {
 		rows = append(rows, []string{
@@ -124,15 +124,15 @@ func printMember(t *cli.Terminal, m api.Member) {
 }
 
 func memberRegisterCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.RegisterR, printRegister, &cobra.Command{
+	return cli.ListCmd(t, api.RegisterRoute, printRegister, &cobra.Command{
 		Use: "register [ID]", Short: "Show the register of members, now or as of a decision",
 		Long: `Shows each person's status, when it began, and the decision or record that set it. Give
 the ID of a decision or any other record to see the register just after it took effect.
 Dates come from the clock of the device that signed each record.`,
-	}, func(q *api.RegisterQ, in *cli.Inputs) { in.Optional(&q.AsOf) })
+	}, func(q *api.RegisterRequest, in *cli.Inputs) { in.Optional(&q.AsOf) })
 }
 
-func printRegister(t *cli.Terminal, out api.RegisterA) {
+func printRegister(t *cli.Terminal, out api.RegisterResponse) {
 	var rows [][]string
 	for _, p := range out.People {
 		by, title, _ := shared.DescribeDecision(t, p.Decision, p.Act.String())
@@ -162,7 +162,7 @@ func describeDevice(t *cli.Terminal, d api.Device) string {
 
 // proposeMembers opens a proposal to make people members.
 func proposeMembers(t *cli.Terminal, ctx context.Context, people []string) error {
-	var m api.Made
+	var m api.CommandResult
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
 		m, err = c.ProposeMembers(ctx, people)
 		return err
@@ -174,51 +174,53 @@ func proposeMembers(t *cli.Terminal, ctx context.Context, people []string) error
 }
 
 func memberRenameCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.Rename
+	var cmd wish.Rename
 	c := &cobra.Command{
 		Use: "rename NAME", Short: "Change your name", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Changes your name everywhere in the co-op. Your previous name stays visible in your
 details, and anyone who types it is told your new name.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Name = a[0]
-			return t.Sign(c.Context(), w, t.Tr("your name is now %s", w.Name))
+			cmd.Name = a[0]
+			return t.Sign(c.Context(), cmd, t.Tr("your name is now %s", cmd.Name))
 		},
 	}
-	c.Flags().BoolVar(&w.Sure, "yes", false, "use the name even if it resembles someone else's")
+	c.Flags().BoolVar(&cmd.Sure, "yes", false, "use the name even if it resembles someone else's")
 	return c
 }
 
 func memberLeaveCmd(t *cli.Terminal) *cobra.Command {
-	var w wish.Leave
+	var cmd wish.Leave
 	c := &cobra.Command{
 		Use: "leave --yes CO-OP-NAME", Short: "Leave the co-op", Args: cli.Args(cobra.NoArgs),
 		Long: `Leaves the co-op. Settle your balance first, because you cannot make payments afterwards.
 With a new invitation and your recovery phrase, you can rejoin as a guest with the same
 account.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := cli.CallRoute(t, c.Context(), api.StatusR, api.StatusQ{})
+			s, err := cli.CallRoute(t, c.Context(), api.StatusRoute, api.StatusRequest{})
 			if err != nil {
 				return err
 			}
-			if u, err := cli.CallRoute(t, c.Context(), api.UnsettledR, api.WhoQ{}); err == nil && u.Warning != nil {
+			if u, err := cli.CallRoute(t, c.Context(), api.UnsettledRoute, api.WhoRequest{}); err == nil &&
+				u.Warning != nil {
 				t.Note("! %s", u.Warning.Text)
 			}
-			if w.Coop == "" && s.Me != nil {
+			if cmd.Coop == "" && s.Me != nil {
 				t.Note("to see everything that is still open, run: coop member unsettled")
 				t.Note("your profile stays while you have a balance or shares, unless you add --erase-profile")
 				return cli.WithHint(
 					cli.UsageError("to rejoin later, you will need an invitation and your recovery phrase. %s",
 						finalBalance(t, s.Balances)), "to leave, add --yes %q", s.Coop.Name)
 			}
-			if err := t.Sign(c.Context(), w, "you have left the co-op"); err != nil {
+			if err := t.Sign(c.Context(), cmd, "you have left the co-op"); err != nil {
 				return err
 			}
 			t.Note("  %s", finalBalance(t, s.Balances))
 			return nil
 		},
 	}
-	c.Flags().StringVar(&w.Coop, "yes", "", "the co-op's name, to confirm")
-	c.Flags().BoolVar(&w.EraseProfile, "erase-profile", false, "erase your profile even if a balance or shares remain")
+	c.Flags().StringVar(&cmd.Coop, "yes", "", "the co-op's name, to confirm")
+	c.Flags().BoolVar(&cmd.EraseProfile, "erase-profile", false,
+		"erase your profile even if a balance or shares remain")
 	return c
 }
 

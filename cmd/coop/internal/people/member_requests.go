@@ -14,14 +14,14 @@ import (
 )
 
 func memberWaitingCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.NewcomersR, printJoinRequests, &cobra.Command{
+	return cli.ListCmd(t, api.NewcomersRoute, printJoinRequests, &cobra.Command{
 		Use: "waiting", Short: "List join requests", Aliases: []string{"requests"},
 	}, nil)
 }
 
-func printJoinRequests(t *cli.Terminal, out api.NewcomersA) {
+func printJoinRequests(t *cli.Terminal, out api.NewcomersResponse) {
 	var rows [][]string
-	all := api.NewcomersA{Newcomers: slices.Concat(out.Newcomers, out.Carried)}
+	all := api.NewcomersResponse{Newcomers: slices.Concat(out.Newcomers, out.Carried)}
 	for _, n := range cli.Limited(t, all).Newcomers {
 		if t.TTY && !t.Quiet { // a table could truncate the verification code
 			fmt.Fprintf(t.Out, "%s (%s)\n", cli.Line(n.Name), cli.Line(n.Device))
@@ -61,17 +61,17 @@ one. If the name matches or resembles that of a current or former member, check 
 asking and add --yes.
 
 ` + joinRequestHelp,
-	}, func(w *wish.Admit, in *cli.Inputs) {
-		in.Required(&w.Who)
-		in.BoolVar(&w.Sure, "yes", false, "confirm that you know who this is, despite the name")
-	}, func(ctx context.Context, w wish.Admit) error { return admitMember(t, ctx, w) })
+	}, func(cmd *wish.Admit, in *cli.Inputs) {
+		in.Required(&cmd.Who)
+		in.BoolVar(&cmd.Sure, "yes", false, "confirm that you know who this is, despite the name")
+	}, func(ctx context.Context, cmd wish.Admit) error { return admitMember(t, ctx, cmd) })
 }
 
 const joinRequestHelp = `Select the request by name, by its ID from "coop member waiting", or by its verification
 code with hyphens between the words.`
 
 func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.RefuseR, func(t *cli.Terminal, out api.RefuseA) {
+	return cli.QueryCmd(t, api.RefuseRoute, func(t *cli.Terminal, out api.RefuseResponse) {
 		t.Note("✓ declined the join request from %s", out.Name)
 	}, &cobra.Command{
 		Use: "decline NAME|REQUEST", Short: "Decline a join request", SuggestFor: []string{"refuse", "reject"},
@@ -79,18 +79,18 @@ func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
 revoke the invitation too.
 
 ` + joinRequestHelp,
-	}, func(q *api.RefuseQ, in *cli.Inputs) { in.Required(&q.Who) })
+	}, func(q *api.RefuseRequest, in *cli.Inputs) { in.Required(&q.Who) })
 }
 
 // admitMember approves a join request. If the user is not a membership admin, the node forwards the request instead.
-func admitMember(t *cli.Terminal, ctx context.Context, w wish.Admit) error {
+func admitMember(t *cli.Terminal, ctx context.Context, cmd wish.Admit) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		m, err := c.Do(ctx, w)
+		m, err := c.Do(ctx, cmd)
 		if err != nil {
 			return err
 		}
 		if m.Admitted == nil {
-			return t.PrintSigned(m, t.Tr("forwarded the join request from %s to the membership admins", w.Who))
+			return t.PrintSigned(m, t.Tr("forwarded the join request from %s to the membership admins", cmd.Who))
 		}
 		return t.PrintSigned(m, t.Tr("%s has joined as a guest", m.Admitted.Name),
 			t.Tr("to propose them for membership: coop member propose %s", m.Admitted.ID.Short()))
@@ -108,7 +108,7 @@ vote on. Find it with "coop member waiting", and ask the person to read out the
 verification code on their screen before you vote.`,
 		Example: "coop member recover Bo",
 		RunE: func(c *cobra.Command, a []string) error {
-			return printInvitation(t, c, api.InviteQ{Of: a[0]},
+			return printInvitation(t, c, api.InviteRequest{Of: a[0]},
 				t.Tr("with their recovery phrase, they run: coop join - --as DEVICE-NAME --words -"),
 				t.Tr("without it (the members must vote): coop join - --as %s", cli.Line(a[0])),
 				t.Tr("if it was stolen and they have a spare phrase: coop join - --as %s --spare-words -",

@@ -17,22 +17,24 @@ func messageCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "message", Aliases: []string{"messages"}, Short: "Send and read private messages"}
 	c.AddCommand(
 		messageSendCmd(t),
-		cli.ListCmd(t, api.MessagesR, printMessages, &cobra.Command{
+		cli.ListCmd(t, api.MessagesRoute, printMessages, &cobra.Command{
 			Use: "list [PERSON]", Short: "List your messages, latest first",
-		}, func(q *api.MessagesQ, in *cli.Inputs) {
+		}, func(q *api.MessagesRequest, in *cli.Inputs) {
 			in.Optional(&q.With)
 			in.StringVar(&q.About, "about", "", "ID of a listing, a deal or a payment")
 			in.StringVar(&q.Search, "search", "", "only messages with these words")
 		}),
 		messageReadCmd(t),
 		confirmedCmd(t, &cobra.Command{Use: "erase ID --yes", Short: "Erase a message that you wrote"},
-			func(w *wish.EraseMessage, in *cli.Inputs) { in.Required(&w.ID) }),
-		cli.QueryCmd(t, api.MuteMessagesR, func(t *cli.Terminal, _ api.Nothing) { t.Note("✓ muted on this device") },
+			func(cmd *wish.EraseMessage, in *cli.Inputs) { in.Required(&cmd.ID) }),
+		cli.QueryCmd(t, api.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) {
+			t.Note("✓ muted on this device")
+		},
 			&cobra.Command{Use: "mute PERSON", Short: "Stop being told about a person's messages"},
-			func(q *api.MuteQ, in *cli.Inputs) { in.Required(&q.Who) }),
-		cli.QueryCmd(t, api.MuteMessagesR, func(t *cli.Terminal, _ api.Nothing) { t.Note("✓ no longer muted") },
+			func(q *api.MuteRequest, in *cli.Inputs) { in.Required(&q.Who) }),
+		cli.QueryCmd(t, api.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) { t.Note("✓ no longer muted") },
 			&cobra.Command{Use: "unmute PERSON", Short: "Be told about a person's messages again"},
-			func(q *api.MuteQ, in *cli.Inputs) { q.Unmute = true; in.Required(&q.Who) }),
+			func(q *api.MuteRequest, in *cli.Inputs) { q.Unmute = true; in.Required(&q.Who) }),
 	)
 	return c
 }
@@ -42,13 +44,14 @@ func messageSendCmd(t *cli.Terminal) *cobra.Command {
 		Use: "send PERSON TEXT", Short: "Send a private message (- reads standard input)",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Example:           `coop message send Bo "Come to 14 Alder Row at six"`,
-	}, func(w *wish.SendMessage, in *cli.Inputs) {
-		in.Required(&w.To, &w.Text)
-		in.OrStdin(&w.Text)
-		in.StringVar(&w.About, "about", "", "ID of a listing, a deal or a payment")
-	}, func(ctx context.Context, w wish.SendMessage) error {
-		return t.SignAndDescribe(ctx, w, func(made api.Made) string {
-			latest, _ := cli.CallRoute(t, ctx, api.MessagesR, api.MessagesQ{With: w.To, Page: api.Page{Limit: 1}})
+	}, func(cmd *wish.SendMessage, in *cli.Inputs) {
+		in.Required(&cmd.To, &cmd.Text)
+		in.OrStdin(&cmd.Text)
+		in.StringVar(&cmd.About, "about", "", "ID of a listing, a deal or a payment")
+	}, func(ctx context.Context, cmd wish.SendMessage) error {
+		return t.SignAndDescribe(ctx, cmd, func(made api.CommandResult) string {
+			latest, _ := cli.CallRoute(t, ctx, api.MessagesRoute,
+				api.MessagesRequest{With: cmd.To, Page: api.Page{Limit: 1}})
 			if m := latest.Messages; len(m) == 1 && m[0].ID == made.ID && len(m[0].Others) > 0 {
 				return t.Tr("message sent. Other readers: %s", cli.JoinNames(m[0].Others))
 			}
@@ -61,13 +64,13 @@ func messageReadCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "read PERSON", Short: "Show a whole conversation, and mark it as read",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
-	}, func(q *api.MessagesQ, in *cli.Inputs) {
+	}, func(q *api.MessagesRequest, in *cli.Inputs) {
 		in.Required(&q.With)
-	}, func(ctx context.Context, q api.MessagesQ) error {
+	}, func(ctx context.Context, q api.MessagesRequest) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-			out, err := cli.FetchAllPages(ctx, c, api.MessagesR, q)
+			out, err := cli.FetchAllPages(ctx, c, api.MessagesRoute, q)
 			if err == nil {
-				_, err = api.Ask(ctx, c, api.ReadMessagesR, api.WhoQ{Who: q.With})
+				_, err = api.Call(ctx, c, api.ReadMessagesRoute, api.WhoRequest{Who: q.With})
 			}
 			if err != nil {
 				return err
@@ -92,7 +95,7 @@ func printConversation(t *cli.Terminal, messages []api.Message) {
 	}
 }
 
-func printMessages(t *cli.Terminal, out api.MessagesA) {
+func printMessages(t *cli.Terminal, out api.MessagesResponse) {
 	var rows [][]string
 	for _, m := range out.Messages {
 		rows = append(rows, []string{
@@ -108,14 +111,14 @@ func printMessages(t *cli.Terminal, out api.MessagesA) {
 }
 
 // confirmedCmd is like [cli.SignCmd] for a command that erases a private text, and so needs --yes.
-func confirmedCmd[W wish.Wish](t *cli.Terminal, c *cobra.Command, bind func(*W, *cli.Inputs)) *cobra.Command {
+func confirmedCmd[W wish.Command](t *cli.Terminal, c *cobra.Command, bind func(*W, *cli.Inputs)) *cobra.Command {
 	yes := c.Flags().Bool("yes", false, "confirm that you want to erase it")
-	return cli.Declare(t, c, bind, func(ctx context.Context, w W) error {
+	return cli.Declare(t, c, bind, func(ctx context.Context, cmd W) error {
 		if !*yes {
 			return cli.WithHint(
 				cli.UsageError("erasing is permanent, but backups and copies that people made may remain"),
 				"to erase it, add --yes")
 		}
-		return t.Sign(ctx, w, "each computer erases it once this is confirmed")
+		return t.Sign(ctx, cmd, "each computer erases it once this is confirmed")
 	})
 }

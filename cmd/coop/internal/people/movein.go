@@ -17,7 +17,7 @@ import (
 func addMoveinCommands(t *cli.Terminal, root *cobra.Command) { root.AddCommand(moveInCmd(t)) }
 
 func moveInCmd(t *cli.Terminal) *cobra.Command {
-	var q api.MoveInQ
+	var q api.MoveInRequest
 	var choices []string
 	c := &cobra.Command{
 		Use: "move-in PROGRAM FILE|-", Short: "Import from Komunitin, TimeOverflow, Foodsoft or Loomio",
@@ -49,7 +49,7 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 					return err
 				}
 			}
-			return cli.CallAndPrint(t, c.Context(), api.MoveInR, q, func(out api.MoveInA) {
+			return cli.CallAndPrint(t, c.Context(), api.MoveInRoute, q, func(out api.MoveInResponse) {
 				reportMoveIn(t, out, q.DryRun)
 				if out.Proposals > 0 && q.Day == "" {
 					t.Note("  the balances count from the day of the vote. If you have older slips to enter, use --day")
@@ -70,12 +70,12 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 	return c
 }
 
-func reportMoveIn(t *cli.Terminal, out api.MoveInA, dryRun bool) {
+func reportMoveIn(t *cli.Terminal, out api.MoveInResponse, dryRun bool) {
 	printMoveInRows(t, out)
 	for _, d := range out.Documents {
 		t.Note("entries in the draft %s: %d", d.Title, d.Entries)
 	}
-	shared.PrintCatalogueChanges(t, api.StockedA{Catalogues: out.Catalogues})
+	shared.PrintCatalogueChanges(t, api.StockedResponse{Catalogues: out.Catalogues})
 	n := out.Counts
 	t.Note("%d new, %d unmatched, %d already imported or proposed", n["new"], n["unmatched"], n["known"]+n["proposed"])
 	for _, why := range out.LeftOut {
@@ -114,7 +114,7 @@ func reportMoveIn(t *cli.Terminal, out api.MoveInA, dryRun bool) {
 	t.WarnIfRejected(out.ShutOut)
 }
 
-func printMoveInRows(t *cli.Terminal, out api.MoveInA) {
+func printMoveInRows(t *cli.Terminal, out api.MoveInResponse) {
 	heading := "TITLE"
 	if out.Kind == string(movein.KindBalances) {
 		heading = "AMOUNT"

@@ -53,7 +53,7 @@ func ArticlePrice(t *cli.Terminal, price, unit string, weighed bool) string {
 }
 
 // PrintCatalogueChanges prints the articles that an import adds, changes and removes.
-func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
+func PrintCatalogueChanges(t *cli.Terminal, out api.StockedResponse) {
 	for _, c := range out.Catalogues {
 		t.Note("%s: %d new, %d changed, %d removed, %d unchanged",
 			cli.Line(c.Supplier.Name), len(c.Added), len(c.Changed), len(c.Removed), c.Same)
@@ -87,7 +87,7 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
 }
 
 // PrintCatalogueNotes prints the remarks on an imported price list.
-func PrintCatalogueNotes(t *cli.Terminal, out api.StockedA) {
+func PrintCatalogueNotes(t *cli.Terminal, out api.StockedResponse) {
 	for _, note := range out.Notes {
 		t.Note("  %s", cli.FormatMessage(note))
 	}

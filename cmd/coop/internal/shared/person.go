@@ -12,7 +12,7 @@ import (
 
 // CompletePeople offers the names of members to the shell.
 func CompletePeople(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallAllPages(t, ctx, api.MembersR, api.MembersQ{})
+	all, err := cli.CallAllPages(t, ctx, api.MembersRoute, api.MembersRequest{})
 	for _, m := range all.Members {
 		out = append(out, cobra.CompletionWithDesc(cli.Line(m.Name), m.Standing))
 	}

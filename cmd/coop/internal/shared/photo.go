@@ -17,7 +17,7 @@ func AddPhotos(t *cli.Terminal, ctx context.Context, names, files []string) (*[]
 		var p api.Photo
 		b, err := t.ReadInputWith(path, node.ReadPicture)
 		if err == nil {
-			p, err = cli.CallRoute(t, ctx, api.AddPhotoR, api.AddPhotoQ{Picture: b})
+			p, err = cli.CallRoute(t, ctx, api.AddPhotoRoute, api.AddPhotoRequest{Picture: b})
 		} else if !reason.Is(err, "photo/long") {
 			return nil, err // it names the file already
 		}
@@ -46,7 +46,7 @@ func DescribePhotos(t *cli.Terminal, l api.Listing) string {
 
 // SavePhoto exports the large size of a photo.
 func SavePhoto(t *cli.Terminal, ctx context.Context, photo api.Photo, path string) error {
-	p, err := cli.CallRoute(t, ctx, api.PhotoR, api.IDQ{ID: photo.Large.String()})
+	p, err := cli.CallRoute(t, ctx, api.PhotoRoute, api.IDRequest{ID: photo.Large.String()})
 	if err != nil {
 		return err
 	}

@@ -28,25 +28,25 @@ func ReadPredecessor(t *cli.Terminal, ctx context.Context, dir string) (*start.O
 		return nil, cli.Failure(words.NotFound, "`coop home list` shows your data folders",
 			"the data folder %s does not exist", dir)
 	}
-	home, err := t.OpenKeys(ctx, dir)
+	dataDir, err := t.OpenKeys(ctx, dir)
 	if reason.Is(err, keys.InUse) {
 		return nil, cli.WithHint(err, "stop the previous co-op first: coop --home %s down", dir)
 	}
 	if err != nil {
 		return nil, err
 	}
-	defer home.Close()
-	if home.Empty() {
+	defer dataDir.Close()
+	if dataDir.Empty() {
 		return nil, cli.Failure(words.NotFound, "", "there is no co-op in %s", dir)
 	}
-	s, err := t.Host().OpenStore(home)
+	s, err := t.Host().OpenStore(dataDir)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Close()
-	old, err := start.ReadOld(home, s, t.Now())
+	old, err := start.ReadOld(dataDir, s, t.Now())
 	if err == nil && old.Incomplete != nil {
-		t.Warn(&t.Localize(old.Incomplete).Said)
+		t.Warn(&t.Localize(old.Incomplete).Localized)
 	}
 	return old, err
 }

@@ -11,7 +11,7 @@ import (
 
 // DescribeDecision returns the ID and title of a decision, and what its confirmation is waiting for. If d is nil, it
 // returns only the ID of the record act.
-func DescribeDecision(t *cli.Terminal, d *api.Decision, act string) (id, title string, waits *api.Said) {
+func DescribeDecision(t *cli.Terminal, d *api.Decision, act string) (id, title string, waits *api.Localized) {
 	if d == nil {
 		return t.ID(act), "", nil
 	}
@@ -20,7 +20,7 @@ func DescribeDecision(t *cli.Terminal, d *api.Decision, act string) (id, title s
 
 // CompleteProposals offers the IDs of proposals to the shell.
 func CompleteProposals(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.ProposalsR, api.ProposalsQ{})
+	all, err := cli.CallRoute(t, ctx, api.ProposalsRoute, api.ProposalsRequest{})
 	for _, p := range all.Proposals {
 		out = append(out, cobra.CompletionWithDesc(p.ID.Short(), cli.Line(p.Title)))
 	}
@@ -37,11 +37,11 @@ func SupportHint(t *cli.Terminal) string {
 
 // HintAfterOpening returns the next step for the new proposal m, which is usual unless it is secret. The bylaws can
 // make a proposal secret without the flag.
-func HintAfterOpening(t *cli.Terminal, ctx context.Context, m api.Made, usual string) string {
+func HintAfterOpening(t *cli.Terminal, ctx context.Context, m api.CommandResult, usual string) string {
 	if t.Quiet || t.JSON {
 		return usual
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: m.ID.String()})
+	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: m.ID.String()})
 	if err == nil && p.Secret != nil {
 		return SupportHint(t)
 	}

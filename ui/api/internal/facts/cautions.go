@@ -16,37 +16,37 @@ import (
 )
 
 // Cautions returns the consequences of an open proposal that its effects do not state.
-func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
+func Cautions(v *desk.View, p proposal.Proposal) (all []*reason.Reason) {
 	if p.Status != proposal.StatusOpen {
 		return nil
 	}
 	for _, e := range p.Effects {
 		switch e.Kind {
 		case proposal.EffectEstate:
-			all = append(all, estateCautions(d, proposal.BodyOf[period.EstateBody](e))...)
+			all = append(all, estateCautions(v, proposal.BodyOf[period.EstateBody](e))...)
 		case proposal.EffectClassMove:
-			all = append(all, moveCautions(d, e)...)
+			all = append(all, moveCautions(v, e)...)
 		case proposal.EffectAdjust:
-			all = append(all, correctionCautions(d, proposal.BodyOf[period.AdjustBody](e))...)
+			all = append(all, correctionCautions(v, proposal.BodyOf[period.AdjustBody](e))...)
 		case proposal.EffectAccounts:
-			all = append(all, adoptionCautions(d, proposal.BodyOf[year.AdoptBody](e).Year())...)
+			all = append(all, adoptionCautions(v, proposal.BodyOf[year.AdoptBody](e).Year())...)
 		case proposal.EffectDividend:
-			all = append(all, dividendCautions(d, proposal.BodyOf[period.DividendBody](e))...)
+			all = append(all, dividendCautions(v, proposal.BodyOf[period.DividendBody](e))...)
 		}
 	}
-	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
-		runningPeriodCautions(d, p.Effects), pastPeriodCautions(d, p.Effects), namesakeCautions(d, p.Effects),
-		noPeriodCautions(d, p.Effects), networkCautions(d, p))
+	return slices.Concat(all, duesCautions(v, p.Effects), buyerCautions(v, p.Effects), rivalCautions(v, p),
+		runningPeriodCautions(v, p.Effects), pastPeriodCautions(v, p.Effects), namesakeCautions(v, p.Effects),
+		noPeriodCautions(v, p.Effects), networkCautions(v, p))
 }
 
 // namesakeCautions warns of a new member without a device who may be a known person, spelled differently.
-func namesakeCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason) {
+func namesakeCautions(v *desk.View, effects []proposal.Effect) (all []*reason.Reason) {
 	for _, e := range effects {
 		if e.Kind != proposal.EffectDeviceless {
 			continue
 		}
 		known := map[string]record.ID{}
-		for id, m := range d.State.People.Members.All() {
+		for id, m := range v.State.People.Members.All() {
 			known[desk.PlainName(m.Name)] = id
 		}
 		for _, name := range proposal.BodyOf[member.DevicelessBody](e).Names {
@@ -60,12 +60,12 @@ func namesakeCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Re
 
 // rivalCautions names another open proposal that sets one of the same values. A meeting's result waits a week for
 // challenges, and so can replace what the members have decided since.
-func rivalCautions(d *desk.Desk, p proposal.Proposal) []*reason.Reason {
+func rivalCautions(v *desk.View, p proposal.Proposal) []*reason.Reason {
 	if !proposal.ShareSetting(p.Effects, p.Effects) { // it sets nothing
 		return nil
 	}
-	for id := range d.State.Proposals.Undecided.All() {
-		o, _ := d.State.Proposals.Proposals.Get(id)
+	for id := range v.State.Proposals.Undecided.All() {
+		o, _ := v.State.Proposals.Proposals.Get(id)
 		if id != p.ID && proposal.ShareSetting(p.Effects, o.Effects) {
 			return []*reason.Reason{reason.New("caution/rival", o.Title)}
 		}
@@ -74,15 +74,15 @@ func rivalCautions(d *desk.Desk, p proposal.Proposal) []*reason.Reason {
 }
 
 // buyerCautions names the treasurers who run the orders until the effects appoint the first buyer.
-func buyerCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
+func buyerCautions(v *desk.View, effects []proposal.Effect) []*reason.Reason {
 	var appointed []record.ID
 	for _, e := range effects {
 		if e.Kind == proposal.EffectOffice && e.Name == member.Buyer && e.On {
 			appointed = append(appointed, e.Member)
 		}
 	}
-	people := d.State.People
-	unused := d.State.Orders.Orders.Len()+d.State.Orders.Suppliers.Len() == 0
+	people := v.State.People
+	unused := v.State.Orders.Orders.Len()+v.State.Orders.Suppliers.Len() == 0
 	if appointed == nil || unused || people.Holders(member.Buyer) != nil {
 		return nil
 	}
@@ -96,15 +96,15 @@ func buyerCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
 }
 
 // duesCautions says who would pay other dues than the effects suggest.
-func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason) {
+func duesCautions(v *desk.View, effects []proposal.Effect) (all []*reason.Reason) {
 	classes, levies, changed := map[string]bool{}, map[string]bool{}, false // true for those that are or have dues
-	for _, c := range d.State.People.Classes.All() {
+	for _, c := range v.State.People.Classes.All() {
 		classes[c.Name] = c.OwnDues
 	}
-	for name, l := range d.State.Ledger.Levies.All() {
+	for name, l := range v.State.Ledger.Levies.All() {
 		levies[string(name)] = l.Kind == ledger.LevyDues
 	}
-	for l := range d.State.BooksEnv().ScheduledLevies() {
+	for l := range v.State.BooksEnv().ScheduledLevies() {
 		levies[l.Name] = levies[l.Name] || (l.Kind == ledger.LevyDues && !l.Class)
 	}
 	for _, e := range effects {
@@ -133,66 +133,66 @@ func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason
 }
 
 // runningPeriodCautions warns that changed dues are charged for a period that has begun.
-func runningPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
-	open, ok := d.State.Books.Open(d.State.People)
+func runningPeriodCautions(v *desk.View, effects []proposal.Effect) []*reason.Reason {
+	open, ok := v.State.Books.Open(v.State.People)
 	changesDues := func(e proposal.Effect) bool {
 		switch e.Kind {
 		case proposal.EffectClass:
 			c := proposal.BodyOf[member.Class](e)
-			was, unknown := d.State.People.Class(c.Name)
+			was, unknown := v.State.People.Class(c.Name)
 			return unknown == nil && was.Dues != c.Dues
 		case proposal.EffectLevy:
 			l := proposal.BodyOf[period.LevyBody](e)
-			exists := l.Class || d.State.Ledger.Levies.Has(ledger.LevyName(l.Name))
+			exists := l.Class || v.State.Ledger.Levies.Has(ledger.LevyName(l.Name))
 			return l.Kind == ledger.LevyDues && l.From == 0 && exists
 		}
 		return false
 	}
-	if !ok || open.First.Start().After(d.Now) || !slices.ContainsFunc(effects, changesDues) {
+	if !ok || open.First.Start().After(v.Now) || !slices.ContainsFunc(effects, changesDues) {
 		return nil
 	}
 	return []*reason.Reason{reason.New("caution/running-period")}
 }
 
 // moveCautions warns that members who change class pay its dues for all of the period that has begun.
-func moveCautions(d *desk.Desk, e proposal.Effect) []*reason.Reason {
-	people := d.State.People
-	open, ok := d.State.Books.Open(people)
+func moveCautions(v *desk.View, e proposal.Effect) []*reason.Reason {
+	people := v.State.People
+	open, ok := v.State.Books.Open(people)
 	to, _ := people.Class(e.Name)
 	changes := func(id record.ID) bool {
 		m, _ := people.Members.Get(id)
 		return m.Full() && people.ClassOf(id).Dues != to.Dues
 	}
-	if !ok || open.First.Start().After(d.Now) || open.Until.Start().Before(d.Now) ||
+	if !ok || open.First.Start().After(v.Now) || open.Until.Start().Before(v.Now) ||
 		!slices.ContainsFunc(e.Members, changes) {
 		return nil
 	}
 	return []*reason.Reason{reason.New("caution/class-move", e.Name, bank.DayOf(open.Until.Start()).String())}
 }
 
-func chargesDues(d *desk.Desk) bool {
-	return slices.ContainsFunc(d.State.People.Voters(), func(who record.ID) bool { return desk.PaysDues(d.State, who) })
+func chargesDues(v *desk.View) bool {
+	return slices.ContainsFunc(v.State.People.Voters(), func(who record.ID) bool { return desk.PaysDues(v.State, who) })
 }
 
-func estateCautions(d *desk.Desk, b period.EstateBody) (all []*reason.Reason) {
+func estateCautions(v *desk.View, b period.EstateBody) (all []*reason.Reason) {
 	k := ledger.AccountKey{Unit: b.Unit, Owner: b.Member}
-	if why := desk.WriteOffWarning(d.State, k); why != nil && b.PayTo != (record.ID{}) &&
-		!d.State.Ledger.IsFund(d.State.People, b.PayTo) {
+	if why := desk.WriteOffWarning(v.State, k); why != nil && b.PayTo != (record.ID{}) &&
+		!v.State.Ledger.IsFund(v.State.People, b.PayTo) {
 		all = append(all, why)
 	}
-	if n := OwedForOrders(d, k); n > 0 {
+	if n := OwedForOrders(v, k); n > 0 {
 		all = append(all, reason.New("caution/owed", b.Member, reason.Amount{N: n, Unit: b.Unit}))
 	}
-	if n, _ := desk.MissedDues(d, k); n > 0 {
+	if n, _ := desk.MissedDues(v, k); n > 0 {
 		all = append(all, reason.New("caution/missed-dues", b.Member, reason.Amount{N: n, Unit: b.Unit}))
 	}
-	for _, p := range UnpaidSlips(d, b.Member) {
+	for _, p := range UnpaidSlips(v, b.Member) {
 		all = append(all, reason.New("caution/unpaid-slip", reason.Amount{N: p.Amount, Unit: p.Unit}, p.To))
 	}
-	for _, p := range d.State.Ledger.Pending(b.Member) {
-		if p.Unit == b.Unit && p.From == b.Member && d.SeesTrade(p.From, p.To) {
+	for _, p := range v.State.Ledger.Pending(b.Member) {
+		if p.Unit == b.Unit && p.From == b.Member && v.SeesTrade(p.From, p.To) {
 			all = append(all, reason.New("caution/cancels", reason.Amount{N: p.Amount, Unit: p.Unit}, p.To))
-		} else if p.Unit == b.Unit && d.SeesTrade(p.From, p.To) {
+		} else if p.Unit == b.Unit && v.SeesTrade(p.From, p.To) {
 			all = append(all, reason.New("caution/open-slip", reason.Amount{N: p.Amount, Unit: p.Unit}, p.From))
 		}
 	}
@@ -201,58 +201,58 @@ func estateCautions(d *desk.Desk, b period.EstateBody) (all []*reason.Reason) {
 
 // dividendCautions names the workers whose unconfirmed hours a dividend would leave out, and the leavers whose
 // later leave it would count.
-func dividendCautions(d *desk.Desk, b period.DividendBody) (all []*reason.Reason) {
-	first, _ := d.State.Books.Periods.Get(b.From)
-	last, _ := d.State.Books.Periods.Get(b.To)
+func dividendCautions(v *desk.View, b period.DividendBody) (all []*reason.Reason) {
+	first, _ := v.State.Books.Periods.Get(b.From)
+	last, _ := v.State.Books.Periods.Get(b.To)
 	var workers []record.ID
-	for e := range d.State.Hours.Unconfirmed() {
+	for e := range v.State.Hours.Unconfirmed() {
 		m := year.MonthOf(e.Day)
 		if b.Hours && first.First <= m && m < last.Until && !slices.Contains(workers, e.Worker) {
 			workers = append(workers, e.Worker)
 		}
 	}
-	if late := settledAfter(d, last, b.Unit); late != nil && !b.Hours {
+	if late := settledAfter(v, last, b.Unit); late != nil && !b.Hours {
 		all = append(all, reason.New("caution/settled-later", late))
 	}
 	if workers != nil {
 		all = append(all, reason.New("caution/unconfirmed-hours", workers))
 	}
-	for id, m := range d.State.People.Members.All() {
+	for id, m := range v.State.People.Members.All() {
 		if m.Gone() && b.Leavers && (b.Leave || b.Sick) &&
-			d.AbsentAfterLeaving(id, bank.DayOf(first.First.Start()), bank.DayOf(last.Until.Start())-1) {
+			v.AbsentAfterLeaving(id, bank.DayOf(first.First.Start()), bank.DayOf(last.Until.Start())-1) {
 			all = append(all, reason.New("caution/absent-leaver", id))
 		}
 	}
-	return append(all, reserveCautions(d, b)...)
+	return append(all, reserveCautions(v, b)...)
 }
 
 // correctionCautions warns of a day in an audited year, and of a payment that would be returned twice or at the
 // co-op's cost.
-func correctionCautions(d *desk.Desk, b period.AdjustBody) (all []*reason.Reason) {
-	if doubt := d.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
+func correctionCautions(v *desk.View, b period.AdjustBody) (all []*reason.Reason) {
+	if doubt := v.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
 		all = append(all, doubt)
 	}
-	p, _ := d.State.Ledger.Payments.Get(b.Corrects)
-	back, _ := d.State.Ledger.Returned.Get(p.ID)
-	if back += d.State.Ledger.Reversible(p) - d.State.Ledger.Unreturned(p); back > 0 && b.To == p.From {
+	p, _ := v.State.Ledger.Payments.Get(b.Corrects)
+	back, _ := v.State.Ledger.Returned.Get(p.ID)
+	if back += v.State.Ledger.Reversible(p) - v.State.Ledger.Unreturned(p); back > 0 && b.To == p.From {
 		all = append(all, reason.New("caution/returned", reason.Amount{N: back, Unit: p.Unit}))
-	} else if d.State.Network.Steps.Has(p.ID) {
+	} else if v.State.Network.Steps.Has(p.ID) {
 		all = append(all, reason.New("caution/network"))
 	}
 	return all
 }
 
 // adoptionCautions warns that a year has entries which wait for a second person, and would count in a later one.
-func adoptionCautions(d *desk.Desk, y year.Year) []*reason.Reason {
-	if !d.HasWaitingEntries(y) {
+func adoptionCautions(v *desk.View, y year.Year) []*reason.Reason {
+	if !v.HasWaitingEntries(y) {
 		return nil
 	}
 	return []*reason.Reason{reason.New("caution/waiting-entries", y.Name())}
 }
 
 // noPeriodCautions warns of dues and levies that nothing would charge.
-func noPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
-	_, hasPeriods := d.State.Books.Open(d.State.People)
+func noPeriodCautions(v *desk.View, effects []proposal.Effect) []*reason.Reason {
+	_, hasPeriods := v.State.Books.Open(v.State.People)
 	needsThem := false
 	for _, e := range effects {
 		switch e.Kind {

@@ -13,25 +13,25 @@ import (
 
 // pastPeriodCautions warns that periods which are over would charge today's members for all of that time. Each charges
 // the dues that are in force when it closes, so another open vote can bring that about.
-func pastPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
+func pastPeriodCautions(v *desk.View, effects []proposal.Effect) []*reason.Reason {
 	var underVote []proposal.Effect
-	for _, p := range d.Open() {
+	for _, p := range v.Open() {
 		underVote = append(underVote, p.Effects...)
 	}
-	first, backdates := backdatedStart(d, effects)
+	first, backdates := backdatedStart(v, effects)
 	setsDues := slices.ContainsFunc(effects, setsDuesAtOnce)
 	switch {
-	case backdates && (setsDues || chargesDues(d)):
+	case backdates && (setsDues || chargesDues(v)):
 		return []*reason.Reason{reason.New("caution/past-periods", first.Start().Format("2006-01"))}
 	case backdates && slices.ContainsFunc(underVote, setsDuesAtOnce):
 		return pastDuesCaution(first)
 	case !setsDues:
 		return nil
 	}
-	if open, ok := d.State.Books.Open(d.State.People); ok && open.Until.Start().Before(d.Now) {
+	if open, ok := v.State.Books.Open(v.State.People); ok && open.Until.Start().Before(v.Now) {
 		return pastDuesCaution(open.First)
 	}
-	if first, backdates := backdatedStart(d, underVote); backdates {
+	if first, backdates := backdatedStart(v, underVote); backdates {
 		return pastDuesCaution(first)
 	}
 	return nil
@@ -42,11 +42,11 @@ func pastDuesCaution(since period.Month) []*reason.Reason {
 }
 
 // backdatedStart returns the month in which effects start the periods, if that month is over.
-func backdatedStart(d *desk.Desk, effects []proposal.Effect) (first period.Month, ok bool) {
+func backdatedStart(v *desk.View, effects []proposal.Effect) (first period.Month, ok bool) {
 	for _, e := range effects {
 		first = period.MonthOf(e.Amount)
 		startsPeriods := e.Kind == proposal.EffectBylaw && e.Name == member.PeriodFirst && e.Amount > 0
-		if startsPeriods && d.State.Books.Closed() == 0 && (first + 1).Start().Before(d.Now) {
+		if startsPeriods && v.State.Books.Closed() == 0 && (first + 1).Start().Before(v.Now) {
 			return first, true
 		}
 	}

@@ -10,11 +10,11 @@ import (
 )
 
 // RateWarnings says how much past work a new rate applies to, and names the latest invoice that it comes too late for.
-func RateWarnings(d *desk.Desk, b client.EditBody) (all []*reason.Reason) {
-	c, _ := d.State.Clients.Clients.Get(b.Client)
+func RateWarnings(v *desk.View, b client.EditBody) (all []*reason.Reason) {
+	c, _ := v.State.Clients.Clients.Get(b.Client)
 	for _, r := range b.Rates {
 		var minutes int64
-		for item := range d.State.Hours.Unbilled.Between(c.ID, r.From, d.Today()) {
+		for item := range v.State.Hours.Unbilled.Between(c.ID, r.From, v.Today()) {
 			if c.RateOn(item.Day) == r.Amount {
 				minutes += item.Minutes
 			}
@@ -25,8 +25,8 @@ func RateWarnings(d *desk.Desk, b client.EditBody) (all []*reason.Reason) {
 		differs := func(l invoice.Line) bool {
 			return l.Time && l.Quantity > 0 && l.Last >= max(r.From, 1) && l.Price != c.RateOn(l.Last)
 		}
-		for in := range d.State.Invoices.From(c.ID) {
-			if bill, _ := d.State.Invoices.Bills.Get(in.ID); !bill.Freed && slices.ContainsFunc(bill.Lines, differs) {
+		for in := range v.State.Invoices.From(c.ID) {
+			if bill, _ := v.State.Invoices.Bills.Get(in.ID); !bill.Freed && slices.ContainsFunc(bill.Lines, differs) {
 				all = append(all, reason.New("billing/rate-billed", in.Number))
 				break
 			}

@@ -10,8 +10,8 @@ import (
 
 // CountedInClosedYear reports whether a line that may have paid u should stay as it is. Either its year is final, or u
 // came after that year's audit, so joining them would move the amount into the next year.
-func CountedInClosedYear(d *desk.Desk, u desk.Unpaid, k bank.Key) bool {
-	s, years := d.State, d.State.YearEnv()
+func CountedInClosedYear(v *desk.View, u desk.Unpaid, k bank.Key) bool {
+	s, years := v.State, v.State.YearEnv()
 	y := years.Of(k.Day)
 	if status := years.Status(y); status != year.Audited {
 		return status == year.Final
@@ -24,14 +24,14 @@ func CountedInClosedYear(d *desk.Desk, u desk.Unpaid, k bank.Key) bool {
 			return years.DateOf(p).Counts > y.LastDay()
 		}
 	}
-	return y.LastDay() < d.Today() // it awaits approval
+	return y.LastDay() < v.Today() // it awaits approval
 }
 
 // ReopensYear warns if correcting a bank entry cancels an audit.
-func ReopensYear(d *desk.Desk, typed string) []*reason.Reason {
-	id, _ := d.FindEntry(typed)
-	years := d.State.YearEnv()
-	if l, ok := d.State.Bank.LineOf(id); ok && years.Status(years.Of(l.Day)) == year.Audited {
+func ReopensYear(v *desk.View, typed string) []*reason.Reason {
+	id, _ := v.FindEntry(typed)
+	years := v.State.YearEnv()
+	if l, ok := v.State.Bank.LineOf(id); ok && years.Status(years.Of(l.Day)) == year.Audited {
 		return []*reason.Reason{reason.New("year/correction-reopens", years.Of(l.Day).Name())}
 	}
 	return nil

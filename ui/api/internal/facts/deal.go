@@ -7,8 +7,8 @@ import (
 )
 
 // DealsKeepTitle reports whether a request has copied the title of a listing, as older rules require.
-func DealsKeepTitle(d *desk.Desk, listing record.ID) bool {
-	for x := range d.State.Deals.OfListing(listing, d.State.Deals.Next()) {
+func DealsKeepTitle(v *desk.View, listing record.ID) bool {
+	for x := range v.State.Deals.OfListing(listing, v.State.Deals.Next()) {
 		if x.Title != "" {
 			return true
 		}
@@ -17,7 +17,7 @@ func DealsKeepTitle(d *desk.Desk, listing record.ID) bool {
 }
 
 // SeesDeal reports whether the user may see a deal. Members see disputed ones, which they may have to decide.
-func SeesDeal(d *desk.Desk, id record.ID) bool {
-	x, _ := d.State.Deals.Deals.Get(id)
-	return d.SeesTrade(x.Owner, x.Requester) || (d.SeesAll() && x.Status == deal.Disputed)
+func SeesDeal(v *desk.View, id record.ID) bool {
+	x, _ := v.State.Deals.Deals.Get(id)
+	return v.SeesTrade(x.Owner, x.Requester) || (v.SeesAll() && x.Status == deal.Disputed)
 }

@@ -11,17 +11,17 @@ import (
 
 // reserveCautions warns of a dividend that is within the surplus and still takes reserves: the members have put a part
 // of that surplus into funds, or losses have used it up. One that exceeds the surplus has its own warning.
-func reserveCautions(d *desk.Desk, b period.DividendBody) []*reason.Reason {
-	exceeds := func(n int64) bool { return desk.CheckDividend(d.State, b.Unit, n, b.From, b.To) != nil }
-	last, closed := d.State.Books.Periods.Get(b.To)
+func reserveCautions(v *desk.View, b period.DividendBody) []*reason.Reason {
+	exceeds := func(n int64) bool { return desk.CheckDividend(v.State, b.Unit, n, b.From, b.To) != nil }
+	last, closed := v.State.Books.Periods.Get(b.To)
 	if !closed || exceeds(b.Amount) {
 		return nil
 	}
-	if n := setAsideSince(d, b.Unit, last.Until-1); exceeds(b.Amount + n) { // earlier grants are of earlier surpluses
+	if n := setAsideSince(v, b.Unit, last.Until-1); exceeds(b.Amount + n) { // earlier grants are of earlier surpluses
 		return []*reason.Reason{reason.New("caution/set-aside", reason.Amount{N: n, Unit: b.Unit})}
 	}
 	var own int64
-	for _, f := range report.BooksOf(&d.State.Acts, b.Unit).Annual(d.State.YearEnv().Of(d.Today())).Equity.Parts {
+	for _, f := range report.BooksOf(&v.State.Acts, b.Unit).Annual(v.State.YearEnv().Of(v.Today())).Equity.Parts {
 		if f.Class == report.Treasury {
 			own = max(0, f.Amount)
 		}
@@ -33,14 +33,14 @@ func reserveCautions(d *desk.Desk, b period.DividendBody) []*reason.Reason {
 }
 
 // setAsideSince returns what the treasury has given to funds from a month on, and what open proposals would give them.
-func setAsideSince(d *desk.Desk, unit string, first period.Month) (sum int64) {
-	for f, total := range d.State.Years.Flows(unit, first, report.AllYears().Until) {
-		if f.Label == fund.LabelGrant && f.From == d.State.People.Coop {
+func setAsideSince(v *desk.View, unit string, first period.Month) (sum int64) {
+	for f, total := range v.State.Years.Flows(unit, first, report.AllYears().Until) {
+		if f.Label == fund.LabelGrant && f.From == v.State.People.Coop {
 			sum += total.Amount
 		}
 	}
-	for id := range d.State.Proposals.Undecided.All() {
-		p, _ := d.State.Proposals.Proposals.Get(id)
+	for id := range v.State.Proposals.Undecided.All() {
+		p, _ := v.State.Proposals.Proposals.Get(id)
 		for _, e := range p.Effects {
 			if e.Kind != proposal.EffectFund {
 				continue

@@ -14,9 +14,9 @@ import (
 )
 
 // OwedForOrders sums the amounts beyond their baskets' maximums that a person has not paid.
-func OwedForOrders(d *desk.Desk, k ledger.AccountKey) (sum int64) {
-	for debt := range d.State.Orders.UnpaidDebts(k.Owner) {
-		if o, _ := d.State.Orders.Orders.Get(debt.Order); o.Unit == k.Unit {
+func OwedForOrders(v *desk.View, k ledger.AccountKey) (sum int64) {
+	for debt := range v.State.Orders.UnpaidDebts(k.Owner) {
+		if o, _ := v.State.Orders.Orders.Get(debt.Order); o.Unit == k.Unit {
 			sum += debt.Amount
 		}
 	}
@@ -25,9 +25,9 @@ func OwedForOrders(d *desk.Desk, k ledger.AccountKey) (sum int64) {
 
 // UnpaidSlips returns the latest slips and bills of the co-op that a former member did not pay, and that no
 // decision has paid since.
-func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
+func UnpaidSlips(v *desk.View, who record.ID) (all []ledger.Payment) {
 	const maxScanned = 200
-	s, scanned := d.State, 0
+	s, scanned := v.State, 0
 	m, _ := s.People.Members.Get(who)
 	for p := range s.Ledger.LatestOf(who, math.MaxUint64) {
 		scanned++
@@ -36,7 +36,7 @@ func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
 		}
 		if p.Asked && p.From == who && p.Status == ledger.StatusDeclined &&
 			(s.Ledger.StatedDay(p) != 0 || s.Ledger.IsFund(s.People, p.To)) &&
-			CorrectionOf(d, p) == (record.ID{}) && d.SeesTrade(p.From, p.To) {
+			CorrectionOf(v, p) == (record.ID{}) && v.SeesTrade(p.From, p.To) {
 			all = append(all, p)
 		}
 	}
@@ -45,8 +45,8 @@ func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
 
 // CorrectionOf returns a decided payment that corrects p or took its place, or zero. It names p, or names nothing and
 // has the people, amount and day of an unpaid slip.
-func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
-	s := d.State
+func CorrectionOf(v *desk.View, p ledger.Payment) record.ID {
+	s := v.State
 	for c := range s.Ledger.CorrectionsOf(p.ID) {
 		return c.ID
 	}
@@ -64,8 +64,8 @@ func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
 }
 
 // settledAfter returns the titles of the orders that were delivered in a closed period, but not charged in it.
-func settledAfter(d *desk.Desk, p period.Period, unit string) (titles []string) {
-	s := d.State
+func settledAfter(v *desk.View, p period.Period, unit string) (titles []string) {
+	s := v.State
 	for id, o := range s.Orders.Orders.All() {
 		if m := year.MonthOf(s.YearEnv().DeliveryDay(id)); o.Unit != unit || m < p.First || m >= p.Until {
 			continue

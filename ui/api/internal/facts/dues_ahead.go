@@ -12,9 +12,9 @@ import (
 
 // DebtsAfterDues returns what members will owe once the open period charges its dues, the largest amount first. These
 // are the arrears of a co-op whose dues are payable in advance. It leaves out those who pay none.
-func DebtsAfterDues(d *desk.Desk, unit string) (all []report.Debt) {
-	s := d.State.Minuted
-	if open, ok := s.Books.Open(s.People); !ok || d.Today() < bank.DayOf(open.First.Start()) {
+func DebtsAfterDues(v *desk.View, unit string) (all []report.Debt) {
+	s := v.State.Committed
+	if open, ok := s.Books.Open(s.People); !ok || v.Today() < bank.DayOf(open.First.Start()) {
 		return nil
 	}
 	for id, m := range s.People.Members.All() {

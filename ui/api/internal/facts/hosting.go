@@ -9,10 +9,10 @@ import (
 )
 
 // HostAway returns a warning if the co-op has an always-on node and this device is not connected to it.
-func HostAway(d *desk.Desk) *reason.Reason {
-	m, ok := d.AlwaysOn()
-	if !ok || m.ID == d.Me.ID || slices.ContainsFunc(m.Devices, d.Connected) {
+func HostAway(v *desk.View) *reason.Reason {
+	m, ok := v.AlwaysOn()
+	if !ok || m.ID == v.Me.ID || slices.ContainsFunc(m.Devices, v.Connected) {
 		return nil
 	}
-	return reason.New("host/unreachable", d.State.People.Bylaws.Text(member.HostName))
+	return reason.New("host/unreachable", v.State.People.Bylaws.Text(member.HostName))
 }

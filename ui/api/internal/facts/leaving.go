@@ -13,13 +13,13 @@ import (
 
 // SoleHelper names the members without a device who have private notes, and no helper besides this one to pass their
 // keys on. It returns nil if there are none.
-func SoleHelper(d *desk.Desk, helper record.ID) *reason.Reason {
+func SoleHelper(v *desk.View, helper record.ID) *reason.Reason {
 	var helped []record.ID
-	for id, m := range d.State.People.Members.All() {
-		if m.Gone() || !m.WithoutDevice() || !slices.Equal(d.State.HelpersOf(id), []record.ID{helper}) {
+	for id, m := range v.State.People.Members.All() {
+		if m.Gone() || !m.WithoutDevice() || !slices.Equal(v.State.HelpersOf(id), []record.ID{helper}) {
 			continue
 		}
-		for range d.State.SealedNaming(sealed.Message, id) {
+		for range v.State.SealedNaming(sealed.Message, id) {
 			helped = append(helped, id)
 			break
 		}
@@ -32,8 +32,8 @@ func SoleHelper(d *desk.Desk, helper record.ID) *reason.Reason {
 
 // PayableToLeaver returns how much of a former member's credit can be transferred to them now. It keeps back whatever
 // else may still take from their account, and is 0 if no bank account or cash box has the unit.
-func PayableToLeaver(d *desk.Desk, k ledger.AccountKey) int64 {
-	s := d.State
+func PayableToLeaver(v *desk.View, k ledger.AccountKey) int64 {
+	s := v.State
 	m, _ := s.People.Members.Get(k.Owner)
 	account := s.Ledger.Account(k)
 	if !s.People.HasLeft(m) || account.Balance <= 0 {
@@ -42,8 +42,8 @@ func PayableToLeaver(d *desk.Desk, k ledger.AccountKey) int64 {
 	if !s.People.Has(member.BooksInAnyOrder) || !s.Bank.Holds(s.Ledger, k.Unit) {
 		return 0
 	}
-	missedDues, _ := desk.MissedDues(d, k)
+	missedDues, _ := desk.MissedDues(v, k)
 	writtenOff, _ := s.Books.WrittenOff.Get(k)
-	kept := account.Reserved + desk.BeingCorrected(s)[k] + OwedForOrders(d, k) + missedDues + writtenOff
+	kept := account.Reserved + desk.BeingCorrected(s)[k] + OwedForOrders(v, k) + missedDues + writtenOff
 	return max(0, account.Balance-kept)
 }

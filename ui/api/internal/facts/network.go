@@ -11,22 +11,22 @@ import (
 
 // networkCautions warns of what a vote on the terms with a network would do besides, and in the network itself of a
 // vote that another delegate has cast.
-func networkCautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
+func networkCautions(v *desk.View, p proposal.Proposal) (all []*reason.Reason) {
 	for _, e := range p.Effects {
 		if e.Kind == proposal.EffectNetwork {
-			all = append(all, termsCautions(d, proposal.BodyOf[network.Terms](e))...)
+			all = append(all, termsCautions(v, proposal.BodyOf[network.Terms](e))...)
 		}
 	}
-	if shared := d.SharedVoteWarning(p.ID); shared != nil {
+	if shared := v.SharedVoteWarning(p.ID); shared != nil {
 		all = append(all, shared)
 	}
 	return all
 }
 
-func termsCautions(d *desk.Desk, t network.Terms) (all []*reason.Reason) {
-	link, _ := d.State.Network.Link()
+func termsCautions(v *desk.View, t network.Terms) (all []*reason.Reason) {
+	link, _ := v.State.Network.Link()
 	if t.Limit == 0 && !t.KeepsLimit {
-		if warning := d.LeavingWarning(); warning != nil {
+		if warning := v.LeavingWarning(); warning != nil {
 			all = append(all, warning)
 		}
 	}

@@ -10,11 +10,11 @@ import (
 )
 
 // NextOpening returns when the next order of any of the suppliers' series opens, or zero if each has an open one.
-func NextOpening(d *desk.Desk, suppliers []record.ID) time.Time {
+func NextOpening(v *desk.View, suppliers []record.ID) time.Time {
 	var times []time.Time
 	waits := false
-	for o, next := range d.State.Minuted.NextOrders(d.SeriesNow()) {
-		if slices.Contains(suppliers, o.Supplier) && next.Opens.After(d.Now) {
+	for o, next := range v.State.Committed.NextOrders(v.SeriesNow()) {
+		if slices.Contains(suppliers, o.Supplier) && next.Opens.After(v.Now) {
 			times, waits = append(times, next.Opens.UTC()), waits || o.Status != order.Open
 		}
 	}

@@ -14,19 +14,19 @@ import (
 )
 
 // IsUnusedLink reports whether id is that of a guest who had no payments before becoming a member's first device.
-func IsUnusedLink(d *desk.Desk, id record.ID) bool {
-	return d.State.People.Linked(id) && !slices.ContainsFunc(d.State.People.Units, func(u member.Unit) bool {
-		return d.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Entries > 0
+func IsUnusedLink(v *desk.View, id record.ID) bool {
+	return v.State.People.Linked(id) && !slices.ContainsFunc(v.State.People.Units, func(u member.Unit) bool {
+		return v.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Entries > 0
 	})
 }
 
 // CompareAccounts orders people first, then awaited people, then the treasury.
-func CompareAccounts(d *desk.Desk, a, b record.ID) int {
+func CompareAccounts(v *desk.View, a, b record.ID) int {
 	place := func(id record.ID) int {
 		switch {
-		case id == d.State.People.Coop:
+		case id == v.State.People.Coop:
 			return 2
-		case d.State.People.Awaited.Has(id):
+		case v.State.People.Awaited.Has(id):
 			return 1
 		}
 		return 0
@@ -35,32 +35,32 @@ func CompareAccounts(d *desk.Desk, a, b record.ID) int {
 }
 
 // PaymentOfRecord returns the payment or request that a record creates or answers.
-func PaymentOfRecord(d *desk.Desk, act record.ID) (ledger.Payment, bool) {
-	if p, ok := d.State.Ledger.Payments.Get(act); ok {
+func PaymentOfRecord(v *desk.View, act record.ID) (ledger.Payment, bool) {
+	if p, ok := v.State.Ledger.Payments.Get(act); ok {
 		return p, true
 	}
-	ref, held := d.Coop.History().Find(act)
+	ref, held := v.Coop.History().Find(act)
 	if !held {
 		return ledger.Payment{}, false
 	}
 	var answer ledger.AnswerBody
-	r, _ := coop.Unwrap(d.Load(ref))
+	r, _ := coop.Unwrap(v.Load(ref))
 	if !strings.HasPrefix(r.Kind, "ledger/") || record.Unmarshal(r.Body, &answer) != nil {
 		return ledger.Payment{}, false
 	}
-	return d.State.Ledger.Payments.Get(answer.ID)
+	return v.State.Ledger.Payments.Get(answer.ID)
 }
 
 // PeriodAwaitingWitness returns the period that a record ends, and whether it stays open for lack of a witness.
-func PeriodAwaitingWitness(d *desk.Desk, act record.ID) (period.PeriodNumber, bool) {
-	ref, held := d.Coop.History().Find(act)
-	if !held || d.Coop.History().At(ref).Kind != period.KindEnd {
+func PeriodAwaitingWitness(v *desk.View, act record.ID) (period.PeriodNumber, bool) {
+	ref, held := v.Coop.History().Find(act)
+	if !held || v.Coop.History().At(ref).Kind != period.KindEnd {
 		return 0, false
 	}
 	var end period.EndBody
-	if record.UnmarshalFields(d.Load(ref).Body, &end, member.Rules) != nil {
+	if record.UnmarshalFields(v.Load(ref).Body, &end, member.Rules) != nil {
 		return 0, false
 	}
-	open, ok := d.State.Books.Open(d.State.People)
-	return end.Period, ok && open.Number == end.Period && d.State.BooksEnv().NeedsWitness(open)
+	open, ok := v.State.Books.Open(v.State.People)
+	return end.Period, ok && open.Number == end.Period && v.State.BooksEnv().NeedsWitness(open)
 }

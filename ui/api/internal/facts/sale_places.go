@@ -13,10 +13,10 @@ import (
 
 // OrderedElsewhere returns, by [order.CodeKey], how much of an order's own goods the other pickup places want on its
 // day. They share one oven, but the rules limit each order alone.
-func OrderedElsewhere(d *desk.Desk, id record.ID) map[string]int64 {
-	orders, sums := &d.State.Orders, map[string]int64{}
+func OrderedElsewhere(v *desk.View, id record.ID) map[string]int64 {
+	orders, sums := &v.State.Orders, map[string]int64{}
 	dayOf := func(o order.Order) bank.Day {
-		return bank.DayOf(time.UnixMilli(orders.CollectedAt(o)).In(desk.ZoneOf(d.State.People)))
+		return bank.DayOf(time.UnixMilli(orders.CollectedAt(o)).In(desk.ZoneOf(v.State.People)))
 	}
 	o, _ := orders.Orders.Get(id)
 	if !orders.SellsOwn(o) || (o.Status != order.Open && o.Status != order.Closed) {
@@ -34,8 +34,8 @@ func OrderedElsewhere(d *desk.Desk, id record.ID) map[string]int64 {
 
 // AboveDayLimit warns if all pickup places of a day would exceed an article's limit with some further goods, or
 // returns nil.
-func AboveDayLimit(d *desk.Desk, more sale.Goods) *reason.Reason {
-	orders := &d.State.Orders
+func AboveDayLimit(v *desk.View, more sale.Goods) *reason.Reason {
+	orders := &v.State.Orders
 	o, ordered := orders.Orders.Get(more.Order)
 	if !ordered {
 		return nil
@@ -45,7 +45,7 @@ func AboveDayLimit(d *desk.Desk, more sale.Goods) *reason.Reason {
 	if limit == 0 {
 		return nil
 	}
-	elsewhere, here := OrderedElsewhere(d, o.ID)[order.CodeKey(more.Code)], more.Quantity
+	elsewhere, here := OrderedElsewhere(v, o.ID)[order.CodeKey(more.Code)], more.Quantity
 	if elsewhere > 0 && offer.Listed {
 		here += orders.Demand(o).Lots[offer.Number].Ordered
 	}

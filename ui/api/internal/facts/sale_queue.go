@@ -7,7 +7,7 @@ import (
 
 // EarlierRequests names the scarce goods of r, whose quote is q, that accepting it would take from customers who asked
 // first and still wait for an answer.
-func EarlierRequests(d *desk.Desk, r desk.Request, q desk.Quote) (all []*reason.Reason) {
+func EarlierRequests(v *desk.View, r desk.Request, q desk.Quote) (all []*reason.Reason) {
 	for _, l := range q.Lines {
 		p, left := l.Product, l.Product.Left
 		if p.Counted && !p.Bookable {
@@ -15,20 +15,20 @@ func EarlierRequests(d *desk.Desk, r desk.Request, q desk.Quote) (all []*reason.
 		} else if !p.Limited {
 			continue
 		}
-		if l.Item.Quantity <= left && l.Item.Quantity+askedBefore(d, r, l.Item) > left {
+		if l.Item.Quantity <= left && l.Item.Quantity+askedBefore(v, r, l.Item) > left {
 			all = append(all, reason.New("request/not-first", desk.WithSize(p.Title, p.Size())))
 		}
 	}
 	return all
 }
 
-func askedBefore(d *desk.Desk, r desk.Request, wanted desk.SaleItem) (sum int64) {
-	for _, earlier := range d.Requests {
+func askedBefore(v *desk.View, r desk.Request, wanted desk.SaleItem) (sum int64) {
+	for _, earlier := range v.Requests {
 		if earlier.ID == r.ID {
 			break
 		}
 		for _, item := range earlier.Items {
-			if item.Product == wanted.Product && item.Seen.Order == wanted.Seen.Order && d.Awaits(earlier) {
+			if item.Product == wanted.Product && item.Seen.Order == wanted.Seen.Order && v.Awaits(earlier) {
 				sum += item.Quantity
 			}
 		}

@@ -20,12 +20,12 @@ import (
 const maxLateTaxWarnings = 10
 
 // unfiledLateTax returns the changes to closed years that no recorded return will turn into corrections.
-func unfiledLateTax(d *desk.Desk, unit string) []report.LateTax {
-	if d.State.Years.AuditedUntil(d.State.People) == 0 {
+func unfiledLateTax(v *desk.View, unit string) []report.LateTax {
+	if v.State.Years.AuditedUntil(v.State.People) == 0 {
 		return nil
 	}
-	books := d.TaxBooks(unit)
-	return slices.DeleteFunc(report.BooksOf(&d.State.Acts, unit).LateTax(), func(c report.LateTax) bool {
+	books := v.TaxBooks(unit)
+	return slices.DeleteFunc(report.BooksOf(&v.State.Acts, unit).LateTax(), func(c report.LateTax) bool {
 		_, filed := books.Covering(c.Day)
 		return filed
 	})
@@ -33,10 +33,10 @@ func unfiledLateTax(d *desk.Desk, unit string) []report.LateTax {
 
 // LateTaxWarnings names the changes to the tax of closed years that a report for later days leaves out. Nothing says
 // when an unrecorded return was filed, so a change is named in every report that begins before it was made.
-func LateTaxWarnings(d *desk.Desk, days invoice.ReturnDays) (all []*reason.Reason) {
-	for _, c := range unfiledLateTax(d, days.Unit) {
+func LateTaxWarnings(v *desk.View, days invoice.ReturnDays) (all []*reason.Reason) {
+	for _, c := range unfiledLateTax(v, days.Unit) {
 		isNext := c.Day < days.First && int64(days.First) <= ledger.DayAt(c.Time)+1 // in any time zone
-		if why := describeLateTax(d, c, days); isNext && why != nil {
+		if why := describeLateTax(v, c, days); isNext && why != nil {
 			all = append(all, why)
 		}
 	}
@@ -47,9 +47,9 @@ func LateTaxWarnings(d *desk.Desk, days invoice.ReturnDays) (all []*reason.Reaso
 }
 
 // describeLateTax returns nil if c changes nothing on the basis of the report.
-func describeLateTax(d *desk.Desk, c report.LateTax, days invoice.ReturnDays) *reason.Reason {
+func describeLateTax(v *desk.View, c report.LateTax, days invoice.ReturnDays) *reason.Reason {
 	due := reason.Amount{N: c.Due, Unit: days.Unit}
-	v, isInvoice := d.State.Invoices.Invoices.Get(c.Invoice)
+	inv, isInvoice := v.State.Invoices.Invoices.Get(c.Invoice)
 	switch {
 	case c.Paying && days.ByPayment:
 		return reason.New("tax/late-payment", c.Day.String())
@@ -58,13 +58,13 @@ func describeLateTax(d *desk.Desk, c report.LateTax, days invoice.ReturnDays) *r
 	case !isInvoice:
 		return reason.New("tax/late-entry", c.Day.String(), due)
 	case !days.ByPayment:
-		return reason.New("tax/late-invoice", c.Day.String(), due, v.Supplier)
+		return reason.New("tax/late-invoice", c.Day.String(), due, inv.Supplier)
 	}
-	debt, _ := d.State.Invoices.Invoices.Get(d.State.Invoices.DebtOf(v.ID))
-	paid, _ := new(desk.OwedCache).PaidByDay(d.State, debt)
+	debt, _ := v.State.Invoices.Invoices.Get(v.State.Invoices.DebtOf(inv.ID))
+	paid, _ := new(desk.OwedCache).PaidByDay(v.State, debt)
 	for day := range paid {
-		if day <= d.State.YearEnv().Of(c.Day).LastDay() {
-			return reason.New("tax/late-paid-invoice", c.Day.String(), v.Supplier)
+		if day <= v.State.YearEnv().Of(c.Day).LastDay() {
+			return reason.New("tax/late-paid-invoice", c.Day.String(), inv.Supplier)
 		}
 	}
 	return nil
@@ -74,18 +74,18 @@ func describeLateTax(d *desk.Desk, c report.LateTax, days invoice.ReturnDays) *r
 var bookkeepingKinds = []string{"allowance/", "billing/", "entry/", "expense/", "invoice/", "outside/"}
 
 // ChangesClosedTax returns a warning if a new record changes the tax of a closed year, or will once it is approved.
-func ChangesClosedTax(d *desk.Desk, id record.ID) *reason.Reason {
-	ref, held := d.Coop.History().Find(id)
-	if !held || d.State.Invoices.Tax().From == 0 {
+func ChangesClosedTax(v *desk.View, id record.ID) *reason.Reason {
+	ref, held := v.Coop.History().Find(id)
+	if !held || v.State.Invoices.Tax().From == 0 {
 		return nil
 	}
-	at := d.Coop.History().At(ref)
+	at := v.Coop.History().At(ref)
 	if !slices.ContainsFunc(bookkeepingKinds, func(prefix string) bool { return strings.HasPrefix(at.Kind, prefix) }) {
 		return nil
 	}
 	var paying *reason.Reason
-	for _, unit := range desk.Units(d.State) {
-		for _, c := range unfiledLateTax(d, unit) {
+	for _, unit := range desk.Units(v.State) {
+		for _, c := range unfiledLateTax(v, unit) {
 			if c.Time == at.Time && !c.Paying {
 				return reason.New("tax/changes-closed", c.Day.String())
 			}
@@ -94,16 +94,16 @@ func ChangesClosedTax(d *desk.Desk, id record.ID) *reason.Reason {
 			}
 		}
 	}
-	unit, day := waitingTax(d, d.Load(ref))
-	if _, filed := d.TaxBooks(unit).Covering(day); day != 0 && day <= d.State.Years.FinalThrough() && !filed {
+	unit, day := waitingTax(v, v.Load(ref))
+	if _, filed := v.TaxBooks(unit).Covering(day); day != 0 && day <= v.State.Years.FinalThrough() && !filed {
 		return reason.New("tax/changes-closed", day.String())
 	}
 	return paying
 }
 
 // waitingTax returns the earliest day for which a record states tax that may still lack a second signature, or 0.
-func waitingTax(d *desk.Desk, r *record.Record) (unit string, day bank.Day) {
-	s := d.State
+func waitingTax(v *desk.View, r *record.Record) (unit string, day bank.Day) {
+	s := v.State
 	switch r.Kind {
 	case invoice.KindEnter:
 		var b invoice.EnterBody

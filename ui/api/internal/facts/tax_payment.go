@@ -8,8 +8,8 @@ import (
 )
 
 // TaxByPaymentWarnings names the money that a tax report by day of payment cannot place in its days.
-func TaxByPaymentWarnings(d *desk.Desk, unit string, first, last bank.Day) (all []*reason.Reason) {
-	s := d.State
+func TaxByPaymentWarnings(v *desk.View, unit string, first, last bank.Day) (all []*reason.Reason) {
+	s := v.State
 	var owed desk.OwedCache
 	for id, o := range s.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerSupplier || o.Unit != unit {

@@ -49,20 +49,20 @@ type costRow struct {
 }
 
 // changedInvoice returns the ID of the [desk.ChangedInvoice] of a cost, or "".
-func changedInvoice(v *api.View, c api.Cost) string {
-	stored, _ := v.State.Allowances.Costs.Get(c.ID)
-	if in, changed := desk.ChangedInvoice(v.State, stored); changed {
+func changedInvoice(pr *api.Presenter, c api.Cost) string {
+	stored, _ := pr.State.Allowances.Costs.Get(c.ID)
+	if in, changed := desk.ChangedInvoice(pr.State, stored); changed {
 		return in.ID.String()
 	}
 	return ""
 }
 
-func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
-	open, err := api.CostsR.Whole(v, api.CostsQ{Open: true})
-	all, laterErr := api.CostsR.Answer(v, api.CostsQ{Page: api.Page{After: r.Query("after")}})
+func showCosts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	open, err := api.CostsRoute.Whole(pr, api.CostsRequest{Open: true})
+	all, laterErr := api.CostsRoute.Answer(pr, api.CostsRequest{Page: api.Page{After: r.Query("after")}})
 	d, shown := costsPage{Allowances: open.Allowances, Next: all.Next}, map[record.ID]string{}
 	for _, c := range slices.Concat(open.Costs, all.Costs) {
-		shown[c.ID] = kit.Shown(v, c.ID)
+		shown[c.ID] = kit.Shown(pr, c.ID)
 	}
 	for _, c := range open.Costs {
 		switch {
@@ -72,7 +72,7 @@ func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 		case c.Remaining != "" && !kit.IsNonzero(c.Remaining):
 			d.HasTakenBack = true
 		default:
-			d.Spent = append(d.Spent, costRow{c, changedInvoice(v, c)})
+			d.Spent = append(d.Spent, costRow{c, changedInvoice(pr, c)})
 		}
 		if c.MayApprove {
 			d.Approvable += shown[c.ID] + " "
@@ -88,7 +88,7 @@ func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // approveCosts approves the costs that the page showed, so that a newer one is never approved unseen.
-func approveCosts(v *kit.Visit) (string, error) {
+func approveCosts(v *kit.Request) (string, error) {
 	ids, err := v.CheckShown(strings.Fields(v.Typed("costs")))
 	if err != nil {
 		return "", err

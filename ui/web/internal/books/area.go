@@ -35,6 +35,6 @@ func templateFuncs(v kit.Translator) template.FuncMap {
 		"strip": func(all []api.Balance, me, treasury api.Who) template.HTML {
 			return balanceDotPlot(v, all, me, treasury)
 		},
-		"notFinal": func(all api.TellersA) template.HTML { return describePending(v, all) },
+		"notFinal": func(all api.TellersResponse) template.HTML { return describePending(v, all) },
 	}
 }

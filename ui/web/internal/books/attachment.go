@@ -18,19 +18,19 @@ type attachmentPage struct {
 	Back string // the page of what it is attached to, or ""
 }
 
-func showAttachment(v *api.View, r *kit.Visit) (kit.Page, error) {
-	a, err := api.AttachmentR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showAttachment(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	a, err := api.AttachmentRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := attachmentPage{Attachment: a}
 	if a.About != nil {
 		d.Back = "/records/" + a.About.String()
-		if to, none := desk.FindAttachable(v.State, a.About.String()); none == nil {
+		if to, none := desk.FindAttachable(pr.State, a.About.String()); none == nil {
 			d.Back = attachablePath(to)
 		}
 	}
 	return kit.Page{Template: "attachment", Title: "Attachments", Data: d, Live: "files"}, err
 }
 
-func attachablePath(to desk.Thing) string {
+func attachablePath(to desk.Item) string {
 	if to.Kind == "meeting" {
 		return "/meetings/" + to.ID.String()
 	}
@@ -40,21 +40,21 @@ func attachablePath(to desk.Thing) string {
 // attachPage is the data of the form that attaches files to a proposal or a meeting.
 type attachPage struct{ Title, Back string }
 
-func showAttachForm(v *api.View, r *kit.Visit) (kit.Page, error) {
-	to, err := desk.FindAttachable(v.State, r.PathValue("id"))
+func showAttachForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	to, err := desk.FindAttachable(pr.State, r.PathValue("id"))
 	if err == nil {
-		err = v.State.CheckAttach(v.Me, to.ID)
+		err = pr.State.CheckAttach(pr.Me, to.ID)
 	}
 	d := attachPage{to.Title, attachablePath(to)}
 	return kit.Page{Template: "attachment-new", Title: "Attach files", Data: d}, err
 }
 
-func attachFiles(v *kit.Visit) (string, error) {
-	var to desk.Thing
+func attachFiles(v *kit.Request) (string, error) {
+	var to desk.Item
 	_, err := v.Do(wish.Attach{To: v.PathValue("id"), Attached: postedAttached(v)})
 	if err == nil {
-		err = v.ReadView(func(view *api.View) (err error) {
-			to, err = desk.FindAttachable(view.State, v.PathValue("id"))
+		err = v.ReadView(func(pr *api.Presenter) (err error) {
+			to, err = desk.FindAttachable(pr.State, v.PathValue("id"))
 			return err
 		})
 	}
@@ -63,7 +63,7 @@ func attachFiles(v *kit.Visit) (string, error) {
 
 // serveAttachedFile serves a file as a download. Another member chose its content, so a browser must never render it in
 // this origin. If the file has yet to be fetched, the user is sent to the page that shows when it has arrived.
-func serveAttachedFile(v *kit.Visit) {
+func serveAttachedFile(v *kit.Request) {
 	w, r := v.Writer, v.Request
 	number, err := strconv.Atoi(r.PathValue("number"))
 	if err != nil || v.Backend == nil {
@@ -72,8 +72,8 @@ func serveAttachedFile(v *kit.Visit) {
 	}
 	var file attached.File
 	var data []byte
-	err = v.ReadView(func(view *api.View) (err error) {
-		file, err = view.FindAttachedFile(api.AttachedFileQ{ID: r.PathValue("id"), Number: number})
+	err = v.ReadView(func(pr *api.Presenter) (err error) {
+		file, err = pr.FindAttachedFile(api.AttachedFileRequest{ID: r.PathValue("id"), Number: number})
 		return err
 	})
 	if err == nil {
@@ -83,7 +83,7 @@ func serveAttachedFile(v *kit.Visit) {
 	case reason.Is(err, "attachment/not-here"):
 		v.Redirect("/attachments/" + r.PathValue("id"))
 	case err != nil:
-		v.Show(kit.Route{Show: func(*api.View, *kit.Visit) (kit.Page, error) { return kit.Page{}, err }})
+		v.Show(kit.Route{Show: func(*api.Presenter, *kit.Request) (kit.Page, error) { return kit.Page{}, err }})
 	default:
 		w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox allow-downloads")
 		v.SendAttachment(kit.Download{Name: file.Name, Body: data})

@@ -11,7 +11,7 @@ import (
 )
 
 // postedAttached returns the description and the files of the posted form. A field that the form lacks is nil.
-func postedAttached(v *kit.Visit) wish.Attached { return attachedIn(v.PostForm) }
+func postedAttached(v *kit.Request) wish.Attached { return attachedIn(v.PostForm) }
 
 func attachedIn(form url.Values) (w wish.Attached) {
 	if form.Has("description") {

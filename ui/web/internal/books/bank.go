@@ -25,8 +25,8 @@ const maxBankRows = 200
 
 // bankBase is the data that the treasurers' bank pages share.
 type bankBase struct {
-	api.BankA
-	api.BankNotesA
+	api.BankResponse
+	api.BankNotesResponse
 	Others       []string     // what can be typed as a counter-account
 	Unpaid       []api.Unpaid // what else can be chosen as one
 	Debts        []api.Unpaid // on the page of one entry, those of its counter-account
@@ -38,40 +38,40 @@ type bankBase struct {
 	translator kit.Translator
 	suspense   record.ID
 	treasury   record.ID
-	notesFor   func(payments ...record.ID) api.BankNotesA
+	notesFor   func(payments ...record.ID) api.BankNotesResponse
 }
 
-func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
-	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(v.State.People.Coop), Others: counterAccounts(v)}
-	d.treasury = v.State.People.Coop
-	d.Chart = v.Categories()
-	if bank.SignersOf(v.State.People).May(v.Me.ID) {
-		d.Unpaid = v.UnpaidChoices()
+func newBankBase(pr *api.Presenter, r *kit.Request) (d bankBase, err error) {
+	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(pr.State.People.Coop), Others: counterAccounts(pr)}
+	d.treasury = pr.State.People.Coop
+	d.Chart = pr.Categories()
+	if bank.SignersOf(pr.State.People).May(pr.Me.ID) {
+		d.Unpaid = pr.UnpaidChoices()
 	}
-	for code := range v.State.Books.Classes.All() {
+	for code := range pr.State.Books.Classes.All() {
 		d.ShareClasses = append(d.ShareClasses, string(code))
 	}
 	memory, err := r.Backend.Node.BankMemory()
 	if err != nil {
 		return d, err
 	}
-	d.notesFor = func(payments ...record.ID) api.BankNotesA { return v.BankNotesFor(memory, payments...) }
-	d.BankNotesA = d.notesFor()
-	d.BankA, err = api.BankR.Answer(v, api.Nothing{})
+	d.notesFor = func(payments ...record.ID) api.BankNotesResponse { return pr.BankNotesFor(memory, payments...) }
+	d.BankNotesResponse = d.notesFor()
+	d.BankResponse, err = api.BankRoute.Answer(pr, api.Nothing{})
 	return d, err
 }
 
-func counterAccounts(v *api.View) []string {
+func counterAccounts(pr *api.Presenter) []string {
 	var names []string
-	labels := v.Labels()
-	for id, m := range v.State.People.Members.All() {
+	labels := pr.Labels()
+	for id, m := range pr.State.People.Members.All() {
 		if !m.Gone() && m.Status != member.StatusArchive {
 			names = append(names, labels.Name(id))
 		}
 	}
-	for _, o := range v.State.Ledger.Owners.All() {
+	for _, o := range pr.State.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerCapital {
-			names = append(names, v.OwnerName(o))
+			names = append(names, pr.OwnerName(o))
 		}
 	}
 	slices.SortFunc(names, alphabet.Compare)
@@ -96,7 +96,7 @@ func (d *bankBase) loadNotes(entries ...api.BankEntry) {
 	for _, e := range entries {
 		payments = append(payments, statementPayment(e))
 	}
-	d.BankNotesA = d.notesFor(payments...)
+	d.BankNotesResponse = d.notesFor(payments...)
 }
 
 // NoteOf returns what the bank's statement says about one of the entries of loadNotes, if this computer imported it.
@@ -104,9 +104,9 @@ func (d bankBase) NoteOf(e api.BankEntry) string { return d.Notes[statementPayme
 
 // useBankTexts replaces the texts of those entries that this computer imported with what the bank wrote. A customer's
 // name is not in the books, because every member could read it there.
-func useBankTexts(v *api.View, r *kit.Visit, texts map[record.ID]*string) error {
+func useBankTexts(pr *api.Presenter, r *kit.Request, texts map[record.ID]*string) error {
 	memory, err := r.Backend.Node.BankMemory()
-	notes := v.BankNotesFor(memory, slices.Collect(maps.Keys(texts))...).Notes
+	notes := pr.BankNotesFor(memory, slices.Collect(maps.Keys(texts))...).Notes
 	for id, text := range texts {
 		*text = cmp.Or(notes[id.String()], *text)
 	}
@@ -129,12 +129,12 @@ func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
 	return kit.PlainName(other)
 }
 
-func showBank(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := newBankBase(v, r)
+func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := newBankBase(pr, r)
 	if err != nil {
 		return kit.Page{}, err
 	}
-	unpaid, err := api.UnpaidR.Answer(v, api.Nothing{})
+	unpaid, err := api.UnpaidRoute.Answer(pr, api.Nothing{})
 	d.Unpaid = slices.DeleteFunc(slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages), func(u api.Unpaid) bool {
 		listedElsewhere := slices.Contains([]string{"payout", "sale", "dues", "wage"}, u.Kind)
 		isPaidOut := func(c api.LeaverCredit) bool { return c.Who.ID == u.ID && c.Unit == u.Unit }
@@ -143,26 +143,26 @@ func showBank(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
 }
 
-func declinePayout(v *kit.Visit) (string, error) {
+func declinePayout(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.DeclinePayout{Payout: v.Typed("payout")}, v.Say("Payout declined."), "")
 }
 
-func showBankAccountForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	return kit.Page{Template: "bank-new", Title: "Add an account", Data: desk.Units(v.State)}, nil
+func showBankAccountForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	return kit.Page{Template: "bank-new", Title: "Add an account", Data: desk.Units(pr.State)}, nil
 }
 
-func proposeBankAccount(v *kit.Visit) (string, error) {
-	w := wish.ProposeBankAccount{Name: v.Typed("name"), Cash: v.Typed("kind") == "cash", Unit: v.Typed("unit"),
+func proposeBankAccount(v *kit.Request) (string, error) {
+	cmd := wish.ProposeBankAccount{Name: v.Typed("name"), Cash: v.Typed("kind") == "cash", Unit: v.Typed("unit"),
 		Currency: v.Typed("currency"), IBAN: v.Typed("iban"), BIC: v.Typed("bic"), Holder: v.Typed("holder"),
 		Number: v.Typed("number")}
-	w.Title = html.UnescapeString(string(v.Say("Account: {0}", template.HTML(html.EscapeString(w.Name)))))
-	return v.Propose(w, BankPath)
+	cmd.Title = html.UnescapeString(string(v.Say("Account: {0}", template.HTML(html.EscapeString(cmd.Name)))))
+	return v.Propose(cmd, BankPath)
 }
 
 // bankAccountPage shows one account's entries, with the forms that sign them.
 type bankAccountPage struct {
 	bankBase
-	api.BankEntriesA
+	api.BankEntriesResponse
 	Today   string        // YYYY-MM-DD
 	CanOpen bool          // whether the account can still get an opening balance
 	Entry   api.BankEntry // on the page of one entry, that entry
@@ -179,19 +179,20 @@ func (d bankAccountPage) AnyConfirmable() bool {
 		slices.ContainsFunc(d.Balances, func(b api.BankBalance) bool { return b.Confirmable })
 }
 
-func newBankAccountPage(v *api.View, r *kit.Visit, page api.Page) (d bankAccountPage, err error) {
+func newBankAccountPage(pr *api.Presenter, r *kit.Request, page api.Page) (d bankAccountPage, err error) {
 	d.Today = r.Today()
-	if d.bankBase, err = newBankBase(v, r); err != nil {
+	if d.bankBase, err = newBankBase(pr, r); err != nil {
 		return d, err
 	}
-	d.BankEntriesA, err = api.BankEntriesR.Answer(v, api.BankEntriesQ{Account: r.PathValue("id"), Page: page})
-	account, _ := v.State.Bank.Accounts.Get(d.Account.ID)
+	d.BankEntriesResponse, err = api.BankEntriesRoute.Answer(pr,
+		api.BankEntriesRequest{Account: r.PathValue("id"), Page: page})
+	account, _ := pr.State.Bank.Accounts.Get(d.Account.ID)
 	d.CanOpen, d.MayReturn = account.Opened == 0, d.Account.Kind == string(ledger.OwnerBank)
 	return d, err
 }
 
-func showBankAccount(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := newBankAccountPage(v, r, api.Page{After: r.Query("after"), Limit: maxBankRows})
+func showBankAccount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := newBankAccountPage(pr, r, api.Page{After: r.Query("after"), Limit: maxBankRows})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -202,46 +203,46 @@ func showBankAccount(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "bank-account", Title: "Bank and cash", Data: d, Style: "bank"}, nil
 }
 
-func confirmBankEntries(v *kit.Visit) (string, error) {
+func confirmBankEntries(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.ConfirmBankEntries{Entries: v.PostForm["entry"]}, v.Say("Entries confirmed."), "")
 }
 
-func enterBankLine(v *kit.Visit) (string, error) {
-	w := wish.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: postedOther(v),
+func enterBankLine(v *kit.Request) (string, error) {
+	cmd := wish.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: postedOther(v),
 		Day: v.Typed("day"), Out: v.Typed("direction") == "out", Opening: v.Typed("direction") == "opening",
 		EntryPurpose: postedPurpose(v)}
-	return v.SignAndConfirm(w, v.Say("Entry saved. It is booked once a second person confirms it."), "")
+	return v.SignAndConfirm(cmd, v.Say("Entry saved. It is booked once a second person confirms it."), "")
 }
 
-func stateBankBalance(v *kit.Visit) (string, error) {
-	w := wish.StateBankBalance{Account: v.PathValue("id"), Balance: v.Typed("balance"), Day: v.Typed("on")}
-	return v.SignAndConfirm(w, v.Say("Balance saved."), "")
+func stateBankBalance(v *kit.Request) (string, error) {
+	cmd := wish.StateBankBalance{Account: v.PathValue("id"), Balance: v.Typed("balance"), Day: v.Typed("on")}
+	return v.SignAndConfirm(cmd, v.Say("Balance saved."), "")
 }
 
 // showBankEntry shows one waiting or unidentified entry, to reassign or discard it.
-func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d, err := newBankAccountPage(v, r, api.Page{Limit: 1})
+func showBankEntry(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d, err := newBankAccountPage(pr, r, api.Page{Limit: 1})
 	if err != nil {
 		return out, err
 	}
-	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
+	d.Entry, err = pr.AssignableEntry(r.PathValue("entry"))
 	d.loadNotes(d.Entry)
 	d.MayReturn = d.MayReturn && kit.ToFloat(d.Entry.Amount) < 0
-	d.OfMember = isMembersMoney(v, d.Entry.Other)
-	d.Debts = v.DebtChoices(d.Entry.Other.ID, d.Account.Unit)
+	d.OfMember = isMembersMoney(pr, d.Entry.Other)
+	d.Debts = pr.DebtChoices(d.Entry.Other.ID, d.Account.Unit)
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }
 
-func assignBankEntry(v *kit.Visit) (string, error) {
-	w := wish.AssignBankEntry{Entry: v.PathValue("entry"), Other: postedOther(v), Part: v.Typed("portion"),
+func assignBankEntry(v *kit.Request) (string, error) {
+	cmd := wish.AssignBankEntry{Entry: v.PathValue("entry"), Other: postedOther(v), Part: v.Typed("portion"),
 		EntryPurpose: postedPurpose(v)}
 	if rows := v.Typed("among"); rows != "" {
-		w.Among = &wish.BatchFile{Table: []byte(rows)}
+		cmd.Among = &wish.BatchFile{Table: []byte(rows)}
 	}
-	return v.SignAndConfirm(w, v.Say("Entry reassigned."), bankAccountPath(v.PathValue("id")))
+	return v.SignAndConfirm(cmd, v.Say("Entry reassigned."), bankAccountPath(v.PathValue("id")))
 }
 
-func discardBankEntry(v *kit.Visit) (string, error) {
-	w := wish.DiscardBankEntries{Entries: []string{v.PathValue("entry")}}
-	return v.SignAndConfirm(w, v.Say("Entry discarded."), bankAccountPath(v.PathValue("id")))
+func discardBankEntry(v *kit.Request) (string, error) {
+	cmd := wish.DiscardBankEntries{Entries: []string{v.PathValue("entry")}}
+	return v.SignAndConfirm(cmd, v.Say("Entry discarded."), bankAccountPath(v.PathValue("id")))
 }

@@ -66,7 +66,7 @@ func payableBy(all []api.Unpaid, account api.Who, unit, amount string) []api.Unp
 }
 
 // postedOther returns the counter-account that a form names, by what is unpaid, a typed name or ticked debts.
-func postedOther(v *kit.Visit) string {
+func postedOther(v *kit.Request) string {
 	category, account := splitPurpose(v.Typed("category"))
 	other := cmp.Or(account, v.Typed("pays"), v.Typed("other"), strings.Join(v.PostForm["debt"], ","))
 	if other == "" && category != "" && v.Typed("of-member") != "" { // a member's money has no category
@@ -76,6 +76,6 @@ func postedOther(v *kit.Visit) string {
 }
 
 // isMembersMoney reports whether an account is a member's or one of pay, whose entries have no category.
-func isMembersMoney(v *api.View, account api.Who) bool {
-	return v.State.People.Members.Has(account.ID) || v.State.Ledger.KindOf(account.ID) == ledger.OwnerPay
+func isMembersMoney(pr *api.Presenter, account api.Who) bool {
+	return pr.State.People.Members.Has(account.ID) || pr.State.Ledger.KindOf(account.ID) == ledger.OwnerPay
 }

@@ -23,7 +23,7 @@ type statementUpload struct {
 	Choices string // see readingChoices
 	Format  string
 	api.BankReading
-	Preview *api.BankImportA // nil if the file cannot be imported as it is
+	Preview *api.BankImportResponse // nil if the file cannot be imported as it is
 }
 
 // bankImportPage is the form for uploading a statement, and then its preview.
@@ -35,9 +35,9 @@ type bankImportPage struct {
 	More    int            // number of lines of both kinds that are left out
 }
 
-func showBankImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showBankImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d bankImportPage
-	d.bankBase, err = newBankBase(v, r)
+	d.bankBase, err = newBankBase(pr, r)
 	d.statementUpload, _ = r.Result.(statementUpload)
 	if d.Preview != nil {
 		for _, l := range d.Preview.Lines {
@@ -61,8 +61,8 @@ func showBankImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // statementRequest returns the import that a form describes.
-func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
-	q = api.BankImportQ{Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != ""}
+func statementRequest(v *kit.Request) (q api.BankImportRequest, err error) {
+	q = api.BankImportRequest{Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != ""}
 	q.Confirmed = true // the preview shows what a confirmation allows, and checkConfirmed requires it
 	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
 		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet"),
@@ -97,13 +97,13 @@ func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 }
 
 // readingChoices describes the choices on which the lines of a preview and their numbers depend.
-func readingChoices(q api.BankImportQ) string {
+func readingChoices(q api.BankImportRequest) string {
 	return fmt.Sprint(q.Layout, q.Account, q.Number, q.Forget)
 }
 
 // dropStaleChoices removes what the form says about lines if the file is now read differently, and reports that.
 // Their numbers may mean other lines now.
-func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
+func dropStaleChoices(v *kit.Request, q *api.BankImportRequest) bool {
 	if shown := v.Typed("reading"); shown == "" || shown == readingChoices(*q) {
 		return false
 	}
@@ -116,7 +116,7 @@ func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
 }
 
 // postedChoice returns what the form says about a line. A typed account overrides one that is ticked as correct.
-func postedChoice(v *kit.Visit, line int) api.BankChoice {
+func postedChoice(v *kit.Request, line int) api.BankChoice {
 	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
 	category, other := splitPurpose(typed("category"))
 	if other = cmp.Or(other, typed("pays"), typed("to")); other == "" && typed("agree") != "" {
@@ -129,9 +129,9 @@ func postedChoice(v *kit.Visit, line int) api.BankChoice {
 
 // previewBankImport keeps the file and its preview for the page. If only an assignment is wrong, the preview is
 // made without the assignments, so that the user can correct them.
-func previewBankImport(v *kit.Visit, q api.BankImportQ) error {
+func previewBankImport(v *kit.Request, q api.BankImportRequest) error {
 	q.DryRun = true
-	preview, err := kit.Ask(v, api.BankImportR, q)
+	preview, err := kit.Call(v, api.BankImportRoute, q)
 	if shared.AsksEncoding(v, err) {
 		v.PostForm.Set("packed", kit.PackFile(q.File))
 		return err
@@ -139,14 +139,14 @@ func previewBankImport(v *kit.Visit, q api.BankImportQ) error {
 	failed := err
 	if failed != nil && q.Assign != nil {
 		q.Assign = nil
-		preview, failed = kit.Ask(v, api.BankImportR, q)
+		preview, failed = kit.Call(v, api.BankImportRoute, q)
 	}
 	upload := statementUpload{Choices: readingChoices(q)}
 	if failed == nil {
 		upload.Preview = &preview
 	} else {
 		q.Inspect = true
-		preview, failed = kit.Ask(v, api.BankImportR, q)
+		preview, failed = kit.Call(v, api.BankImportRoute, q)
 	}
 	if failed == nil {
 		upload.Packed = kit.PackFile(q.File)
@@ -157,7 +157,7 @@ func previewBankImport(v *kit.Visit, q api.BankImportQ) error {
 	return err
 }
 
-func previewStatement(v *kit.Visit) (string, error) {
+func previewStatement(v *kit.Request) (string, error) {
 	q, err := statementRequest(v)
 	if err != nil {
 		return "", err
@@ -167,9 +167,9 @@ func previewStatement(v *kit.Visit) (string, error) {
 }
 
 // checkConfirmed fails if the statement may be for another account or has guesses, unless the user has confirmed that.
-func checkConfirmed(v *kit.Visit, q api.BankImportQ) error {
+func checkConfirmed(v *kit.Request, q api.BankImportRequest) error {
 	q.DryRun = true
-	switch preview, err := kit.Ask(v, api.BankImportR, q); {
+	switch preview, err := kit.Call(v, api.BankImportRoute, q); {
 	case err != nil:
 		return err
 	case preview.Questioned && v.Typed("confirmed") != preview.Account.ID.String():
@@ -182,7 +182,7 @@ func checkConfirmed(v *kit.Visit, q api.BankImportQ) error {
 
 func isGuess(l api.BankLine) bool { return l.Guess }
 
-func hasOpenGuess(v *kit.Visit, lines []api.BankLine) bool {
+func hasOpenGuess(v *kit.Request, lines []api.BankLine) bool {
 	return slices.ContainsFunc(lines, func(l api.BankLine) bool {
 		return l.Guess && v.Typed("divided-"+strconv.Itoa(l.Line)) == ""
 	})
@@ -199,7 +199,7 @@ func (bankImportPage) IsDivided(l api.BankLine) bool {
 func (d bankImportPage) HasGuesses() bool { return slices.ContainsFunc(d.Preview.Lines, isGuess) }
 
 // importStatement signs the import. Repeating it signs nothing, because the lines are then known.
-func importStatement(v *kit.Visit) (string, error) {
+func importStatement(v *kit.Request) (string, error) {
 	q, err := statementRequest(v)
 	if err != nil {
 		return "", err
@@ -207,9 +207,9 @@ func importStatement(v *kit.Visit) (string, error) {
 	if dropStaleChoices(v, &q) {
 		return kit.ShowAgain, previewBankImport(v, q)
 	}
-	var done api.BankImportA
+	var done api.BankImportResponse
 	if err = checkConfirmed(v, q); err == nil {
-		done, err = api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.BankImportR, q)
+		done, err = api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.BankImportRoute, q)
 	}
 	if err != nil {
 		_ = previewBankImport(v, q) // the import's own error is the one to show

@@ -175,8 +175,8 @@ func TestEntryPageStatesWhichInvoicesArePaid(t *testing.T) {
 	p := newImporter(t)
 	var ids []string
 	for _, number := range []string{"R-1", "R-2", "R-3"} {
-		w := wish.BookInvoice{Party: "Elm", New: true, Unit: "euro", Issued: true, Total: "10", Number: &number, Day: "2020-01-01"}
-		ids = append(ids, p.ana.Does(w).String())
+		cmd := wish.BookInvoice{Party: "Elm", New: true, Unit: "euro", Issued: true, Total: "10", Number: &number, Day: "2020-01-01"}
+		ids = append(ids, p.ana.Does(cmd).String())
 	}
 	const rows = "2020-01-10,Elm,20.00,20.00\n"
 	webtest.WantText(t, p.send("preview", rows, http.StatusOK, "to-1", "Elm"), "Select what this pays")

@@ -32,7 +32,7 @@ var bankSubject = kit.Subject{
 	Tab:        kit.ManageTab,
 	OtherTabs:  map[string]string{TopUpPath: kit.MoneyMenu},
 	ForHelpers: []string{TopUpPath},
-	Things:     map[string]kit.ThingPages{"bank": {Path: "/books/bank/"}},
+	Items:      map[string]kit.ItemPages{"bank": {Path: "/books/bank/"}},
 	ErrorFields: kit.ErrorFields{
 		"amount": {"balance", "portion"}, "bank/no-part": {"portion"},
 		"bank/amount": {"amount", "balance"}, "bank/bic": {"bic"},

@@ -13,39 +13,39 @@ import (
 
 // topUpPage shows how to top up by bank transfer, and the form for a payout.
 type topUpPage struct {
-	api.TopUpA                   // zero if the co-op has no account
-	Accounts   []api.BankAccount // the co-op's accounts
-	Picture    template.HTML     // the QR code, or ""
-	Payouts    []api.Payout      // the user's open ones
-	Review     string            // the amount of the payout that the user is asked to confirm, or ""
+	api.TopUpResponse                   // zero if the co-op has no account
+	Accounts          []api.BankAccount // the co-op's accounts
+	Picture           template.HTML     // the QR code, or ""
+	Payouts           []api.Payout      // the user's open ones
+	Review            string            // the amount of the payout that the user is asked to confirm, or ""
 }
 
 // Grouped separates an IBAN into groups of four characters.
 func (topUpPage) Grouped(code string) string { return bankfile.Grouped(code) }
 
-func showTopUp(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	all, err := api.BankR.Answer(v, api.Nothing{})
+func showTopUp(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	all, err := api.BankRoute.Answer(pr, api.Nothing{})
 	d := topUpPage{Accounts: all.Accounts}
 	out = kit.Page{Template: "top-up", Title: "Top up", Data: &d, Style: "bank"}
 	if err != nil || len(all.Accounts) == 0 {
 		return out, err
 	}
-	q := api.TopUpQ{Account: r.Query("account")}
-	if d.TopUpA, err = api.TopUpR.Answer(v, q); err != nil {
+	q := api.TopUpRequest{Account: r.Query("account")}
+	if d.TopUpResponse, err = api.TopUpRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	q.Amount = r.Query("sum")
-	if withAmount, err := api.TopUpR.Answer(v, q); err == nil {
-		d.TopUpA = withAmount
+	if withAmount, err := api.TopUpRoute.Answer(pr, q); err == nil {
+		d.TopUpResponse = withAmount
 	} else {
-		r.Err = r.LocalizeError(v.Error(err))
+		r.Err = r.LocalizeError(pr.Error(err))
 	}
 	for _, p := range all.Payouts {
-		if p.Who.ID == v.Me.ID {
+		if p.Who.ID == pr.Me.ID {
 			d.Payouts = append(d.Payouts, p)
 		}
 	}
-	if u, n, err := wish.ReadAmount(v.State, r.Typed("amount"), d.Account.Unit); err == nil && r.Reviewing {
+	if u, n, err := wish.ReadAmount(pr.State, r.Typed("amount"), d.Account.Unit); err == nil && r.Reviewing {
 		d.Review = ledger.FormatAmount(n, u)
 	}
 	if d.Code == "" {
@@ -55,12 +55,12 @@ func showTopUp(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return out, err
 }
 
-func postedPayout(v *kit.Visit) wish.RequestPayout {
+func postedPayout(v *kit.Request) wish.RequestPayout {
 	return wish.RequestPayout{Amount: v.Typed("amount"), Unit: v.Typed("unit")}
 }
 
-func reviewPayout(v *kit.Visit) (string, error) { return v.Review(postedPayout(v), nil) }
+func reviewPayout(v *kit.Request) (string, error) { return v.Review(postedPayout(v), nil) }
 
-func requestPayout(v *kit.Visit) (string, error) {
+func requestPayout(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(postedPayout(v), v.Say("Payout requested. A treasurer will send you the money."), "")
 }

@@ -15,19 +15,19 @@ import (
 
 // billingPage has the drafts of all clients.
 type billingPage struct {
-	api.InvoiceDraftsA
+	api.InvoiceDraftsResponse
 	Clients []api.Who
 	Day     string // of the invoices
 }
 
-func showBilling(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showBilling(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := billingPage{Day: r.Today()}
-	q := api.InvoiceDraftsQ{Through: r.FormValue("through")}
+	q := api.InvoiceDraftsRequest{Through: r.FormValue("through")}
 	if day := r.Typed("day"); day != "" && r.Err == nil {
 		d.Day, q.Day = day, day
 	}
-	d.InvoiceDraftsA, err = api.InvoiceDraftsR.Answer(v, q)
-	for _, c := range v.Clients() {
+	d.InvoiceDraftsResponse, err = api.InvoiceDraftsRoute.Answer(pr, q)
+	for _, c := range pr.Clients() {
 		if !c.Archived {
 			d.Clients = append(d.Clients, api.Who{ID: c.ID, Name: c.Name})
 		}
@@ -35,20 +35,21 @@ func showBilling(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "billing", Title: "Bill clients", Data: d, Style: billingStyle}, err
 }
 
-func issueInvoices(v *kit.Visit) (string, error) {
-	w := wish.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
-	if shown := v.Typed("shown-day"); shown != "" && shown != w.Day {
-		all, _ := kit.Ask(v, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: w.Through, Day: w.Day}) // Do fails too
+func issueInvoices(v *kit.Request) (string, error) {
+	cmd := wish.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
+	if shown := v.Typed("shown-day"); shown != "" && shown != cmd.Day {
+		// Do fails too
+		all, _ := kit.Call(v, api.InvoiceDraftsRoute, api.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
 		if slices.ContainsFunc(all.Drafts, isDatedOutOfOrder) {
 			return kit.ShowAgain, nil
 		}
 	}
-	_, err := v.Do(w)
-	return "/billing/print?day=" + url.QueryEscape(w.Day), err
+	_, err := v.Do(cmd)
+	return "/billing/print?day=" + url.QueryEscape(cmd.Day), err
 }
 
 func isDatedOutOfOrder(d api.InvoiceDraft) bool {
-	return slices.ContainsFunc(d.Warnings, func(s *api.Said) bool { return s.Code == "billing/date-order" })
+	return slices.ContainsFunc(d.Warnings, func(s *api.Localized) bool { return s.Code == "billing/date-order" })
 }
 
 // draftPage is the form for one invoice or credit note, or the review of what was posted in it.
@@ -68,24 +69,24 @@ type draftPage struct {
 }
 
 // draftQuery returns the draft that the address selects.
-func draftQuery(v *kit.Visit) wish.IssueInvoice {
+func draftQuery(v *kit.Request) wish.IssueInvoice {
 	return wish.IssueInvoice{
 		Client: v.PathValue("id"), Through: v.Query("through"), Extra: v.Query("extra") != "",
 		Later: v.URL.Query()["later"],
 	}
 }
 
-func showInvoiceDraft(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	w := draftQuery(r)
+func showInvoiceDraft(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	cmd := draftQuery(r)
 	if r.Reviewing {
-		return showReview(v, r, api.InvoiceDraftR, typedDraft(r))
+		return showReview(pr, r, api.InvoiceDraftRoute, typedDraft(r))
 	}
-	d := draftPage{Extra: w.Extra, Later: w.Later, Chart: v.Categories()}
+	d := draftPage{Extra: cmd.Extra, Later: cmd.Later, Chart: pr.Categories()}
 	if query := r.URL.Query(); !query.Has("waive") {
 		query.Set("waive", "1")
 		d.WaivePath = "?" + query.Encode()
 	}
-	if d.InvoiceDraft, err = api.InvoiceDraftR.Answer(v, w); err != nil {
+	if d.InvoiceDraft, err = api.InvoiceDraftRoute.Answer(pr, cmd); err != nil {
 		return out, err
 	}
 	d.Rates = taxRateOptions(r.Translator, d.Chart)
@@ -112,16 +113,18 @@ func showInvoiceDraft(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // showReview shows a draft as its client would get it.
-func showReview[W any](v *api.View, r *kit.Visit, route api.Route[W, api.InvoiceDraft], w W) (out kit.Page, err error) {
+func showReview[W any](
+	pr *api.Presenter, r *kit.Request, route api.Route[W, api.InvoiceDraft], w W,
+) (out kit.Page, err error) {
 	d := draftPage{Posted: r.InputFields()}
-	if d.InvoiceDraft, err = route.Answer(v, w); err == nil {
-		d.Sheet, err = renderInvoice(v, r, d.ClientInvoice)
+	if d.InvoiceDraft, err = route.Answer(pr, w); err == nil {
+		d.Sheet, err = renderInvoice(pr, r, d.ClientInvoice)
 	}
 	return kit.Page{Template: "billing-review", Title: "Check before you issue", Data: d, Style: billingStyle}, err
 }
 
 // typedRows returns the rows of the form, up to the last one that is in use.
-func typedRows(v *kit.Visit) (all []wish.InvoiceLine) {
+func typedRows(v *kit.Request) (all []wish.InvoiceLine) {
 	used := 0
 	for i := 0; v.PostForm.Has("text-" + strconv.Itoa(i)); i++ {
 		typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i)) }
@@ -139,40 +142,40 @@ func typedRows(v *kit.Visit) (all []wish.InvoiceLine) {
 	return all[:used]
 }
 
-func typedDraft(v *kit.Visit) wish.IssueInvoice {
-	w := draftQuery(v)
-	w.Seen, w.Lines, w.Replace, w.Note = v.Typed("seen"), typedRows(v), true, v.Typed("note")
-	w.Day, w.Due, w.From, w.Until = v.Typed("day"), v.Typed("due"), v.Typed("from"), v.Typed("until")
-	w.Category = v.Typed("category")
-	return w
+func typedDraft(v *kit.Request) wish.IssueInvoice {
+	cmd := draftQuery(v)
+	cmd.Seen, cmd.Lines, cmd.Replace, cmd.Note = v.Typed("seen"), typedRows(v), true, v.Typed("note")
+	cmd.Day, cmd.Due, cmd.From, cmd.Until = v.Typed("day"), v.Typed("due"), v.Typed("from"), v.Typed("until")
+	cmd.Category = v.Typed("category")
+	return cmd
 }
 
-func reviewInvoiceDraft(v *kit.Visit) (string, error) { return v.Review(typedDraft(v), nil) }
+func reviewInvoiceDraft(v *kit.Request) (string, error) { return v.Review(typedDraft(v), nil) }
 
-func issueInvoice(v *kit.Visit) (string, error) { return v.SignAndOpen("/invoices/", typedDraft(v)) }
+func issueInvoice(v *kit.Request) (string, error) { return v.SignAndOpen("/invoices/", typedDraft(v)) }
 
-func waiveInvoice(v *kit.Visit) (string, error) {
-	w := draftQuery(v)
-	w.Seen, w.Waive = v.Typed("seen"), true
-	return v.SignAndOpen("/invoices/", w)
+func waiveInvoice(v *kit.Request) (string, error) {
+	cmd := draftQuery(v)
+	cmd.Seen, cmd.Waive = v.Typed("seen"), true
+	return v.SignAndOpen("/invoices/", cmd)
 }
 
-func showCreditForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showCreditForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if r.Reviewing {
-		return showReview(v, r, api.CreditDraftR, typedCredit(r))
+		return showReview(pr, r, api.CreditDraftRoute, typedCredit(r))
 	}
 	var d draftPage
-	d.ClientInvoice, err = api.ClientInvoiceR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d.ClientInvoice, err = api.ClientInvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	for _, t := range d.Taxes {
 		d.Rates = append(d.Rates, newRateOption(r.Translator, t.Rate))
 	}
 	d.Day = r.Today()
-	series, _ := v.CreditSeries(v.Today(), "")
-	d.NextCredit, _, _ = v.State.Invoices.NextNumber(series) // issuing says why there is none
+	series, _ := pr.CreditSeries(pr.Today(), "")
+	d.NextCredit, _, _ = pr.State.Invoices.NextNumber(series) // issuing says why there is none
 	return kit.Page{Template: "billing-credit", Title: "Correct invoice", Data: d, Style: billingStyle}, err
 }
 
-func typedCredit(v *kit.Visit) wish.CreditInvoice {
+func typedCredit(v *kit.Request) wish.CreditInvoice {
 	return wish.CreditInvoice{
 		Invoice: v.PathValue("id"), Amount: v.Typed("amount"), Tax: v.Typed("tax"), Note: v.Typed("note"),
 		Day: v.Typed("day"), Rebill: v.Typed("how") == "rebill", WriteOff: v.Typed("how") == "write-off",
@@ -180,6 +183,8 @@ func typedCredit(v *kit.Visit) wish.CreditInvoice {
 	}
 }
 
-func reviewCredit(v *kit.Visit) (string, error) { return v.Review(typedCredit(v), nil) }
+func reviewCredit(v *kit.Request) (string, error) { return v.Review(typedCredit(v), nil) }
 
-func creditInvoice(v *kit.Visit) (string, error) { return v.SignAndOpen("/invoices/", typedCredit(v)) }
+func creditInvoice(v *kit.Request) (string, error) {
+	return v.SignAndOpen("/invoices/", typedCredit(v))
+}

@@ -28,7 +28,7 @@ type printPage struct {
 	Assumed bool   // see [api.OverdueInvoice]
 
 	// Only the page of one invoice has these.
-	Invoice *api.InvoiceA
+	Invoice *api.InvoiceResponse
 	Printed api.ClientInvoice
 }
 
@@ -40,8 +40,10 @@ type letter[T any] struct {
 	Code    template.HTML // the QR code, or ""
 }
 
-func renderLetter[T any](v *api.View, r *kit.Visit, name, language string, of T, to *api.PayTo) (template.HTML, error) {
-	d := letter[T]{Of: of, Letter: v.State.Invoices.Setup().Letter}
+func renderLetter[T any](
+	pr *api.Presenter, r *kit.Request, name, language string, of T, to *api.PayTo,
+) (template.HTML, error) {
+	d := letter[T]{Of: of, Letter: pr.State.Invoices.Setup().Letter}
 	if to != nil {
 		d.Account = to.IBAN
 		for i := (len(to.IBAN) - 1) / 4 * 4; i > 0 && to.HasIBAN(); i -= 4 {
@@ -54,33 +56,33 @@ func renderLetter[T any](v *api.View, r *kit.Visit, name, language string, of T,
 			return "", err
 		}
 	}
-	return r.RenderIn(v, language, printTemplate, name, d)
+	return r.RenderIn(pr, language, printTemplate, name, d)
 }
 
-func renderInvoice(v *api.View, r *kit.Visit, in api.ClientInvoice) (template.HTML, error) {
+func renderInvoice(pr *api.Presenter, r *kit.Request, in api.ClientInvoice) (template.HTML, error) {
 	sheet := struct {
 		api.ClientInvoice
 		Paid bool
-	}{in, v.IsPaid(in)}
-	return renderLetter(v, r, "invoice-sheet", in.Language, sheet, in.PayTo)
+	}{in, pr.IsPaid(in)}
+	return renderLetter(pr, r, "invoice-sheet", in.Language, sheet, in.PayTo)
 }
 
 // add appends an invoice, unless it is a write-off or a waiver, which are not for the client.
-func (d *printPage) add(v *api.View, r *kit.Visit, id record.ID) (err error) {
-	d.Printed, err = api.ClientInvoiceR.Answer(v, api.IDQ{ID: id.String()})
+func (d *printPage) add(pr *api.Presenter, r *kit.Request, id record.ID) (err error) {
+	d.Printed, err = api.ClientInvoiceRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	if err != nil || (d.Printed.Kind != "invoice" && d.Printed.Kind != "credit-note") {
 		return err
 	}
-	sheet, err := renderInvoice(v, r, d.Printed)
+	sheet, err := renderInvoice(pr, r, d.Printed)
 	d.Sheets, d.Drafts = append(d.Sheets, sheet), d.Drafts || d.Printed.Number == ""
 	d.Assumed = d.Assumed || d.Printed.Assumed
 	return err
 }
 
 // showClientInvoice is the page of an invoice that Coop wrote. Its title becomes the name of a saved PDF file.
-func showClientInvoice(v *api.View, r *kit.Visit, in api.InvoiceA) (kit.Page, error) {
+func showClientInvoice(pr *api.Presenter, r *kit.Request, in api.InvoiceResponse) (kit.Page, error) {
 	d := printPage{Invoice: &in}
-	err := d.add(v, r, in.ID)
+	err := d.add(pr, r, in.ID)
 	page := kit.Page{Template: printTemplate, Title: "Invoice {0}", TitleArg: in.Number, Data: d, Style: billingStyle}
 	page.Live = "invoice sheets"
 	if in.Billed == "credit-note" {
@@ -89,13 +91,13 @@ func showClientInvoice(v *api.View, r *kit.Visit, in api.InvoiceA) (kit.Page, er
 	return page, err
 }
 
-func showInvoicesOfDay(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showInvoicesOfDay(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	day, err := parse.Day(cmp.Or(r.Query("day"), r.Today()))
 	d := printPage{Heading: r.Say("Invoices of {0}", r.FormatDay(day)), Day: bank.DayOf(day).String()}
-	for in := range v.State.Invoices.From(record.ID{}) {
-		wanted := in.Day == bank.DayOf(day) && !in.Withdrawn && v.State.Invoices.Bills.Has(in.ID)
+	for in := range pr.State.Invoices.From(record.ID{}) {
+		wanted := in.Day == bank.DayOf(day) && !in.Withdrawn && pr.State.Invoices.Bills.Has(in.ID)
 		if wanted && len(d.Sheets) < maxPrinted {
-			err = cmp.Or(err, d.add(v, r, in.ID))
+			err = cmp.Or(err, d.add(pr, r, in.ID))
 		}
 	}
 	slices.Reverse(d.Sheets)
@@ -106,12 +108,12 @@ func showInvoicesOfDay(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return page, err
 }
 
-func showPaymentReminder(v *api.View, r *kit.Visit) (kit.Page, error) {
-	reminder, err := v.PaymentReminder(r.PathValue("id"))
+func showPaymentReminder(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	reminder, err := pr.PaymentReminder(r.PathValue("id"))
 	if err != nil {
 		return kit.Page{}, err
 	}
-	sheet, err := renderLetter(v, r, "reminder-sheet", reminder.Language, reminder, reminder.PayTo)
+	sheet, err := renderLetter(pr, r, "reminder-sheet", reminder.Language, reminder, reminder.PayTo)
 	d := printPage{Heading: r.Say("Payment reminder"), Sheets: []template.HTML{sheet}}
 	d.Assumed = slices.ContainsFunc(reminder.Invoices, func(o api.OverdueInvoice) bool { return o.Assumed })
 	return kit.Page{Template: printTemplate, Title: "Payment reminder", Data: d, Style: billingStyle}, err

@@ -10,18 +10,18 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-func showBillingSetup(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.BillingSetupR.Answer(v, api.Nothing{})
+func showBillingSetup(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.BillingSetupRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "billing-setup", Title: "Invoice settings", Data: d}, err
 }
 
-func saveBillingSetup(v *kit.Visit) (string, error) {
-	w := wish.SetUpBilling{
+func saveBillingSetup(v *kit.Request) (string, error) {
+	cmd := wish.SetUpBilling{
 		Name: v.Edited("name"), Address: v.Edited("address"), TaxNumber: v.Edited("tax_number"),
 		Footer: v.Edited("footer"), Exemption: v.Edited("exemption"), Next: v.Edited("next"),
 		Paper: v.EditedText("paper"),
 	}
-	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), billingPath)
+	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), billingPath)
 }
 
 // termsPage has a client's fees, prices and tax.
@@ -31,10 +31,10 @@ type termsPage struct {
 	Workers []api.Who
 }
 
-func showBillingTerms(v *api.View, r *kit.Visit) (kit.Page, error) {
-	terms, err := api.BillingTermsR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := termsPage{BillingTerms: terms, Rates: taxRateOptions(r.Translator, v.Categories())}
-	for id, m := range v.State.People.Members.All() {
+func showBillingTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	terms, err := api.BillingTermsRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d := termsPage{BillingTerms: terms, Rates: taxRateOptions(r.Translator, pr.Categories())}
+	for id, m := range pr.State.People.Members.All() {
 		if m.Full() {
 			d.Workers = append(d.Workers, api.Who{ID: id, Name: m.Name})
 		}
@@ -43,25 +43,25 @@ func showBillingTerms(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "billing-terms", Title: "Fees and prices", Data: d, Style: billingStyle}, err
 }
 
-func saveBillingTerms(v *kit.Visit) (string, error) {
-	w := wish.SetBillingTerms{
+func saveBillingTerms(v *kit.Request) (string, error) {
+	cmd := wish.SetBillingTerms{
 		Client: v.PathValue("id"), Service: v.Edited("service"), Tax: v.Edited("tax"), Exemption: v.Edited("exemption"),
 	}
 	if v.PostForm.Has("tax") {
-		w.Inclusive = v.EditedCheckbox("inclusive")
+		cmd.Inclusive = v.EditedCheckbox("inclusive")
 	}
-	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
 }
 
-func setClientPrice(v *kit.Visit) (string, error) {
-	w := wish.SetClientPrice{
+func setClientPrice(v *kit.Request) (string, error) {
+	cmd := wish.SetClientPrice{
 		Client: v.PathValue("id"), Text: v.Typed("text"), Amount: v.Typed("amount"), Per: v.Typed("per"),
 		From: v.Typed("from"), Tax: v.Typed("tax"), Who: v.PostForm["who"],
 	}
-	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
 }
 
-func removeClientPrice(v *kit.Visit) (string, error) {
+func removeClientPrice(v *kit.Request) (string, error) {
 	return v.Sign(wish.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true,
 		From: cmp.Or(v.Typed("month"), "1970-01")}) // where a price without a start is stored
 }

@@ -197,9 +197,9 @@ func TestBillingTellsOfARenumberedInvoice(t *testing.T) {
 	}
 	street.Part(ana)
 	bill(ana, "Elm")
-	made, err := bo.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}, Force: true})
+	made, err := bo.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}, Force: true})
 	if err == nil {
-		_, err = chi.Reseat(t.Context(), wish.SignReseat{File: made.File})
+		_, err = chi.ForceChange(t.Context(), wish.SignForcedChange{File: made.File})
 	}
 	if err != nil {
 		t.Fatal(err)

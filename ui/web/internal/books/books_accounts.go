@@ -12,18 +12,18 @@ import (
 
 // leviesPage shows the levies, and the accounts that are near a limit: all to a treasurer, and otherwise the user's.
 type leviesPage struct {
-	api.LeviesA
-	api.LimitsA
+	api.LeviesResponse
+	api.LimitsResponse
 }
 
-func showLevies(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
+func showLevies(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	var d leviesPage
-	if d.LeviesA, err = api.LeviesR.Answer(v, api.WhoQ{}); err != nil {
+	if d.LeviesResponse, err = api.LeviesRoute.Answer(pr, api.WhoRequest{}); err != nil {
 		return out, err
 	}
-	d.LimitsA, err = api.LimitsR.Answer(v, api.Nothing{})
+	d.LimitsResponse, err = api.LimitsRoute.Answer(pr, api.Nothing{})
 	d.Warnings = slices.DeleteFunc(d.Warnings, func(w api.LimitWarning) bool {
-		return w.Who.ID != v.Me.ID && !v.Me.Holds(member.Treasurer)
+		return w.Who.ID != pr.Me.ID && !pr.Me.Holds(member.Treasurer)
 	})
 	return kit.Page{Template: "levies", Title: "Dues and levies", Data: d, Live: "levies"}, err
 }
@@ -43,17 +43,17 @@ func (f booksHelpers) LevyFormURL(l api.Levy) string {
 	return "/decisions/new?" + q.Encode()
 }
 
-func showLeavers(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.LeaversR.Answer(v, api.Nothing{})
+func showLeavers(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.LeaversRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "leavers", Title: "Former members", Data: d, Live: "leavers"}, err
 }
 
-func showDividends(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.DividendsR.Answer(v, api.Nothing{})
+func showDividends(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.DividendsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "dividends", Title: "Dividends", Data: d, Live: "dividends"}, err
 }
 
-func showDividend(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := api.DividendR.Answer(v, api.DividendQ{ID: r.PathValue("id"), Who: r.Query("who")})
+func showDividend(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := api.DividendRoute.Answer(pr, api.DividendRequest{ID: r.PathValue("id"), Who: r.Query("who")})
 	return kit.Page{Template: "dividend", Title: "Dividend", Data: d, Style: "books"}, err
 }

@@ -12,36 +12,36 @@ import (
 
 // periodsPage lists the accounting periods, and has the form that proposes them.
 type periodsPage struct {
-	api.PeriodsA
+	api.PeriodsResponse
 	Months    []time.Time // the choices for the first month
 	ThisMonth string
 	CanVote   bool
 }
 
-func showPeriods(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
-	now := v.Today().Time()
-	d := periodsPage{ThisMonth: now.Format("2006-01"), CanVote: v.Me.Full()}
+func showPeriods(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
+	now := pr.Today().Time()
+	d := periodsPage{ThisMonth: now.Format("2006-01"), CanVote: pr.Me.Full()}
 	for month := time.January; month <= now.Month()+12; month++ {
 		d.Months = append(d.Months, time.Date(now.Year(), month, 15, 0, 0, 0, 0, time.UTC))
 	}
-	d.PeriodsA, err = api.PeriodsR.Answer(v, api.Nothing{})
+	d.PeriodsResponse, err = api.PeriodsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "periods", Title: "Accounting periods", Data: d, Live: "periods", Style: "books"}, err
 }
 
-func proposePeriods(v *kit.Visit) (string, error) {
+func proposePeriods(v *kit.Request) (string, error) {
 	months, err := v.OptionalNumber("months") // the rules refuse 0
 	if err != nil {
 		return "", err
 	}
-	w := wish.ProposePeriods{
+	cmd := wish.ProposePeriods{
 		Title: v.Language.Say("Accounting periods"), First: v.Typed("first"), Months: months,
 	}
-	return v.Propose(w, "/books/periods")
+	return v.Propose(cmd, "/books/periods")
 }
 
 // periodPage shows one period, with the form for an auditor or a teller.
 type periodPage struct {
-	api.PeriodA
+	api.PeriodResponse
 	Units []periodUnit
 }
 
@@ -51,9 +51,9 @@ type periodUnit struct {
 	Accounts []api.PeriodAccount
 }
 
-func showPeriod(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showPeriod(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d periodPage
-	d.PeriodA, err = api.PeriodR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d.PeriodResponse, err = api.PeriodRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	for i, a := range d.Accounts {
 		if i == 0 || a.Unit != d.Accounts[i-1].Unit {
 			d.Units = append(d.Units, periodUnit{Unit: a.Unit})
@@ -64,13 +64,13 @@ func showPeriod(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "period", Title: "Accounting period", Data: d, Style: "books"}, err
 }
 
-func closePeriod(v *kit.Visit) (string, error) {
+func closePeriod(v *kit.Request) (string, error) {
 	return v.Sign(wish.ClosePeriod{Period: v.PathValue("id"), Early: true})
 }
 
-func signPeriod(v *kit.Visit) (string, error) {
-	w := wish.SignPeriod{Period: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note")}
-	return v.SignAndConfirm(w, v.Say("You have signed the books."), "")
+func signPeriod(v *kit.Request) (string, error) {
+	cmd := wish.SignPeriod{Period: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note")}
+	return v.SignAndConfirm(cmd, v.Say("You have signed the books."), "")
 }
 
 // Day formats the first or last day of a period.
@@ -89,7 +89,7 @@ func (f booksHelpers) PeriodStatus(p api.Period) template.HTML {
 	switch {
 	case p.Status == "open":
 		return f.Say("In progress")
-	case !p.Minuted:
+	case !p.Committed:
 		return f.Say("Pending confirmation")
 	case p.Status == "closed":
 		return f.Say("Awaiting audit")

@@ -27,7 +27,7 @@ var booksSubject = kit.Subject{
 	},
 	Tab:       kit.MoneyMenu,
 	OtherTabs: map[string]string{"/books": kit.ManageTab},
-	Things:    map[string]kit.ThingPages{"period": {Path: "/books/periods/"}, "dividend": {Path: "/dividends/"}},
+	Items:     map[string]kit.ItemPages{"period": {Path: "/books/periods/"}, "dividend": {Path: "/dividends/"}},
 	ErrorFields: kit.ErrorFields{
 		"period/long-ago": {"first"}, "period/month": {"first"}, "share/count": {"count"}, "share/not-member": {"to"},
 		"share/to-oneself": {"to"}, "share/too-few": {"count"},

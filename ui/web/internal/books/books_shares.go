@@ -16,7 +16,7 @@ import (
 
 // sharesPage shows the user's shares, with the forms that buy, transfer and return some.
 type sharesPage struct {
-	api.SharesA
+	api.SharesResponse
 	IsMember bool
 	Members  []api.Who // the other full members
 
@@ -32,22 +32,22 @@ type sharesReview struct {
 	Count   int
 	Value   string // the price of that many shares
 	Gift    bool
-	To      api.Who       // for a transfer
-	Preview *api.PreviewA // for a purchase
+	To      api.Who              // for a transfer
+	Preview *api.PreviewResponse // for a purchase
 }
 
-func showShares(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := sharesPage{IsMember: v.Me.Full()}
-	if d.SharesA, err = api.SharesR.Answer(v, api.WhoQ{}); err != nil {
+func showShares(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d := sharesPage{IsMember: pr.Me.Full()}
+	if d.SharesResponse, err = api.SharesRoute.Answer(pr, api.WhoRequest{}); err != nil {
 		return out, err
 	}
 	if r.Err == nil && r.PostFormValue("do") == "look" {
-		review, err := loadSharesReview(v, r, d)
+		review, err := loadSharesReview(pr, r, d)
 		return kit.Page{Template: "shares-review", Title: "Shares", Data: review}, err
 	}
-	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
 	for _, m := range people.Members {
-		if row, _ := v.State.People.Members.Get(m.ID); row.Full() && m.ID != v.Me.ID {
+		if row, _ := pr.State.People.Members.Get(m.ID); row.Full() && m.ID != pr.Me.ID {
 			d.Members = append(d.Members, api.Who{ID: m.ID, Name: m.Name})
 		}
 	}
@@ -55,7 +55,7 @@ func showShares(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Holders = map[string][]api.Who{}
 	for _, c := range d.Classes {
 		for _, h := range c.Register {
-			if v.State.BooksEnv().CheckRecorder(v.Me, h.Who.ID) == nil {
+			if pr.State.BooksEnv().CheckRecorder(pr.Me, h.Who.ID) == nil {
 				d.Holders[c.Code] = append(d.Holders[c.Code], h.Who)
 			}
 		}
@@ -64,27 +64,27 @@ func showShares(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // loadSharesReview describes a posted form that the rules have accepted on trial.
-func loadSharesReview(v *api.View, r *kit.Visit, page sharesPage) (d sharesReview, err error) {
-	c, err := desk.FindShareClass(v.State, r.Typed("class"))
+func loadSharesReview(pr *api.Presenter, r *kit.Request, page sharesPage) (d sharesReview, err error) {
+	c, err := desk.FindShareClass(pr.State, r.Typed("class"))
 	if err != nil {
 		return d, err
 	}
 	d = sharesReview{sharesPage: page, Action: r.Typed("action"), Gift: r.Typed("gift") != ""}
 	d.Class = d.Classes[slices.IndexFunc(d.Classes, func(o api.ShareClass) bool { return o.Code == string(c.Code) })]
 	d.Count, _ = parse.Int[int](r.Typed("count"))
-	u, _ := v.State.People.Unit(c.Unit)
+	u, _ := pr.State.People.Unit(c.Unit)
 	d.Value = ledger.FormatAmount(int64(d.Count)*c.Price, u)
 	switch d.Action {
 	case "buy":
-		q := api.PreviewQ{Who: c.Capital.String(), Amount: amount.Plain(d.Value), Unit: c.Unit}
-		d.Preview, err = previewPayment(v, q)
+		q := api.PreviewRequest{Who: c.Capital.String(), Amount: amount.Plain(d.Value), Unit: c.Unit}
+		d.Preview, err = previewPayment(pr, q)
 	case "transfer":
-		d.To, err = findAccount(v, r.Typed("to"))
+		d.To, err = findAccount(pr, r.Typed("to"))
 	}
 	return d, err
 }
 
-func sharesCommand(v *kit.Visit) (wish.Wish, error) {
+func sharesCommand(v *kit.Request) (wish.Command, error) {
 	class, count := v.Typed("class"), v.Typed("count")
 	switch v.Typed("action") {
 	case "buy":
@@ -97,18 +97,18 @@ func sharesCommand(v *kit.Visit) (wish.Wish, error) {
 	return nil, reason.New("request/field", "action")
 }
 
-func reviewShares(v *kit.Visit) (string, error) { return v.Review(sharesCommand(v)) }
+func reviewShares(v *kit.Request) (string, error) { return v.Review(sharesCommand(v)) }
 
-func signShares(v *kit.Visit) (string, error) {
-	w, err := sharesCommand(v)
+func signShares(v *kit.Request) (string, error) {
+	cmd, err := sharesCommand(v)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("Your shares have been updated."), "")
+	return v.SignAndConfirm(cmd, v.Say("Your shares have been updated."), "")
 }
 
 // recordShares signs or withdraws a transfer or notice for a holder who cannot sign.
-func recordShares(v *kit.Visit) (string, error) {
+func recordShares(v *kit.Request) (string, error) {
 	do := v.Typed("do")
 	holder := v.Typed("holder")
 	class := v.Typed("class")
@@ -119,11 +119,11 @@ func recordShares(v *kit.Visit) (string, error) {
 	if do == "withdraw" {
 		count = "0"
 	}
-	var w wish.Wish = wish.ReturnShares{Holder: holder, Class: class, Count: count, Gift: v.Typed("gift") != ""}
+	var cmd wish.Command = wish.ReturnShares{Holder: holder, Class: class, Count: count, Gift: v.Typed("gift") != ""}
 	if to := v.Typed("to"); do == "transfer" || (do == "withdraw" && to != "") {
-		w = wish.TransferShares{Holder: holder, Class: class, Count: count, Who: to}
+		cmd = wish.TransferShares{Holder: holder, Class: class, Count: count, Who: to}
 	}
-	return v.SignAndConfirm(w, v.Say("Recorded for the shareholder."), "")
+	return v.SignAndConfirm(cmd, v.Say("Recorded for the shareholder."), "")
 }
 
 // ShareField returns what was posted in a field of the shares form for one action and class, or before.
@@ -134,11 +134,11 @@ func (f booksHelpers) ShareField(action, class, name, before string) string {
 	return before
 }
 
-func showShareRegister(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	shares, err := api.SharesR.Answer(v, api.WhoQ{})
+func showShareRegister(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	shares, err := api.SharesRoute.Answer(pr, api.WhoRequest{})
 	d := struct {
-		api.SharesA
+		api.SharesResponse
 		Time time.Time
-	}{shares, v.Now}
+	}{shares, pr.Now}
 	return kit.Page{Template: "shares-register", Title: "Share register", Data: d}, err
 }

@@ -42,9 +42,9 @@ func buy(c webtest.BooksCoop, h *nodetest.House, amount string) {
 // endPeriod states that the open period is over. Unlike [wish.ClosePeriod], it does so for one that has not begun.
 type endPeriod struct{}
 
-func (endPeriod) Statements(a *wish.Author) ([]wish.Statement, error) {
+func (endPeriod) Records(a *wish.Author) ([]wish.Unsigned, error) {
 	body := period.EndBody{Period: a.State.Books.Closed() + 1}
-	return []wish.Statement{{Kind: period.KindEnd, Body: record.MarshalFields(body)}}, nil
+	return []wish.Unsigned{{Kind: period.KindEnd, Body: record.MarshalFields(body)}}, nil
 }
 
 // closePeriod closes the open period, with Bo as the teller's witness.
@@ -67,7 +67,7 @@ func playYear(c webtest.BooksCoop) (dividend string) {
 	decide(c, "dividend:20 euro,1,1,deals,50")
 	closePeriod(c)
 	c.Dee.Does(wish.Leave{Coop: "Willow Street"})
-	d, _ := c.Bo.Await("Dilnoza has left", func(d *desk.Desk) bool { return d.State.Books.Notices.Len() == 2 }).
+	d, _ := c.Bo.Await("Dilnoza has left", func(v *desk.View) bool { return v.State.Books.Notices.Len() == 2 }).
 		State.Books.Dividends.Get(0)
 	return d.ID.String()
 }

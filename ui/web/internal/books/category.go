@@ -124,7 +124,7 @@ func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (
 func isZeroRated(p api.CategoryPart) bool { return p.Category.Code == string(category.ZeroRated) }
 
 // postedCategories reads the fields of a [splitForm]. It returns nil if the form has none.
-func postedCategories(v *kit.Visit) *[]string {
+func postedCategories(v *kit.Request) *[]string {
 	if !v.PostForm.Has("category") && !v.PostForm.Has("part-1") {
 		return nil
 	}
@@ -144,33 +144,33 @@ func postedCategories(v *kit.Visit) *[]string {
 	return &all
 }
 
-func showCategories(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.CategoriesR.Answer(v, api.Nothing{})
+func showCategories(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.CategoriesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "category-list", Title: "Categories", Data: d}, err
 }
 
-func addCategory(v *kit.Visit) (string, error) {
-	w := wish.AddCategory{Name: v.Typed("name"), Kind: v.Typed("kind"), Number: v.Typed("number")}
-	return v.SignAndConfirm(w, v.Say("Category saved."), "")
+func addCategory(v *kit.Request) (string, error) {
+	cmd := wish.AddCategory{Name: v.Typed("name"), Kind: v.Typed("kind"), Number: v.Typed("number")}
+	return v.SignAndConfirm(cmd, v.Say("Category saved."), "")
 }
 
-func showCategory(v *api.View, r *kit.Visit) (kit.Page, error) {
-	c, err := desk.FindCategory(v.State, r.PathValue("id"))
+func showCategory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	c, err := desk.FindCategory(pr.State, r.PathValue("id"))
 	if err != nil {
 		return kit.Page{}, err
 	}
-	all := v.Categories()
+	all := pr.Categories()
 	i := slices.IndexFunc(all, func(o api.Category) bool { return o.Code == string(c.Code) })
 	return kit.Page{Template: "category-edit", Title: "Edit category", Data: all[i]}, nil
 }
 
 // editCategory renames a category only if its name was edited, so that a standard one stays translated.
-func editCategory(v *kit.Visit) (string, error) {
-	w := wish.EditCategory{
+func editCategory(v *kit.Request) (string, error) {
+	cmd := wish.EditCategory{
 		Category: v.PathValue("id"), Name: v.Edited("name"), Number: v.Edited("number"),
 		Hidden: v.EditedCheckbox("hidden"),
 	}
-	return v.SignAndConfirm(w, v.Say("Category saved."), categoriesPath)
+	return v.SignAndConfirm(cmd, v.Say("Category saved."), categoriesPath)
 }
 
 // includedRate returns the percentage that yields exactly these parts from one category, or "" if there is none.

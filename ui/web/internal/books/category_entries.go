@@ -13,7 +13,7 @@ import (
 )
 
 // postedPurpose reads the fields of the template "purpose-fields".
-func postedPurpose(v *kit.Visit) wish.EntryPurpose {
+func postedPurpose(v *kit.Request) wish.EntryPurpose {
 	return wish.EntryPurpose{
 		Categories: postedCategories(v), Shares: v.Typed("shares"), Returned: v.Typed("returned") != "",
 		Attached: postedAttached(v),
@@ -22,7 +22,7 @@ func postedPurpose(v *kit.Visit) wish.EntryPurpose {
 
 // bookEntriesPage lists recent corrections and the entries between categories, or the results of a search.
 type bookEntriesPage struct {
-	api.BookEntriesA
+	api.BookEntriesResponse
 	Search, Today string
 	Chart         []api.Category
 	Units         []string
@@ -30,20 +30,20 @@ type bookEntriesPage struct {
 	Funds         []api.Who // those that an entry can name, besides the treasury
 }
 
-func showBookEntries(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+func showBookEntries(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	d := bookEntriesPage{
-		Search: r.Query("q"), Today: r.Today(), Chart: v.Categories(), Units: desk.Units(v.State),
+		Search: r.Query("q"), Today: r.Today(), Chart: pr.Categories(), Units: desk.Units(pr.State),
 	}
-	if accounts := desk.BankAccounts(v.State); len(accounts) > 0 {
+	if accounts := desk.BankAccounts(pr.State); len(accounts) > 0 {
 		d.Unit = accounts[0].Unit
 	}
-	d.Funds = ownersOfKind(v, ledger.OwnerFund)
-	q := api.BookEntriesQ{Search: d.Search, Page: api.Page{After: r.Query("after")}}
-	d.BookEntriesA, err = api.BookEntriesR.Answer(v, q)
+	d.Funds = ownersOfKind(pr, ledger.OwnerFund)
+	q := api.BookEntriesRequest{Search: d.Search, Page: api.Page{After: r.Query("after")}}
+	d.BookEntriesResponse, err = api.BookEntriesRoute.Answer(pr, q)
 	return kit.Page{Template: "category-entries", Title: "Entries and corrections", Data: d}, err
 }
 
-func addBookEntry(v *kit.Visit) (string, error) {
+func addBookEntry(v *kit.Request) (string, error) {
 	return v.SignAndOpen(entriesPath+"/", wish.AddBookEntry{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("from"), To: v.Typed("to"), Day: v.Typed("day"),
 		Fund: v.Typed("fund"), Attached: postedAttached(v),
@@ -53,7 +53,7 @@ func addBookEntry(v *kit.Visit) (string, error) {
 // bookEntryPage shows one entry with its receipts and corrections.
 type bookEntryPage struct {
 	bankBase
-	Entry api.BookEntryA
+	Entry api.BookEntryResponse
 	Note  string // what the bank's statement says, if this computer imported it
 }
 
@@ -65,47 +65,47 @@ func (d bookEntryPage) Assignment(c categoryChoice) purposeChoice {
 	return d.PurposeChoice(c, *d.Entry.Account, d.Entry.Unit, d.Entry.Amount)
 }
 
-func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+func showBookEntry(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	var d bookEntryPage
-	if d.bankBase, err = newBankBase(v, r); err != nil {
+	if d.bankBase, err = newBankBase(pr, r); err != nil {
 		return kit.Page{}, err
 	}
-	d.Entry, err = api.BookEntryR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d.BankNotesA = d.notesFor(d.Entry.ID)
+	d.Entry, err = api.BookEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d.BankNotesResponse = d.notesFor(d.Entry.ID)
 	if d.Entry.MayCorrect && d.Entry.Kind == "line" {
-		d.Debts = v.DebtChoices(d.Entry.Other.ID, d.Entry.Unit)
-		d.OfMember = isMembersMoney(v, *d.Entry.Other)
+		d.Debts = pr.DebtChoices(d.Entry.Other.ID, d.Entry.Unit)
+		d.OfMember = isMembersMoney(pr, *d.Entry.Other)
 	}
 	d.Note, d.MayReturn = d.Notes[d.Entry.ID.String()], strings.HasPrefix(d.Entry.Amount, "-")
 	return kit.Page{Template: "category-entry", Title: "Entry in the books", Data: d}, err
 }
 
-func correctBookEntry(v *kit.Visit) (string, error) {
-	w := wish.CorrectBookEntry{Entry: v.PathValue("id"), Other: postedOther(v), EntryPurpose: postedPurpose(v)}
-	return signCorrection(v, w, "")
+func correctBookEntry(v *kit.Request) (string, error) {
+	cmd := wish.CorrectBookEntry{Entry: v.PathValue("id"), Other: postedOther(v), EntryPurpose: postedPurpose(v)}
+	return signCorrection(v, cmd, "")
 }
 
-func reverseBookEntry(v *kit.Visit) (string, error) {
+func reverseBookEntry(v *kit.Request) (string, error) {
 	return signCorrection(v, wish.ReverseBookEntry{Entry: v.PathValue("id"), Reason: v.Typed("reason")}, "")
 }
 
-func replaceOpening(v *kit.Visit) (string, error) {
-	w := wish.EnterBankLine{
+func replaceOpening(v *kit.Request) (string, error) {
+	cmd := wish.EnterBankLine{
 		Account: v.Typed("account"), Amount: v.Typed("amount"), Out: v.Typed("overdrawn") != "", Day: v.Typed("day"),
 		Opening: true,
 	}
-	return signCorrection(v, w, bankAccountPath(w.Account))
+	return signCorrection(v, cmd, bankAccountPath(cmd.Account))
 }
 
-func signCorrection(v *kit.Visit, w wish.Wish, next string) (string, error) {
-	return v.SignAndConfirm(w, v.Say("Correction saved. A second person must confirm it."), next)
+func signCorrection(v *kit.Request, cmd wish.Command, next string) (string, error) {
+	return v.SignAndConfirm(cmd, v.Say("Correction saved. A second person must confirm it."), next)
 }
 
-func reviewBookEntry(v *kit.Visit) (string, error) {
+func reviewBookEntry(v *kit.Request) (string, error) {
 	return v.Sign(wish.ReviewBookEntry{ID: v.Typed("id"), Discard: v.Typed("do") == "discard"})
 }
 
-func answerEntryCorrection(v *kit.Visit) (string, error) {
+func answerEntryCorrection(v *kit.Request) (string, error) {
 	return v.Sign(wish.AnswerEntryCorrection{ID: v.Typed("id"), Object: v.Typed("do") == "object"})
 }
 

@@ -25,8 +25,8 @@ var categorySubject = kit.Subject{
 			"accept": answerEntryCorrection, "object": answerEntryCorrection,
 		}},
 	},
-	Tab:    kit.ManageTab,
-	Things: map[string]kit.ThingPages{"entry": {Path: entriesPath + "/", Icon: "receipt"}},
+	Tab:   kit.ManageTab,
+	Items: map[string]kit.ItemPages{"entry": {Path: entriesPath + "/", Icon: "receipt"}},
 	ErrorFields: kit.ErrorFields{
 		"amount": {"part-*"}, "attachment/long-description": {"description", "reason"},
 		"bank/before-opening": {"day"}, "bank/opening-late": {"day"}, "bank/no-top-up": {"returned"},

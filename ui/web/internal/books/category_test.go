@@ -24,8 +24,8 @@ func bookedMistakes(ana, bo, cy *nodetest.House) (account, opening, rent, topUp 
 	nodetest.AwaitSame(ana, bo, cy)
 	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
 	nodetest.AwaitSame(ana, bo, cy)
-	ids := nodetest.Ask(ana, func(d *desk.Desk) (ids []string) {
-		for k := range d.State.Bank.Posted.All() {
+	ids := nodetest.Ask(ana, func(v *desk.View) (ids []string) {
+		for k := range v.State.Bank.Posted.All() {
 			ids = append(ids, k.Payment().String())
 		}
 		return ids

@@ -16,36 +16,36 @@ import (
 	"coop/ui/web/internal/shared"
 )
 
-func showBills(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showBills(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d struct {
-		Bills   api.BillsA
-		Entries api.JournalEntriesA
+		Bills   api.BillsResponse
+		Entries api.JournalEntriesResponse
 	}
-	if d.Bills, err = api.BillsR.Answer(v, api.Page{After: r.Query("after")}); err != nil {
+	if d.Bills, err = api.BillsRoute.Answer(pr, api.Page{After: r.Query("after")}); err != nil {
 		return out, err
 	}
-	d.Entries, err = api.JournalEntriesR.Answer(v, api.Page{After: r.Query("entries")})
+	d.Entries, err = api.JournalEntriesRoute.Answer(pr, api.Page{After: r.Query("entries")})
 	return kit.Page{Template: "bills", Title: "Bills", Style: "funds", Data: d}, err
 }
 
-func showBill(v *api.View, r *kit.Visit) (kit.Page, error) {
-	b, err := api.BillR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showBill(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	b, err := api.BillRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := struct {
 		api.Bill
 		Mine bool // whether the user may cancel it
-	}{b, b.By.ID == v.Me.ID}
-	if v.State.Ledger.IsFund(v.State.People, b.To.ID) {
-		d.Mine = v.Me.Holds(member.Treasurer)
+	}{b, b.By.ID == pr.Me.ID}
+	if pr.State.Ledger.IsFund(pr.State.People, b.To.ID) {
+		d.Mine = pr.Me.Holds(member.Treasurer)
 	}
 	return kit.Page{Template: "bill", Title: "Bill", Style: "funds", Data: d}, err
 }
 
-func showJournalEntry(v *api.View, r *kit.Visit) (kit.Page, error) {
-	j, err := api.JournalEntryR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showJournalEntry(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	j, err := api.JournalEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := struct {
 		api.JournalEntry
 		Mine bool
-	}{j, j.By.ID == v.Me.ID}
+	}{j, j.By.ID == pr.Me.ID}
 	return kit.Page{Template: "journal", Title: "Combined payment", Style: "funds", Data: d}, err
 }
 
@@ -73,19 +73,19 @@ type batchReview struct {
 // spareLegs is how many empty rows the form for a journal entry offers.
 const spareLegs = 4
 
-func showBatchForm(file, title string) func(*api.View, *kit.Visit) (kit.Page, error) {
-	return func(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showBatchForm(file, title string) func(*api.Presenter, *kit.Request) (kit.Page, error) {
+	return func(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		if r.Err == nil && r.Typed("do") == "look" {
-			d, err := loadBatchReview(v, r)
+			d, err := loadBatchReview(pr, r)
 			return kit.Page{Template: "bill-review", Title: title, Style: "funds", Data: d}, err
 		}
-		funds, err := api.FundsR.Answer(v, api.Nothing{})
+		funds, err := api.FundsRoute.Answer(pr, api.Nothing{})
 		d := batchForm{
-			Unit: shared.LikeliestCurrency(desk.Units(v.State)), People: shared.TradingPeople(v, true),
-			Funds: funds.Funds, Today: r.Today(), Categories: v.Categories(),
+			Unit: shared.LikeliestCurrency(desk.Units(pr.State)), People: shared.TradingPeople(pr, true),
+			Funds: funds.Funds, Today: r.Today(), Categories: pr.Categories(),
 		}
-		d.Payers = slices.Concat(d.People, ownersOfKind(v, ledger.OwnerSupplier, ledger.OwnerSuspense))
-		d.Payees = slices.Concat(d.Payers, ownersOfKind(v, ledger.OwnerFund))
+		d.Payers = slices.Concat(d.People, ownersOfKind(pr, ledger.OwnerSupplier, ledger.OwnerSuspense))
+		d.Payees = slices.Concat(d.Payers, ownersOfKind(pr, ledger.OwnerFund))
 		_, rows := postedLegs(r)
 		for i := range min(rows+spareLegs, fund.MaxLegs) {
 			d.Legs = append(d.Legs, i+1)
@@ -94,15 +94,15 @@ func showBatchForm(file, title string) func(*api.View, *kit.Visit) (kit.Page, er
 	}
 }
 
-func loadBatchReview(v *api.View, r *kit.Visit) (d batchReview, err error) {
-	w, err := batchCommand(r)
-	switch w := w.(type) {
+func loadBatchReview(pr *api.Presenter, r *kit.Request) (d batchReview, err error) {
+	cmd, err := batchCommand(r)
+	switch cmd := cmd.(type) {
 	case wish.SendBill:
 		d.Bill = new(api.Bill)
-		*d.Bill, err = api.BillPreviewR.Answer(v, w)
+		*d.Bill, err = api.BillPreviewRoute.Answer(pr, cmd)
 	case wish.ProposeJournal:
 		d.Entry = new(api.JournalEntry)
-		*d.Entry, err = api.JournalPreviewR.Answer(v, w)
+		*d.Entry, err = api.JournalPreviewRoute.Answer(pr, cmd)
 	}
 	d.Fields = carriedFields(r.PostForm)
 	return d, err
@@ -119,7 +119,7 @@ func carriedFields(form url.Values) (all []kit.Field) {
 }
 
 // postedLegs returns the legs that are not blank, and the number of the last such row.
-func postedLegs(v *kit.Visit) (legs []wish.JournalLeg, rows int) {
+func postedLegs(v *kit.Request) (legs []wish.JournalLeg, rows int) {
 	for i := 1; i <= fund.MaxLegs; i++ {
 		n := strconv.Itoa(i)
 		leg := wish.JournalLeg{From: v.Typed("from-" + n), To: v.Typed("to-" + n), Amount: v.Typed("amount-" + n)}
@@ -131,7 +131,7 @@ func postedLegs(v *kit.Visit) (legs []wish.JournalLeg, rows int) {
 }
 
 // batchCommand reads a posted [batchForm]. It moves an uploaded file into the form's fields.
-func batchCommand(v *kit.Visit) (wish.Wish, error) {
+func batchCommand(v *kit.Request) (wish.Command, error) {
 	file := wish.BatchFile{Again: v.Typed("again") != ""}
 	if v.URL.Path == "/bills/import" {
 		var err error
@@ -143,25 +143,25 @@ func batchCommand(v *kit.Visit) (wish.Wish, error) {
 		legs, _ := postedLegs(v)
 		return wish.ProposeJournal{Note: v.Typed("note"), Unit: v.Typed("unit"), Legs: legs, BatchFile: file}, nil
 	}
-	w := wish.SendBill{
+	cmd := wish.SendBill{
 		Note: v.Typed("note"), Unit: v.Typed("unit"), To: v.Typed("to"), Amount: v.Typed("amount"), BatchFile: file,
 		Everyone: v.Typed("amount") != "", Day: v.Typed("day"), Category: v.Typed("category"),
 	}
 	for _, f := range v.FilledFields("owes-") {
-		w.Lines = append(w.Lines, wish.BillLine{Who: f.Name, Amount: f.Value})
+		cmd.Lines = append(cmd.Lines, wish.BillLine{Who: f.Name, Amount: f.Value})
 	}
-	return w, nil
+	return cmd, nil
 }
 
-func reviewBatch(v *kit.Visit) (string, error) { return v.Review(batchCommand(v)) }
+func reviewBatch(v *kit.Request) (string, error) { return v.Review(batchCommand(v)) }
 
-func sendBatch(v *kit.Visit) (string, error) {
-	w, err := batchCommand(v)
+func sendBatch(v *kit.Request) (string, error) {
+	cmd, err := batchCommand(v)
 	if err != nil {
 		return "", err
 	}
-	made, err := v.Do(w)
-	if _, isBill := w.(wish.SendBill); isBill {
+	made, err := v.Do(cmd)
+	if _, isBill := cmd.(wish.SendBill); isBill {
 		return "/bills/" + made.ID.String(), err
 	}
 	return "/bills/journal/" + made.ID.String(), err

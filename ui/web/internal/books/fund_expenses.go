@@ -18,13 +18,13 @@ type expenseClaimsPage struct {
 	Next          string
 }
 
-func showExpenseClaims(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showExpenseClaims(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	page := api.Page{After: r.Query("after")}
-	all, err := api.ExpensesR.Answer(v, api.ExpensesQ{Page: page})
+	all, err := api.ExpensesRoute.Answer(pr, api.ExpensesRequest{Page: page})
 	isOpen := func(e api.ExpenseClaim) bool { return e.Status == string(fund.Open) }
 	d := expenseClaimsPage{Earlier: slices.DeleteFunc(all.Expenses, isOpen), Next: all.Next}
 	if err == nil && page.After == "" {
-		all, err = api.ExpensesR.Whole(v, api.ExpensesQ{Status: string(fund.Open)})
+		all, err = api.ExpensesRoute.Whole(pr, api.ExpensesRequest{Status: string(fund.Open)})
 		d.Open = all.Expenses
 	}
 	return kit.Page{Template: "expenses", Title: "Expenses", Style: "funds", Data: d}, err
@@ -32,7 +32,7 @@ func showExpenseClaims(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 // expenseForm is the form for a new claim.
 type expenseForm struct {
-	api.FundsA
+	api.FundsResponse
 	Unit, Fund string // the defaults
 	Payees     []api.Who
 	Photos     []api.Photo
@@ -41,14 +41,14 @@ type expenseForm struct {
 	Categories []api.Category
 }
 
-func showExpenseForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showExpenseForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := expenseForm{
-		Unit: shared.LikeliestCurrency(desk.Units(v.State)), Fund: r.Query("fund"),
-		Photos: shared.PhotosForForm(v, r, nil), MaxPhotos: fund.MaxReceipts, Today: r.Today(),
-		Categories: v.Categories(),
-		Payees:     append(shared.TradingPeople(v, false), ownersOfKind(v, ledger.OwnerSupplier)...),
+		Unit: shared.LikeliestCurrency(desk.Units(pr.State)), Fund: r.Query("fund"),
+		Photos: shared.PhotosForForm(pr, r, nil), MaxPhotos: fund.MaxReceipts, Today: r.Today(),
+		Categories: pr.Categories(),
+		Payees:     append(shared.TradingPeople(pr, false), ownersOfKind(pr, ledger.OwnerSupplier)...),
 	}
-	d.FundsA, err = api.FundsR.Answer(v, api.Nothing{})
+	d.FundsResponse, err = api.FundsRoute.Answer(pr, api.Nothing{})
 	for _, f := range d.Funds {
 		if f.ID.String() == d.Fund && len(f.Balances) == 1 {
 			d.Unit = f.Balances[0].Unit
@@ -57,27 +57,27 @@ func showExpenseForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "expense-new", Title: "Claim an expense", Style: "funds", Data: d}, err
 }
 
-func claimExpense(v *kit.Visit) (string, error) {
-	w := wish.ClaimExpense{
+func claimExpense(v *kit.Request) (string, error) {
+	cmd := wish.ClaimExpense{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), Note: v.Typed("note"), Fund: v.Typed("fund"),
 		Payee: v.Typed("payee"), Day: v.Typed("day"), Attached: postedAttached(v),
 	}
 	if categories := postedCategories(v); categories != nil {
-		w.Categories = *categories
+		cmd.Categories = *categories
 	}
 	if photos := shared.PhotosToKeep(v); photos != nil {
-		w.Receipts = *photos
+		cmd.Receipts = *photos
 	}
-	return v.SignAndOpen("/expenses/", w)
+	return v.SignAndOpen("/expenses/", cmd)
 }
 
-func showExpenseClaim(v *api.View, r *kit.Visit) (kit.Page, error) {
-	e, err := api.ExpenseR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showExpenseClaim(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	e, err := api.ExpenseRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "expense", Title: "Expense claim", Style: "funds", Data: e}, err
 }
 
-func showFunds(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.FundsR.Answer(v, api.Nothing{})
+func showFunds(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.FundsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "funds", Title: "Funds", Style: "funds", Data: d}, err
 }
 
@@ -91,16 +91,16 @@ type fundPage struct {
 
 const maxFundPayments = 50
 
-func showFund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showFund(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d fundPage
-	if d.Fund, d.Claims, err = loadFund(v, r.PathValue("id")); err != nil {
+	if d.Fund, d.Claims, err = loadFund(pr, r.PathValue("id")); err != nil {
 		return out, err
 	}
 	if d.Treasury {
 		return kit.Page{Redirect: "/treasury"}, nil
 	}
-	d.TopUp = d.Decision != nil && v.Me.Full()
-	payments, err := api.PaymentsR.Answer(v, api.PaymentsQ{
+	d.TopUp = d.Decision != nil && pr.Me.Full()
+	payments, err := api.PaymentsRoute.Answer(pr, api.PaymentsRequest{
 		Who: d.ID.String(), Status: ledger.StatusAccepted.String(), Page: api.Page{Limit: maxFundPayments},
 	})
 	d.Payments = slices.DeleteFunc(payments.Payments, func(p api.Payment) bool { return p.Asked })
@@ -108,11 +108,11 @@ func showFund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // loadFund returns a fund with its open claims.
-func loadFund(v *api.View, id string) (api.Fund, []api.ExpenseClaim, error) {
-	found, err := api.FundR.Answer(v, api.IDQ{ID: id})
+func loadFund(pr *api.Presenter, id string) (api.Fund, []api.ExpenseClaim, error) {
+	found, err := api.FundRoute.Answer(pr, api.IDRequest{ID: id})
 	if err != nil {
 		return found, nil, err
 	}
-	claims, err := api.ExpensesR.Whole(v, api.ExpensesQ{Fund: found.ID.String(), Status: string(fund.Open)})
+	claims, err := api.ExpensesRoute.Whole(pr, api.ExpensesRequest{Fund: found.ID.String(), Status: string(fund.Open)})
 	return found, claims.Expenses, err
 }

@@ -6,20 +6,20 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-func showBudgetRounds(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := api.RoundsR.Answer(v, api.Page{After: r.Query("after")})
+func showBudgetRounds(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := api.RoundsRoute.Answer(pr, api.Page{After: r.Query("after")})
 	return kit.Page{Template: "rounds", Title: "Budget rounds", Style: "funds", Data: d}, err
 }
 
-func showBudgetRound(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := api.RoundR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showBudgetRound(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := api.RoundRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "round", Title: "Budget round", Style: "funds", Data: d}, err
 }
 
-func pledgeInRound(v *kit.Visit) (string, error) {
-	w := wish.PledgeInRound{Round: v.PathValue("id")}
+func pledgeInRound(v *kit.Request) (string, error) {
+	cmd := wish.PledgeInRound{Round: v.PathValue("id")}
 	for _, project := range v.PostForm["project"] {
-		w.Pledges = append(w.Pledges, wish.ProjectPledge{Project: project, Amount: v.Typed("pledge-" + project)})
+		cmd.Pledges = append(cmd.Pledges, wish.ProjectPledge{Project: project, Amount: v.Typed("pledge-" + project)})
 	}
-	return v.SignAndConfirm(w, v.Say("Your pledges have been saved."), "")
+	return v.SignAndConfirm(cmd, v.Say("Your pledges have been saved."), "")
 }

@@ -36,7 +36,7 @@ var fundSubject = kit.Subject{
 	},
 	Tab:       kit.MoneyMenu,
 	OtherTabs: map[string]string{"/rounds": kit.DecisionsMenu, "/books": kit.ManageTab},
-	Things: map[string]kit.ThingPages{
+	Items: map[string]kit.ItemPages{
 		"expense": {Path: "/expenses/", Icon: "receipt"}, "round": {Path: "/rounds/"}, "bill": {Path: "/bills/"},
 		"fund": {Path: "/books/funds/"}, "journal": {Path: "/bills/journal/"},
 	},

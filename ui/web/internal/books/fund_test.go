@@ -30,7 +30,7 @@ func newFundCoop(t *testing.T) fundCoop {
 		nodetest.Decide([]string{effect}, c.ana, c.bo, c.chi)
 		c.sync()
 	}
-	opened := c.ana.Await("a round", func(d *desk.Desk) bool { return d.State.Funds.Rounds.Len() == 1 })
+	opened := c.ana.Await("a round", func(v *desk.View) bool { return v.State.Funds.Rounds.Len() == 1 })
 	c.round = slices.Collect(opened.State.Funds.OpenRounds())[0].ID.String()
 	c.bench = c.do(ana, wish.ProposeProject{Round: "Spring", Title: "Bench", Target: "60", Note: "For the entrance"})
 	c.do(c.chi, wish.ProposeProject{Round: "Spring", Title: "Rain barrel", Target: "90"})
@@ -53,9 +53,9 @@ func newFundCoop(t *testing.T) fundCoop {
 
 func (c fundCoop) sync() { nodetest.AwaitSame(c.ana, c.bo, c.chi) }
 
-func (c fundCoop) do(h *nodetest.House, w wish.Wish) string {
+func (c fundCoop) do(h *nodetest.House, cmd wish.Command) string {
 	c.sync()
-	id := h.Does(w)
+	id := h.Does(cmd)
 	c.sync()
 	return id.String()
 }

@@ -18,33 +18,33 @@ const (
 
 // invoicesPage is the list of all invoices, received and issued.
 type invoicesPage struct {
-	api.InvoicesA
+	api.InvoicesResponse
 	Overdue            []api.OverdueInvoice // they come first, and are not among the others
-	Query              api.InvoicesQ
+	Query              api.InvoicesRequest
 	Suppliers          []api.Who // nil if the list is too short to need a search
 	MayEnter, MayIssue bool      // whether the user may enter a received or an issued invoice
 }
 
-func showInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := invoicesPage{Query: api.InvoicesQ{
+func showInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d := invoicesPage{Query: api.InvoicesRequest{
 		Supplier: r.Query("supplier"), Search: r.Query("q"), Page: api.Page{After: r.Query("after")},
 	}}
-	d.MayEnter, d.MayIssue = checkInvoiceAuthor(v, false) == nil, checkInvoiceAuthor(v, true) == nil
-	if d.InvoicesA, err = api.InvoicesR.Answer(v, d.Query); err != nil {
+	d.MayEnter, d.MayIssue = checkInvoiceAuthor(pr, false) == nil, checkInvoiceAuthor(pr, true) == nil
+	if d.InvoicesResponse, err = api.InvoicesRoute.Answer(pr, d.Query); err != nil {
 		return out, err
 	}
 	if r.URL.RawQuery != "" || len(d.Invoices) > maxUnfilteredInvoices {
-		d.Suppliers = ownersOfKind(v, ledger.OwnerSupplier)
+		d.Suppliers = ownersOfKind(pr, ledger.OwnerSupplier)
 	}
 	if d.Query.Search == "" {
-		d.putOverdueFirst(v)
+		d.putOverdueFirst(pr)
 	}
 	return kit.Page{Template: "invoices", Title: "Invoices", Data: d, Style: invoiceStyle}, nil
 }
 
 // putOverdueFirst moves the overdue invoices to the top of the first page.
-func (d *invoicesPage) putOverdueFirst(v *api.View) {
-	overdue, _ := api.OverdueR.Answer(v, api.Nothing{}) // without it, they stay in their places
+func (d *invoicesPage) putOverdueFirst(pr *api.Presenter) {
+	overdue, _ := api.OverdueRoute.Answer(pr, api.Nothing{}) // without it, they stay in their places
 	for _, o := range overdue.Invoices {
 		if d.Query.Supplier != "" && d.Query.Supplier != o.Client.ID.String() {
 			continue
@@ -56,10 +56,10 @@ func (d *invoicesPage) putOverdueFirst(v *api.View) {
 	}
 }
 
-func showInvoice(v *api.View, r *kit.Visit) (kit.Page, error) {
-	in, err := api.InvoiceR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showInvoice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	in, err := api.InvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err == nil && in.Billed != "" {
-		return showClientInvoice(v, r, in)
+		return showClientInvoice(pr, r, in)
 	}
 	return kit.Page{Template: "invoice", Title: "Invoice", Data: in, Style: invoiceStyle, Live: "invoice"}, err
 }

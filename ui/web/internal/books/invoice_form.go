@@ -37,14 +37,14 @@ type invoiceForm struct {
 	Rates  string // the tax rates of the order's delivery, with which a new invoice starts
 
 	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
-	Review        *api.InvoiceA
+	Review        *api.InvoiceResponse
 	Posted        []kit.Field
 
 	// Only a form that starts from a party has these.
 	Parties    []api.Who
 	Funds      []api.Fund
 	Categories []api.Category
-	Late       *api.Said // see [api.InvoiceA]
+	Late       *api.Localized // see [api.InvoiceResponse]
 	MayBuy     bool
 
 	// Only the page of an order has these.
@@ -73,81 +73,81 @@ func (f invoiceForm) Unit() string { return f.Before.Unit }
 func (invoiceForm) MaxPhotos() int { return invoice.MaxPhotos }
 
 // checkInvoiceAuthor returns an error unless the user may enter an invoice without an order.
-func checkInvoiceAuthor(v *api.View, issued bool) error {
-	people := v.State.People
+func checkInvoiceAuthor(pr *api.Presenter, issued bool) error {
+	people := pr.State.People
 	terms := invoice.Direct{Fund: people.Coop, Issued: issued}
-	return invoice.CheckAuthor(people, v.Me, terms)
+	return invoice.CheckAuthor(people, pr.Me, terms)
 }
 
 // newInvoice returns the initial values of a new invoice.
-func newInvoice(r *kit.Visit, unit string) api.Invoice {
+func newInvoice(r *kit.Request, unit string) api.Invoice {
 	byValue := string(invoice.ByValue)
 	return api.Invoice{Day: r.Today(), Unit: unit, DeliverySharing: byValue, DiscountSharing: byValue}
 }
 
-func showNewInvoice(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d := invoiceForm{Before: newInvoice(r, shared.LikeliestCurrency(desk.Units(v.State)))}
-	d.Before.Issued, d.Before.Fund = r.URL.Path == issuedInvoicePath, &api.Who{ID: v.State.People.Coop}
-	err := d.fill(v, r)
+func showNewInvoice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d := invoiceForm{Before: newInvoice(r, shared.LikeliestCurrency(desk.Units(pr.State)))}
+	d.Before.Issued, d.Before.Fund = r.URL.Path == issuedInvoicePath, &api.Who{ID: pr.State.People.Coop}
+	err := d.fill(pr, r)
 	return kit.Page{Template: "invoice-edit", Title: "Invoice", Data: d, Style: invoiceStyle}, err
 }
 
-func showOrderInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, err := desk.FindOrder(v.State, r.PathValue("id"))
+func showOrderInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, err := desk.FindOrder(pr.State, r.PathValue("id"))
 	if err != nil {
 		return out, err
 	}
-	d := invoiceForm{Summary: new(v.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
+	d := invoiceForm{Summary: new(pr.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
 	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []api.InvoicePart{{Order: o.ID}}
-	d.Rates = desk.DeliveryRates(v.State, o)
-	all, err := api.InvoicesR.Whole(v, api.InvoicesQ{Order: o.ID.String()})
+	d.Rates = desk.DeliveryRates(pr.State, o)
+	all, err := api.InvoicesRoute.Whole(pr, api.InvoicesRequest{Order: o.ID.String()})
 	d.Invoices = all.Invoices
 	if err == nil && d.Summary.MayEnter {
-		err = d.fill(v, r)
+		err = d.fill(pr, r)
 	}
 	return kit.Page{Template: "invoice-edit", Title: "Invoice for {0}", TitleArg: o.Title, Data: d,
 		Style: invoiceStyle}, err
 }
 
-func showInvoiceCorrection(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	in, err := api.InvoiceR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showInvoiceCorrection(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	in, err := api.InvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return out, err
 	}
-	switch stored, _ := v.State.Invoices.Invoices.Get(in.ID); {
+	switch stored, _ := pr.State.Invoices.Invoices.Get(in.ID); {
 	case stored.Withdrawn:
-		return out, cmp.Or(desk.HeldWithdrawal(v.State, stored), reason.New("invoice/withdrawn"))
+		return out, cmp.Or(desk.HeldWithdrawal(pr.State, stored), reason.New("invoice/withdrawn"))
 	case in.Billed != "":
 		return out, reason.New("billing/final")
 	case !in.MayChange:
-		return out, invoice.CheckAuthor(v.State.People, v.Me, stored.Direct)
+		return out, invoice.CheckAuthor(pr.State.People, pr.Me, stored.Direct)
 	}
 	d := invoiceForm{Before: in.Invoice, Late: in.Late}
-	err = d.fill(v, r)
+	err = d.fill(pr, r)
 	return kit.Page{Template: "invoice-edit", Title: "Correct invoice", Data: d, Style: invoiceStyle}, err
 }
 
 // fill adds the choices of the form, or its review.
-func (f *invoiceForm) fill(v *api.View, r *kit.Visit) error {
+func (f *invoiceForm) fill(pr *api.Presenter, r *kit.Request) error {
 	if r.Reviewing {
-		review, err := api.InvoicePreviewR.Answer(v, typedInvoice(r))
+		review, err := api.InvoicePreviewRoute.Answer(pr, typedInvoice(r))
 		f.Review, f.Posted = &review, r.InputFields()
 		return err
 	}
 	repeats := []string{"invoice/second", "invoice/total-twice", "invoice/twice"}
 	f.AskAdditional = r.Typed("additional") != "" || (r.Err != nil && slices.Contains(repeats, r.Err.Code))
 	if f.FromParty() {
-		return f.fillParty(v, r)
+		return f.fillParty(pr, r)
 	}
-	f.Photos, f.HasTax = shared.PhotosForForm(v, r, f.Before.Photos), v.State.Invoices.Tax().From != 0
+	f.Photos, f.HasTax = shared.PhotosForForm(pr, r, f.Before.Photos), pr.State.Invoices.Tax().From != 0
 	others := 0
-	for o := range v.State.Orders.Latest() {
+	for o := range pr.State.Orders.Latest() {
 		covered := slices.ContainsFunc(f.Before.Orders, func(p api.InvoicePart) bool { return p.Order == o.ID })
 		fits := o.Supplier == f.Before.Supplier.ID && o.Unit == f.Before.Unit && invoice.CheckOrder(o) == nil
 		if covered {
-			f.offer(v, o, true)
+			f.offer(pr, o, true)
 		} else if fits && others < maxOtherOrders {
-			f.offer(v, o, false)
+			f.offer(pr, o, false)
 			others++
 		}
 	}
@@ -155,24 +155,24 @@ func (f *invoiceForm) fill(v *api.View, r *kit.Visit) error {
 }
 
 // fillParty adds the choices of a form that starts from a party, and the orders about which it has asked.
-func (f *invoiceForm) fillParty(v *api.View, r *kit.Visit) error {
-	if err := checkInvoiceAuthor(v, f.Before.Issued); err != nil {
+func (f *invoiceForm) fillParty(pr *api.Presenter, r *kit.Request) error {
+	if err := checkInvoiceAuthor(pr, f.Before.Issued); err != nil {
 		return err
 	}
-	funds, err := api.FundsR.Answer(v, api.Nothing{})
-	f.Parties, f.Funds, f.Categories = ownersOfKind(v, ledger.OwnerSupplier), funds.Funds, v.Categories()
-	f.HasTax, f.MayBuy = len(taxRateOptions(r.Translator, f.Categories)) > 0, v.State.People.MayBuy(v.Me)
+	funds, err := api.FundsRoute.Answer(pr, api.Nothing{})
+	f.Parties, f.Funds, f.Categories = ownersOfKind(pr, ledger.OwnerSupplier), funds.Funds, pr.Categories()
+	f.HasTax, f.MayBuy = len(taxRateOptions(r.Translator, f.Categories)) > 0, pr.State.People.MayBuy(pr.Me)
 	for _, id := range r.PostForm[offeredField] {
-		if o, err := desk.FindOrder(v.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {
-			f.offer(v, o, false)
+		if o, err := desk.FindOrder(pr.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {
+			f.offer(pr, o, false)
 		}
 	}
 	return err
 }
 
-func (f *invoiceForm) offer(v *api.View, o order.Order, covered bool) {
-	unit, _ := v.State.People.Unit(o.Unit)
-	estimate := ledger.FormatAmount(desk.EstimateOf(v.State, o), unit)
+func (f *invoiceForm) offer(pr *api.Presenter, o order.Order, covered bool) {
+	unit, _ := pr.State.People.Unit(o.Unit)
+	estimate := ledger.FormatAmount(desk.EstimateOf(pr.State, o), unit)
 	f.Orders = append(f.Orders, invoiceOrderChoice{o, time.UnixMilli(o.Time), estimate, covered})
 	f.Shared = f.Shared || !o.Status.Final()
 }

@@ -76,18 +76,18 @@ func TestWithdrawalShowsAsWaitingUntilItIsApproved(t *testing.T) {
 
 func TestInvoiceSizeIsCheckedFirst(t *testing.T) {
 	c := newBillingCoop(t)
-	draft := func(w wish.IssueInvoice) (err error) {
-		if failed := c.Read(t.Context(), func(d *desk.Desk) { _, err = w.Prepare(d) }); failed != nil {
+	draft := func(cmd wish.IssueInvoice) (err error) {
+		if failed := c.Read(t.Context(), func(v *desk.View) { _, err = cmd.Prepare(v) }); failed != nil {
 			t.Fatal(failed)
 		}
 		return err
 	}
 	lines := slices.Repeat([]wish.InvoiceLine{{Text: "Keys", Price: "3"}}, 2000)
-	for _, w := range []wish.IssueInvoice{
+	for _, cmd := range []wish.IssueInvoice{
 		{Client: "Nobody", Lines: lines}, {Client: "Surgery", Lines: lines[:100]}, // its draft has a line too
 	} {
-		if err := draft(w); err == nil || api.AsError(err).Code != "billing/many-lines" {
-			t.Errorf("a draft with %d lines gives %v", len(w.Lines), err)
+		if err := draft(cmd); err == nil || api.AsError(err).Code != "billing/many-lines" {
+			t.Errorf("a draft with %d lines gives %v", len(cmd.Lines), err)
 		}
 	}
 	lines[100].Quantity = "0"

@@ -25,7 +25,7 @@ var invoiceSubject = kit.Subject{
 	},
 	Tab:       kit.ManageTab,
 	OtherTabs: map[string]string{"/orders": kit.OffersMenu},
-	Things:    map[string]kit.ThingPages{"invoice": {Path: "/invoices/", Icon: "receipt"}},
+	Items:     map[string]kit.ItemPages{"invoice": {Path: "/invoices/", Icon: "receipt"}},
 	ErrorFields: kit.ErrorFields{
 		"amount":      {"total", "delivery", "discount", "deposits", "returned", "shelf", goodsField + "*"},
 		"invoice/day": {"day"}, "invoice/exceeds-total": {"total"}, "invoice/goods-differ": {goodsField + "*", "total"},

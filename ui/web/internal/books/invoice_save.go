@@ -15,9 +15,9 @@ import (
 )
 
 // typedInvoice reads the form as an invoice for orders.
-func typedInvoice(v *kit.Visit) wish.EnterInvoice {
+func typedInvoice(v *kit.Request) wish.EnterInvoice {
 	typed := func(name string) *string { return new(v.Typed(name)) }
-	w := wish.EnterInvoice{
+	cmd := wish.EnterInvoice{
 		Total: typed("total"), Credit: v.Typed("credit") != "", Number: typed("number"), Day: typed("day"),
 		Deposits: typed("deposits"), Returned: typed("returned"), Shelf: typed("shelf"), Delivery: typed("delivery"),
 		Discount: typed("discount"), DeliverySharing: v.Typed("delivery_sharing"),
@@ -26,39 +26,39 @@ func typedInvoice(v *kit.Visit) wish.EnterInvoice {
 	}
 	orders := v.PostForm["order"]
 	if strings.HasPrefix(v.URL.Path, "/invoices/") {
-		w.Corrects, w.Version = v.PathValue("id"), v.Typed("version")
+		cmd.Corrects, cmd.Version = v.PathValue("id"), v.Typed("version")
 	} else if len(orders) == 0 {
 		orders = []string{v.PathValue("id")}
 	}
 	for _, id := range orders {
-		w.Orders = append(w.Orders, wish.InvoicedOrder{Order: id, Goods: v.Typed(goodsField + id)})
+		cmd.Orders = append(cmd.Orders, wish.InvoicedOrder{Order: id, Goods: v.Typed(goodsField + id)})
 	}
-	return w
+	return cmd
 }
 
-func reviewInvoice(v *kit.Visit) (string, error) { return v.Review(typedInvoice(v), nil) }
+func reviewInvoice(v *kit.Request) (string, error) { return v.Review(typedInvoice(v), nil) }
 
-func enterInvoice(v *kit.Visit) (string, error) {
+func enterInvoice(v *kit.Request) (string, error) {
 	next := strings.TrimSuffix(v.URL.Path, "/edit")
 	return v.SignAndConfirm(typedInvoice(v), v.Say("The invoice is saved."), next)
 }
 
 // bookInvoice saves a form that starts from a party. If that has orders without an invoice, it first asks about them.
-func bookInvoice(v *kit.Visit) (string, error) {
-	w := wish.BookInvoice{
+func bookInvoice(v *kit.Request) (string, error) {
+	cmd := wish.BookInvoice{
 		Corrects: v.PathValue("id"), Version: v.Typed("version"), Issued: v.URL.Path == issuedInvoicePath,
 		Party: cmp.Or(v.Typed("name"), v.Typed("party")), New: v.Typed("name") != "", Unit: v.Typed("unit"),
 		Total: v.Typed("total"), Credit: v.Typed("credit") != "", Number: new(v.Typed("number")), Day: v.Typed("day"),
 		Category: new(v.Typed("category")), Fund: v.Typed("fund"), Additional: v.Typed("additional") != "",
 		Attached: postedAttached(v), Tax: v.Edited("tax"), Reduces: new(v.Typed("reduces")),
 	}
-	if w.Corrects != "" {
-		return v.SignAndConfirm(w, v.Say("The invoice is saved."), "/invoices/"+w.Corrects)
+	if cmd.Corrects != "" {
+		return v.SignAndConfirm(cmd, v.Say("The invoice is saved."), "/invoices/"+cmd.Corrects)
 	}
 	var m desk.OrderMatch
-	err := v.ReadView(func(view *api.View) (err error) {
-		if err = checkInvoiceAuthor(view, w.Issued); err == nil {
-			m, err = w.Orders(view.Desk)
+	err := v.ReadView(func(pr *api.Presenter) (err error) {
+		if err = checkInvoiceAuthor(pr, cmd.Issued); err == nil {
+			m, err = cmd.Orders(pr.View)
 		}
 		return err
 	})
@@ -74,9 +74,9 @@ func bookInvoice(v *kit.Visit) (string, error) {
 	case len(open) > 0 && len(v.PostForm["order"]) > 0:
 		return v.SignAndOpen("/invoices/", typedInvoice(v))
 	case len(open) > 0:
-		w.Additional = true
+		cmd.Additional = true
 	}
-	return v.SignAndOpen("/invoices/", w)
+	return v.SignAndOpen("/invoices/", cmd)
 }
 
 func orderIDs(orders []order.Order) (ids []string) {

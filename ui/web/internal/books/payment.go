@@ -12,73 +12,73 @@ import (
 // paymentPage shows one payment or payment request.
 type paymentPage struct {
 	api.Payment
-	Subject    *paymentSubject   // the listing or proposal that it is for, or nil
-	CanAnswer  bool              // whether it awaits the user's answer
-	ToTreasury bool              // whether it pays the treasury, which forms name instead of giving its ID
-	CanCancel  bool              // whether the user made it and it is still unanswered
-	CanRefund  bool              // whether the user received it and has not refunded all of it
-	AskRefund  bool              // whether it is a slip to the co-op that someone else can refund
-	Preview    *api.PreviewA     // the effect of paying it, if it is a request that the user can pay; otherwise nil
-	Reversed   *api.Listing      // the subject's listing if paying the request would go the unusual way, or nil
-	Echo       *shared.HoursEcho // how the amount of a posted refund was read, or nil
-	Record     *record.ID        // the signed record that made it, or nil if the rules derived it
-	Corrector  *api.Who          // another account that the user can use, and that can cancel or refund it, or nil
+	Subject    *paymentSubject      // the listing or proposal that it is for, or nil
+	CanAnswer  bool                 // whether it awaits the user's answer
+	ToTreasury bool                 // whether it pays the treasury, which forms name instead of giving its ID
+	CanCancel  bool                 // whether the user made it and it is still unanswered
+	CanRefund  bool                 // whether the user received it and has not refunded all of it
+	AskRefund  bool                 // whether it is a slip to the co-op that someone else can refund
+	Preview    *api.PreviewResponse // the effect of paying it, if it is a request that the user can pay; otherwise nil
+	Reversed   *api.Listing         // the subject's listing if paying the request would go the unusual way, or nil
+	Echo       *shared.HoursEcho    // how the amount of a posted refund was read, or nil
+	Record     *record.ID           // the signed record that made it, or nil if the rules derived it
+	Corrector  *api.Who             // another account that the user can use, and that can cancel or refund it, or nil
 	Talk       shared.TradeTalk
-	Tellers    api.TellersA
+	Tellers    api.TellersResponse
 }
 
 var paymentActions = kit.Actions{
 	"accept": acceptShown, "decline": declineShown, "cancel": cancelShown, "back": refundPayment,
 }
 
-func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showPayment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d paymentPage
-	q := api.IDQ{ID: r.PathValue("id")}
-	if d.Payment, err = api.PaymentR.Answer(v, q); err != nil {
-		if rejected, recordErr := api.RecordR.Answer(v, q); recordErr == nil && rejected.Problem != nil {
+	q := api.IDRequest{ID: r.PathValue("id")}
+	if d.Payment, err = api.PaymentRoute.Answer(pr, q); err != nil {
+		if rejected, recordErr := api.RecordRoute.Answer(pr, q); recordErr == nil && rejected.Problem != nil {
 			return kit.Page{Template: "payment-void", Title: "Payment failed", Data: rejected}, nil
 		}
 		return out, err
 	}
 	r.OfferAccounts(func(owner record.ID) bool { return owner == d.From.ID || owner == d.To.ID })
 	if d.For != nil {
-		d.Subject, _ = findPaymentSubject(v, d.For.String()) // it may not have synced yet
+		d.Subject, _ = findPaymentSubject(pr, d.For.String()) // it may not have synced yet
 	}
-	if bill, ok := v.State.Funds.BillOf.Get(d.ID); ok {
+	if bill, ok := pr.State.Funds.BillOf.Get(d.ID); ok {
 		d.Record = &bill
-	} else if _, ok := v.Coop.History().Find(d.ID); ok {
+	} else if _, ok := pr.Coop.History().Find(d.ID); ok {
 		d.Record = &d.ID
 	}
-	d.Talk = shared.FindTradeTalk(v, r, d.ID)
-	me := v.Me.ID
+	d.Talk = shared.FindTradeTalk(pr, r, d.ID)
+	me := pr.Me.ID
 	open := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
-	d.ToTreasury = d.To.ID == v.State.People.Coop
+	d.ToTreasury = d.To.ID == pr.State.People.Coop
 	d.CanAnswer = open && mustAnswer(d.Payment, me)
-	stored, _ := v.State.Ledger.Payments.Get(d.ID)
+	stored, _ := pr.State.Ledger.Payments.Get(d.ID)
 	d.CanCancel = (open || (d.Status == "pending" && d.Day != "" && stored.By == me)) && !d.CanAnswer
-	if who := d.correctedBy(); who != nil && who.ID != me && v.Own().PaysFor(who.ID) {
+	if who := d.correctedBy(); who != nil && who.ID != me && pr.Own().PaysFor(who.ID) {
 		d.Corrector = who
 	}
-	forFund := v.State.CheckSlipRefund(v.Me, stored)
-	d.CanRefund = d.Left != "" && (d.To.ID == me || (forFund == nil && v.Own() == v.Desk))
-	if v.State.Network.Steps.Has(d.ID) {
+	forFund := pr.State.CheckSlipRefund(pr.Me, stored)
+	d.CanRefund = d.Left != "" && (d.To.ID == me || (forFund == nil && pr.Own() == pr.View))
+	if pr.State.Network.Steps.Has(d.ID) {
 		d.CanRefund = d.ReturnAddress != "" && d.To.ID == me
 	}
 	d.AskRefund = d.Left != "" && reason.Is(forFund, "slip/not-refunder")
-	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
+	d.Echo = shared.EchoHours(pr, r.Typed("amount"), d.Unit)
 	if d.CanAnswer && d.Asked {
 		d.Reversed = d.Subject.reversedBy(d.From.ID, d.To.ID)
-		d.Preview, err = previewPayment(v, api.PreviewQ{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit,
+		d.Preview, err = previewPayment(pr, api.PreviewRequest{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit,
 			Day: d.Day})
 		if err != nil {
 			return out, err
 		}
 	}
-	listings, err := shared.FindPaymentListings(v, nil, d.Payment)
+	listings, err := shared.FindPaymentListings(pr, nil, d.Payment)
 	if err != nil {
 		return out, err
 	}
-	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
+	d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "payment", Title: "Payment", Data: d, Related: listings, Live: "head payment"}, err
 }
 
@@ -107,24 +107,24 @@ func (d paymentPage) ExceedsAvailable() bool {
 }
 
 // acceptShown accepts the page's payment, or pays its request.
-func acceptShown(v *kit.Visit) (string, error) {
+func acceptShown(v *kit.Request) (string, error) {
 	return v.Sign(wish.Accept{Payment: v.PathValue("id")})
 }
 
-func declineShown(v *kit.Visit) (string, error) {
+func declineShown(v *kit.Request) (string, error) {
 	return v.Sign(wish.Decline{Payment: v.PathValue("id"), Note: v.Typed("why"), Message: v.Typed("message")})
 }
 
-func cancelShown(v *kit.Visit) (string, error) {
+func cancelShown(v *kit.Request) (string, error) {
 	return v.Sign(wish.Cancel{Payment: v.PathValue("id")})
 }
 
 // refundPayment returns all or part of a received payment with a new payment, and leads to that one.
-func refundPayment(v *kit.Visit) (string, error) {
+func refundPayment(v *kit.Request) (string, error) {
 	if shared.NeedsHoursEcho(v) {
 		return kit.ShowAgain, nil
 	}
-	w := wish.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why"),
+	cmd := wish.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why"),
 		Message: v.Typed("message")}
-	return v.SignAndOpen("/payments/", w)
+	return v.SignAndOpen("/payments/", cmd)
 }

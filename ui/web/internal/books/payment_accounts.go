@@ -14,22 +14,22 @@ import (
 
 // findAccount resolves the owner of an account from a name, an ID, or a name as the pages display it. Pages translate
 // the treasury's name, and append an ID prefix to names that could be confused, as in "Bo (1a2b3c)".
-func findAccount(v *api.View, typed string) (api.Who, error) {
+func findAccount(pr *api.Presenter, typed string) (api.Who, error) {
 	if typed == "" {
 		return api.Who{}, reason.New("member/none", typed)
 	}
-	if treasury, err := api.AccountsR.Answer(v, api.AccountQ{Who: member.Treasury}); err == nil {
+	if treasury, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: member.Treasury}); err == nil {
 		if who := treasury.Balances[0].Who; who.Name == typed {
 			return who, nil
 		}
 	}
-	found, err := api.AccountsR.Answer(v, api.AccountQ{Who: typed})
+	found, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: typed})
 	if err == nil {
 		return found.Balances[0].Who, nil
 	}
 	if _, id, marked := strings.Cut(strings.TrimSuffix(typed, ")"), " ("); marked {
 		id, _, _ = strings.Cut(id, ",")
-		found, idErr := api.AccountsR.Answer(v, api.AccountQ{Who: id})
+		found, idErr := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: id})
 		if id != "" && idErr == nil && found.Balances[0].Who.Name == typed {
 			return found.Balances[0].Who, nil
 		}
@@ -39,22 +39,22 @@ func findAccount(v *api.View, typed string) (api.Who, error) {
 
 // payeeNames returns the names of those whom the user can pay, with the treasury last. [findAccount] resolves each of
 // them.
-func payeeNames(v *api.View) (names []string, err error) {
-	people := v.State.People
-	version := [4]any{people.Members.Identity(), people.Awaited.Identity(), people.Persons.Identity(), v.Me.ID}
-	names = desk.Derive(v.Desk, "payees", version, func() []string { return sortedPayees(v) })
-	treasury, err := findAccount(v, member.Treasury)
+func payeeNames(pr *api.Presenter) (names []string, err error) {
+	people := pr.State.People
+	version := [4]any{people.Members.Identity(), people.Awaited.Identity(), people.Persons.Identity(), pr.Me.ID}
+	names = desk.Derive(pr.View, "payees", version, func() []string { return sortedPayees(pr) })
+	treasury, err := findAccount(pr, member.Treasury)
 	return append(slices.Clip(names), treasury.Name), err
 }
 
-func sortedPayees(v *api.View) (names []string) {
-	labels := v.Labels()
-	for id, m := range v.State.People.Members.All() {
-		if id != v.Me.ID && !m.Gone() && m.Status != member.StatusArchive {
+func sortedPayees(pr *api.Presenter) (names []string) {
+	labels := pr.Labels()
+	for id, m := range pr.State.People.Members.All() {
+		if id != pr.Me.ID && !m.Gone() && m.Status != member.StatusArchive {
 			names = append(names, labels.Of(id))
 		}
 	}
-	for _, awaited := range v.State.People.Awaited.All() {
+	for _, awaited := range pr.State.People.Awaited.All() {
 		names = append(names, awaited.Name)
 	}
 	slices.SortFunc(names, words.Order())
@@ -62,8 +62,8 @@ func sortedPayees(v *api.View) (names []string) {
 }
 
 // ownersOfKind returns the co-op's accounts of the given kinds.
-func ownersOfKind(v *api.View, kinds ...ledger.OwnerKind) (all []api.Who) {
-	for id, o := range v.State.Ledger.Owners.All() {
+func ownersOfKind(pr *api.Presenter, kinds ...ledger.OwnerKind) (all []api.Who) {
+	for id, o := range pr.State.Ledger.Owners.All() {
 		if slices.Contains(kinds, o.Kind) {
 			all = append(all, api.Who{ID: id, Name: o.Name})
 		}

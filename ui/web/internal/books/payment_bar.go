@@ -16,7 +16,7 @@ func balanceBar(v kit.Translator, a api.Balance, marked string) template.HTML {
 	const top, labelY = 22, 70 // the label has its own line, because on a phone it is as wide as the bar
 	limit := kit.ToFloat(a.Limit)
 	now := kit.ToFloat(a.Balance)
-	confirmed := kit.ToFloat(a.Minuted)
+	confirmed := kit.ToFloat(a.Committed)
 	high := max(limit*.6, now*1.3, confirmed*1.3, 1)
 	at := func(n float64) float64 { return math.Round(1000*(max(n, -limit)+limit)/(high+limit)) / 10 }
 	part := func(class string, from, to, y, height float64) string {

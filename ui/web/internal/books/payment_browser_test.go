@@ -131,9 +131,9 @@ func payingThroughThirdNode(t *testing.T, ctx context.Context) {
 	}
 	street.Meet(ana, bo, chi)
 	street.Meet(ana, dev)
-	dev.Await("Ana is connected", func(d *desk.Desk) bool { return d.Connected(ana.See().Device) })
+	dev.Await("Ana is connected", func(v *desk.View) bool { return v.Connected(ana.See().Device) })
 	nodetest.AwaitSame(all...)
-	if nodetest.Ask(dev, (*desk.Desk).Reachable) {
+	if nodetest.Ask(dev, (*desk.View).Reachable) {
 		t.Fatal("the tellers are known to be reachable already, so the payment would need no check")
 	}
 	tab := webtest.OpenTab(t, ctx, dev)

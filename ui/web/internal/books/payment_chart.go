@@ -42,9 +42,10 @@ type balanceTick struct {
 
 // newBalanceChart returns the chart of the user's account in unit, or nil if its balance was zero throughout or it has
 // no recent transactions.
-func newBalanceChart(v *api.View, unit string) (*balanceChart, error) {
-	from := v.Now.Local().AddDate(0, -balanceChartMonths, 0)
-	s, err := api.StatementR.Answer(v, api.StatementQ{Unit: unit, From: from.Format(time.DateOnly), Daily: true})
+func newBalanceChart(pr *api.Presenter, unit string) (*balanceChart, error) {
+	from := pr.Now.Local().AddDate(0, -balanceChartMonths, 0)
+	s, err := api.StatementRoute.Answer(pr,
+		api.StatementRequest{Unit: unit, From: from.Format(time.DateOnly), Daily: true})
 	if err != nil || len(s.Movements) == 0 {
 		return nil, err
 	}
@@ -61,7 +62,7 @@ func newBalanceChart(v *api.View, unit string) (*balanceChart, error) {
 	}
 	c.ZeroY, c.NowY = c.y("0"), c.y(c.Now)
 	c.addTicks()
-	c.trace(s.Before, s.Movements, v.Now)
+	c.trace(s.Before, s.Movements, pr.Now)
 	return c, nil
 }
 
@@ -93,7 +94,7 @@ func (c *balanceChart) trace(opening string, days []api.Movement, now time.Time)
 	for _, m := range days {
 		at := 100 * float64(m.Time.Sub(c.From)) / float64(now.Sub(c.From))
 		x = min(max(x, at), 99) // clocks differ, and today's step must stay visible
-		if !m.Minuted && c.PendingLine == "" {
+		if !m.Committed && c.PendingLine == "" {
 			c.Line += fmt.Sprintf("H%.2f", x)
 			c.PendingLine, line = fmt.Sprintf("M%.2f %.1f", x, y), &c.PendingLine
 		}

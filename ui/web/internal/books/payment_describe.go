@@ -9,7 +9,7 @@ import (
 )
 
 // describePending says that an operation is pending, and which tellers on other computers have to confirm it.
-func describePending(v kit.Translator, all api.TellersA) template.HTML {
+func describePending(v kit.Translator, all api.TellersResponse) template.HTML {
 	var others []string
 	needed := all.Needs
 	for _, t := range all.Tellers {

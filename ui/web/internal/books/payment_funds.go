@@ -53,11 +53,11 @@ type shortPayer struct {
 
 // findShortPayer returns the payer's account if it cannot cover a previewed request now, and nil otherwise
 // or if the user may not see it.
-func findShortPayer(v *api.View, request *api.PreviewA) (*shortPayer, error) {
-	if !v.SeesBalance(request.Who.ID) {
+func findShortPayer(pr *api.Presenter, request *api.PreviewResponse) (*shortPayer, error) {
+	if !pr.SeesBalance(request.Who.ID) {
 		return nil, nil
 	}
-	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: request.Who.ID.String()})
+	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: request.Who.ID.String()})
 	for _, b := range accounts.Balances {
 		if b.Unit == request.Unit && kit.IsNegative(subtract(b.Available, request.Amount)) {
 			return &shortPayer{b, isGuestWithoutCredit(b)}, nil

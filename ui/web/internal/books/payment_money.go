@@ -18,17 +18,17 @@ const paymentsPerPage = 25
 
 // moneyPage shows the user's account in one currency.
 type moneyPage struct {
-	api.StatementA                   // one page of transactions, newest first
-	Account        api.Balance       // the account in the statement's currency
-	Unaccepted     shared.Unaccepted // the payments that its balance leaves out
-	ToAnswer       []api.Payment     // payments and requests that await the user's answer, in all currencies
-	Unanswered     []api.Payment     // payments and requests of the user that await someone else's answer
-	Chart          *balanceChart     // nil without recent transactions, on later pages and in a search
-	Rules          []api.Rule        // the user's auto-accept rules
-	Tellers        api.TellersA
-	People         []string // the names that the search form suggests
-	Filter         paymentFilter
-	OlderURL       string // the next page, or empty on the last one
+	api.StatementResponse                   // one page of transactions, newest first
+	Account               api.Balance       // the account in the statement's currency
+	Unaccepted            shared.Unaccepted // the payments that its balance leaves out
+	ToAnswer              []api.Payment     // payments and requests that await the user's answer, in all currencies
+	Unanswered            []api.Payment     // payments and requests of the user that await someone else's answer
+	Chart                 *balanceChart     // nil without recent transactions, on later pages and in a search
+	Rules                 []api.Rule        // the user's auto-accept rules
+	Tellers               api.TellersResponse
+	People                []string // the names that the search form suggests
+	Filter                paymentFilter
+	OlderURL              string // the next page, or empty on the last one
 
 	sideAmounts map[string][]api.Amount // see [sideAmounts]
 	duesMonths  int64                   // the length of the period for which dues are charged
@@ -54,41 +54,41 @@ var moneyActions = kit.Actions{
 	"by-hand": kit.SignForm[wish.AcceptByHand](kit.NoID),
 }
 
-func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showMoney(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := r.URL.Query()
 	d := moneyPage{Filter: paymentFilter{strings.TrimSpace(q.Get("with")), q.Get("from"), q.Get("to")}}
-	query := api.StatementQ{Unit: r.PathValue("unit"), From: d.Filter.From, To: d.Filter.To, Latest: true,
+	query := api.StatementRequest{Unit: r.PathValue("unit"), From: d.Filter.From, To: d.Filter.To, Latest: true,
 		Limit: paymentsPerPage}
 	query.After, _ = strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
-	if err = d.loadOverview(v, query.Unit); err != nil {
+	if err = d.loadOverview(pr, query.Unit); err != nil {
 		return out, err
 	}
 	if query.Unit == "" {
 		query.Unit = d.Account.Unit
 	}
 	if d.Filter.With != "" {
-		with, err := findAccount(v, d.Filter.With)
+		with, err := findAccount(pr, d.Filter.With)
 		if err != nil {
 			return out, err
 		}
 		d.Filter.With, query.With = with.Name, with.ID.String()
 	}
-	if d.StatementA, err = api.StatementR.Answer(v, query); err != nil {
+	if d.StatementResponse, err = api.StatementRoute.Answer(pr, query); err != nil {
 		return out, err
 	}
 	if d.Next != 0 {
 		q.Set("after", strconv.Itoa(d.Next))
 		d.OlderURL = "?" + q.Encode()
 	}
-	d.sideAmounts = sideAmounts(v, d.Unit)
-	d.duesMonths = v.State.People.Bylaws.Number(member.PeriodMonths)
-	d.Unaccepted = shared.FindUnaccepted(v, v.Me.ID)[d.Unit]
-	listings, err := shared.FindPaymentListings(v, d.Movements, slices.Concat(d.ToAnswer, d.Unanswered)...)
+	d.sideAmounts = sideAmounts(pr, d.Unit)
+	d.duesMonths = pr.State.People.Bylaws.Number(member.PeriodMonths)
+	d.Unaccepted = shared.FindUnaccepted(pr, pr.Me.ID)[d.Unit]
+	listings, err := shared.FindPaymentListings(pr, d.Movements, slices.Concat(d.ToAnswer, d.Unanswered)...)
 	if err != nil {
 		return out, err
 	}
 	if query.After == 0 && !d.Filter.Active() {
-		d.Chart, err = newBalanceChart(v, d.Unit)
+		d.Chart, err = newBalanceChart(pr, d.Unit)
 	}
 	return kit.Page{Template: "money", Title: "Money", Data: d, Related: listings, Style: "money",
 		Live: "balance side account heard"}, err
@@ -96,9 +96,9 @@ func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 // loadOverview fills in the fields that do not depend on the search. Without a unit it selects the account with the
 // latest transaction, which is the one that the user most likely wants to see.
-func (d *moneyPage) loadOverview(v *api.View, unit string) error {
-	me := v.Me.ID.String()
-	mine, err := api.AccountsR.Answer(v, api.AccountQ{Who: me})
+func (d *moneyPage) loadOverview(pr *api.Presenter, unit string) error {
+	me := pr.Me.ID.String()
+	mine, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: me})
 	if err != nil {
 		return err
 	}
@@ -108,26 +108,26 @@ func (d *moneyPage) loadOverview(v *api.View, unit string) error {
 		}
 	}
 	all := api.Page{Limit: api.PageMost}
-	pending, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: me, Status: "pending", Page: all})
+	pending, err := api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: me, Status: "pending", Page: all})
 	if err != nil {
 		return err
 	}
 	for _, p := range pending.Payments {
-		if mustAnswer(p, v.Me.ID) {
+		if mustAnswer(p, pr.Me.ID) {
 			d.ToAnswer = append(d.ToAnswer, p)
 		} else {
 			d.Unanswered = append(d.Unanswered, p)
 		}
 	}
-	rules, err := api.RulesR.Answer(v, api.Nothing{})
+	rules, err := api.RulesRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	d.Rules = rules.Rules
-	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
+	if d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return err
 	}
-	d.People, err = payeeNames(v)
+	d.People, err = payeeNames(pr)
 	return err
 }
 
@@ -138,17 +138,17 @@ func movedLater(a, b api.Balance) bool {
 
 // unpaidPage lists the user's payments and requests that were declined or cancelled.
 type unpaidPage struct {
-	api.PaymentsA
+	api.PaymentsResponse
 	Cancelled bool   // whether it lists the cancelled ones instead of the declined ones
 	OlderURL  string // the next page, or empty on the last one
 }
 
-func showUnpaid(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showUnpaid(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d, status := unpaidPage{Cancelled: r.Query("which") == "cancelled"}, "declined"
 	if d.Cancelled {
 		status = "cancelled"
 	}
-	d.PaymentsA, err = api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: status,
+	d.PaymentsResponse, err = api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: pr.Me.ID.String(), Status: status,
 		Page: api.Page{After: r.Query("after"), Limit: paymentsPerPage}})
 	if d.Next != "" {
 		d.OlderURL = "/money/unpaid?which=" + status + "&after=" + d.Next
@@ -157,26 +157,26 @@ func showUnpaid(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // cancelListed cancels the unanswered payment or request that the form names.
-func cancelListed(v *kit.Visit) (string, error) {
+func cancelListed(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.Cancel{Payment: v.Typed("id")}, v.Say("Cancelled. No money was moved."), "")
 }
 
 // enableAutoAccept sets the auto-accept rule for one currency. The field "from" has one payer per line, and is empty
 // for everyone.
-func enableAutoAccept(v *kit.Visit) (string, error) {
-	w := wish.AcceptAlways{Max: v.Typed("max"), Unit: v.Typed("unit")}
-	err := v.ReadView(func(view *api.View) error {
+func enableAutoAccept(v *kit.Request) (string, error) {
+	cmd := wish.AcceptAlways{Max: v.Typed("max"), Unit: v.Typed("unit")}
+	err := v.ReadView(func(pr *api.Presenter) error {
 		for _, line := range v.TypedLines("from") {
-			who, err := findAccount(view, line)
+			who, err := findAccount(pr, line)
 			if err != nil {
 				return err
 			}
-			w.From = append(w.From, who.ID.String())
+			cmd.From = append(cmd.From, who.ID.String())
 		}
 		return nil
 	})
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }

@@ -49,39 +49,39 @@ type payPage struct {
 	ForeignPrice bool             // whether Price is in a currency that the co-op does not use
 
 	// The review only.
-	Preview *api.PreviewA
+	Preview *api.PreviewResponse
 	Echo    *shared.HoursEcho // nil unless the currency counts hours
-	Tellers api.TellersA
+	Tellers api.TellersResponse
 	Short   *shortPayer // the payer of a request who cannot cover it now, or nil
 }
 
 var payActions = kit.Actions{"look": reviewPayment, "change": kit.Redisplay, "sign": sendPayment}
 
-func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showPayForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := payPage{IsRequest: r.URL.Path == requestPaymentPath, To: r.FormValue("to"), Amount: r.FormValue("amount"),
 		Unit: r.FormValue("unit"), For: r.FormValue("for"), Note: r.FormValue("note"), Day: r.Typed("day")}
 	d.Today = r.Today()
-	d.OffersGift = !d.IsRequest && slices.ContainsFunc(desk.Units(v.State), amount.IsHour)
+	d.OffersGift = !d.IsRequest && slices.ContainsFunc(desk.Units(pr.State), amount.IsHour)
 	d.Gift = d.OffersGift && r.Typed("gift") != ""
-	if d.Subject, err = findPaymentSubject(v, d.For); err != nil {
+	if d.Subject, err = findPaymentSubject(pr, d.For); err != nil {
 		return out, err
 	}
 	if d.Subject != nil {
 		d.For = d.Subject.ID // a link may have only a prefix
-		d.prefill(v, r)
+		d.prefill(pr, r)
 	}
-	other, unknown := findAccount(v, strings.TrimSpace(d.To))
-	if !d.IsRequest && isAddress(v, d.To) && r.Typed("message") == "" { // a private note has been refused
+	other, unknown := findAccount(pr, strings.TrimSpace(d.To))
+	if !d.IsRequest && isAddress(pr, d.To) && r.Typed("message") == "" { // a private note has been refused
 		return kit.Page{Redirect: d.addressFormURL(r)}, nil
-	} else if !d.IsRequest && v.State.Ledger.KindOf(other.ID) == ledger.OwnerNetwork {
+	} else if !d.IsRequest && pr.State.Ledger.KindOf(other.ID) == ledger.OwnerNetwork {
 		return kit.Page{Redirect: "/network/pay"}, nil
 	}
 	if unknown == nil {
 		d.To = other.Name // links name people by ID
 	}
-	d.Talk, d.Note = shared.NewTradeTalk(v, r, other.ID), cmp.Or(r.Typed("message"), d.Note)
-	d.Reversed = d.Subject.reversedBy(d.parties(v.Me.ID, other.ID))
-	listings, err := d.loadRequests(v, other.ID)
+	d.Talk, d.Note = shared.NewTradeTalk(pr, r, other.ID), cmp.Or(r.Typed("message"), d.Note)
+	d.Reversed = d.Subject.reversedBy(d.parties(pr.Me.ID, other.ID))
+	listings, err := d.loadRequests(pr, other.ID)
 	if err != nil {
 		return out, err
 	}
@@ -90,24 +90,24 @@ func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		title = "Request payment"
 	}
 	if r.Err != nil || r.PostFormValue("do") != "look" {
-		err = d.loadChoices(v)
+		err = d.loadChoices(pr)
 		return kit.Page{Template: "pay", Title: title, Data: d, Related: listings}, err
 	}
 	if unknown != nil {
 		return out, unknown
 	}
-	err = d.loadReview(v, other)
+	err = d.loadReview(pr, other)
 	return kit.Page{Template: "pay-look", Title: title, Data: d, Related: listings}, err
 }
 
 // isAddress reports whether the user typed an address in another co-op instead of a name.
-func isAddress(v *api.View, typed string) bool {
-	_, unknown := findAccount(v, strings.TrimSpace(typed))
-	return unknown != nil && outside.InUse(&v.State.Acts) && strings.Contains(typed, "/")
+func isAddress(pr *api.Presenter, typed string) bool {
+	_, unknown := findAccount(pr, strings.TrimSpace(typed))
+	return unknown != nil && outside.InUse(&pr.State.Acts) && strings.Contains(typed, "/")
 }
 
 // addressFormURL hands what was typed to the form for a payment to another co-op, where only a note can mark a gift.
-func (d payPage) addressFormURL(r *kit.Visit) string {
+func (d payPage) addressFormURL(r *kit.Request) string {
 	note := d.Note
 	if d.Gift {
 		note = parse.MarkGiftNote(r.Language.Say("Gift"), note)
@@ -125,7 +125,7 @@ func (d payPage) parties(me, other record.ID) (payer, payee record.ID) {
 
 // prefill takes the price from the subject, if it is a listing. On a fresh form it also fills in the amount and, if
 // the money goes the normal way for the listing, its owner.
-func (d *payPage) prefill(v *api.View, r *kit.Visit) {
+func (d *payPage) prefill(pr *api.Presenter, r *kit.Request) {
 	l, fresh := d.Subject.Listing, r.PostForm.Get("do") == ""
 	if l == nil {
 		return
@@ -139,9 +139,9 @@ func (d *payPage) prefill(v *api.View, r *kit.Visit) {
 		return
 	}
 	typed, unit := r.AmountInput(price.From, price.Unit), price.Unit
-	if _, known := v.State.People.Unit(unit); !known { // a price such as "20 min" is stored in minutes
+	if _, known := pr.State.People.Unit(unit); !known { // a price such as "20 min" is stored in minutes
 		typed = price.From + " " + price.Unit
-		unit = amount.DurationUnit(typed, desk.Units(v.State))
+		unit = amount.DurationUnit(typed, desk.Units(pr.State))
 	}
 	if unit == "" {
 		d.ForeignPrice = true
@@ -151,31 +151,31 @@ func (d *payPage) prefill(v *api.View, r *kit.Visit) {
 }
 
 // loadRequests fills in Requests with those from payee, or from anyone if payee is zero, and returns their listings.
-func (d *payPage) loadRequests(v *api.View, payee record.ID) (shared.PaymentListings, error) {
+func (d *payPage) loadRequests(pr *api.Presenter, payee record.ID) (shared.PaymentListings, error) {
 	if d.IsRequest || d.Subject == nil || d.Subject.Listing == nil {
 		return nil, nil
 	}
-	activity, err := shared.FindListingActivity(v, d.Subject.Listing.ID, payee)
+	activity, err := shared.FindListingActivity(pr, d.Subject.Listing.ID, payee)
 	if err != nil {
 		return nil, err
 	}
 	d.Requests = activity.ToPay
-	return shared.FindPaymentListings(v, nil, d.Requests...)
+	return shared.FindPaymentListings(pr, nil, d.Requests...)
 }
 
 // loadChoices fills in the people and listings that the form offers. It lists only the listings for which money
 // normally moves in the form's direction.
-func (d *payPage) loadChoices(v *api.View) (err error) {
-	if d.People, err = payeeNames(v); err != nil {
+func (d *payPage) loadChoices(pr *api.Presenter) (err error) {
+	if d.People, err = payeeNames(pr); err != nil {
 		return err
 	}
 	if d.Subject != nil {
 		d.Subjects = append(d.Subjects, *d.Subject)
 	}
-	for _, q := range []api.ListingsQ{{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest}} {
+	for _, q := range []api.ListingsRequest{{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest}} {
 		q.Sort = api.SortNewest
 		q.Limit = maxPayFormListings
-		found, err := api.ListingsR.Answer(v, q)
+		found, err := api.ListingsRoute.Answer(pr, q)
 		if err != nil {
 			return err
 		}
@@ -185,16 +185,16 @@ func (d *payPage) loadChoices(v *api.View) (err error) {
 			}
 		}
 	}
-	return d.loadRecent(v)
+	return d.loadRecent(pr)
 }
 
 // loadRecent fills in Recent from the transactions in the form's currency.
-func (d *payPage) loadRecent(v *api.View) error {
-	q := api.StatementQ{Latest: true}
-	if _, known := v.State.People.Unit(d.Unit); known {
+func (d *payPage) loadRecent(pr *api.Presenter) error {
+	q := api.StatementRequest{Latest: true}
+	if _, known := pr.State.People.Unit(d.Unit); known {
 		q.Unit = d.Unit
 	}
-	s, err := api.StatementR.Answer(v, q)
+	s, err := api.StatementRoute.Answer(pr, q)
 	for _, m := range s.Movements {
 		if kit.IsNegative(m.Change) != d.IsRequest && len(d.Recent) < maxRecentPayees &&
 			!slices.Contains(d.Recent, m.Other) {
@@ -205,25 +205,26 @@ func (d *payPage) loadRecent(v *api.View) error {
 }
 
 // loadReview fills in what the payment or request would do.
-func (d *payPage) loadReview(v *api.View, other api.Who) (err error) {
-	q := api.PreviewQ{Who: other.ID.String(), Amount: strings.TrimSpace(d.Amount), Unit: d.Unit, Asked: d.IsRequest,
-		Day: d.Day}
-	if d.Preview, err = previewPayment(v, q); err != nil {
+func (d *payPage) loadReview(pr *api.Presenter, other api.Who) (err error) {
+	q := api.PreviewRequest{Who: other.ID.String(), Amount: strings.TrimSpace(d.Amount), Unit: d.Unit,
+		Asked: d.IsRequest,
+		Day:   d.Day}
+	if d.Preview, err = previewPayment(pr, q); err != nil {
 		return err
 	}
 	if d.IsRequest {
-		if d.Short, err = findShortPayer(v, d.Preview); err != nil {
+		if d.Short, err = findShortPayer(pr, d.Preview); err != nil {
 			return err
 		}
 	}
-	d.Echo = shared.EchoHours(v, d.Amount, d.Unit)
-	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
+	d.Echo = shared.EchoHours(pr, d.Amount, d.Unit)
+	d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{})
 	return err
 }
 
 // previewPayment returns a preview whose account Then also counts the user's pending payments.
-func previewPayment(v *api.View, q api.PreviewQ) (*api.PreviewA, error) {
-	p, err := api.PreviewR.Answer(v, q)
+func previewPayment(pr *api.Presenter, q api.PreviewRequest) (*api.PreviewResponse, error) {
+	p, err := api.PreviewRoute.Answer(pr, q)
 	p.Then.Balance = p.Projected
 	return &p, err
 }
@@ -261,33 +262,33 @@ func (d payPage) formURL(path, to string) string {
 }
 
 // paymentCommand returns the payment or the request that the posted form describes.
-func paymentCommand(v *kit.Visit) (wish.Wish, error) {
-	w := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
+func paymentCommand(v *kit.Request) (wish.Command, error) {
+	cmd := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
 		Note: v.Typed("note"), Message: v.Typed("message"), Day: v.Typed("day")}
 	if v.Typed("gift") != "" {
-		w.For = desk.Gift
+		cmd.For = desk.Gift
 	}
-	err := v.ReadView(func(view *api.View) error {
-		if v.URL.Path != requestPaymentPath && isAddress(view, w.Who) {
+	err := v.ReadView(func(pr *api.Presenter) error {
+		if v.URL.Path != requestPaymentPath && isAddress(pr, cmd.Who) {
 			return nil
 		}
-		who, err := findAccount(view, w.Who)
-		w.Who = who.ID.String()
+		who, err := findAccount(pr, cmd.Who)
+		cmd.Who = who.ID.String()
 		return err
 	})
 	if v.URL.Path == requestPaymentPath {
-		return wish.Request(w), err
+		return wish.Request(cmd), err
 	}
-	return w, err
+	return cmd, err
 }
 
-func reviewPayment(v *kit.Visit) (string, error) { return v.Review(paymentCommand(v)) }
+func reviewPayment(v *kit.Request) (string, error) { return v.Review(paymentCommand(v)) }
 
 // sendPayment signs the payment or the request, and leads to its page.
-func sendPayment(v *kit.Visit) (string, error) {
-	w, err := paymentCommand(v)
+func sendPayment(v *kit.Request) (string, error) {
+	cmd, err := paymentCommand(v)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/payments/", w)
+	return v.SignAndOpen("/payments/", cmd)
 }

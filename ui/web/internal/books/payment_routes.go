@@ -31,7 +31,7 @@ var moneySubject = kit.Subject{
 		"/payments/{id}",
 	},
 	ForFormerMembers: []string{"/money/statement"},
-	Things:           map[string]kit.ThingPages{"payment": {Path: "/payments/", Icon: "wallet"}},
+	Items:            map[string]kit.ItemPages{"payment": {Path: "/payments/", Icon: "wallet"}},
 	ErrorFields: kit.ErrorFields{
 		"about": {"for"}, "account": {"amount"}, "amount": {"amount", "max", "value"}, "budget": {"line"},
 		"ledger/short": {"amount"}, "member/none": {"from"}, "member/several": {"from"}, "note": {"note", "why"},

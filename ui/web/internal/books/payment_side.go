@@ -11,32 +11,32 @@ import (
 )
 
 // sideAmounts returns the figures that the rows of Money's side pages show, by their paths.
-func sideAmounts(v *api.View, code string) map[string][]api.Amount {
-	unit, _ := v.State.People.Unit(code)
+func sideAmounts(pr *api.Presenter, code string) map[string][]api.Amount {
+	unit, _ := pr.State.People.Unit(code)
 	figure := func(n int64) []api.Amount { return []api.Amount{{Amount: ledger.FormatAmount(n, unit), Unit: code}} }
-	treasury := v.State.Minuted.Ledger.Account(ledger.AccountKey{Unit: code, Owner: v.State.People.Coop})
+	treasury := pr.State.Committed.Ledger.Account(ledger.AccountKey{Unit: code, Owner: pr.State.People.Coop})
 	all := map[string][]api.Amount{"/treasury": figure(treasury.Balance)}
 	var shares int64
-	for _, c := range v.State.Books.Classes.All() {
+	for _, c := range pr.State.Books.Classes.All() {
 		if c.Unit == code {
-			shares += c.Price * v.State.Books.Holding(c.Code, v.Me.ID).Count
+			shares += c.Price * pr.State.Books.Holding(c.Code, pr.Me.ID).Count
 		}
 	}
 	if shares > 0 {
 		all["/shares"] = figure(shares)
 	}
-	if dues := duesPerPeriod(v, code); dues > 0 {
+	if dues := duesPerPeriod(pr, code); dues > 0 {
 		all[leviesPath] = figure(dues)
 	}
 	return all
 }
 
 // duesPerPeriod returns the fixed dues that the user pays in a currency. Without periods, none are charged.
-func duesPerPeriod(v *api.View, code string) (sum int64) {
-	if v.State.People.Bylaws.Number(member.PeriodFirst) == 0 {
+func duesPerPeriod(pr *api.Presenter, code string) (sum int64) {
+	if pr.State.People.Bylaws.Number(member.PeriodFirst) == 0 {
 		return 0
 	}
-	for _, l := range v.State.BooksEnv().LeviesOf(v.Me.ID) {
+	for _, l := range pr.State.BooksEnv().LeviesOf(pr.Me.ID) {
 		if l.Kind == ledger.LevyDues && l.Unit == code {
 			sum += l.Amount
 		}

@@ -16,19 +16,21 @@ import (
 // printing has no limit, because its totals must be the sum of the rows that it shows.
 const statementRowsPerPage = 120
 
-func showStatement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showStatement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := r.URL.Query()
 	var d shared.StatementPage
-	query := api.StatementQ{Who: q.Get("who"), Unit: q.Get("unit"), From: q.Get("from"), To: q.Get("to"), ByDay: true}
-	if err = d.ApplyDefaults(v, &query); err != nil {
+	query := api.StatementRequest{
+		Who: q.Get("who"), Unit: q.Get("unit"), From: q.Get("from"), To: q.Get("to"), ByDay: true,
+	}
+	if err = d.ApplyDefaults(pr, &query); err != nil {
 		return out, err
 	}
 	if q.Get("save") == "" && q.Get("all") == "" {
 		query.After, _ = strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
 		query.Limit = statementRowsPerPage
-		d.StatementA, err = api.StatementR.Answer(v, query)
+		d.StatementResponse, err = api.StatementRoute.Answer(pr, query)
 	} else {
-		d.StatementA, err = shared.WholeStatement(v, query)
+		d.StatementResponse, err = shared.WholeStatement(pr, query)
 	}
 	if err != nil {
 		return out, err
@@ -39,21 +41,21 @@ func showStatement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Until, _ = parse.Day(query.To)
 	file := "statement-" + d.Unit + "-" + d.Since.Format(time.DateOnly) + "-" + d.Until.Format(time.DateOnly)
 	if q.Get("save") != "" {
-		addPrivateNotes(v, d.Movements)
+		addPrivateNotes(pr, d.Movements)
 	}
 	switch q.Get("save") {
 	case "csv":
 		return kit.Page{
-			Download: &kit.Download{Name: file + ".csv", Body: statementCSV(r.Translator, d.StatementA)},
+			Download: &kit.Download{Name: file + ".csv", Body: statementCSV(r.Translator, d.StatementResponse)},
 		}, nil
 	case "journal":
 		return kit.Page{
-			Download: &kit.Download{Name: file + ".journal", Body: statementJournal(d.StatementA, d.Since)},
+			Download: &kit.Download{Name: file + ".journal", Body: statementJournal(d.StatementResponse, d.Since)},
 		}, nil
 	}
-	d.Arrange(v)
+	d.Arrange(pr)
 	out = kit.Page{Template: "statement", Title: "Statement", Data: d}
-	if out.Related, err = shared.FindPaymentListings(v, d.Movements); err != nil {
+	if out.Related, err = shared.FindPaymentListings(pr, d.Movements); err != nil {
 		return kit.Page{}, err
 	}
 	if len(d.Movements) <= statementRowsPerPage { // a longer one is too expensive to refresh on every change
@@ -63,10 +65,10 @@ func showStatement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // addPrivateNotes gives the rows of a download the private notes that the user reads on the page.
-func addPrivateNotes(v *api.View, rows []api.Movement) {
+func addPrivateNotes(pr *api.Presenter, rows []api.Movement) {
 	for i := range rows {
 		notes := []string{rows[i].Note}
-		for _, m := range v.PrivateNotes(rows[i].ID) {
+		for _, m := range pr.PrivateNotes(rows[i].ID) {
 			if m.Unreadable != nil {
 				m.Text = m.Unreadable.Text
 			}

@@ -15,15 +15,15 @@ type paymentSubject struct {
 }
 
 // findPaymentSubject looks up a listing or a proposal. It returns nil for an empty id.
-func findPaymentSubject(v *api.View, id string) (*paymentSubject, error) {
+func findPaymentSubject(pr *api.Presenter, id string) (*paymentSubject, error) {
 	if id == "" {
 		return nil, nil
 	}
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: id})
+	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: id})
 	if err == nil {
 		return &paymentSubject{l.ID.String(), "/offers/" + l.ID.String(), l.Title, &l}, nil
 	}
-	p, proposalErr := api.ProposalR.Answer(v, api.IDQ{ID: id})
+	p, proposalErr := api.ProposalRoute.Answer(pr, api.IDRequest{ID: id})
 	if proposalErr != nil {
 		return nil, err
 	}

@@ -427,8 +427,8 @@ func leaveWillow(h, witness *nodetest.House) {
 	who := h.See().Me.ID
 	h.Does(wish.Leave{Coop: "Willow Street"})
 	for _, house := range []*nodetest.House{witness, h} {
-		house.Await("the member has left", func(d *desk.Desk) bool {
-			m, _ := d.State.People.Members.Get(who)
+		house.Await("the member has left", func(v *desk.View) bool {
+			m, _ := v.State.People.Members.Get(who)
 			return m.Gone()
 		})
 	}
@@ -561,8 +561,8 @@ func paymentForms(t *testing.T, covered map[string]bool) {
 	a.ByBo(wish.Pay{Who: "treasury", Amount: "10", Unit: "euro"})
 	nodetest.Decide([]string{"budget:Bo,4 euro,Paint,0,0"}, ana, a.Others[0], a.Others[1])
 	a.AwaitAll()
-	task := nodetest.Ask(ana, func(d *desk.Desk) desk.Task {
-		return d.Tasks()[slices.IndexFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskPayExpense })].Tasks[0]
+	task := nodetest.Ask(ana, func(v *desk.View) desk.Task {
+		return v.Tasks()[slices.IndexFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskPayExpense })].Tasks[0]
 	})
 	a.Send("/treasury/pay?line=0&of="+task.Budget.Proposal.String(), "sign", "amount", "1")
 }

@@ -19,61 +19,62 @@ const maxTreasuryRows = 10
 
 // treasuryPage shows the co-op's own account, its approved expenses, and everyone's balance in one currency.
 type treasuryPage struct {
-	api.StatementA               // the treasury's latest transactions
-	Account        api.Balance   // the treasury in the statement's currency
-	OtherAccounts  []api.Balance // the treasury in the other currencies
-	ToPay          []api.Budget  // budget items with something left to pay, in all currencies
-	Completed      []api.Budget  // budget items that are paid in full or were ended
-	All            []api.Balance // every account in the statement's currency, highest balance first
-	Total          api.Total
-	Tellers        api.TellersA
-	Treasurers     []api.Who
-	IsTreasurer    bool // whether the user is one of them
+	api.StatementResponse               // the treasury's latest transactions
+	Account               api.Balance   // the treasury in the statement's currency
+	OtherAccounts         []api.Balance // the treasury in the other currencies
+	ToPay                 []api.Budget  // budget items with something left to pay, in all currencies
+	Completed             []api.Budget  // budget items that are paid in full or were ended
+	All                   []api.Balance // every account in the statement's currency, highest balance first
+	Total                 api.Total
+	Tellers               api.TellersResponse
+	Treasurers            []api.Who
+	IsTreasurer           bool // whether the user is one of them
 
 	Fund   api.Fund           // the treasury as claims see it
 	Claims []api.ExpenseClaim // those that are open
 }
 
-func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showTreasury(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if save := r.Query("save"); save != "" {
-		if err := kit.CheckShowsEveryone(v); err != nil {
+		if err := kit.CheckShowsEveryone(pr); err != nil {
 			return out, err
 		}
-		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: save == "books"})
+		books, err := api.EvidenceRoute.Answer(pr, api.EvidenceRequest{Ledger: save == "books"})
 		return kit.Page{Download: &kit.Download{Name: "coop.books", Body: books.Evidence}}, err
 	}
-	d := treasuryPage{IsTreasurer: v.Me.Holds(member.Treasurer)}
-	d.StatementA, err = api.StatementR.Answer(v, api.StatementQ{Who: member.Treasury, Unit: r.Query("unit"),
-		Latest: true, Limit: maxTreasuryRows})
+	d := treasuryPage{IsTreasurer: pr.Me.Holds(member.Treasurer)}
+	d.StatementResponse, err = api.StatementRoute.Answer(pr,
+		api.StatementRequest{Who: member.Treasury, Unit: r.Query("unit"),
+			Latest: true, Limit: maxTreasuryRows})
 	if err != nil {
 		return out, err
 	}
-	accounts, err := api.AccountsR.Whole(v, api.AccountQ{})
+	accounts, err := api.AccountsRoute.Whole(pr, api.AccountRequest{})
 	if err != nil {
 		return out, err
 	}
-	items, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
+	items, err := api.BudgetsRoute.Whole(pr, api.BudgetsRequest{})
 	if err != nil {
 		return out, err
 	}
 	d.arrange(accounts, items.Budgets)
-	if d.Fund, d.Claims, err = loadFund(v, d.Who.ID.String()); err != nil {
+	if d.Fund, d.Claims, err = loadFund(pr, d.Who.ID.String()); err != nil {
 		return out, err
 	}
-	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
+	if d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	listings, err := shared.FindPaymentListings(v, d.Movements)
+	listings, err := shared.FindPaymentListings(pr, d.Movements)
 	if err != nil {
 		return out, err
 	}
-	d.Treasurers, err = listTreasurers(v)
+	d.Treasurers, err = listTreasurers(pr)
 	return kit.Page{Template: "treasury", Title: "Treasury", Data: d, Related: listings, Style: "money",
 		Live: "treasury treasurers heard"}, err
 }
 
 // arrange distributes the accounts and budget items among the page's sections.
-func (d *treasuryPage) arrange(all api.AccountsA, items []api.Budget) {
+func (d *treasuryPage) arrange(all api.AccountsResponse, items []api.Budget) {
 	for _, b := range all.Balances {
 		if b.Unit == d.Unit {
 			d.All = append(d.All, b)
@@ -109,12 +110,12 @@ func (d treasuryPage) Highest() string { return d.All[0].Balance }
 // Lowest returns the lowest of all balances.
 func (d treasuryPage) Lowest() string { return d.All[len(d.All)-1].Balance }
 
-func listTreasurers(v *api.View) (all []api.Who, err error) {
-	for id, m := range v.State.People.Members.All() {
+func listTreasurers(pr *api.Presenter) (all []api.Who, err error) {
+	for id, m := range pr.State.People.Members.All() {
 		if m.Gone() || !m.Holds(member.Treasurer) {
 			continue
 		}
-		who, err := findAccount(v, id.String())
+		who, err := findAccount(pr, id.String())
 		if err != nil {
 			return nil, err
 		}
@@ -134,12 +135,12 @@ type instalmentPage struct {
 	Echo        *shared.HoursEcho // how the posted amount was read, or nil
 }
 
-func showInstalmentForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: member.Treasury})
+func showInstalmentForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: member.Treasury})
 	if err != nil {
 		return out, err
 	}
-	items, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
+	items, err := api.BudgetsRoute.Whole(pr, api.BudgetsRequest{})
 	if err != nil {
 		return out, err
 	}
@@ -150,7 +151,7 @@ func showInstalmentForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if at < 0 {
 		return out, reason.New("proposal/none", r.FormValue("of"))
 	}
-	d := instalmentPage{Budget: items.Budgets[at], IsTreasurer: v.Me.Holds(member.Treasurer)}
+	d := instalmentPage{Budget: items.Budgets[at], IsTreasurer: pr.Me.Holds(member.Treasurer)}
 	for _, b := range accounts.Balances {
 		if b.Unit == d.Unit {
 			d.Treasury = b
@@ -158,12 +159,12 @@ func showInstalmentForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d.Early = r.Typed("early") != "" || (r.Err != nil && r.Err.Code == "instalment/just-paid")
 	d.Overdraw = kit.ToFloat(d.Next) > kit.ToFloat(d.Treasury.Balance)
-	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
+	d.Echo = shared.EchoHours(pr, r.Typed("amount"), d.Unit)
 	return kit.Page{Template: "treasury-pay", Title: "Pay an approved expense", Data: d}, nil
 }
 
 // payInstalment pays all or part of a budget item, and leads to the payment.
-func payInstalment(v *kit.Visit) (string, error) {
+func payInstalment(v *kit.Request) (string, error) {
 	line, err := strconv.ParseUint(v.Typed("line"), 10, 32)
 	if err != nil {
 		return "", reason.New("request/number", "line", v.Typed("line"))

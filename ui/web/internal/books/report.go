@@ -19,8 +19,8 @@ const maxDebtRows = 20
 
 // financialReportPage shows a report, with the choices for another one.
 type financialReportPage struct {
-	api.ReportA
-	Query   api.ReportQ
+	api.ReportResponse
+	Query   api.ReportRequest
 	URL     string // of this report
 	Title   string
 	Units   []string
@@ -28,21 +28,21 @@ type financialReportPage struct {
 	Views   reportViews
 }
 
-func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showFinancialReport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	asked := r.URL.Query()
-	q := api.ReportQ{Unit: cmp.Or(asked.Get("unit"), v.FirstUnitInUse()),
+	q := api.ReportRequest{Unit: cmp.Or(asked.Get("unit"), pr.FirstUnitInUse()),
 		From: asked.Get("from"), To: asked.Get("to"), FirstDay: asked.Get("first"), LastDay: asked.Get("last")}
 	if q.To != "" && kit.ToFloat(q.From) > kit.ToFloat(q.To) { // the form cannot prevent this
 		q.From, q.To = q.To, q.From
 	}
 	isDefault := !slices.ContainsFunc([]string{"from", "to", "first", "last", "save"}, asked.Has) &&
-		v.State.People.Has(member.FinancialYears) // under older rules, auditors sign the report by period
+		pr.State.People.Has(member.FinancialYears) // under older rules, auditors sign the report by period
 	if isDefault {
-		q.FirstDay = v.State.YearEnv().Of(v.Today()).FirstDay().String()
+		q.FirstDay = pr.State.YearEnv().Of(pr.Today()).FirstDay().String()
 	}
 	if asked.Get("save") != "" {
-		file, err := api.ReportFileR.Answer(v, q)
-		if err := cmp.Or(kit.CheckShowsEveryone(v), err); err != nil {
+		file, err := api.ReportFileRoute.Answer(pr, q)
+		if err := cmp.Or(kit.CheckShowsEveryone(pr), err); err != nil {
 			return out, err
 		}
 		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, nil
@@ -50,14 +50,14 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if asked.Get("all") == "" {
 		q.Limit = maxDebtRows
 	}
-	d := financialReportPage{Query: q, Units: desk.Units(v.State)}
-	if d.ReportA, err = api.ReportR.Answer(v, q); err != nil {
+	d := financialReportPage{Query: q, Units: desk.Units(pr.State)}
+	if d.ReportResponse, err = api.ReportRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
-	relabelReport(v, r.Translator, &d.ReportA)
-	d.Views = financialReportViews(v, d.ReportA, isDefault)
-	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
-	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.Language)
+	relabelReport(pr, r.Translator, &d.ReportResponse)
+	d.Views = financialReportViews(pr, d.ReportResponse, isDefault)
+	periods, err := api.PeriodsRoute.Answer(pr, api.Nothing{})
+	d.Periods, d.Title = periods.Periods, d.ReportResponse.Title(r.Language)
 	d.URL = reportsPath + "?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
 	if d.FirstDay != "" || d.LastDay != "" {
 		d.URL = reportsPath + daysQuery(d.Unit, d.FirstDay, d.LastDay)
@@ -72,13 +72,13 @@ func (d financialReportPage) TradingURL() string {
 }
 
 // downloadLedger streams the whole ledger to the browser.
-func downloadLedger(v *kit.Visit) (string, error) {
+func downloadLedger(v *kit.Request) (string, error) {
 	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
 		return "", err
 	}
-	q := api.LedgerFileQ{Format: v.Typed("format")}
-	to := &kit.DownloadWriter{Visit: v, Name: q.FileName()}
-	_, err := api.Fetch(v.Context(), v.Backend.Client, api.LedgerFileR, q, to)
+	q := api.LedgerFileRequest{Format: v.Typed("format")}
+	to := &kit.DownloadWriter{Request: v, Name: q.FileName()}
+	_, err := api.Fetch(v.Context(), v.Backend.Client, api.LedgerFileRoute, q, to)
 	return to.Finish(err)
 }
 

@@ -24,9 +24,9 @@ type annualPage struct {
 	Views  reportViews // only in the annual accounts themselves
 }
 
-func newAnnualPage(v *api.View, scope api.ReportScope, report any) annualPage {
-	d := annualPage{ReportScope: scope, Report: report, Units: desk.Units(v.State)}
-	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
+func newAnnualPage(pr *api.Presenter, scope api.ReportScope, report any) annualPage {
+	d := annualPage{ReportScope: scope, Report: report, Units: desk.Units(pr.State)}
+	for _, y := range pr.State.YearEnv().UpTo(pr.Today()) {
 		d.Years = append(d.Years, y.Name())
 	}
 	if !slices.Contains(d.Years, scope.Year.Name) {
@@ -35,43 +35,43 @@ func newAnnualPage(v *api.View, scope api.ReportScope, report any) annualPage {
 	return d
 }
 
-func yearReportQuery(v *kit.Visit) api.YearReportQ {
-	return api.YearReportQ{Year: v.Query("year"), Unit: v.Query("unit")}
+func yearReportQuery(v *kit.Request) api.YearReportRequest {
+	return api.YearReportRequest{Year: v.Query("year"), Unit: v.Query("unit")}
 }
 
-func showAnnualAccounts(v *api.View, r *kit.Visit) (kit.Page, error) {
-	a, err := api.YearReportR.Answer(v, yearReportQuery(r))
+func showAnnualAccounts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	a, err := api.YearReportRoute.Answer(pr, yearReportQuery(r))
 	relabelAnnual(r.Translator, &a)
-	d := newAnnualPage(v, a.ReportScope, a)
-	d.Views = newReportViews(v, annualPath, a.Year.Name, a.Unit)
+	d := newAnnualPage(pr, a.ReportScope, a)
+	d.Views = newReportViews(pr, annualPath, a.Year.Name, a.Unit)
 	return kit.Page{Template: "report-annual", Title: "Annual accounts", Data: d, Style: "report"}, err
 }
 
-func showReportEntries(v *api.View, r *kit.Visit) (kit.Page, error) {
-	q := api.ReportEntriesQ{YearReportQ: yearReportQuery(r), Figure: r.Query("figure")}
+func showReportEntries(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	q := api.ReportEntriesRequest{YearReportRequest: yearReportQuery(r), Figure: r.Query("figure")}
 	q.After = r.Query("after")
-	a, err := api.ReportEntriesR.Answer(v, q)
+	a, err := api.ReportEntriesRoute.Answer(pr, q)
 	texts := map[record.ID]*string{}
 	for i, e := range a.Entries {
 		if e.Booked && !slices.ContainsFunc(e.Attached, func(x api.Attached) bool { return x.Text() != "" }) {
 			texts[e.ID] = &a.Entries[i].Description
 		}
 	}
-	err = cmp.Or(err, useBankTexts(v, r, texts))
+	err = cmp.Or(err, useBankTexts(pr, r, texts))
 	d := annualPage{ReportScope: a.ReportScope, Report: a}
 	return kit.Page{Template: "report-entries", Title: "Entries behind a figure", Data: d, Style: "report"}, err
 }
 
-func showTaxSales(v *api.View, r *kit.Visit) (kit.Page, error) {
-	a, err := api.TaxSalesR.Answer(v, yearReportQuery(r))
-	d := newAnnualPage(v, a.ReportScope, a)
+func showTaxSales(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	a, err := api.TaxSalesRoute.Answer(pr, yearReportQuery(r))
+	d := newAnnualPage(pr, a.ReportScope, a)
 	return kit.Page{Template: "report-tax", Title: "Sales by tax rate", Data: d, Style: "report"}, err
 }
 
-func showUnusualPayments(v *api.View, r *kit.Visit) (kit.Page, error) {
-	q := api.UnusualQ{YearReportQ: yearReportQuery(r), Page: api.Page{After: r.Query("after")}}
-	a, err := api.UnusualR.Answer(v, q)
-	d := newAnnualPage(v, a.ReportScope, a)
+func showUnusualPayments(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	q := api.UnusualRequest{YearReportRequest: yearReportQuery(r), Page: api.Page{After: r.Query("after")}}
+	a, err := api.UnusualRoute.Answer(pr, q)
+	d := newAnnualPage(pr, a.ReportScope, a)
 	return kit.Page{Template: "report-unusual", Title: "Unusual payments", Data: d, Style: "report"}, err
 }
 
@@ -105,18 +105,18 @@ type annualCell struct{ Amount, Unit, URL string }
 func (d annualTable) Cells(f api.ReportFigure) []annualCell {
 	previous := annualCell{Amount: f.Previous, Unit: d.Unit}
 	if kit.IsNonzero(f.Previous) { // otherwise that year's report may not have the line
-		previous.URL = d.FigureURL(d.Report.(api.YearReportA).PreviousYear, f.Key)
+		previous.URL = d.FigureURL(d.Report.(api.YearReportResponse).PreviousYear, f.Key)
 	}
 	return []annualCell{previous, {f.Amount, d.Unit, d.FigureURL(d.Year.Name, f.Key)}}
 }
 
 // downloadAccounts streams a year's books to the browser.
-func downloadAccounts(v *kit.Visit) (string, error) {
+func downloadAccounts(v *kit.Request) (string, error) {
 	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
 		return "", err
 	}
-	q := api.AccountsFileQ{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
-	to := &kit.DownloadWriter{Visit: v, Name: q.FileName()}
-	_, err := api.Fetch(v.Context(), v.Backend.Client, api.AccountsFileR, q, to)
+	q := api.AccountsFileRequest{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
+	to := &kit.DownloadWriter{Request: v, Name: q.FileName()}
+	_, err := api.Fetch(v.Context(), v.Backend.Client, api.AccountsFileRoute, q, to)
 	return to.Finish(err)
 }

@@ -47,7 +47,7 @@ func keepTwoYears(t *testing.T) *nodetest.House {
 	nodetest.AwaitSame(ana, bo)
 	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
 	ana.Does(wish.EditCategory{Category: "rent", Number: new("4210")})
-	ana.Await("the entries are confirmed", func(d *desk.Desk) bool { return d.State.Minuted.Bank.Posted.Len() == 4 })
+	ana.Await("the entries are confirmed", func(v *desk.View) bool { return v.State.Committed.Bank.Posted.Len() == 4 })
 	return ana
 }
 
@@ -83,9 +83,9 @@ func TestAnnualFiguresLeadToTheirEntries(t *testing.T) {
 	webtest.WantText(t, ana.Get("/books?unit=euro&from="), "Rent€610.00", "Equipment")
 
 	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
-	q := api.ReportEntriesQ{YearReportQ: api.YearReportQ{Year: "2020"}, Figure: "Current account", Page: api.Page{Limit: 1}}
+	q := api.ReportEntriesRequest{YearReportRequest: api.YearReportRequest{Year: "2020"}, Figure: "Current account", Page: api.Page{Limit: 1}}
 	for i, want := range []string{"-300.00", "-310.00", "-600.00"} {
-		a, err := api.Ask(t.Context(), client, api.ReportEntriesR, q)
+		a, err := api.Call(t.Context(), client, api.ReportEntriesRoute, q)
 		if err != nil || len(a.Entries) != 1 || a.Entries[0].Amount != want || (a.Next == "") != (i == 2) {
 			t.Fatalf("page %d: %+v, %v", i, a, err)
 		}

@@ -14,7 +14,7 @@ import (
 // and programs rely on them.
 
 // relabelReport gives the lines of a financial report the labels that pages use.
-func relabelReport(v *api.View, t kit.Translator, a *api.ReportA) {
+func relabelReport(pr *api.Presenter, t kit.Translator, a *api.ReportResponse) {
 	for i, l := range a.Equity.Lines {
 		if isFund(l.Class) {
 			a.Equity.Lines[i].Name = netWorthOf(t, l.Name)
@@ -22,7 +22,7 @@ func relabelReport(v *api.View, t kit.Translator, a *api.ReportA) {
 	}
 	setApartFromFormer(a.Assets.Lines, t.Language.Say("Current members' debts"))
 	setApartFromFormer(a.Liabilities.Lines, t.Language.Say("Current members' credit"))
-	if !v.State.People.Has(member.Categories) {
+	if !pr.State.People.Has(member.Categories) {
 		return
 	}
 
@@ -31,7 +31,7 @@ func relabelReport(v *api.View, t kit.Translator, a *api.ReportA) {
 		flows = append(flows, f.Income.Lines, f.Spending.Lines)
 	}
 	categories := map[string]category.Code{"dues": category.Dues, "goods": category.Goods}
-	for _, c := range v.Categories() {
+	for _, c := range pr.Categories() {
 		for _, lines := range flows {
 			i := slices.IndexFunc(lines, func(l api.FlowLine) bool { return string(categories[l.Category]) == c.Code })
 			if i >= 0 {
@@ -52,7 +52,7 @@ func setApartFromFormer(lines []api.BalanceLine, name string) {
 }
 
 // relabelAnnual is like [relabelReport] for the annual accounts.
-func relabelAnnual(t kit.Translator, a *api.YearReportA) {
+func relabelAnnual(t kit.Translator, a *api.YearReportResponse) {
 	for i, l := range a.Equity.Lines {
 		if parts := strings.Split(l.Key, "/"); len(parts) > 1 && isFund(parts[1]) {
 			a.Equity.Lines[i].Name = netWorthOf(t, l.Name)

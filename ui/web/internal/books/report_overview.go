@@ -25,40 +25,40 @@ type overviewPage struct {
 	Quarter    *quarter // the one that is due for the accountant, or nil in a co-op without invoices or tax
 }
 
-func showOverview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showOverview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	out = kit.Page{Template: "overview", Title: "Overview", Style: "overview"}
-	if !v.SeesAll() {
+	if !pr.SeesAll() {
 		return out, nil
 	}
 	unit := r.Query("unit")
-	if unit == "" && !v.State.Menus.Choice().Uses(menu.Books) { // a time bank may have a cash box too
-		unit = v.FirstUnitInUse()
+	if unit == "" && !pr.State.Menus.Choice().Uses(menu.Books) { // a time bank may have a cash box too
+		unit = pr.FirstUnitInUse()
 	}
 	var d overviewPage
-	if d.Overview, err = v.Overview(unit); err != nil {
+	if d.Overview, err = pr.Overview(unit); err != nil {
 		return out, err
 	}
-	d.OtherUnits = slices.DeleteFunc(slices.Clone(desk.Units(v.State)), func(u string) bool { return u == d.Unit })
+	d.OtherUnits = slices.DeleteFunc(slices.Clone(desk.Units(pr.State)), func(u string) bool { return u == d.Unit })
 	if !amount.IsHour(d.Unit) {
-		err = d.loadBooks(v)
+		err = d.loadBooks(pr)
 	}
 	out.Data = d
 	return out, err
 }
 
-func (d *overviewPage) loadBooks(v *api.View) error {
-	overdue, err := api.OverdueR.Answer(v, api.Nothing{})
+func (d *overviewPage) loadBooks(pr *api.Presenter) error {
+	overdue, err := api.OverdueRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	d.Overdue = overdue.Invoices[:min(len(overdue.Invoices), maxOverviewRows)]
-	invoices := &v.State.Invoices
+	invoices := &pr.State.Invoices
 	if invoices.Tax().From != 0 || invoices.Invoices.Len() > 0 {
-		d.Quarter = new(quarterOf(v.Today().Time()).Add(-1))
+		d.Quarter = new(quarterOf(pr.Today().Time()).Add(-1))
 	}
-	all, err := api.BankR.Answer(v, api.Nothing{})
+	all, err := api.BankRoute.Answer(pr, api.Nothing{})
 	d.Accounts = slices.DeleteFunc(all.Accounts, func(a api.BankAccount) bool { return a.Unit != d.Unit })
-	d.MayImport = v.Me.Holds(member.Treasurer) && len(d.Accounts) > 0
+	d.MayImport = pr.Me.Holds(member.Treasurer) && len(d.Accounts) > 0
 	return err
 }
 
@@ -85,15 +85,15 @@ var officerTasks = []desk.TaskKind{
 }
 
 // NextSteps returns the user's tasks as an officer. Overdue invoices have their own list.
-func (f booksHelpers) NextSteps() (cards []kit.TaskCard) {
+func (f booksHelpers) NextSteps() (requests []kit.TaskCard) {
 	tabs := f.TaskTabs()
 	for _, task := range f.Status.Tasks {
 		kind := desk.TaskKind(task.Kind)
 		if (tabs[kind] == kit.ManageTab && kind != desk.TaskOverdueInvoice) || slices.Contains(officerTasks, kind) {
-			cards = append(cards, f.TaskCard(task))
+			requests = append(requests, f.TaskCard(task))
 		}
 	}
-	return cards
+	return requests
 }
 
 // quarter is a quarter of a calendar year, by which tax is usually reported.

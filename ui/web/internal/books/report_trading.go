@@ -18,7 +18,7 @@ const maxTraderRows = 50
 
 // tradingPage shows who has traded in a range of days, and who has not.
 type tradingPage struct {
-	api.TradingA
+	api.TradingResponse
 	Units               []string
 	Title               string
 	URL, ReportURL      string
@@ -30,19 +30,19 @@ func daysQuery(unit, first, last string) string {
 	return "?" + url.Values{"unit": {unit}, "first": {first}, "last": {last}}.Encode()
 }
 
-func showTrading(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	q := api.TradingQ{
-		Unit: cmp.Or(r.Query("unit"), v.FirstUnitInUse()), FirstDay: r.Query("first"), LastDay: r.Query("last"),
+func showTrading(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	q := api.TradingRequest{
+		Unit: cmp.Or(r.Query("unit"), pr.FirstUnitInUse()), FirstDay: r.Query("first"), LastDay: r.Query("last"),
 	}
 	if !r.URL.Query().Has("first") && q.LastDay == "" {
-		q.FirstDay, q.LastDay = shared.StartOfMonth(v.Now.Local()).AddDate(0, -1, 0).Format(time.DateOnly), r.Today()
+		q.FirstDay, q.LastDay = shared.StartOfMonth(pr.Now.Local()).AddDate(0, -1, 0).Format(time.DateOnly), r.Today()
 	}
-	d := tradingPage{Units: desk.Units(v.State)}
-	if d.TradingA, err = api.TradingR.Answer(v, q); err != nil {
+	d := tradingPage{Units: desk.Units(pr.State)}
+	if d.TradingResponse, err = api.TradingRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	query := daysQuery(d.Unit, d.FirstDay, d.LastDay)
-	d.Title = d.TradingA.Title(r.Language)
+	d.Title = d.TradingResponse.Title(r.Language)
 	d.URL = tradingPath + query
 	d.ReportURL = "/books" + query
 	d.TradedCount, d.People = len(d.Traded), len(d.Traded)+len(d.Idle)

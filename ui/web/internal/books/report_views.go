@@ -19,9 +19,11 @@ type reportViews struct {
 	chosen  year.Year // the year that the other views open; if it is zero, each opens its usual one
 }
 
-func newReportViews(v *api.View, open, yearName, unit string) reportViews {
-	years := v.State.YearEnv()
-	d := reportViews{Open: open, Year: yearName, Years: years.UpTo(v.Today()), unit: unit, current: years.Of(v.Today())}
+func newReportViews(pr *api.Presenter, open, yearName, unit string) reportViews {
+	years := pr.State.YearEnv()
+	d := reportViews{
+		Open: open, Year: yearName, Years: years.UpTo(pr.Today()), unit: unit, current: years.Of(pr.Today()),
+	}
 	if y, err := years.Find(yearName); err == nil {
 		d.chosen = y
 	}
@@ -61,8 +63,8 @@ func (d reportViews) daysOf(y year.Year) (first, last string) {
 
 // financialReportViews returns the heading of a financial report. The default report is on the current year, but lets
 // the other views open the year that awaits its audit.
-func financialReportViews(v *api.View, report api.ReportA, isDefault bool) reportViews {
-	d := newReportViews(v, reportsPath, "", report.Unit)
+func financialReportViews(pr *api.Presenter, report api.ReportResponse, isDefault bool) reportViews {
+	d := newReportViews(pr, reportsPath, "", report.Unit)
 	for _, y := range d.Years {
 		if first, last := d.daysOf(y); first != report.FirstDay || last != report.LastDay {
 			continue

@@ -28,25 +28,25 @@ type slipsPage struct {
 	Deferred        int // how many are in neither list until they are confirmed
 }
 
-func showSlips(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
-	waiting, err := api.WaitingSlipsR.Answer(v, api.Nothing{})
+func showSlips(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
+	waiting, err := api.WaitingSlipsRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
 	shown := min(len(waiting.Payments), maxListedSlips)
 	d, scanned := slipsPage{Waiting: waiting.Payments[:shown], More: len(waiting.Payments) - shown}, 0
-	for range v.DeferredSlips() {
+	for range pr.DeferredSlips() {
 		d.Deferred++
 	}
-	for p := range v.State.Ledger.Latest(math.MaxUint64) {
+	for p := range pr.State.Ledger.Latest(math.MaxUint64) {
 		scanned++
 		if scanned > maxSlipScan || len(d.Recent) == maxListedSlips {
 			break
 		}
-		if v.State.Ledger.StatedDay(p) == 0 {
+		if pr.State.Ledger.StatedDay(p) == 0 {
 			continue
 		}
-		slip, err := api.PaymentR.Answer(v, api.IDQ{ID: p.ID.String()})
+		slip, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
 		if reason.Is(err, api.MembersOnly) {
 			continue
 		} else if err != nil {
@@ -56,13 +56,13 @@ func showSlips(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 			d.Recent = append(d.Recent, slip)
 		}
 	}
-	notes, err := shared.FindPaymentListings(v, nil, slices.Concat(d.Waiting, d.Recent)...)
+	notes, err := shared.FindPaymentListings(pr, nil, slices.Concat(d.Waiting, d.Recent)...)
 	return kit.Page{Template: "slips", Title: "Paper slips", Style: "slips", Data: d, Related: notes}, err
 }
 
-func acceptSlips(v *kit.Visit) (string, error) {
-	w := wish.AcceptSlips{Payments: v.PostForm["payment"]}
-	return v.SignAndConfirm(w, v.Say("Payments accepted: {0}.", len(w.Payments)), slipsPath)
+func acceptSlips(v *kit.Request) (string, error) {
+	cmd := wish.AcceptSlips{Payments: v.PostForm["payment"]}
+	return v.SignAndConfirm(cmd, v.Say("Payments accepted: {0}.", len(cmd.Payments)), slipsPath)
 }
 
 // slipForm is the form for typing or uploading slips.
@@ -85,25 +85,25 @@ func (f slipForm) Row(number int) slipRow { return slipRow{number, f.Today} }
 
 // slipReview shows what a sheet of slips would do.
 type slipReview struct {
-	api.SlipsA
+	api.SlipsResponse
 	Fields []kit.Field
 }
 
-func showSlipForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	form := slipForm{Private: v.State.People.Bylaws.Discreet()}
+func showSlipForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	form := slipForm{Private: pr.State.People.Bylaws.Discreet()}
 	switch {
 	case r.Err == nil && r.Typed("do") == "look":
-		w, err := slipsCommand(r)
+		cmd, err := slipsCommand(r)
 		if err != nil {
 			return out, err
 		}
 		d := slipReview{Fields: carriedFields(r.PostForm)}
-		d.SlipsA, err = api.SlipsPreviewR.Answer(v, w)
+		d.SlipsResponse, err = api.SlipsPreviewRoute.Answer(pr, cmd)
 		return kit.Page{Template: "slip-review", Title: "Review slips", Style: "slips", Data: d}, err
 	case r.URL.Path == importSlipsPath:
 		return kit.Page{Template: "slip-import", Title: "Upload slips", Style: "slips", Data: form}, nil
 	}
-	form.People, form.Today = shared.TradingPeople(v, true), r.Today()
+	form.People, form.Today = shared.TradingPeople(pr, true), r.Today()
 	rows := len(typedSlips(r)) + spareSlipRows
 	for rows < maxSlipRows && r.PostForm.Has("day-"+strconv.Itoa(rows-spareSlipRows+1)) {
 		rows++
@@ -123,7 +123,7 @@ func showSlipForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // typedSlips returns the rows of a posted [slipForm], up to the last that is not blank.
-func typedSlips(v *kit.Visit) []wish.Slip {
+func typedSlips(v *kit.Request) []wish.Slip {
 	all, filled := make([]wish.Slip, maxSlipRows), 0
 	for i := range all {
 		field := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i+1)) }
@@ -137,31 +137,31 @@ func typedSlips(v *kit.Visit) []wish.Slip {
 	return all[:filled]
 }
 
-func slipsCommand(v *kit.Visit) (w wish.EnterSlips, err error) {
-	w = wish.EnterSlips{Slips: typedSlips(v), Unit: v.Typed("unit"), Again: v.Typed("again") != ""}
-	w.PrivateNotes = v.Typed("private-notes") != ""
+func slipsCommand(v *kit.Request) (cmd wish.EnterSlips, err error) {
+	cmd = wish.EnterSlips{Slips: typedSlips(v), Unit: v.Typed("unit"), Again: v.Typed("again") != ""}
+	cmd.PrivateNotes = v.Typed("private-notes") != ""
 	if v.URL.Path == importSlipsPath {
-		w.Table, w.Layout, err = shared.CarryTable(v)
+		cmd.Table, cmd.Layout, err = shared.CarryTable(v)
 	}
 	if err != nil {
-		return w, err
+		return cmd, err
 	}
-	return w, v.ReadView(func(view *api.View) (err error) {
-		if view.Discretion() != "" { // the command itself sees every trade
-			_, err = api.SlipsPreviewR.Answer(view, w)
+	return cmd, v.ReadView(func(pr *api.Presenter) (err error) {
+		if pr.Discretion() != "" { // the command itself sees every trade
+			_, err = api.SlipsPreviewRoute.Answer(pr, cmd)
 		}
 		return err
 	})
 }
 
-func reviewSlips(v *kit.Visit) (string, error) { return v.Review(slipsCommand(v)) }
+func reviewSlips(v *kit.Request) (string, error) { return v.Review(slipsCommand(v)) }
 
-func enterSlips(v *kit.Visit) (string, error) {
-	w, err := slipsCommand(v)
+func enterSlips(v *kit.Request) (string, error) {
+	cmd, err := slipsCommand(v)
 	if err != nil {
 		return "", err
 	}
-	made, err := v.Do(w)
+	made, err := v.Do(cmd)
 	if err == nil {
 		v.SetConfirmation(v.Say("Slips entered: {0}.", len(made.IDs)-made.PrivateNotes))
 	}

@@ -95,7 +95,7 @@ func withTaxRate(typed, percent string) string {
 type taxPage struct {
 	api.BillingSetup
 	Rates  string
-	Report *api.TaxReportA
+	Report *api.TaxReportResponse
 
 	Quarters []taxQuarter // the latest, newest first
 	Parties  []taxParty
@@ -103,9 +103,9 @@ type taxPage struct {
 	HasEnded bool // whether those days are over
 	Settings bool // whether the page shows the settings in place of the report
 
-	Filed       *api.TaxReturn // the return for exactly those days, or nil
-	Warnings    []*api.Said    // without those that the status shows
-	ToRate      int            // how many of the rows that are left out probably need a rate
+	Filed       *api.TaxReturn   // the return for exactly those days, or nil
+	Warnings    []*api.Localized // without those that the status shows
+	ToRate      int              // how many of the rows that are left out probably need a rate
 	RateOptions []rateOption
 }
 
@@ -138,29 +138,29 @@ type taxQuarter struct {
 }
 
 // showsSettings reports whether a request is for the settings, or has posted one of their forms.
-func showsSettings(r *kit.Visit) bool {
+func showsSettings(r *kit.Request) bool {
 	return r.Query("show") == "settings" || r.Typed("do") == "save" || r.Typed("do") == "id"
 }
 
 // fillReport adds the report for the days of q, and its status.
-func (d *taxPage) fillReport(v *api.View, r *kit.Visit, q api.TaxReportQ) error {
-	report, err := api.TaxReportR.Answer(v, q)
+func (d *taxPage) fillReport(pr *api.Presenter, r *kit.Request, q api.TaxReportRequest) error {
+	report, err := api.TaxReportRoute.Answer(pr, q)
 	if err != nil {
 		return err
 	}
 	d.Report = &report
-	d.HasEnded = report.Until <= v.Today().String()
-	d.CanFile = v.Me.Holds(member.Treasurer) && d.HasEnded && len(report.Filed) == 0
-	d.RateOptions = taxRateOptions(r.Translator, v.Categories())
+	d.HasEnded = report.Until <= pr.Today().String()
+	d.CanFile = pr.Me.Holds(member.Treasurer) && d.HasEnded && len(report.Filed) == 0
+	d.RateOptions = taxRateOptions(r.Translator, pr.Categories())
 	if len(report.Filed) == 1 && report.Filed[0].Paid != "" {
 		d.Filed = &report.Filed[0]
 	}
-	d.Warnings = slices.DeleteFunc(slices.Clone(report.Warnings), func(w *api.Said) bool {
+	d.Warnings = slices.DeleteFunc(slices.Clone(report.Warnings), func(w *api.Localized) bool {
 		return w.Code == "tax/changed-since"
 	})
-	books := v.TaxBooks(report.Unit)
+	books := pr.TaxBooks(report.Unit)
 	for i := range 4 {
-		q := quarterOf(v.Today().Time()).Add(-i)
+		q := quarterOf(pr.Today().Time()).Add(-i)
 		_, isFiled := books.Covering(bank.DayOf(q.start))
 		d.Quarters = append(d.Quarters, taxQuarter{q, isFiled})
 	}
@@ -179,7 +179,7 @@ func (d *taxPage) fillReport(v *api.View, r *kit.Visit, q api.TaxReportQ) error 
 			d.ToRate++
 		}
 	}
-	return useBankTexts(v, r, texts)
+	return useBankTexts(pr, r, texts)
 }
 
 // taxParty is a supplier or customer.
@@ -188,92 +188,94 @@ type taxParty struct {
 	TaxNumber string
 }
 
-func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	q := api.TaxReportQ{From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit")}
-	if q.Basis == "" && usesPaymentDays(v, q) {
+func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	q := api.TaxReportRequest{
+		From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit"),
+	}
+	if q.Basis == "" && usesPaymentDays(pr, q) {
 		q.Basis = "payment"
 	}
 	if r.Query("save") != "" {
-		return downloadTax(v, r, q)
+		return downloadTax(pr, r, q)
 	}
-	numbers := v.TaxNumbers()
+	numbers := pr.TaxNumbers()
 	d := taxPage{Settings: showsSettings(r)}
-	for _, who := range ownersOfKind(v, ledger.OwnerSupplier) {
+	for _, who := range ownersOfKind(pr, ledger.OwnerSupplier) {
 		d.Parties = append(d.Parties, taxParty{who, numbers[who.ID]})
 	}
 	slices.SortFunc(d.Parties, func(a, b taxParty) int { return alphabet.Compare(a.Name, b.Name) })
-	d.BillingSetup, err = api.BillingSetupR.Answer(v, api.Nothing{})
+	d.BillingSetup, err = api.BillingSetupRoute.Answer(pr, api.Nothing{})
 	for _, rate := range d.TaxRates {
 		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate) + "%")
 	}
 	if err == nil && d.TaxFrom != "" && !d.Settings {
-		err = d.fillReport(v, r, q)
+		err = d.fillReport(pr, r, q)
 	}
 	return kit.Page{Template: "tax", Title: "Tax", Data: d, Style: billingStyle}, err
 }
 
 // usesPaymentDays reports whether the return for the first day of q went by day of payment, or else the latest one.
-func usesPaymentDays(v *api.View, q api.TaxReportQ) bool {
-	unit, _ := desk.FindTaxUnit(v.State, q.Unit)
-	books := v.TaxBooks(unit)
-	if filed, err := books.Find(cmp.Or(q.From, v.UsualBillingDay().String())); err == nil {
+func usesPaymentDays(pr *api.Presenter, q api.TaxReportRequest) bool {
+	unit, _ := desk.FindTaxUnit(pr.State, q.Unit)
+	books := pr.TaxBooks(unit)
+	if filed, err := books.Find(cmp.Or(q.From, pr.UsualBillingDay().String())); err == nil {
 		return filed.Filed.Days.ByPayment
 	}
 	return books.UsesPaymentDays()
 }
 
-func downloadTax(v *api.View, r *kit.Visit, q api.TaxReportQ) (kit.Page, error) {
+func downloadTax(pr *api.Presenter, r *kit.Request, q api.TaxReportRequest) (kit.Page, error) {
 	memory, err := r.Backend.Node.BankMemory()
-	if err := cmp.Or(kit.CheckShowsEveryone(v), err); err != nil {
+	if err := cmp.Or(kit.CheckShowsEveryone(pr), err); err != nil {
 		return kit.Page{}, err
 	}
-	file, err := v.TaxFile(q, memory)
+	file, err := pr.TaxFile(q, memory)
 	if err != nil {
 		return kit.Page{}, err
 	}
 	return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, nil
 }
 
-func saveTaxNumber(v *kit.Visit) (string, error) {
-	w := wish.SetTaxNumber{Party: v.Typed("party"), Number: v.Typed("tax_number")}
-	return v.SignAndConfirm(w, v.Say("Tax ID saved."), "")
+func saveTaxNumber(v *kit.Request) (string, error) {
+	cmd := wish.SetTaxNumber{Party: v.Typed("party"), Number: v.Typed("tax_number")}
+	return v.SignAndConfirm(cmd, v.Say("Tax ID saved."), "")
 }
 
-func saveTax(v *kit.Visit) (string, error) {
+func saveTax(v *kit.Request) (string, error) {
 	separators := strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ")
 	rates := strings.Fields(separators.Replace(cmp.Or(v.Typed("rates"), "0")))
-	w := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
-	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+	cmd := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
+	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
 }
 
-func recordTaxReturn(v *kit.Visit) (string, error) {
-	w := wish.RecordTaxReturn{
+func recordTaxReturn(v *kit.Request) (string, error) {
+	cmd := wish.RecordTaxReturn{
 		From: v.Typed("filed_from"), Until: v.Typed("filed_until"), Basis: v.Typed("basis"), Unit: v.Typed("unit"),
 		Amount: v.Typed("filed"), Book: v.Typed("book") != "",
 	}
 	done := v.Say("Return recorded.")
-	if w.Book {
+	if cmd.Book {
 		done = v.Say("Return recorded. Home asks a second person to confirm its bookings.")
 	}
-	return v.SignAndConfirm(w, done, v.URL.RequestURI())
+	return v.SignAndConfirm(cmd, done, v.URL.RequestURI())
 }
 
 // setTaxRate corrects an invoice or an entry that has no tax rate.
-func setTaxRate(v *kit.Visit) (string, error) {
+func setTaxRate(v *kit.Request) (string, error) {
 	rate := v.Typed("rate")
 	if id := v.Typed("invoice"); id != "" {
 		return v.SignAndConfirm(wish.BookInvoice{Corrects: id, Tax: &rate}, v.Say("Rate saved."), v.URL.RequestURI())
 	}
-	w := wish.CorrectBookEntry{Entry: v.Typed("entry"), EntryPurpose: wish.EntryPurpose{Categories: &[]string{rate}}}
-	return v.SignAndConfirm(w, v.Say("Rate saved. Home asks a second person to confirm it."), v.URL.RequestURI())
+	cmd := wish.CorrectBookEntry{Entry: v.Typed("entry"), EntryPurpose: wish.EntryPurpose{Categories: &[]string{rate}}}
+	return v.SignAndConfirm(cmd, v.Say("Rate saved. Home asks a second person to confirm it."), v.URL.RequestURI())
 }
 
-func withdrawTaxReturn(v *kit.Visit) (string, error) {
-	w := wish.WithdrawTaxReturn{Return: v.Typed("return")}
-	return v.SignAndConfirm(w, v.Say("Record withdrawn."), v.URL.RequestURI())
+func withdrawTaxReturn(v *kit.Request) (string, error) {
+	cmd := wish.WithdrawTaxReturn{Return: v.Typed("return")}
+	return v.SignAndConfirm(cmd, v.Say("Record withdrawn."), v.URL.RequestURI())
 }
 
-func moveTax(v *kit.Visit) (string, error) {
+func moveTax(v *kit.Request) (string, error) {
 	return v.SignAndOpen("/entries/", wish.AddBookEntry{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("credit"), To: v.Typed("debit"),
 		Day: v.Typed("day"), Fund: v.Typed("fund"),

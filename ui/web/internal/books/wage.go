@@ -30,8 +30,8 @@ var wageSubject = kit.Subject{
 			"add-hours": enterWages,
 		}},
 	},
-	Tab:    kit.MoneyMenu,
-	Things: map[string]kit.ThingPages{"pay-list": {Path: "/wages/", Icon: "calendar"}},
+	Tab:   kit.MoneyMenu,
+	Items: map[string]kit.ItemPages{"pay-list": {Path: "/wages/", Icon: "calendar"}},
 	ErrorFields: kit.ErrorFields{
 		"wage/figures": {"net-*"}, "wage/row": {"gross-*", "net-*", "employer-*"}, "wage/no-rate": {"who"},
 		"wage/who": {"worker-new"},
@@ -52,29 +52,29 @@ func payListOfTask(t api.Task) string { return wagesPath + "/" + fmt.Sprint(t.Wh
 
 // wagesPage lists the months, the rates and the advances.
 type wagesPage struct {
-	api.WagesA
+	api.WagesResponse
 	Accounts []desk.BankAccount
 	Today    string
 }
 
-func showWages(v *api.View, r *kit.Visit) (kit.Page, error) {
-	all, err := api.WagesR.Answer(v, api.Nothing{})
-	d := wagesPage{all, desk.BankAccounts(v.State), r.Today()}
+func showWages(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	all, err := api.WagesRoute.Answer(pr, api.Nothing{})
+	d := wagesPage{all, desk.BankAccounts(pr.State), r.Today()}
 	return kit.Page{Template: "wages", Title: "Wages", Style: "wages", Data: d}, err
 }
 
 // payListPage has a month's list, and the form for its figures.
 type payListPage struct {
-	api.PayListA
+	api.PayListResponse
 	Others []api.Who // the members and former members who can be added
 
 	Repeated map[record.ID]*api.PaySlip // for a draft, last month's slips of the workers whose gross pay is the same
 }
 
 // suggestFigures fills in d.Repeated, because the same gross pay usually has the same deductions.
-func (d *payListPage) suggestFigures(v *api.View) {
+func (d *payListPage) suggestFigures(pr *api.Presenter) {
 	start, _ := parse.Month(d.Month)
-	last, err := api.PayListR.Answer(v, api.PayListQ{Month: start.AddDate(0, -1, 0).Format("2006-01")})
+	last, err := api.PayListRoute.Answer(pr, api.PayListRequest{Month: start.AddDate(0, -1, 0).Format("2006-01")})
 	if err != nil || last.Status != "booked" || last.Unit != d.Unit {
 		return
 	}
@@ -90,7 +90,7 @@ func (d *payListPage) suggestFigures(v *api.View) {
 
 // LacksHours reports whether more of the month's hours were confirmed since the list was saved.
 func (d payListPage) LacksHours() bool {
-	return slices.ContainsFunc(d.Warnings, func(s *api.Said) bool { return s.Code == "wage/further" })
+	return slices.ContainsFunc(d.Warnings, func(s *api.Localized) bool { return s.Code == "wage/further" })
 }
 
 // IsZero reports whether an amount is zero or absent.
@@ -102,9 +102,9 @@ func (booksHelpers) PayMonth(month string) time.Time {
 	return start.AddDate(0, 0, 14)
 }
 
-func showPayList(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showPayList(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d payListPage
-	d.PayListA, err = api.PayListR.Answer(v, api.PayListQ{Month: r.PathValue("id")})
+	d.PayListResponse, err = api.PayListRoute.Answer(pr, api.PayListRequest{Month: r.PathValue("id")})
 	if reason.Is(err, "wage/no-rates") {
 		return kit.Page{Redirect: wagesPath}, nil
 	} else if err != nil {
@@ -116,34 +116,34 @@ func showPayList(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return kit.Page{Download: &kit.Download{Name: "pay-" + d.Month + ".csv", Body: file.Bytes()}}, err
 	}
 	if d.Status == "draft" && d.MayEnter {
-		d.suggestFigures(v)
+		d.suggestFigures(pr)
 	}
-	d.Others = slices.DeleteFunc(v.PaidWorkers(), func(who api.Who) bool {
+	d.Others = slices.DeleteFunc(pr.PaidWorkers(), func(who api.Who) bool {
 		return slices.ContainsFunc(d.Slips, func(s api.PaySlip) bool { return s.Who.ID == who.ID })
 	})
 	return kit.Page{Template: "wage-list", Title: "Wages", Style: "wages", Data: d}, nil
 }
 
-func enterWages(v *kit.Visit) (string, error) {
-	w := wish.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
-	w.AddHours = v.Typed("do") == "add-hours"
+func enterWages(v *kit.Request) (string, error) {
+	cmd := wish.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
+	cmd.AddHours = v.Typed("do") == "add-hours"
 	if v.Typed("worker-new") == "" && v.Typed("gross-new")+v.Typed("net-new")+v.Typed("employer-new") != "" {
 		return "", reason.New("wage/who")
 	}
 	for _, row := range v.FilledFields("worker-") {
-		w.Slips = append(w.Slips, wish.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
+		cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
 			Net: v.Typed("net-" + row.Name), Employer: v.Typed("employer-" + row.Name)})
 	}
-	return v.SignAndConfirm(w, v.Say("Saved. A second person needs to sign it."), v.URL.Path)
+	return v.SignAndConfirm(cmd, v.Say("Saved. A second person needs to sign it."), v.URL.Path)
 }
 
-func reviewWages(v *kit.Visit) (string, error) {
+func reviewWages(v *kit.Request) (string, error) {
 	return v.Sign(wish.ReviewWages{
 		Month: v.PathValue("id"), Version: v.Typed("version"), Discard: v.Typed("do") == "discard",
 	})
 }
 
-func advanceWage(v *kit.Visit) (string, error) {
+func advanceWage(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.AdvanceWage{
 		Who: v.Typed("who"), Amount: v.Typed("amount"), Account: v.Typed("account"), Day: v.Typed("day"),
 	}, v.Say("Saved. A second person needs to sign it."), wagesPath)

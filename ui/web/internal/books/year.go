@@ -14,29 +14,29 @@ import (
 
 // yearPage is the auditor's page: what a year's accounts lack, their totals, the signatures and the adoption.
 type yearPage struct {
-	api.YearA
-	api.YearsA
+	api.YearResponse
+	api.YearsResponse
 	Auditors []api.Who
 	Views    reportViews
 }
 
-func showYear(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showYear(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d yearPage
-	d.YearA, err = api.YearR.Answer(v, api.YearQ{Year: cmp.Or(r.PathValue("id"), r.Query("year"))})
+	d.YearResponse, err = api.YearRoute.Answer(pr, api.YearRequest{Year: cmp.Or(r.PathValue("id"), r.Query("year"))})
 	if err != nil {
 		return out, err
 	}
-	if d.YearsA, err = api.YearsR.Answer(v, api.Nothing{}); err != nil {
+	if d.YearsResponse, err = api.YearsRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
+	periods, err := api.PeriodsRoute.Answer(pr, api.Nothing{})
 	d.Auditors = periods.Auditors
-	d.Views = newReportViews(v, yearsPath, d.Name, r.Query("unit"))
+	d.Views = newReportViews(pr, yearsPath, d.Name, r.Query("unit"))
 	// The page is not live, so that nobody signs figures that changed while they read.
 	return kit.Page{Template: "year", Title: "Year end", Data: d, Style: "report"}, err
 }
 
-func signYear(v *kit.Visit) (string, error) {
+func signYear(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.SignYear{
 		Year: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note"),
 		Incomplete: v.Typed("incomplete") != "",

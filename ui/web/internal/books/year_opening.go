@@ -25,12 +25,12 @@ const spareOpeningRows = 3
 // openingPage is the form for the opening balance sheet, or its review.
 type openingPage struct {
 	Rows     []openingRow
-	Preview  *api.OpeningSheetA
-	Warnings []*api.Said // about a table that was just read
-	Names    []string    // the accounts and categories to suggest
-	Classes  []string    // of shares
-	HasBank  bool        // whether the co-op has a bank account or a cash box
-	Day      string      // that of the sheet in force, or else the last day of the previous year
+	Preview  *api.OpeningSheetResponse
+	Warnings []*api.Localized // about a table that was just read
+	Names    []string         // the accounts and categories to suggest
+	Classes  []string         // of shares
+	HasBank  bool             // whether the co-op has a bank account or a cash box
+	Day      string           // that of the sheet in force, or else the last day of the previous year
 }
 
 type openingRow struct {
@@ -44,13 +44,13 @@ type openingMeaning struct {
 	Kind         template.HTML // set if the label alone is ambiguous
 }
 
-func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
-	stated, lastYear := v.StatedOpening(), v.State.YearEnv().Of(v.Today()).FirstDay()-1
-	d, names := openingPage{Day: cmp.Or(stated.Day, lastYear.String())}, newOpeningLabels(v, r)
-	for code := range v.State.Books.Classes.All() {
+func showOpening(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	stated, lastYear := pr.StatedOpening(), pr.State.YearEnv().Of(pr.Today()).FirstDay()-1
+	d, names := openingPage{Day: cmp.Or(stated.Day, lastYear.String())}, newOpeningLabels(pr, r)
+	for code := range pr.State.Books.Classes.All() {
 		d.Classes = append(d.Classes, string(code))
 	}
-	d.HasBank = v.State.Bank.Accounts.Len() > 0
+	d.HasBank = pr.State.Bank.Accounts.Len() > 0
 	all := names.all()
 	for _, m := range all {
 		if m.Kind == "" && !text.LooksLikeID(m.Value) {
@@ -58,22 +58,22 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 		d.Names = append(d.Names, m.Value)
 	}
-	w, posted := r.Result.(wish.ProposeOpening)
-	w, warnings, err := v.ReadOpening(w)
+	cmd, posted := r.Result.(wish.ProposeOpening)
+	cmd, warnings, err := pr.ReadOpening(cmd)
 	d.Warnings = warnings
 	if !posted || err != nil {
-		w.Lines = initialOpening(r, stated.Lines, all)
+		cmd.Lines = initialOpening(r, stated.Lines, all)
 	}
 	if r.Reviewing {
-		var preview api.OpeningSheetA
-		if preview, err = v.PreviewOpening(w); err == nil {
-			d.Preview, w = &preview, preview.Proposes
+		var preview api.OpeningSheetResponse
+		if preview, err = pr.PreviewOpening(cmd); err == nil {
+			d.Preview, cmd = &preview, preview.Proposes
 		}
 	}
 	if err != nil {
-		r.Err = r.LocalizeError(v.Error(err))
+		r.Err = r.LocalizeError(pr.Error(err))
 	}
-	for i, l := range append(w.Lines, make([]wish.OpeningLine, spareOpeningRows)...) {
+	for i, l := range append(cmd.Lines, make([]wish.OpeningLine, spareOpeningRows)...) {
 		row := openingRow{OpeningLine: l, N: i + 1}
 		for _, n := range names.Meanings(l) {
 			row.Meanings = append(row.Meanings, names.describe(n.Item))
@@ -85,7 +85,7 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // initialOpening returns the lines that are in force, and an empty one for each other name.
-func initialOpening(r *kit.Visit, lines []wish.OpeningLine, all []openingMeaning) []wish.OpeningLine {
+func initialOpening(r *kit.Request, lines []wish.OpeningLine, all []openingMeaning) []wish.OpeningLine {
 	stated := map[string]bool{}
 	for i, l := range lines {
 		stated[l.Name] = true
@@ -104,19 +104,19 @@ func initialOpening(r *kit.Visit, lines []wish.OpeningLine, all []openingMeaning
 // openingLabels names the items of an opening balance sheet for a form.
 type openingLabels struct {
 	wish.OpeningNames
-	view       *api.View
+	pr         *api.Presenter
 	people     *desk.Labels
 	categories map[category.Code]string
 	kinds      map[string]template.HTML
 }
 
-func newOpeningLabels(v *api.View, r *kit.Visit) openingLabels {
-	x := openingLabels{wish.NewOpeningNames(v.Desk), v, v.Labels(), map[category.Code]string{},
+func newOpeningLabels(pr *api.Presenter, r *kit.Request) openingLabels {
+	x := openingLabels{wish.NewOpeningNames(pr.View), pr, pr.Labels(), map[category.Code]string{},
 		map[string]template.HTML{
 			"member": r.Say("Member"), "category": r.Say("Category"), "fund": r.Say("Fund"),
 			"supplier": r.Say("Supplier"), "bank": r.Say("Bank account"), "cash": r.Say("Cash box"),
 		}}
-	for _, c := range v.Categories() {
+	for _, c := range pr.Categories() {
 		x.categories[category.Code(c.Code)] = c.Name
 	}
 	return x
@@ -130,23 +130,23 @@ func (x openingLabels) describe(item year.OpeningItem) openingMeaning {
 	} else if m.Value != n.Name && item.Category == "" {
 		m.Label = x.people.Name(item.Account)
 	} else if n.Kind == string(ledger.OwnerPay) { // its name is translated
-		m.Label = x.view.People([]record.ID{item.Account})[0].Name
+		m.Label = x.pr.People([]record.ID{item.Account})[0].Name
 	}
 	return m
 }
 
 // all returns all that a sheet can state: bank accounts, categories, and the other accounts by name.
 func (x openingLabels) all() (all []openingMeaning) {
-	s := x.view.State
+	s := x.pr.State
 	for _, a := range desk.BankAccounts(s) {
 		all = append(all, x.describe(year.OpeningItem{Account: a.ID}))
 	}
-	for _, c := range x.view.Categories() {
+	for _, c := range x.pr.Categories() {
 		if kind := category.Kind(c.Kind); !c.Hidden && (kind == category.Asset || kind == category.Liability) {
 			all = append(all, x.describe(year.OpeningItem{Category: category.Code(c.Code)}))
 		}
 	}
-	others := ownersOfKind(x.view, ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerPay)
+	others := ownersOfKind(x.pr, ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerPay)
 	for id, m := range s.People.Members.All() {
 		if !m.Gone() && m.Status != member.StatusArchive {
 			others = append(others, api.Who{ID: id, Name: m.Name})
@@ -159,21 +159,21 @@ func (x openingLabels) all() (all []openingMeaning) {
 }
 
 // postedOpening reads the form, and keeps it for the page.
-func postedOpening(v *kit.Visit) wish.ProposeOpening {
-	w := wish.ProposeOpening{Day: v.Typed("day"), Title: v.Typed("title")}
+func postedOpening(v *kit.Request) wish.ProposeOpening {
+	cmd := wish.ProposeOpening{Day: v.Typed("day"), Title: v.Typed("title")}
 	for i := 1; v.PostForm.Has("name-" + strconv.Itoa(i)); i++ {
 		typed := func(field string) string { return v.Typed(field + "-" + strconv.Itoa(i)) }
 		l := wish.OpeningLine{Name: typed("name"), Balance: typed("amount"), Shares: typed("shares"),
 			Class: typed("class")}
 		if cmp.Or(l.Name, l.Balance, l.Shares) != "" {
-			w.Lines = append(w.Lines, l)
+			cmd.Lines = append(cmd.Lines, l)
 		}
 	}
-	v.Result = w
-	return w
+	v.Result = cmd
+	return cmd
 }
 
-func readOpeningFile(v *kit.Visit) (string, error) {
+func readOpeningFile(v *kit.Request) (string, error) {
 	file, layout, err := shared.CarryTable(v)
 	if err == nil {
 		v.Result = wish.ProposeOpening{Table: file, Layout: layout}
@@ -181,16 +181,16 @@ func readOpeningFile(v *kit.Visit) (string, error) {
 	return kit.ShowAgain, err
 }
 
-func editOpening(v *kit.Visit) (string, error) {
+func editOpening(v *kit.Request) (string, error) {
 	postedOpening(v)
 	return kit.ShowAgain, nil
 }
 
-func reviewOpening(v *kit.Visit) (string, error) {
+func reviewOpening(v *kit.Request) (string, error) {
 	v.Reviewing = true
 	return editOpening(v)
 }
 
-func proposeOpening(v *kit.Visit) (string, error) {
+func proposeOpening(v *kit.Request) (string, error) {
 	return v.Propose(postedOpening(v), "")
 }

@@ -24,8 +24,8 @@ var yearSubject = kit.Subject{
 			"read": readOpeningFile, "edit": editOpening, "look": reviewOpening, "propose": proposeOpening,
 		}},
 	},
-	Tab:    kit.ManageTab,
-	Things: map[string]kit.ThingPages{"year": {Path: yearsPath + "/"}},
+	Tab:   kit.ManageTab,
+	Items: map[string]kit.ItemPages{"year": {Path: yearsPath + "/"}},
 	ErrorFields: kit.ErrorFields{
 		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value", "zone"},
 		"year/above-surplus": {"amount"}, "opening/which-day": {"day"}, "opening/audited": {"day"},

@@ -31,17 +31,17 @@ func newOldCoop(t *testing.T) oldCoop {
 	return c
 }
 
-func (c oldCoop) do(h *nodetest.House, w wish.Wish) string {
-	return c.Do(h, nodetest.AsEarlierRelease(w))
+func (c oldCoop) do(h *nodetest.House, cmd wish.Command) string {
+	return c.Do(h, nodetest.AsEarlierRelease(cmd))
 }
 
 func (c oldCoop) sign(h *nodetest.House, kind string, body any) string {
-	return c.Do(h, wish.Upkeep(func(*wish.Author) ([]wish.Statement, error) {
-		return []wish.Statement{{Kind: kind, Body: record.MarshalFields(body)}}, nil
+	return c.Do(h, wish.Upkeep(func(*wish.Author) ([]wish.Unsigned, error) {
+		return []wish.Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}, nil
 	}))
 }
 
-func (c oldCoop) pass(proposal wish.Wish) {
+func (c oldCoop) pass(proposal wish.Command) {
 	id := c.do(c.Ana, proposal)
 	for _, h := range []*nodetest.House{c.Ana, c.Bo, c.Chi} {
 		c.Do(h, wish.Vote{Proposal: id, Option: "yes"})
@@ -89,10 +89,10 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	c.buyBread(10_00)
 	c.auditFirstPeriod()
 	figures := func() string {
-		return nodetest.Ask(c.Bo, func(d *desk.Desk) string {
-			v := api.ViewOf(d, words.Speaker{Language: words.English})
-			p, _ := api.PeriodR.Answer(v, api.IDQ{ID: "1"})
-			r, _ := api.ReportR.Answer(v, api.ReportQ{From: "1", To: "1"})
+		return nodetest.Ask(c.Bo, func(v *desk.View) string {
+			pr := api.NewPresenter(v, words.Speaker{Language: words.English})
+			p, _ := api.PeriodRoute.Answer(pr, api.IDRequest{ID: "1"})
+			r, _ := api.ReportRoute.Answer(pr, api.ReportRequest{From: "1", To: "1"})
 			all, _ := json.Marshal([]any{p.Period, p.Accounts, p.Signatures, r.Assets, r.Liabilities, r.Equity, r.Funds})
 			return string(all)
 		})
@@ -133,7 +133,7 @@ func TestSignedYearCanBeViewedByAccountingDay(t *testing.T) {
 	c.decide("bylaw:period-first=219901")
 	c.auditFirstPeriod()
 	c.book(8_00, time.Date(2020, time.December, 31, 0, 0, 0, 0, time.UTC))
-	c.Ana.Await("it is confirmed", func(d *desk.Desk) bool { return d.State.Minuted.Bank.Posted.Len() == 1 })
+	c.Ana.Await("it is confirmed", func(v *desk.View) bool { return v.State.Committed.Bank.Posted.Len() == 1 })
 	ana := webtest.OpenAsMember(t, c.Ana)
 	webtest.WantText(t, ana.Get("/books?to=1"), "Signed by the auditor Bo", "no confirmed payments", "View by accounting day")
 	webtest.WantText(t, ana.Get("/books/report?year=2020"), "Second view", "Surplus or deficit €0.00 €8.00")

@@ -122,7 +122,7 @@ func TestYearInSearchAndCalendar(t *testing.T) {
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Bo).Get("/find?q=2020"), "Financial year 2020")
 	for h, want := range map[*nodetest.House]int{c.Ana: 1, c.Bo: 2, c.Chi: 0} {
 		client := api.Direct(api.New(h.Node, words.English, api.Process{}))
-		if got, _ := api.Ask(t.Context(), client, api.ICalR, api.Nothing{}); got.Events != want {
+		if got, _ := api.Call(t.Context(), client, api.ICalRoute, api.Nothing{}); got.Events != want {
 			t.Errorf("got %d events, want %d:\n%s", got.Events, want, got.Calendar)
 		}
 	}
@@ -205,7 +205,7 @@ func TestLeaverIsNotOfferedWhatACorrectionTakesBack(t *testing.T) {
 	}
 	c.Confirm(wish.EnterBankLine{Amount: "60", Other: "Bo", Day: "2020-03-02"})
 	c.Bo.Does(wish.Leave{Coop: "Willow Street"})
-	c.Ana.Await("Bo has left", func(d *desk.Desk) bool { return len(desk.AllUnpaid(d.State)) > 0 })
+	c.Ana.Await("Bo has left", func(v *desk.View) bool { return len(desk.AllUnpaid(v.State)) > 0 })
 	if all := desk.AllUnpaid(c.Ana.See().State); all[0].Left != -6000 {
 		t.Errorf("unpaid: %+v, want 60.00", all)
 	}

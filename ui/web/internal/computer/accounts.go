@@ -61,19 +61,19 @@ type accountsPage struct {
 	Inside  bool // whether this server has a data folder to go back to
 	CanOpen bool // whether the server can open other folders
 
-	Notices []*api.Said // see [keeper.Notices]
+	Notices []*api.Localized // see [keeper.Notices]
 }
 
 // localAccount is a row of the [accountsPage].
 type localAccount struct {
 	Home
-	Locked  bool      // whether opening it takes a passphrase
-	Stopped bool      // whether its node is known not to run
-	Problem *api.Said // why it could not be opened, unless it only lacked a passphrase
+	Locked  bool           // whether opening it takes a passphrase
+	Stopped bool           // whether its node is known not to run
+	Problem *api.Localized // why it could not be opened, unless it only lacked a passphrase
 }
 
 // showAccounts lists the accounts on this computer. It is the only page of a server without a data folder.
-func showAccounts(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showAccounts(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if q, ok := questionerOf(r); ok {
 		d := questionPage{Notices: localizeAll(r, q.Question())}
 		return kit.Page{Template: "older-rules", Title: "Before you use this version", Data: d}, nil
@@ -91,7 +91,7 @@ func showAccounts(_ *api.View, r *kit.Visit) (kit.Page, error) {
 				why := r.LocalizeError(home.Why)
 				row.Locked = r.Locked(why)
 				if why.Code != kit.CodeLocked {
-					row.Problem = &why.Said
+					row.Problem = &why.Localized
 				}
 			}
 			d.Homes = append(d.Homes, row)
@@ -101,7 +101,7 @@ func showAccounts(_ *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // hostOf returns the server's [Host], or an error if it has none.
-func hostOf(v *kit.Visit) (Host, error) {
+func hostOf(v *kit.Request) (Host, error) {
 	host, ok := v.Server.Host.(Host)
 	if !ok {
 		return host, reason.New("window/none")
@@ -110,7 +110,7 @@ func hostOf(v *kit.Visit) (Host, error) {
 }
 
 // openHome sends the browser to the pages of another data folder.
-func openHome(v *kit.Visit) (string, error) {
+func openHome(v *kit.Request) (string, error) {
 	c, err := hostOf(v)
 	if err != nil {
 		return "", err
@@ -127,7 +127,7 @@ func openHome(v *kit.Visit) (string, error) {
 
 // forwardTo answers with a page that sends the browser on to another port. A redirect would not work, because the
 // content security policy confines forms to their own origin.
-func forwardTo(v *kit.Visit, address string) string {
+func forwardTo(v *kit.Request, address string) string {
 	v.Writer.Header().Set("Refresh", "0; url="+address)
 	f := v.NewFrame(v.Language.Say("One moment"), api.Status{})
 	f.D = address

@@ -3,7 +3,7 @@ package computer
 import "coop/ui/web/internal/kit"
 
 // accountIn returns an account on this computer in a co-op of the given name, or nil.
-func accountIn(v *kit.Visit, coopName string) *Home {
+func accountIn(v *kit.Request, coopName string) *Home {
 	host, err := hostOf(v)
 	if err != nil {
 		return nil

@@ -16,7 +16,7 @@ type questioner interface {
 	Confirm()
 }
 
-func questionerOf(v *kit.Visit) (questioner, bool) {
+func questionerOf(v *kit.Request) (questioner, bool) {
 	host, _ := hostOf(v) // without one there is no machine
 	q, ok := host.Machine.(questioner)
 	return q, ok
@@ -24,11 +24,11 @@ func questionerOf(v *kit.Visit) (questioner, bool) {
 
 // questionPage is the data of the page that takes the place of the list of accounts.
 type questionPage struct {
-	Notices   []*api.Said
+	Notices   []*api.Localized
 	Confirmed bool
 }
 
-func confirmQuestion(v *kit.Visit) (string, error) {
+func confirmQuestion(v *kit.Request) (string, error) {
 	q, ok := questionerOf(v)
 	if !ok {
 		return "", reason.New("window/none")

@@ -17,14 +17,14 @@ var sampleRoute = kit.Route{
 
 const samplePath = "/sample"
 
-func showSample(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showSample(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if c, _ := hostOf(r); c.Tour != nil {
 		return showTour(r, c.Tour), nil
 	}
 	return kit.Page{Template: "sample", Title: "Sample co-op", Style: "welcome"}, nil
 }
 
-func openSample(v *kit.Visit) (address string, err error) {
+func openSample(v *kit.Request) (address string, err error) {
 	c, _ := hostOf(v)
 	if c.OpenSample == nil {
 		return "", reason.New("window/none")
@@ -40,7 +40,7 @@ func openSample(v *kit.Visit) (address string, err error) {
 	return forwardTo(v, v.WithLanguage(address)), nil
 }
 
-func removeSample(v *kit.Visit) (string, error) {
+func removeSample(v *kit.Request) (string, error) {
 	c, _ := hostOf(v)
 	if c.RemoveSample == nil {
 		return "/", nil // a real co-op is never removed from here

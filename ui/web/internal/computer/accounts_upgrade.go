@@ -14,7 +14,7 @@ type Upgrade struct {
 	NeedsWords bool
 }
 
-func upgradeHome(v *kit.Visit) (string, error) {
+func upgradeHome(v *kit.Request) (string, error) {
 	c, _ := hostOf(v)
 	if c.Upgrade == nil {
 		return "", reason.New("window/none")

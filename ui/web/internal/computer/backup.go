@@ -9,17 +9,17 @@ import (
 )
 
 // downloadBackup streams a new backup to the browser.
-func downloadBackup(v *kit.Visit) (string, error) {
-	to := &kit.DownloadWriter{Visit: v, Name: "coop-" + v.Now.Format(time.DateOnly) + ".backup"}
+func downloadBackup(v *kit.Request) (string, error) {
+	to := &kit.DownloadWriter{Request: v, Name: "coop-" + v.Now.Format(time.DateOnly) + ".backup"}
 	return to.Finish(v.Backend.Node.Backups.Send(v.Context(), to))
 }
 
-func showRestore(*api.View, *kit.Visit) (kit.Page, error) {
+func showRestore(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "restore", Title: "Restore a backup"}, nil
 }
 
 // restoreBackup restores a backup while it is being uploaded. The recovery phrase must precede the file in the form.
-func restoreBackup(v *kit.Visit) (string, error) {
+func restoreBackup(v *kit.Request) (string, error) {
 	for file := range v.Files.All {
 		err := (*v.Server.Beginner.Load()).Restore(v.Context(), file, v.Typed("words"))
 		if err == nil {

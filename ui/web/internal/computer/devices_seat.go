@@ -18,7 +18,7 @@ const seatMovePath = "/computer/teller"
 // seatRow is a device that is or could be a teller.
 type seatRow struct {
 	api.Seat
-	Seen    *api.Said // when it was last heard from
+	Seen    *api.Localized // when it was last heard from
 	Advised bool
 }
 
@@ -30,14 +30,14 @@ func seatChoice(owner record.ID, device record.Key) string {
 	return owner.String() + "/" + device.String()
 }
 
-func describeSeat(v *api.View, key record.Key) seatRow {
-	seat, seen := v.DescribeSeat(key)
+func describeSeat(pr *api.Presenter, key record.Key) seatRow {
+	seat, seen := pr.DescribeSeat(key)
 	return seatRow{Seat: seat, Seen: seen}
 }
 
-func describeSeats(v *api.View, keys []record.Key) (rows []seatRow) {
+func describeSeats(pr *api.Presenter, keys []record.Key) (rows []seatRow) {
 	for _, key := range keys {
-		rows = append(rows, describeSeat(v, key))
+		rows = append(rows, describeSeat(pr, key))
 	}
 	return rows
 }
@@ -47,13 +47,13 @@ type seatMovePage struct {
 	Step        desk.SeatStep // empty if there is nothing to move
 	From, To    seatRow
 	Tellers     []seatRow // those to propose or, if there is nothing to move, the current ones
-	Restored    bool      // see [desk.Desk.Restored]
+	Restored    bool      // see [desk.View.Restored]
 	FromRemoved bool      // whether the user has removed the old computer
 	AsksPhrase  bool      // whether passing the role takes a recovery phrase that is not stored here
 	VoteOpen    bool      // whether the members are voting on the tellers
 
 	Replacement replacementForm // for [desk.SeatBlocked]
-	Obstacle    *api.Said       // why the members cannot sign a replacement, or nil
+	Obstacle    *api.Localized  // why the members cannot sign a replacement, or nil
 }
 
 // ProposalPath returns the address to which the proposal of d.Tellers is posted.
@@ -65,29 +65,29 @@ func (d seatMovePage) ProposalPath() string {
 	return "/sync?" + query.Encode()
 }
 
-func showSeatMove(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	move := v.SeatMove()
-	d := seatMovePage{Step: move.Step, Tellers: describeSeats(v, v.State.Minuted.People.Tellers)}
+func showSeatMove(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	move := pr.SeatMove()
+	d := seatMovePage{Step: move.Step, Tellers: describeSeats(pr, pr.State.Committed.People.Tellers)}
 	if move.Step != "" {
-		d.From, d.To = describeSeat(v, move.From), describeSeat(v, move.To)
-		d.Restored = v.Restored()
-		d.FromRemoved = !v.State.People.Stands(move.From)
-		d.AsksPhrase = move.From != v.Device && !v.Words
+		d.From, d.To = describeSeat(pr, move.From), describeSeat(pr, move.To)
+		d.Restored = pr.Restored()
+		d.FromRemoved = !pr.State.People.Stands(move.From)
+		d.AsksPhrase = move.From != pr.Device && !pr.Words
 	}
 	switch move.Step {
 	case desk.SeatPropose:
-		d.Tellers = describeSeats(v, move.Tellers)
+		d.Tellers = describeSeats(pr, move.Tellers)
 		d.VoteOpen = move.UnderVote
 	case desk.SeatBlocked:
-		d.Replacement = newReplacementForm(v, v.AdvisedReplacement())
-		if advice := v.ReplacementAdvice(); advice.Code != "reseat/sign-others" {
-			d.Obstacle = &v.Error(advice).Said
+		d.Replacement = newReplacementForm(pr, pr.AdvisedReplacement())
+		if advice := pr.ReplacementAdvice(); advice.Code != "reseat/sign-others" {
+			d.Obstacle = &pr.Error(advice).Localized
 		}
 	}
 	return kit.Page{Template: "seat", Title: "Move your teller role", Data: d, Live: "move"}, nil
 }
 
-func passSeat(v *kit.Visit) (string, error) {
+func passSeat(v *kit.Request) (string, error) {
 	_, err := v.Do(wish.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
 	return "", err
 }
@@ -99,12 +99,12 @@ type replacementForm struct {
 }
 
 // newReplacementForm leaves out the user's own computer if that is the one to replace.
-func newReplacementForm(v *api.View, advised []record.Key) replacementForm {
-	missed, _ := v.MissedComputer()
-	keys := slices.DeleteFunc(v.ReplacementCandidates(advised), func(key record.Key) bool { return key == missed.Key })
+func newReplacementForm(pr *api.Presenter, advised []record.Key) replacementForm {
+	missed, _ := pr.MissedComputer()
+	keys := slices.DeleteFunc(pr.ReplacementCandidates(advised), func(key record.Key) bool { return key == missed.Key })
 	form := replacementForm{
-		Candidates: describeSeats(v, keys),
-		AsksPhrase: !v.Words && !v.State.Minuted.People.Devices.Has(v.Device),
+		Candidates: describeSeats(pr, keys),
+		AsksPhrase: !pr.Words && !pr.State.Committed.People.Devices.Has(pr.Device),
 	}
 	for i, row := range form.Candidates {
 		form.Candidates[i].Advised = slices.Contains(advised, row.Key)

@@ -27,9 +27,9 @@ import (
 func awaitPeers(street *nodetest.Street, all ...*nodetest.House) {
 	street.Meet(all...)
 	for _, h := range all {
-		h.Await("its peers", func(d *desk.Desk) bool {
+		h.Await("its peers", func(v *desk.View) bool {
 			live := 0
-			for _, p := range d.Peers {
+			for _, p := range v.Peers {
 				if p.Live {
 					live++
 				}
@@ -40,7 +40,7 @@ func awaitPeers(street *nodetest.Street, all ...*nodetest.House) {
 }
 
 func awaitConfirmed(h *nodetest.House) {
-	h.Await("confirmation", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	h.Await("confirmation", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
 }
 
 func awaitTellers(h *nodetest.House, want ...*nodetest.House) {
@@ -48,7 +48,7 @@ func awaitTellers(h *nodetest.House, want ...*nodetest.House) {
 	for _, teller := range want {
 		keys = append(keys, teller.See().Device)
 	}
-	h.Await("the tellers", func(d *desk.Desk) bool { return slices.Equal(d.State.Minuted.People.Tellers, keys) })
+	h.Await("the tellers", func(v *desk.View) bool { return slices.Equal(v.State.Committed.People.Tellers, keys) })
 }
 
 // addComputer adds a device with an invitation that its owner's first computer approves.
@@ -68,7 +68,7 @@ func TestOwnDevicesAreNotTheCoop(t *testing.T) {
 
 	street.Part(ana)
 	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
-	bo.Await("the laptop's copy", func(*desk.Desk) bool { return len(nodetest.Ask(bo, (*desk.Desk).Kept)) == 0 })
+	bo.Await("the laptop's copy", func(*desk.View) bool { return len(nodetest.Ask(bo, (*desk.View).Kept)) == 0 })
 	page := webtest.OpenAsMember(t, bo).Get("/offers")
 	if !strings.Contains(page, "Not delivered yet") || strings.Contains(page, "Up to date") {
 		t.Error("the status takes Bo's laptop for another member")
@@ -83,7 +83,7 @@ func TestRemovedComputerCanDeleteTheCoop(t *testing.T) {
 	removed := false
 	b.Server.Attach(b.Node, api.Process{Down: func() {}, Remove: func() { removed = true }})
 	laptop.Does(wish.RevokeDevice{Device: desktop.See().Device.String()})
-	desktop.Await("its removal", func(d *desk.Desk) bool { return d.Broken != nil })
+	desktop.Await("its removal", func(v *desk.View) bool { return v.Broken != nil })
 
 	page := b.Get("/remove")
 	webtest.WantText(t, page, "Your recovery phrase will be deleted too", "I understand what will be lost")
@@ -99,7 +99,7 @@ func restoreOnNewComputer(t *testing.T, street *nodetest.Street, old *nodetest.H
 	backup := old.Backup()
 	old.Close()
 	restored := nodetest.Restore(t, street, backup, old.Phrase(), "desk")
-	start.LoanPhrase(restored.Home)
+	start.LoanPhrase(restored.DataDir)
 	return restored
 }
 
@@ -108,7 +108,7 @@ func afterLosingTheTeller(t *testing.T) (ana, bo *nodetest.House) {
 	street, laptop, others := nodetest.Willow(t, true, "Bo")
 	ana, bo = restoreOnNewComputer(t, street, laptop), others[0]
 	awaitPeers(street, ana, bo)
-	bo.Await("Ana's new computer", func(d *desk.Desk) bool { return len(d.State.Pending) > 0 })
+	bo.Await("Ana's new computer", func(v *desk.View) bool { return len(v.State.Pending) > 0 })
 	bo.Sleep(time.Minute) // long enough to give up on the laptop
 	return ana, bo
 }
@@ -165,7 +165,7 @@ func TestSeatGoesOnlyToTheDeviceShown(t *testing.T) {
 			t.Fatalf("%s offers %v, want %d computers", path, boxes, want)
 		}
 		for _, box := range boxes {
-			signed, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{box.value}, Again: true})
+			signed, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{box.value}, Again: true})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -180,7 +180,7 @@ func TestSeatGoesOnlyToTheDeviceShown(t *testing.T) {
 	for _, h := range []*nodetest.House{laptop, ana, others[0], bo} {
 		key := h.See().Device
 		typed := desk.TypedSeat(ana.See().State, key)
-		signed, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{typed}, Again: true})
+		signed, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{typed}, Again: true})
 		if err != nil || signed.Tellers[0] != key {
 			t.Errorf("advice to type %s for %s seats %v, %v", typed, describe(key), signed.Tellers, err)
 		}
@@ -196,7 +196,7 @@ func TestNameAloneNeverProposesAnAbandonedComputer(t *testing.T) {
 	street, laptop, _ := nodetest.Willow(t, true)
 	ana := addComputer(t, street, laptop, "desk")
 	street.Part(laptop)
-	ana.Await("alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	ana.Await("alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	ana.Sleep(24 * time.Hour)
 	ana.Does(wish.OpenProposal{Title: "Tellers", Effects: []string{"tellers:Ana"}})
 	ana.Sleep(40 * 24 * time.Hour)
@@ -220,7 +220,7 @@ func TestSeatFollowsToARestoredComputer(t *testing.T) {
 	webtest.WantText(t, b.Post("/sync/others", "do", "look", "text", wrapped), "Signed by Ana")
 	webtest.WantText(t, b.Post("/sync/others", "do", "sign", "text", text), "Tellers replaced")
 	awaitTellers(ana, bo)
-	ana.Await("the deletion of the phrase", func(d *desk.Desk) bool { return !d.Words })
+	ana.Await("the deletion of the phrase", func(v *desk.View) bool { return !v.Words })
 	webtest.WantNoText(t, b.Get("/"), "has set up a new computer")
 
 	webtest.WantText(t, a.Get("/"), "A vote can give the role to this one")
@@ -240,14 +240,14 @@ func TestPhoneStandsInForTheOnlyComputer(t *testing.T) {
 	street, laptop, _ := nodetest.Willow(t, true)
 	bo := nodetest.JoinByPhone(t, street, laptop.Code(0), "Bo")
 	street.Meet(laptop, bo)
-	bo.Await("announced", func(*desk.Desk) bool {
-		return nodetest.Ask(bo, func(d *desk.Desk) bool { return nodetest.Joined(d) && d.Coop.IsPhone(d.Device) })
+	bo.Await("announced", func(*desk.View) bool {
+		return nodetest.Ask(bo, func(v *desk.View) bool { return nodetest.Joined(v) && v.Coop.IsPhone(v.Device) })
 	})
 	nodetest.Decide([]string{"members:Bo"}, laptop)
 	nodetest.AwaitSame(laptop, bo)
 	ana := restoreOnNewComputer(t, street, laptop)
 	awaitPeers(street, ana, bo)
-	if _, err := ana.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}}); err != nil {
+	if _, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}}); err != nil {
 		t.Errorf("the advised command is refused: %v", err)
 	}
 	text := signAsSuggested(t, webtest.OpenAsMember(t, ana))
@@ -289,7 +289,7 @@ func addWithPhrase(t *testing.T) (street *nodetest.Street, laptop, added, bo *no
 	}
 	added = nodetest.JoinWith(t, street, start.JoinAs{Code: code, As: "kitchen", Words: phrase, PhraseOnLoan: true})
 	street.Meet(laptop, bo, added)
-	added.Await("the deletion of the phrase", func(d *desk.Desk) bool { return nodetest.Joined(d) && !d.Words })
+	added.Await("the deletion of the phrase", func(v *desk.View) bool { return nodetest.Joined(v) && !v.Words })
 	nodetest.AwaitSame(laptop, bo, added)
 	return street, laptop, added, bo, phrase
 }
@@ -344,7 +344,7 @@ func TestRestoredComputerKeepsItsMessagesWithoutThePhrase(t *testing.T) {
 	b := webtest.OpenAsMember(t, bo)
 	webtest.WantText(t, b.Get("/"), "Coop deletes it once this device is confirmed")
 	street.Meet(ana, bo)
-	bo.Await("the deletion of the phrase", func(d *desk.Desk) bool { return !d.Words })
+	bo.Await("the deletion of the phrase", func(v *desk.View) bool { return !v.Words })
 	bo.Reopen()
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/messages/"+webtest.IDOf(others[1])), "The key is under the pot")
 }

@@ -10,24 +10,24 @@ import (
 
 // hostPage is the data of the page that shows, adds and removes the always-on node.
 type hostPage struct {
-	api.HostA
-	Found *api.ConnectHostA // the computer that has just answered, or nil
+	api.HostResponse
+	Found *api.ConnectHostResponse // the computer that has just answered, or nil
 }
 
-func showHost(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showHost(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d hostPage
-	if found, ok := r.Result.(api.ConnectHostA); ok {
+	if found, ok := r.Result.(api.ConnectHostResponse); ok {
 		d.Found = &found
 	} else if r.Typed("do") == "add" { // it was rejected
-		d.Found = &api.ConnectHostA{Name: r.Typed("found"), Code: r.Typed("check"), App: r.Typed("serves") != ""}
+		d.Found = &api.ConnectHostResponse{Name: r.Typed("found"), Code: r.Typed("check"), App: r.Typed("serves") != ""}
 		_ = d.Found.Device.UnmarshalText([]byte(r.Typed("device"))) // the command reports a bad key
 	}
-	d.HostA, err = api.HostR.Answer(v, api.Nothing{})
+	d.HostResponse, err = api.HostRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "hosting", Title: "Always-on node", Data: d}, err
 }
 
-func connectHost(v *kit.Visit) (string, error) {
-	found, err := kit.Ask(v, api.ConnectHostR, api.ConnectHostQ{Name: v.Typed("domain")})
+func connectHost(v *kit.Request) (string, error) {
+	found, err := kit.Call(v, api.ConnectHostRoute, api.ConnectHostRequest{Name: v.Typed("domain")})
 	if err != nil {
 		return "", err
 	}
@@ -35,15 +35,15 @@ func connectHost(v *kit.Visit) (string, error) {
 	return kit.ShowAgain, nil
 }
 
-func addHost(v *kit.Visit) (string, error) {
-	w := wish.AddHost{
+func addHost(v *kit.Request) (string, error) {
+	cmd := wish.AddHost{
 		Name: v.Typed("found"), Device: v.Typed("device"), Teller: v.Typed("teller") != "", App: v.Typed("app") != "",
 		Title: html.UnescapeString(string(v.Say("Set up the always-on node"))),
 	}
-	return v.Propose(w, "")
+	return v.Propose(cmd, "")
 }
 
-func removeHost(v *kit.Visit) (string, error) {
+func removeHost(v *kit.Request) (string, error) {
 	title := html.UnescapeString(string(v.Say("Remove the always-on node")))
 	return v.SignAndOpen("/decisions/", wish.RemoveHost{Title: title})
 }

@@ -73,7 +73,7 @@ func (c *hostedCoop) pass(t *testing.T) {
 func (c *hostedCoop) add(t *testing.T, options ...string) (proposalPage string) {
 	t.Helper()
 	review := c.Post(hostPage, "do", "look", "domain", "https://Coop.test/")
-	webtest.WantText(t, review, c.pi.See().Card())
+	webtest.WantText(t, review, c.pi.See().VerificationCode())
 	form, _ := webtest.FillForm(t, hostPage, review, "add", options...)
 	return c.Submit(form)
 }

@@ -31,7 +31,7 @@ type keeper interface {
 }
 
 // keeperOf returns the server's [keeper]. A phone and the sample co-op have none.
-func keeperOf(v *kit.Visit) (keeper, bool) {
+func keeperOf(v *kit.Request) (keeper, bool) {
 	host, _ := hostOf(v) // without one there is no machine
 	k, ok := host.Machine.(keeper)
 	return k, ok && !v.Server.Sample
@@ -47,8 +47,8 @@ type keepChoice struct {
 
 // withKeepChoice gives a page a [keepChoice] as its related data, if there is a desktop.
 func withKeepChoice(show kit.PageBuilder) kit.PageBuilder {
-	return func(v *api.View, r *kit.Visit) (kit.Page, error) {
-		page, err := show(v, r)
+	return func(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+		page, err := show(pr, r)
 		if k, ok := keeperOf(r); ok && k.CanKeepRunning() {
 			page.Related = &keepChoice{Settled: k.KeepsAllRunning()}
 		}
@@ -58,8 +58,8 @@ func withKeepChoice(show kit.PageBuilder) kit.PageBuilder {
 
 // thenKeepRunning applies the answer once an action has created or joined a co-op. That must not fail any more, so
 // Home reports what could not be set up.
-func thenKeepRunning(action func(*kit.Visit) (string, error)) func(*kit.Visit) (string, error) {
-	return func(v *kit.Visit) (string, error) {
+func thenKeepRunning(action func(*kit.Request) (string, error)) func(*kit.Request) (string, error) {
+	return func(v *kit.Request) (string, error) {
 		next, err := action(v)
 		if err == nil && v.Typed("keep-asked") != "" {
 			_, _ = AnswerKeepRunning(v) // fails only without a desktop
@@ -69,7 +69,7 @@ func thenKeepRunning(action func(*kit.Visit) (string, error)) func(*kit.Visit) (
 }
 
 // AnswerKeepRunning is the action of the task on Home.
-func AnswerKeepRunning(v *kit.Visit) (string, error) {
+func AnswerKeepRunning(v *kit.Request) (string, error) {
 	k, ok := keeperOf(v)
 	if !ok || !k.CanKeepRunning() {
 		return "", reason.New("desktop/none")
@@ -84,12 +84,12 @@ func AnswerKeepRunning(v *kit.Visit) (string, error) {
 
 // KeepTask is the task on Home that offers to keep Coop running.
 type KeepTask struct {
-	Offered  bool        // whether the user has yet to answer
-	Problems []*api.Said // what could not be set up
+	Offered  bool             // whether the user has yet to answer
+	Problems []*api.Localized // what could not be set up
 }
 
 // KeepTaskOf returns the task for a visit of Home.
-func KeepTaskOf(v *kit.Visit) KeepTask {
+func KeepTaskOf(v *kit.Request) KeepTask {
 	k, ok := keeperOf(v)
 	if !ok || !k.CanKeepRunning() {
 		return KeepTask{}
@@ -105,9 +105,9 @@ func (t KeepTask) AddedTo(tasks int) int {
 	return tasks
 }
 
-func localizeAll(v *kit.Visit, problems []error) (all []*api.Said) {
+func localizeAll(v *kit.Request, problems []error) (all []*api.Localized) {
 	for _, err := range problems {
-		all = append(all, &v.LocalizeError(err).Said)
+		all = append(all, &v.LocalizeError(err).Localized)
 	}
 	return all
 }

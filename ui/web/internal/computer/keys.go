@@ -10,21 +10,23 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-func showProtection(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	keys, err := api.KeysR.Answer(v, api.Nothing{})
+func showProtection(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	keys, err := api.KeysRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "guard", Title: "Account protection", Data: keys}, err
 }
 
-func saveProtection(v *kit.Visit) (string, error) {
-	q := api.ProtectQ{Guard: v.Typed("guard"), Passphrase: v.PostFormValue("new"), Before: v.PostFormValue("before")}
+func saveProtection(v *kit.Request) (string, error) {
+	q := api.ProtectRequest{
+		Guard: v.Typed("guard"), Passphrase: v.PostFormValue("new"), Before: v.PostFormValue("before"),
+	}
 	if q.Passphrase != v.PostFormValue("again") {
 		return "", reason.New("keys/two-passphrases")
 	}
-	return kit.AskAndConfirm(v, api.ProtectR, q, v.Say("Your settings have been saved."), "")
+	return kit.CallAndConfirm(v, api.ProtectRoute, q, v.Say("Your settings have been saved."), "")
 }
 
-func lockKeys(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.LockR, api.Nothing{})
+func lockKeys(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.LockRoute, api.Nothing{})
 	return "", err
 }
 
@@ -38,8 +40,8 @@ type sparePhrasePage struct {
 // Words returns the words of the phrase on offer.
 func (d sparePhrasePage) Words() []string { return strings.Fields(d.Shown) }
 
-func showSparePhrase(v *api.View, r *kit.Visit) (kit.Page, error) {
-	keys, err := api.KeysR.Answer(v, api.Nothing{})
+func showSparePhrase(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	keys, err := api.KeysRoute.Answer(pr, api.Nothing{})
 	d := sparePhrasePage{keys.Spare, cmp.Or(r.Typed("shown"), start.NewWords())}
 	return kit.Page{Template: "words-spare", Title: "Spare recovery phrase", Data: d}, err
 }

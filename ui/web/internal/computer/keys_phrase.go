@@ -9,8 +9,8 @@ import (
 )
 
 // showPhrase shows the recovery phrase, so that the user can write it down.
-func showPhrase(_ *api.View, r *kit.Visit) (kit.Page, error) {
-	words, err := r.Backend.Node.Latch.Words()
+func showPhrase(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
+	words, err := r.Backend.Node.KeyLock.Words()
 	if reason.Is(err, kit.CodeLocked) {
 		return kit.Page{}, err
 	}
@@ -21,8 +21,8 @@ func showPhrase(_ *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // showPhraseCheck asks for some words of the phrase, so that no one deletes it without having a copy.
-func showPhraseCheck(_ *api.View, r *kit.Visit) (kit.Page, error) {
-	words, err := r.Backend.Node.Latch.Words()
+func showPhraseCheck(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
+	words, err := r.Backend.Node.KeyLock.Words()
 	if reason.Is(err, kit.CodeLocked) {
 		return kit.Page{}, err
 	}
@@ -40,12 +40,13 @@ func showPhraseCheck(_ *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // deletePhrase deletes the recovery phrase from this computer if the user's answers are right.
-func deletePhrase(v *kit.Visit) (string, error) {
+func deletePhrase(v *kit.Request) (string, error) {
 	answers := strings.Join(v.PostForm["word"], " ")
 	if strings.TrimSpace(answers) == "" {
 		answers = "-" // an empty string would skip the check
 	}
-	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.ForgetWordsR, api.ForgetWordsQ{Paper: answers})
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.ForgetWordsRoute,
+		api.ForgetWordsRequest{Paper: answers})
 	if err == nil {
 		v.SetConfirmation(v.Say("Your recovery phrase was deleted from this computer. Keep your paper copy safe."))
 	}

@@ -16,7 +16,7 @@ const pastPath = "/computer/past"
 
 // pastPage is one imported history, cut to the size of a page.
 type pastPage struct {
-	api.PastA
+	api.PastResponse
 	More int // the number of rows left out
 }
 
@@ -50,7 +50,7 @@ type pastsPage struct {
 	Waiting []successor.Item
 }
 
-func showImportedHistory(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showImportedHistory(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if d, ok := r.Result.(pastPage); ok {
 		return kit.Page{Template: "past", Title: "History of {0}", TitleArg: d.Books.Name, Data: d}, nil
 	}
@@ -61,8 +61,8 @@ func showImportedHistory(_ *api.View, r *kit.Visit) (kit.Page, error) {
 
 // readPast verifies and loads an imported history. It is an action because pages are built in the node's event loop,
 // and checking every signature would block that for too long.
-func readPast(v *kit.Visit) (string, error) {
-	p, err := kit.Ask(v, api.PastR, api.IDQ{ID: v.Typed("id")})
+func readPast(v *kit.Request) (string, error) {
+	p, err := kit.Call(v, api.PastRoute, api.IDRequest{ID: v.Typed("id")})
 	if err != nil {
 		return "", err
 	}
@@ -85,15 +85,15 @@ func fitPage[T any](rows *[]T) int {
 	return more
 }
 
-func importPast(v *kit.Visit) (string, error) {
+func importPast(v *kit.Request) (string, error) {
 	for file := range v.Files.All {
-		_, err := api.Send(v.Context(), v.Backend.Client, api.ImportPastR, api.Nothing{}, file)
+		_, err := api.Send(v.Context(), v.Backend.Client, api.ImportPastRoute, api.Nothing{}, file)
 		return "", err
 	}
 	return "", reason.New("evidence/none")
 }
 
-func removePast(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.RemovePastR, api.IDQ{ID: v.Typed("id")})
+func removePast(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.RemovePastRoute, api.IDRequest{ID: v.Typed("id")})
 	return "", err
 }

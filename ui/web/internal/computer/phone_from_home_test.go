@@ -77,7 +77,7 @@ func TestPhoneKeepsALinksAddressToItself(t *testing.T) {
 	webtest.WantText(t, page, "remembers the address")
 	bo.Reopen()
 	own, _ := member.ParseInvite(bo.RecoveryCode("Bo"))
-	if !dialsAna(bo) || slices.ContainsFunc(slices.Concat(own.Addrs, bo.Home.PeerAddrs()), phoneaddr.Is) {
+	if !dialsAna(bo) || slices.ContainsFunc(slices.Concat(own.Addrs, bo.DataDir.PeerAddrs()), phoneaddr.Is) {
 		t.Errorf("the phone dials %q, and its code names %q", bo.KnownAddrs(), own.Addrs)
 	}
 	phone = onPhone(t, bo)
@@ -112,8 +112,8 @@ func TestCodeWithAnAddressNeverBecomesAPoster(t *testing.T) {
 func TestSyncPageOffersTheLinkOnlyWithAnOpenPort(t *testing.T) {
 	_, ana, _ := shopWithPhone(t)
 	show := func(port reach.Port, addr string) string {
-		return webtest.OpenAsMember(t, ana).ShowWith("/sync", func(v *api.View) {
-			v.FromHome = func() reach.Status {
+		return webtest.OpenAsMember(t, ana).ShowWith("/sync", func(pr *api.Presenter) {
+			pr.FromHome = func() reach.Status {
 				return reach.Status{On: true, State: reach.Listed, Port: port, Phones: reach.Phones{Addr: addr}}
 			}
 		})

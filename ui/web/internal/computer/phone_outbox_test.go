@@ -66,9 +66,9 @@ func (c *outboxCoop) connect() {
 }
 
 func (c *outboxCoop) awaitCheck() {
-	c.bo.Await("the end of the check", func(d *desk.Desk) bool { return d.Broken == nil })
-	c.bo.Await("the outbox", func(*desk.Desk) bool {
-		return !nodetest.Ask(c.bo, func(*desk.Desk) bool { return c.bo.Outbox.Waits() })
+	c.bo.Await("the end of the check", func(v *desk.View) bool { return v.Broken == nil })
+	c.bo.Await("the outbox", func(*desk.View) bool {
+		return !nodetest.Ask(c.bo, func(*desk.View) bool { return c.bo.Outbox.Waits() })
 	})
 }
 
@@ -378,8 +378,8 @@ func TestOutboxNeverKeepsASecretBallot(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
 	all := append([]*nodetest.House{ana}, others...)
 	nodetest.Decide([]string{"trustees:Ana,Dee,Eli"}, all...)
-	ana.Await("the keys", func(d *desk.Desk) bool {
-		return d.State.Minuted.Proposals.ReadyKeys() == proposal.StockedKeys
+	ana.Await("the keys", func(v *desk.View) bool {
+		return v.State.Committed.Proposals.ReadyKeys() == proposal.StockedKeys
 	})
 	c := &outboxCoop{t: t, street: street, ana: ana, bo: others[0]}
 	c.poll = ana.Does(wish.OpenProposal{Title: "A bell", Secret: true})

@@ -39,7 +39,7 @@ func (p PhoneSetup) Handler(s *kit.Server) http.Handler {
 	})
 	mux.HandleFunc("GET /android/coop.crt", func(w http.ResponseWriter, r *http.Request) {
 		// Android installs an authority only from a file
-		s.NewVisit(w, r).SendAttachment(kit.Download{Name: "coop.crt", Body: p.Authority})
+		s.NewRequest(w, r).SendAttachment(kit.Download{Name: "coop.crt", Body: p.Authority})
 	})
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		v := s.TranslatorFor(r)

@@ -152,7 +152,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	poll := ana.Does(wish.OpenProposal{Title: "A bell"})
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	bo.Await("being alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("being alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	b := onPhone(t, bo)
 	const notice = "1 change has not been delivered yet"
 	for _, page := range []string{
@@ -168,7 +168,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	other := nodetest.Found(t, nodetest.NewStreet(), "Zed")
 	webtest.WantText(t, b.PostExpecting("/sync/connect", http.StatusConflict, "code", other.Code(0)), "belongs to another co-op")
 	webtest.WantText(t, b.Post("/sync/connect", "code", poster), "Connected to your co-op")
-	bo.Await("the vote being sent", func(*desk.Desk) bool { return len(nodetest.Ask(bo, (*desk.Desk).Kept)) == 0 })
+	bo.Await("the vote being sent", func(*desk.View) bool { return len(nodetest.Ask(bo, (*desk.View).Kept)) == 0 })
 	if header := b.Get("/sync/header"); strings.Contains(header, `class="unsent`) {
 		t.Errorf("the notice stays after the vote was sent:\n%s", header)
 	}
@@ -199,8 +199,8 @@ func TestPhoneLinksToNothingForComputers(t *testing.T) {
 	second := nodetest.JoinByPhone(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, second)
 	key := second.Await("joined", nodetest.Joined).Device
-	ana.Await("the announcement", func(*desk.Desk) bool {
-		return nodetest.Ask(ana, func(d *desk.Desk) bool { return d.Coop.IsPhone(key) })
+	ana.Await("the announcement", func(*desk.View) bool {
+		return nodetest.Ask(ana, func(v *desk.View) bool { return v.Coop.IsPhone(key) })
 	})
 	a := webtest.OpenAsMember(t, ana)
 	if strings.Contains(a.Get("/settings"), "Use as teller") ||
@@ -273,7 +273,7 @@ func phonePages(t *testing.T, ctx context.Context) {
 	poll := ana.Does(wish.OpenProposal{Title: "Open on Saturdays", Text: "From 10 to 2, for three months."})
 	order := webtest.OpenMillOrder(webtest.MillList, ana, bo)
 	street.Part(bo)
-	bo.Await("being alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("being alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	bo.Does(wish.Pay{Who: "Ana", Amount: "2", Unit: "euro"})
 	b := onPhone(t, bo)
 	fitsThumb(t, ctx, b, map[string]string{

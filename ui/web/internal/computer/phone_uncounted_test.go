@@ -108,7 +108,7 @@ func TestClearedPhoneIsLedToRestoreAccess(t *testing.T) {
 
 	mistaken := nodetest.JoinWith(t, street, start.JoinAs{Code: poster, As: "Bob", Kept: phrase})
 	street.Meet(ana, mistaken)
-	mistaken.Await("the refusal", func(d *desk.Desk) bool { return d.ShutOut != nil })
+	mistaken.Await("the refusal", func(v *desk.View) bool { return v.ShutOut != nil })
 	webtest.WantText(t, onPhone(t, mistaken).Get("/wait"), "You are already in this co-op", "Restore access")
 
 	restored := nodetest.Return(t, street, poster, phrase, "new phone")

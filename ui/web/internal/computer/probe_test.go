@@ -46,7 +46,7 @@ func TestPeersAreProbedOnlyForAPerson(t *testing.T) {
 	user.Get("/sync")
 	awaitProbe("opening a page")
 	client := api.Direct(api.New(ana.Node, words.English, api.Process{}))
-	if _, err := api.Ask(t.Context(), client, api.StatusR, api.StatusQ{}); err != nil {
+	if _, err := api.Call(t.Context(), client, api.StatusRoute, api.StatusRequest{}); err != nil {
 		t.Fatal(err)
 	}
 	awaitProbe("a command")

@@ -12,7 +12,7 @@ import (
 
 // remindersPage is the data of the page for reminders outside the app.
 type remindersPage struct {
-	api.RemindersA
+	api.RemindersResponse
 	Choices               []topicChoice
 	QuietFrom, QuietUntil string
 }
@@ -24,11 +24,11 @@ type topicChoice struct {
 	On    bool
 }
 
-func showReminders(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showReminders(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if r.Header.Get("HX-Request") == "" { // not for each live update
 		r.Backend.Node.Reminders.RefreshSoon()
 	}
-	d := remindersPage{RemindersA: v.ReminderSettings(r.Backend.Node.Reminders.Settings())}
+	d := remindersPage{RemindersResponse: pr.ReminderSettings(r.Backend.Node.Reminders.Settings())}
 	d.QuietFrom, d.QuietUntil, _ = strings.Cut(d.Quiet, "-")
 	labels := map[string]template.HTML{
 		reminder.Orders: r.Say("Orders and pickups"), reminder.Decisions: r.Say("Votes and meetings"),
@@ -45,26 +45,26 @@ func showReminders(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "reminders", Title: "Reminders", Data: d, Live: "here email-state topics-state"}, nil
 }
 
-func setReminders(v *kit.Visit, q api.SetRemindersQ) (string, error) {
-	return kit.AskAndConfirm(v, api.SetRemindersR, q, v.Say("Reminder settings saved."), "")
+func setReminders(v *kit.Request, q api.SetRemindersRequest) (string, error) {
+	return kit.CallAndConfirm(v, api.SetRemindersRoute, q, v.Say("Reminder settings saved."), "")
 }
 
-func saveReminderTopics(v *kit.Visit) (string, error) {
+func saveReminderTopics(v *kit.Request) (string, error) {
 	topics := append([]string{}, v.PostForm["topic"]...)
 	quiet := strings.Trim(v.Typed("from")+"-"+v.Typed("until"), "-")
-	return setReminders(v, api.SetRemindersQ{Topics: &topics, Quiet: &quiet})
+	return setReminders(v, api.SetRemindersRequest{Topics: &topics, Quiet: &quiet})
 }
 
-func saveReminderEmail(v *kit.Visit) (string, error) {
-	return setReminders(v, api.SetRemindersQ{Email: new(v.Typed("email"))})
+func saveReminderEmail(v *kit.Request) (string, error) {
+	return setReminders(v, api.SetRemindersRequest{Email: new(v.Typed("email"))})
 }
 
-func savePushSubscription(v *kit.Visit) (string, error) {
-	return setReminders(v, api.SetRemindersQ{
+func savePushSubscription(v *kit.Request) (string, error) {
+	return setReminders(v, api.SetRemindersRequest{
 		Push: &api.PushSubscription{Endpoint: v.Typed("endpoint"), Key: v.Typed("p256dh"), Auth: v.Typed("auth")},
 	})
 }
 
-func switchDesktopReminders(v *kit.Visit) (string, error) {
-	return setReminders(v, api.SetRemindersQ{Desktop: new(v.Typed("on") != "")})
+func switchDesktopReminders(v *kit.Request) (string, error) {
+	return setReminders(v, api.SetRemindersRequest{Desktop: new(v.Typed("on") != "")})
 }

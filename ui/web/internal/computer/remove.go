@@ -17,30 +17,30 @@ type removeCoopPage struct {
 	IsOut    bool // whether this computer was in the co-op, and has lost its access
 }
 
-func showRemoveCoop(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
+func showRemoveCoop(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	var d removeCoopPage
-	if s, _ := api.StatusR.Answer(v, api.StatusQ{}); s.Joined {
-		if d.Devices, err = listDevices(v); err != nil {
+	if s, _ := api.StatusRoute.Answer(pr, api.StatusRequest{}); s.Joined {
+		if d.Devices, err = listDevices(pr); err != nil {
 			return out, err
 		}
-		d.OnlyHere = v.OnlyHere()
-		d.Open, err = listOpenItems(v)
+		d.OnlyHere = pr.OnlyHere()
+		d.Open, err = listOpenItems(pr)
 	} else {
-		d.IsOut = v.WasAdmitted()
+		d.IsOut = pr.WasAdmitted()
 	}
 	return kit.Page{Template: "remove", Title: "Remove from this computer", Data: d}, err
 }
 
 // removeCoop deletes the data folder. Like [stopNode], it writes the last page itself. After a cancelled
 // request, that leads to the welcome page of a free folder, which has to run before this one stops.
-func removeCoop(v *kit.Visit) (string, error) {
-	q := api.RemoveQ{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
+func removeCoop(v *kit.Request) (string, error) {
+	q := api.RemoveRequest{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
 	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
 	var welcome string
 	if host, err := hostOf(v); err == nil && v.Typed("start-again") != "" {
 		welcome, _ = host.Open(ctx, "", "") // without it, the last page says to open Coop again
 	}
-	if _, err := api.Ask(ctx, v.Backend.Client, api.RemoveR, q); err != nil {
+	if _, err := api.Call(ctx, v.Backend.Client, api.RemoveRoute, q); err != nil {
 		return "", err
 	}
 	if welcome != "" {

@@ -14,7 +14,7 @@ import (
 // settingsPage is the data of the Settings page.
 type settingsPage struct {
 	Devices    deviceList
-	Keys       api.KeysA
+	Keys       api.KeysResponse
 	Open       openItems
 	NeedsTrust bool    // whether the data folder looks copied, so that nothing is signed until the user confirms it
 	Startup    *Habits // nil if the server has no [Host]
@@ -22,19 +22,19 @@ type settingsPage struct {
 	TypedPhrase bool // whether the stored recovery phrase is one that the user typed in
 }
 
-func showSettings(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := settingsPage{NeedsTrust: v.Broken != nil && strings.HasPrefix(v.Broken.Code, "home/")}
+func showSettings(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d := settingsPage{NeedsTrust: pr.Broken != nil && strings.HasPrefix(pr.Broken.Code, "home/")}
 	if r.Server.OnPhone() && d.NeedsTrust {
-		d.NeedsTrust = v.Broken.Code != kit.StartCheck
+		d.NeedsTrust = pr.Broken.Code != kit.StartCheck
 	}
-	d.TypedPhrase = v.HasTypedPhrase()
-	if d.Devices, err = listDevices(v); err != nil {
+	d.TypedPhrase = pr.HasTypedPhrase()
+	if d.Devices, err = listDevices(pr); err != nil {
 		return out, err
 	}
-	if d.Keys, err = api.KeysR.Answer(v, api.Nothing{}); err != nil {
+	if d.Keys, err = api.KeysRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	if d.Open, err = listOpenItems(v); err != nil {
+	if d.Open, err = listOpenItems(pr); err != nil {
 		return out, err
 	}
 	if c, err := hostOf(r); err == nil {
@@ -51,25 +51,25 @@ type openItems struct {
 	Rest     api.Unsettled
 }
 
-func listOpenItems(v *api.View) (openItems, error) {
-	own, err := api.ListingsR.Answer(v, api.ListingsQ{Mine: true})
+func listOpenItems(pr *api.Presenter) (openItems, error) {
+	own, err := api.ListingsRoute.Answer(pr, api.ListingsRequest{Mine: true})
 	if err != nil {
 		return openItems{}, err
 	}
-	pending, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: "pending"})
+	pending, err := api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: pr.Me.ID.String(), Status: "pending"})
 	if err != nil {
 		return openItems{}, err
 	}
-	rest, err := api.UnsettledR.Answer(v, api.WhoQ{})
+	rest, err := api.UnsettledRoute.Answer(pr, api.WhoRequest{})
 	return openItems{own.Listings, pending.Payments, rest}, err
 }
 
-func saveShortcuts(v *kit.Visit) (string, error) {
+func saveShortcuts(v *kit.Request) (string, error) {
 	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.KeysCookie(), v.Typed("keys")))
 	return "#keys", nil
 }
 
-func saveTheme(v *kit.Visit) (string, error) {
+func saveTheme(v *kit.Request) (string, error) {
 	chosen := v.Typed("theme")
 	if !slices.Contains(kit.Themes, chosen) {
 		chosen = ""
@@ -78,7 +78,7 @@ func saveTheme(v *kit.Visit) (string, error) {
 	return "#theme", nil
 }
 
-func saveStartup(v *kit.Visit) (string, error) {
+func saveStartup(v *kit.Request) (string, error) {
 	c, err := hostOf(v)
 	if err != nil {
 		return "", err
@@ -91,37 +91,37 @@ func saveStartup(v *kit.Visit) (string, error) {
 	return "", err
 }
 
-func saveName(v *kit.Visit) (string, error) {
+func saveName(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.Rename{Name: v.Typed("name"), Sure: v.Typed("sure") != ""},
 		v.Say("Your name has been saved."), "")
 }
 
 // confirmClock tells the node that its clock is right, although its peers disagree.
-func confirmClock(v *kit.Visit) (string, error) {
-	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.ClockOKR, api.Nothing{})
+func confirmClock(v *kit.Request) (string, error) {
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.ClockOKRoute, api.Nothing{})
 	return "", err
 }
 
 // trustDataFolder confirms that no other copy of the data folder is in use, so that the node signs again.
-func trustDataFolder(v *kit.Visit) (string, error) {
-	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.TrustHomeR, api.Nothing{})
+func trustDataFolder(v *kit.Request) (string, error) {
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.TrustHomeRoute, api.Nothing{})
 	return "", err
 }
 
-func leaveCoop(v *kit.Visit) (string, error) {
+func leaveCoop(v *kit.Request) (string, error) {
 	_, err := v.Do(wish.Leave{Coop: v.Typed("coop"), EraseProfile: v.Typed("erase-profile") != ""})
 	return "/", err
 }
 
 // stopNode shuts down the node, the user's other co-ops and this server. It writes the last page itself, because
 // nothing would answer a redirect.
-func stopNode(v *kit.Visit) (string, error) {
+func stopNode(v *kit.Request) (string, error) {
 	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
 	f := v.NewFrame(v.Language.Say("Coop has stopped"), api.Status{})
 	if k, ok := keeperOf(v); ok {
 		f.D = k.StopAll(ctx)
 	}
-	if _, err := api.Ask(ctx, v.Backend.Client, api.DownR, api.Nothing{}); err != nil {
+	if _, err := api.Call(ctx, v.Backend.Client, api.DownRoute, api.Nothing{}); err != nil {
 		return "", err
 	}
 	v.Server.WritePage(v.Writer, http.StatusOK, "stopped", f)

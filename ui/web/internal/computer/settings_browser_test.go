@@ -66,7 +66,7 @@ func removeLostDevice(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, webtest.AwaitText("can still act in your name"), webtest.Activate(`main a[href^="/computer/lost"]`), webtest.AwaitPage("lost"),
 		chromedp.WaitVisible(`//details[@open]//button[contains(., "Remove laptop permanently")]`),
 		webtest.Activate(`button[value=out]`), webtest.AwaitText("The device has been removed"))
-	ana.Await("the removal", func(d *desk.Desk) bool { return !d.State.People.Stands(laptop) })
+	ana.Await("the removal", func(v *desk.View) bool { return !v.State.People.Stands(laptop) })
 	webtest.WantNoText(t, b.Get("/"), "can still act in your name")
 }
 
@@ -76,7 +76,7 @@ func withoutTeller(t *testing.T) *nodetest.House {
 	street.Part(ana)
 	bo := others[0]
 	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
-	bo.Await("Chiara", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	bo.Await("Chiara", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	bo.Sleep(time.Minute) // long enough to give up on Ana
 	return bo
 }

@@ -34,14 +34,14 @@ type deviceRow struct {
 // deviceInUse is the state of an [api.Device] that may sign.
 const deviceInUse = "in use"
 
-func listDevices(v *api.View) (deviceList, error) {
-	own, err := api.DevicesR.Answer(v, api.Nothing{})
+func listDevices(pr *api.Presenter) (deviceList, error) {
+	own, err := api.DevicesRoute.Answer(pr, api.Nothing{})
 	list := deviceList{
-		Misses: v.Misses(),
+		Misses: pr.Misses(),
 
 		HasTeller: slices.ContainsFunc(own.Devices, func(d api.Device) bool { return d.Teller }),
 	}
-	if missed, ok := v.MissedComputer(); ok {
+	if missed, ok := pr.MissedComputer(); ok {
 		list.Missed = missed.Name
 	}
 	for _, device := range own.Devices {
@@ -74,9 +74,9 @@ type lostDevicePage struct {
 
 // showLostDevice opens the removal form of the device whose key is in the query parameter "device", or of the only
 // other device.
-func showLostDevice(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showLostDevice(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d lostDevicePage
-	if d.Devices, err = listDevices(v); err != nil {
+	if d.Devices, err = listDevices(pr); err != nil {
 		return out, err
 	}
 	rows := slices.DeleteFunc(d.Devices.Rows, func(row deviceRow) bool { return row.Here })
@@ -85,24 +85,24 @@ func showLostDevice(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		rows[i].Selected = len(rows) == 1 || row.Key.String() == r.Query("device")
 	}
 	d.Devices.Rows = rows
-	keys, err := api.KeysR.Answer(v, api.Nothing{})
+	keys, err := api.KeysRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
 	d.HasSpare = keys.Spare
-	open, err := api.InvitesR.Whole(v, api.InvitesQ{State: "open"})
-	d.Invites = slices.DeleteFunc(open.Invites, func(i api.Invite) bool { return i.By.ID != v.Me.ID })
+	open, err := api.InvitesRoute.Whole(pr, api.InvitesRequest{State: "open"})
+	d.Invites = slices.DeleteFunc(open.Invites, func(i api.Invite) bool { return i.By.ID != pr.Me.ID })
 	return kit.Page{Template: "lost", Title: "Lost or stolen device", Data: d, Live: "computers codes"}, err
 }
 
-func removeDevice(v *kit.Visit) (string, error) {
+func removeDevice(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.RevokeDevice{
 		Device: v.Typed("device"), SeatTo: v.Typed("seat"), Words: v.Typed("words"), Here: v.Typed("here") != "",
 	}, v.Say("The device has been removed from your account."), "")
 }
 
 // moveTellerRole makes another of the user's devices the teller.
-func moveTellerRole(v *kit.Visit) (string, error) {
+func moveTellerRole(v *kit.Request) (string, error) {
 	_, err := v.Do(wish.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
 	return "#devices", err
 }

@@ -66,7 +66,7 @@ func TestTellerRoleMovesBetweenDevices(t *testing.T) {
 	webtest.WantText(t, a.PostExpecting("/settings", http.StatusConflict, "do", "out", "device", key), "must take over",
 		"Device that will confirm payments and votes instead")
 	a.Post("/computer", "do", "out", "device", key, "seat", ana.See().Device.String())
-	ana.Await("that it is final", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	ana.Await("that it is final", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
 	webtest.WantText(t, a.Get("/settings"), "phone Removed", "laptop Confirms payments and votes")
 }
 
@@ -78,7 +78,7 @@ func TestLossOfTheOnlyTellerIsExplained(t *testing.T) {
 	ana.Close()
 	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
 	street.Meet(others[0], desktop)
-	desktop.Await("Bo", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	desktop.Await("Bo", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	desktop.Sleep(time.Minute) // long enough to give up on the laptop
 	a := webtest.OpenAsMember(t, desktop)
 	page := a.Get("/")
@@ -127,7 +127,7 @@ func TestAnyMemberCreatesARecoveryInvitation(t *testing.T) {
 func TestCopiedFolderSignsNothingUntilConfirmed(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
-	dir := filepath.Dir(ana.Home.StoreDir())
+	dir := filepath.Dir(ana.DataDir.StoreDir())
 	moved := filepath.Join(t.TempDir(), "moved")
 	if err := os.CopyFS(moved, os.DirFS(dir)); err != nil {
 		t.Fatal(err)
@@ -183,14 +183,14 @@ func TestStoppingShowsALastPage(t *testing.T) {
 func TestSyncPageFollowsItsPeers(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo")
-	others[0].Await("Ana's digest", func(d *desk.Desk) bool { return len(d.Peers) > 0 && d.Peers[0].Equal })
+	others[0].Await("Ana's digest", func(v *desk.View) bool { return len(v.Peers) > 0 && v.Peers[0].Equal })
 	b := webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, b.Get("/sync"), "Connected to Ana", "Has them all", "They can be confirmed now.")
 	webtest.WantText(t, b.Post("/sync"), "Sync started")
 	others[0].Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")})
-	others[0].Await("that Ana has the bread", func(d *desk.Desk) bool { return d.Peers[0].Equal })
+	others[0].Await("that Ana has the bread", func(v *desk.View) bool { return v.Peers[0].Equal })
 	street.Part(ana)
-	others[0].Await("alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	others[0].Await("alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	others[0].Reopen()
 	b = webtest.OpenAsMember(t, others[0])
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
@@ -207,7 +207,7 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 
 // TestSyncIndicatorShowsTheMostUrgentStatus checks that the sync indicator shows the most urgent status.
 func TestSyncIndicatorShowsTheMostUrgentStatus(t *testing.T) {
-	since, wrong := time.Now(), &api.Said{Text: "x"}
+	since, wrong := time.Now(), &api.Localized{Text: "x"}
 	peer := func(equal bool, left uint64) api.Peer {
 		return api.Peer{Live: true, Heard: since, Equal: equal, Receiving: left}
 	}
@@ -275,7 +275,7 @@ func TestMembersReplaceALostTeller(t *testing.T) {
 	b, c := webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, chiara)
 	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
 	for _, h := range []*nodetest.House{bo, chiara} { // a jump of the clock would end unfinished handshakes
-		h.Await("the other", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+		h.Await("the other", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	}
 	bo.Sleep(time.Minute) // long enough to give up on Ana
 	webtest.WantText(t, b.Get("/sync"), "Replace the tellers")
@@ -353,7 +353,7 @@ func moreTellersForm(t *testing.T, covered map[string]bool) {
 			h.Offers("Pears")
 		}
 		a.Street.Meet(all...)
-		a.House.Await("both", func(d *desk.Desk) bool { return len(d.Peers) == 2 && d.Peers[0].Equal && d.Peers[1].Equal })
+		a.House.Await("both", func(v *desk.View) bool { return len(v.Peers) == 2 && v.Peers[0].Equal && v.Peers[1].Equal })
 	}
 	webtest.WantText(t, a.Get("/sync"), "two must be on")
 	a.Send("/sync", "tellers")
@@ -371,7 +371,7 @@ func syncWord(s api.Status, problems int) string {
 
 // syncPageAfter renders the Sync page as if the node had just logged event.
 func syncPageAfter(p *webtest.User, event reason.Reason) string {
-	return p.ShowWith("/sync", func(v *api.View) {
-		v.Events = append(slices.Clone(v.Events), desk.Event{Time: v.Now, What: &event})
+	return p.ShowWith("/sync", func(pr *api.Presenter) {
+		pr.Events = append(slices.Clone(pr.Events), desk.Event{Time: pr.Now, What: &event})
 	})
 }

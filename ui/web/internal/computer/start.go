@@ -19,7 +19,7 @@ type welcomePage struct {
 	HasOtherCoops bool // whether this computer has data folders that are in use
 }
 
-func showWelcome(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showWelcome(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	c, err := hostOf(r)
 	d := welcomePage{HasOtherCoops: err == nil && len(c.Homes()) > 0}
 	return kit.Page{Template: "welcome", Title: "Welcome to Coop", Data: d}, nil
@@ -42,12 +42,12 @@ func (foundPage) Privacy() *member.Addition {
 	return clause.Added
 }
 
-func showFoundForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showFoundForm(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := foundPage{nounClauses, start.Templates(), r.Query("template"), localCurrency(r)}
 	return kit.Page{Template: "found", Title: "Create a co-op", Data: d}, nil
 }
 
-func foundCoop(v *kit.Visit) (string, error) {
+func foundCoop(v *kit.Request) (string, error) {
 	units, bylaws, err := chosenCurrencies(v)
 	if err != nil {
 		return "", err
@@ -91,9 +91,9 @@ type joinPage struct {
 func (d joinPage) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
 
 // pastedCode returns the invitation code within the posted text.
-func pastedCode(v *kit.Visit) string { return start.FindCode(v.Typed("code")) }
+func pastedCode(v *kit.Request) string { return start.FindCode(v.Typed("code")) }
 
-func showJoinForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showJoinForm(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := offeredCode(r)
 	if d.Invite != nil && phoneaddr.IsLink(*d.Invite) {
 		d.Invite = nil
@@ -103,7 +103,7 @@ func showJoinForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
-func offeredCode(v *kit.Visit) joinPage {
+func offeredCode(v *kit.Request) joinPage {
 	d := joinPage{Code: pastedCode(v), Back: v.Query("back") != "", now: v.Now}
 	if link := v.Server.Invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
 		d.Code = *link
@@ -121,13 +121,13 @@ func offeredCode(v *kit.Visit) joinPage {
 }
 
 // checkCode validates the code before the user is asked for anything else.
-func checkCode(v *kit.Visit) (string, error) {
+func checkCode(v *kit.Request) (string, error) {
 	_, err := member.ParseInvite(pastedCode(v))
 	return kit.ShowAgain, err
 }
 
 // scanCode reads a QR code from the posted image and continues as if its text had been pasted.
-func scanCode(v *kit.Visit) (string, error) {
+func scanCode(v *kit.Request) (string, error) {
 	code, err := shared.ScannedText(v)
 	if err != nil {
 		return "", err
@@ -136,7 +136,7 @@ func scanCode(v *kit.Visit) (string, error) {
 	return checkCode(v)
 }
 
-func joinCoop(v *kit.Visit) (string, error) {
+func joinCoop(v *kit.Request) (string, error) {
 	var device string // a computer gets the default name
 	if v.Server.OnPhone() {
 		device = v.Language.Say("phone")
@@ -168,25 +168,25 @@ type waitPage struct {
 }
 
 // showWaiting redirects to Home once the computer is admitted. After a recovery, Home offers to remove the lost device.
-func showWaiting(v *api.View, r *kit.Visit) (kit.Page, error) {
-	status, _ := api.StatusR.Answer(v, api.StatusQ{})
+func showWaiting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	status, _ := api.StatusRoute.Answer(pr, api.StatusRequest{})
 	if status.Joined {
 		return kit.Page{Redirect: "/"}, nil
 	}
-	fromHome := v.FromHome()
+	fromHome := pr.FromHome()
 	d := waitPage{UsesInternet: fromHome.On && fromHome.State != reach.Stopped}
 	if status.Former != nil {
 		return kit.Page{Template: "wait", Title: "Final balance", Data: d, Live: "door"}, nil
 	}
 	d.CoopName = r.Backend.Node.Knocks()
-	if shut := v.ShutOut; shut != nil && len(shut.Args) > 1 { // the arguments are the peer and its reason
+	if shut := pr.ShutOut; shut != nil && len(shut.Args) > 1 { // the arguments are the peer and its reason
 		d.Refused = shut.Args[1].Reason().Code == "door/refused"
 	}
 	d.IsIn = kit.FindReason(status.ShutOut, "member/admitted-before") != nil
-	if v.Coop != nil {
-		d.Received = v.Coop.History().Len()
+	if pr.Coop != nil {
+		d.Received = pr.Coop.History().Len()
 	}
-	for _, p := range v.Peers {
+	for _, p := range pr.Peers {
 		if p.Live {
 			d.Admitted = true
 			d.Expected = max(d.Expected, d.Received+int(min(p.Left, math.MaxInt32)))

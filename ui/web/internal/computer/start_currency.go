@@ -18,7 +18,7 @@ import (
 )
 
 // localCurrency returns the ISO code of the money in the region of the browser's first language, or else EUR.
-func localCurrency(v *kit.Visit) string {
+func localCurrency(v *kit.Request) string {
 	if tags, _, _ := language.ParseAcceptLanguage(v.Header.Get("Accept-Language")); len(tags) > 0 {
 		unit, _ := currency.FromTag(tags[0])
 		for _, c := range iso4217.Current() {
@@ -32,7 +32,7 @@ func localCurrency(v *kit.Visit) string {
 
 // chosenCurrencies returns the units of a new co-op with the main one first, and the bylaws that they need. The field
 // "iso" has the main one: an ISO code, "hour", "own", or "auto" from a browser in which no script has chosen.
-func chosenCurrencies(v *kit.Visit) (units, bylaws []string, err error) {
+func chosenCurrencies(v *kit.Request) (units, bylaws []string, err error) {
 	template, _ := start.FindTemplate(v.Typed("template")) // Found reports an unknown one
 	main, own := v.Typed("iso"), v.Typed("own")
 	if main == "auto" {

@@ -11,16 +11,16 @@ import (
 
 // syncPage is the data of the Sync page: the other people's devices, the tellers, and what has not synced yet.
 type syncPage struct {
-	api.PeersA
-	api.TellersA
+	api.PeersResponse
+	api.TellersResponse
 	Rows      []syncRow
 	MoreRows  int        // the number of people that Rows leaves out
 	Uncertain bool       // whether the tellers may be reachable through others, although nothing shows that
 	Relay     *api.Check // nil unless this computer is set to be a relay
 	FromHome  fromHomeSection
-	Folder    *api.FolderA // nil if this process cannot use one
-	Hosted    bool         // whether the co-op has an always-on node
-	PhoneLink string       // the connection link to this computer, or ""
+	Folder    *api.FolderResponse // nil if this process cannot use one
+	Hosted    bool                // whether the co-op has an always-on node
+	PhoneLink string              // the connection link to this computer, or ""
 
 	HasChanges      bool // whether the user has made any on this device
 	Holders, People int  // how many of the other people are known to have them all
@@ -38,30 +38,30 @@ type nextStep struct {
 	Does template.HTML // the link's text
 }
 
-func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showSync(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d syncPage
 	if r.Backend.Relaying != nil && r.Backend.Relaying() {
-		d.Relay = v.RelayCheck()
+		d.Relay = pr.RelayCheck()
 	}
-	if d.PeersA, err = api.PeersR.Answer(v, api.Nothing{}); err != nil {
+	if d.PeersResponse, err = api.PeersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	if d.TellersA, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
+	if d.TellersResponse, err = api.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	if d.FromHome.FromHomeA, err = api.FromHomeR.Answer(v, api.Nothing{}); err != nil {
+	if d.FromHome.FromHomeResponse, err = api.FromHomeRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	rows := listSyncRows(v, d.Peers, d.FromHome.Devices)
-	_, d.HasChanges = v.LatestChange()
+	rows := listSyncRows(pr, d.Peers, d.FromHome.Devices)
+	_, d.HasChanges = pr.LatestChange()
 	d.Holders, d.People = countHolders(rows)
-	d.Rows = shownSyncRows(v, rows, r.Query("all") != "")
+	d.Rows = shownSyncRows(pr, rows, r.Query("all") != "")
 	d.MoreRows = len(rows) - len(d.Rows)
-	d.Folder = describeFolder(v, r)
+	d.Folder = describeFolder(pr, r)
 	noteFiles(d.Rows, d.Folder)
-	d.Hosted = v.State.People.Bylaws.Text(member.HostName) != ""
-	d.PhoneLink = v.PhoneLink()
-	d.Uncertain = v.PingDue() && d.Provisional == 0
+	d.Hosted = pr.State.People.Bylaws.Text(member.HostName) != ""
+	d.PhoneLink = pr.PhoneLink()
+	d.Uncertain = pr.PingDue() && d.Provisional == 0
 	live := "word warnings overview confirming nearby-line host-line"
 	if !r.Server.Sample {
 		live += " from-home-line from-home"
@@ -76,7 +76,7 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // WhereTo returns links to the pages on which the user can follow advice about the tellers.
-func (f syncHelpers) WhereTo(advice *api.Said) (all []nextStep) {
+func (f syncHelpers) WhereTo(advice *api.Localized) (all []nextStep) {
 	for _, to := range []struct {
 		code string
 		nextStep
@@ -97,7 +97,7 @@ func (f syncHelpers) WhereTo(advice *api.Said) (all []nextStep) {
 }
 
 // advisedTellers returns the keys of the devices that said recommends as tellers, which are its last argument.
-func advisedTellers(said *api.Said) (keys []string) {
+func advisedTellers(said *api.Localized) (keys []string) {
 	if said != nil && len(said.Args) > 0 {
 		_ = kit.ConvertArg(said.Args[len(said.Args)-1], &keys)
 	}
@@ -117,8 +117,8 @@ func (f syncHelpers) Briefly(t time.Time) template.HTML {
 }
 
 // syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.
-func syncNow(v *kit.Visit) (string, error) {
-	synced, err := kit.Ask(v, api.SyncR, api.SyncQ{Peer: v.Typed("peer")})
+func syncNow(v *kit.Request) (string, error) {
+	synced, err := kit.Call(v, api.SyncRoute, api.SyncRequest{Peer: v.Typed("peer")})
 	if err == nil && synced.Peers > 0 {
 		v.SetConfirmation(v.Say("Sync started. New changes will appear automatically."))
 	} else if err == nil {
@@ -127,14 +127,14 @@ func syncNow(v *kit.Visit) (string, error) {
 	return "", err
 }
 
-func switchRelay(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.RelayR, api.RelayQ{On: v.Typed("on") != ""})
+func switchRelay(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.RelayRoute, api.RelayRequest{On: v.Typed("on") != ""})
 	return "#relay", err
 }
 
 // AllowDelayed accepts a member's rate-limited changes now.
-func AllowDelayed(v *kit.Visit) (string, error) {
-	return kit.AskAndConfirm(v, api.AllowR, api.AllowQ{Who: v.Typed("who")},
+func AllowDelayed(v *kit.Request) (string, error) {
+	return kit.CallAndConfirm(v, api.AllowRoute, api.AllowRequest{Who: v.Typed("who")},
 		v.Say("Their changes will now be accepted. If they came in a sync file, import it again."), "")
 }
 

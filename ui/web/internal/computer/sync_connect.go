@@ -24,18 +24,18 @@ func (d connectPage) AsksFromHome() bool {
 	return d.FromHome.State == string(reach.Phone) && !d.FromHome.On && d.HasPhoneAddr()
 }
 
-func showConnect(v *api.View, r *kit.Visit) (kit.Page, error) {
-	peers, err := api.PeersR.Answer(v, api.Nothing{})
-	d := connectPage{joinPage: offeredCode(r), Unsent: syncPage{PeersA: peers}.LatestKept()}
-	d.Hosted = v.State != nil && v.State.People.Bylaws.Text(member.HostName) != ""
+func showConnect(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	peers, err := api.PeersRoute.Answer(pr, api.Nothing{})
+	d := connectPage{joinPage: offeredCode(r), Unsent: syncPage{PeersResponse: peers}.LatestKept()}
+	d.Hosted = pr.State != nil && pr.State.People.Bylaws.Text(member.HostName) != ""
 	if err == nil {
-		d.FromHome.FromHomeA, err = api.FromHomeR.Answer(v, api.Nothing{})
+		d.FromHome.FromHomeResponse, err = api.FromHomeRoute.Answer(pr, api.Nothing{})
 	}
 	return kit.Page{Template: "connect", Title: "Connect to your co-op", Data: d, Live: "connection"}, err
 }
 
 // connectByCode dials the addresses in the posted invitation code.
-func connectByCode(v *kit.Visit) (string, error) {
+func connectByCode(v *kit.Request) (string, error) {
 	code := pastedCode(v)
 	if _, err := member.ParseInvite(code); err != nil { // an empty code would sync with the known peers instead
 		return "", err
@@ -43,18 +43,18 @@ func connectByCode(v *kit.Visit) (string, error) {
 	if err := applyFromHome(v); err != nil {
 		return "", err
 	}
-	return kit.AskAndConfirm(v, api.SyncR, api.SyncQ{Code: code}, v.Say("Connected to your co-op."), "/")
+	return kit.CallAndConfirm(v, api.SyncRoute, api.SyncRequest{Code: code}, v.Say("Connected to your co-op."), "/")
 }
 
 // serveSyncHeader serves the parts of the page header that describe syncing, so that phone.js can keep them current.
-func serveSyncHeader(v *kit.Visit) {
+func serveSyncHeader(v *kit.Request) {
 	s := v.Server
 	w := v.Writer
 	r := v.Request
 	var status api.Status
-	read := func(view *api.View) (err error) {
-		v.ReadOutbox(view)
-		status, err = api.StatusR.Answer(view, api.StatusQ{})
+	read := func(pr *api.Presenter) (err error) {
+		v.ReadOutbox(pr)
+		status, err = api.StatusRoute.Answer(pr, api.StatusRequest{})
 		return err
 	}
 	if v.Backend == nil || v.ReadView(read) != nil || !status.Joined {

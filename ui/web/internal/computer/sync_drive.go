@@ -16,10 +16,10 @@ const drivePath = "/sync/stick"
 // importedFile is the result of importing one sync file.
 type importedFile struct {
 	File                         string
-	Records, Photos, Attachments int        // how many were new
-	Latest                       *time.Time // the time of the file's latest record, or nil if it has none
-	Wrong                        *api.Said  // why the file could not be read to its end, or nil
-	Request                      *api.Said  // what the file's request waits for, or nil
+	Records, Photos, Attachments int            // how many were new
+	Latest                       *time.Time     // the time of the file's latest record, or nil if it has none
+	Wrong                        *api.Localized // why the file could not be read to its end, or nil
+	Request                      *api.Localized // what the file's request waits for, or nil
 }
 
 // importedFiles holds the results of one upload.
@@ -48,32 +48,32 @@ func (d importedFiles) Shown() importedFiles {
 // Skipped returns the number of files that [importedFiles.Shown] leaves out.
 func (d importedFiles) Skipped() int { return len(d) - len(d.Shown()) }
 
-func showDrive(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showDrive(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	imported, _ := r.Result.(importedFiles)
 	return kit.Page{Template: "stick", Title: "Sync by USB drive", Data: imported, Live: "door"}, nil
 }
 
 // downloadSyncFile streams a sync file to the browser. The file has all records, because a page cannot inspect the
 // drive to see what its readers already have.
-func downloadSyncFile(v *kit.Visit) (string, error) {
-	have, err := kit.Ask(v, api.HaveR, api.Nothing{})
+func downloadSyncFile(v *kit.Request) (string, error) {
+	have, err := kit.Call(v, api.HaveRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}
-	to := &kit.DownloadWriter{Visit: v, Name: api.BundleName(have.Coop, have.Device)}
-	q := api.BundleQ{Photos: v.Typed("photos") != "", AskForPhotos: true}
-	_, err = api.Fetch(v.Context(), v.Backend.Client, api.BundleR, q, to)
+	to := &kit.DownloadWriter{Request: v, Name: api.BundleName(have.Coop, have.Device)}
+	q := api.BundleRequest{Photos: v.Typed("photos") != "", AskForPhotos: true}
+	_, err = api.Fetch(v.Context(), v.Backend.Client, api.BundleRoute, q, to)
 	return to.Finish(err)
 }
 
 // importSyncFiles imports sync files while they are being uploaded. A file that fails does not stop the others.
-func importSyncFiles(v *kit.Visit) (string, error) {
+func importSyncFiles(v *kit.Request) (string, error) {
 	var all importedFiles
-	q := api.ReadBundleQ{Passphrase: v.PostForm.Get("passphrase"), KeepWaiting: true}
+	q := api.ReadBundleRequest{Passphrase: v.PostForm.Get("passphrase"), KeepWaiting: true}
 	for file := range v.Files.All {
-		came, err := api.Send(v.Context(), v.Backend.Client, api.ReadBundleR, q, file)
+		came, err := api.Send(v.Context(), v.Backend.Client, api.ReadBundleRoute, q, file)
 		if err != nil {
-			came.Broken = &v.LocalizeError(err).Said
+			came.Broken = &v.LocalizeError(err).Localized
 		}
 		all = append(all, importedFile{
 			file.FileName(), came.Records, came.Photos, came.Attachments, came.Latest, came.Broken,

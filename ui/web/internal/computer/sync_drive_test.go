@@ -60,7 +60,7 @@ func TestSyncFilesSufficeToJoinAndTrade(t *testing.T) {
 		return // scrypt is slow on purpose, and far slower under the race detector
 	}
 	var locked bytes.Buffer
-	if err := b.Courier().Write(t.Context(), &locked, filesync.Order{Passphrase: "goat"}, func(int) {}); err != nil {
+	if err := b.FileSyncer().Write(t.Context(), &locked, filesync.Order{Passphrase: "goat"}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
 	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "", locked.String()), "Passphrase for the file")

@@ -6,15 +6,15 @@ import (
 )
 
 // describeFolder returns the state of the shared folder, or nil if this process cannot use one.
-func describeFolder(v *api.View, r *kit.Visit) *api.FolderA {
-	if r.Backend.Letterbox == nil {
+func describeFolder(pr *api.Presenter, r *kit.Request) *api.FolderResponse {
+	if r.Backend.SharedFolder == nil {
 		return nil
 	}
-	return new(v.SharedFolder())
+	return new(pr.SharedFolder())
 }
 
 // chooseFolder sets the shared folder. Without a path, it stops using one.
-func chooseFolder(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.SetFolderR, api.SetFolderQ{Path: v.Typed("folder")})
+func chooseFolder(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.SetFolderRoute, api.SetFolderRequest{Path: v.Typed("folder")})
 	return "#shared-folder", err
 }

@@ -17,8 +17,10 @@ import (
 // chosenFolder is a letterbox that leaves it to the test to tell the node about the folder.
 type chosenFolder struct{}
 
-func (chosenFolder) Choose(string) error          { return nil }
-func (chosenFolder) Status() (api.FolderA, error) { return api.FolderA{Path: "/media/VALLES"}, nil }
+func (chosenFolder) Choose(string) error { return nil }
+func (chosenFolder) Status() (api.FolderResponse, error) {
+	return api.FolderResponse{Path: "/media/VALLES"}, nil
+}
 
 func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
@@ -26,13 +28,13 @@ func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	poll := ana.Does(wish.OpenProposal{Title: "A second water tank"})
 	nodetest.AwaitSame(ana, bo)
 	street.Part(ana)
-	bo.Await("no peers", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	b := webtest.OpenAsMember(t, bo)
-	b.Server.Attach(bo.Node, api.Process{Letterbox: chosenFolder{}})
+	b.Server.Attach(bo.Node, api.Process{SharedFolder: chosenFolder{}})
 	folder := desk.Folder{Path: "/media/VALLES", Drive: true, Saved: bo.Now()}
 	written := func() {
 		t.Helper()
-		folder.Records = nodetest.Ask(bo, func(d *desk.Desk) int { return d.Coop.History().Len() })
+		folder.Records = nodetest.Ask(bo, func(v *desk.View) int { return v.Coop.History().Len() })
 		if err := bo.SetFolder(t.Context(), folder); err != nil {
 			t.Fatal(err)
 		}
@@ -85,7 +87,7 @@ func TestProposalFormSuggestsTimeForADrive(t *testing.T) {
 	const day = 24 * time.Hour
 	street, ana, _ := nodetest.Willow(t, true, "Bo")
 	street.Part(ana)
-	ana.Await("no peers", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	ana.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	ana.Sleep(8 * day)
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantNoText(t, a.Get("/decisions/new"), "too late")

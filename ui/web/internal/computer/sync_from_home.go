@@ -12,7 +12,7 @@ import (
 )
 
 // fromHomeSection is the data of the row "From home" of the Sync page.
-type fromHomeSection struct{ api.FromHomeA }
+type fromHomeSection struct{ api.FromHomeResponse }
 
 // MayCallHome reports whether the router is not asked only because the user has not called this network home.
 func (s fromHomeSection) MayCallHome() bool {
@@ -40,28 +40,28 @@ func (s fromHomeSection) hasDevice(way reach.Way) bool {
 }
 
 // switchFromHome turns syncing from home on or off.
-func switchFromHome(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: v.Typed("on") != ""})
+func switchFromHome(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.SetFromHomeRoute, api.SetFromHomeRequest{On: v.Typed("on") != ""})
 	return "#from-home", err
 }
 
 // callNetworkHome says whether the present network is the user's home.
-func callNetworkHome(v *kit.Visit) (string, error) {
-	now, err := kit.Ask(v, api.FromHomeR, api.Nothing{}) // a page that was left open must not turn the switch on
+func callNetworkHome(v *kit.Request) (string, error) {
+	now, err := kit.Call(v, api.FromHomeRoute, api.Nothing{}) // a page that was left open must not turn the switch on
 	if err == nil {
-		_, err = kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: now.On, AtHome: new(v.Typed("on") != "")})
+		_, err = kit.Call(v, api.SetFromHomeRoute, api.SetFromHomeRequest{On: now.On, AtHome: new(v.Typed("on") != "")})
 	}
 	return "#from-home", err
 }
 
 // applyFromHome turns syncing from home on if the user ticked it in a form, which may have just started the node. The
 // network is not taken for their home, since most people create or join a co-op where it meets.
-func applyFromHome(v *kit.Visit) error {
+func applyFromHome(v *kit.Request) error {
 	if v.Typed("from-home") == "" {
 		return nil
 	}
-	backend := v.Server.NewVisit(v.Writer, v.Request).Backend
-	_, err := api.Ask(v.Context(), backend.Client, api.SetFromHomeR, api.SetFromHomeQ{On: true})
+	backend := v.Server.NewRequest(v.Writer, v.Request).Backend
+	_, err := api.Call(v.Context(), backend.Client, api.SetFromHomeRoute, api.SetFromHomeRequest{On: true})
 	return err
 }
 

@@ -33,7 +33,7 @@ func TestBothSidesLearnOfRateLimits(t *testing.T) {
 	a = webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/"), "has not imported")
 	street.Meet(ana, bo)
-	bo.Await("that he is told", func(d *desk.Desk) bool { return d.Peers != nil && d.Peers[0].Delays })
+	bo.Await("that he is told", func(v *desk.View) bool { return v.Peers != nil && v.Peers[0].Delays })
 	webtest.WantText(t, b.Get("/"), "Ana is accepting your changes slowly")
 	home := a.Get("/")
 	webtest.WantText(t, home, "Bo made more changes", "Propose expulsion")

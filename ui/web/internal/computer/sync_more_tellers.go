@@ -18,9 +18,9 @@ func (syncPage) MoreTellersPath(t api.Task) string {
 }
 
 // proposeTellers opens a proposal of the tellers that the address names, and leads to its vote.
-func proposeTellers(v *kit.Visit) (string, error) {
-	var w wish.OpenProposal
-	err := v.ReadView(func(at *api.View) error {
+func proposeTellers(v *kit.Request) (string, error) {
+	var cmd wish.OpenProposal
+	err := v.ReadView(func(at *api.Presenter) error {
 		var seats []string
 		for _, typed := range v.URL.Query()["seat"] {
 			var key record.Key
@@ -30,13 +30,13 @@ func proposeTellers(v *kit.Visit) (string, error) {
 			}
 			seats = append(seats, typed)
 		}
-		w.Effects = []string{proposal.EffectTellers + ":" + strings.Join(seats, ",")}
-		terms, err := w.Terms(at.Desk)
-		w.Title = at.AutomaticTitle(terms.Effects)
+		cmd.Effects = []string{proposal.EffectTellers + ":" + strings.Join(seats, ",")}
+		terms, err := cmd.Terms(at.View)
+		cmd.Title = at.AutomaticTitle(terms.Effects)
 		return err
 	})
 	if err != nil {
 		return "", err
 	}
-	return v.Propose(w, "/sync")
+	return v.Propose(cmd, "/sync")
 }

@@ -85,9 +85,9 @@ func (r syncRow) merge(other syncRow) syncRow {
 }
 
 // listSyncRows returns a row for everyone else who has an authorized device. peers describes v.Peers.
-func listSyncRows(v *api.View, peers []api.Peer, paths []api.DevicePath) (rows []syncRow) {
+func listSyncRows(pr *api.Presenter, peers []api.Peer, paths []api.DevicePath) (rows []syncRow) {
 	live := map[record.Key]*api.Peer{}
-	for i, p := range v.Peers {
+	for i, p := range pr.Peers {
 		if p.Live {
 			live[p.Device] = &peers[i]
 		}
@@ -96,26 +96,27 @@ func listSyncRows(v *api.View, peers []api.Peer, paths []api.DevicePath) (rows [
 	for _, p := range paths {
 		ways[p.Device] = reach.Way(p.Way)
 	}
-	latest, hasChanges := v.LatestChange()
-	people, labels := v.State.People, v.Labels()
+	latest, hasChanges := pr.LatestChange()
+	people, labels := pr.State.People, pr.Labels()
 	rowOf := map[record.ID]int{}
 	for key, device := range people.Devices.All() {
-		if key == v.Device || !people.Stands(key) {
+		if key == pr.Device || !people.Stands(key) {
 			continue
 		}
 		owner, _ := people.Members.Get(device.Member)
 		row := syncRow{
 			keys: []record.Key{key}, Member: api.Who{ID: device.Member, Name: labels.Of(device.Member)},
-			Archive: owner.Status == member.StatusArchive, Teller: slices.Contains(v.State.Minuted.People.Tellers, key),
-			Peer: live[key], Connecting: v.Links != nil && slices.Contains(v.Links().Connecting, key),
-			Reached: v.Reached(key), Heard: v.HeardFrom(key), way: ways[key],
-			HasAll: !hasChanges || v.Holds(key, latest),
+			Archive: owner.Status == member.StatusArchive, Teller: slices.Contains(pr.State.Committed.People.Tellers,
+				key),
+			Peer: live[key], Connecting: pr.Links != nil && slices.Contains(pr.Links().Connecting, key),
+			Reached: pr.Reached(key), Heard: pr.HeardFrom(key), way: ways[key],
+			HasAll: !hasChanges || pr.Holds(key, latest),
 		}
 		if i, listed := rowOf[device.Member]; listed {
 			rows[i] = rows[i].merge(row)
 			continue
 		}
-		if device.Member == v.Me.ID {
+		if device.Member == pr.Me.ID {
 			row.OwnDevice = device.Name
 		} else {
 			rowOf[device.Member] = len(rows)
@@ -127,20 +128,20 @@ func listSyncRows(v *api.View, peers []api.Peer, paths []api.DevicePath) (rows [
 }
 
 // shownSyncRows returns the rows for which there is room, with the time up to which each has the user's changes.
-func shownSyncRows(v *api.View, rows []syncRow, all bool) []syncRow {
+func shownSyncRows(pr *api.Presenter, rows []syncRow, all bool) []syncRow {
 	for i := range rows {
 		if !all && i >= maxSyncRows && rows[i].rank() == (syncRow{}).rank() {
 			return rows[:i]
 		}
 		if !rows[i].HasAll {
-			rows[i].AsOf = v.HeldAsOf(rows[i].keys)
+			rows[i].AsOf = pr.HeldAsOf(rows[i].keys)
 		}
 	}
 	return rows
 }
 
 // noteFiles sets [syncRow.FileWritten]. The folder may be nil.
-func noteFiles(rows []syncRow, folder *api.FolderA) {
+func noteFiles(rows []syncRow, folder *api.FolderResponse) {
 	for i, row := range rows {
 		for _, key := range row.keys {
 			file := folder.FileOf(key)

@@ -16,10 +16,10 @@ func TestSyncHeadlineFollowsAChange(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	awaitHolder := func(h *nodetest.House) {
 		device := h.See().Device
-		ana.Await(h.Name+" has the change", func(*desk.Desk) bool {
-			return nodetest.Ask(ana, func(d *desk.Desk) bool {
-				latest, _ := d.LatestChange()
-				return d.Holds(device, latest)
+		ana.Await(h.Name+" has the change", func(*desk.View) bool {
+			return nodetest.Ask(ana, func(v *desk.View) bool {
+				latest, _ := v.LatestChange()
+				return v.Holds(device, latest)
 			})
 		})
 	}
@@ -42,8 +42,8 @@ func TestSyncPageCallsSilenceNoAnswer(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	street.Part(ana)
 	bo := others[0].See().Device
-	page := webtest.OpenAsMember(t, ana).ShowWith("/sync", func(v *api.View) {
-		v.FromHome = func() reach.Status {
+	page := webtest.OpenAsMember(t, ana).ShowWith("/sync", func(pr *api.Presenter) {
+		pr.FromHome = func() reach.Status {
 			return reach.Status{On: true, State: reach.Listed, Peers: []reach.Peer{{Device: bo, Way: reach.PortsVary}}}
 		}
 	})

@@ -82,7 +82,7 @@ func (ps qrParts) parcel() ([]byte, error) {
 }
 
 // postedParts returns the parts scanned so far. They travel in the form, so the server keeps no state between scans.
-func postedParts(v *kit.Visit) (all qrParts) {
+func postedParts(v *kit.Request) (all qrParts) {
 	for _, code := range v.PostForm["part"] {
 		all, _ = all.with(code) // scanPart has already reported an invalid code
 	}
@@ -98,22 +98,22 @@ type qrSyncPage struct {
 	Wrong        *api.Error      // why this computer cannot send its records, or nil
 }
 
-func showQRSync(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showQRSync(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d, _ := r.Result.(qrSyncPage)
 	d.Read = postedParts(r)
 	return kit.Page{Template: "pictures", Title: "Sync by QR code", Data: d}, nil
 }
 
 // startQRSync shows the first parcel, which says what this computer has.
-func startQRSync(v *kit.Visit) (string, error) {
-	parcel, err := v.Backend.Node.Courier().Parcel(v.Context())
+func startQRSync(v *kit.Request) (string, error) {
+	parcel, err := v.Backend.Node.FileSyncer().Parcel(v.Context())
 	if err != nil {
 		return "", err
 	}
 	return showParcel(v, qrSyncPage{}, parcel)
 }
 
-func scanPart(v *kit.Visit) (string, error) {
+func scanPart(v *kit.Request) (string, error) {
 	code, err := shared.ScannedText(v)
 	if err == nil {
 		_, err = postedParts(v).with(code)
@@ -123,13 +123,13 @@ func scanPart(v *kit.Visit) (string, error) {
 }
 
 // importParcel imports the scanned parcel and shows the reply.
-func importParcel(v *kit.Visit) (string, error) {
+func importParcel(v *kit.Request) (string, error) {
 	parcel, err := postedParts(v).parcel()
 	v.PostForm.Del("part")
 	if err != nil {
 		return "", err
 	}
-	carrier := v.Backend.Node.Courier()
+	carrier := v.Backend.Node.FileSyncer()
 	carrier.KeepWaiting = true
 	turn, err := carrier.Exchange(v.Context(), parcel)
 	if err != nil {
@@ -142,7 +142,7 @@ func importParcel(v *kit.Visit) (string, error) {
 	return showParcel(v, d, turn.Answer)
 }
 
-func showParcel(v *kit.Visit, d qrSyncPage, parcel []byte) (string, error) {
+func showParcel(v *kit.Request, d qrSyncPage, parcel []byte) (string, error) {
 	for _, p := range partsOf(parcel) {
 		drawn, err := shared.DrawCode(p.String(), v.Say("QR code {0} of {1}", p.position, p.total))
 		if err != nil {

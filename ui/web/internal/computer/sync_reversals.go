@@ -11,7 +11,7 @@ import (
 const reversalsPath = "/sync/reversals"
 
 // reversalsPage is the data of the page that lists what has lost its confirmation.
-type reversalsPage struct{ api.ReversalsA }
+type reversalsPage struct{ api.ReversalsResponse }
 
 // RepairURL returns the address of the filled-in form that repeats a payment. amount is in the page's notation.
 func (reversalsPage) RepairURL(p api.RevertedPayment, amount string) string {
@@ -23,12 +23,12 @@ func (reversalsPage) RepairURL(p api.RevertedPayment, amount string) string {
 	return path + "?" + query.Encode()
 }
 
-func showReversals(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	all, err := api.ReversalsR.Answer(v, api.Nothing{})
+func showReversals(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	all, err := api.ReversalsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "reversals", Title: "Undone confirmations", Data: reversalsPage{all}}, err
 }
 
-func repeatProposal(v *kit.Visit) (string, error) {
+func repeatProposal(v *kit.Request) (string, error) {
 	return v.SignAndOpen("/decisions/", wish.RepeatProposal{ID: v.Typed("id")})
 }
 

@@ -24,7 +24,7 @@ import (
 
 // startReplacement returns a replacement by which h would become the only teller.
 func startReplacement(t *testing.T, h *nodetest.House) []byte {
-	made, err := h.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{h.Name}, Force: true})
+	made, err := h.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{h.Name}, Force: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
 	street.Meet(bo, chi)
-	if _, err := chi.Reseat(t.Context(), wish.SignReseat{File: startReplacement(t, bo)}); err != nil {
+	if _, err := chi.ForceChange(t.Context(), wish.SignForcedChange{File: startReplacement(t, bo)}); err != nil {
 		t.Fatal(err)
 	}
 	nodetest.AwaitSame(bo, chi)
@@ -127,7 +127,7 @@ func TestSpareSignaturesAreCollected(t *testing.T) {
 	webtest.WantText(t, page, "2 of 2 signatures", "Replace the tellers now")
 	text = html.UnescapeString(webtest.HiddenValue(page, "text"))
 	webtest.WantText(t, a.Post("/sync/others", "do", "collect", "text", text), "Tellers replaced")
-	if signers := desktop.See().State.Reseatings[0].Signers; len(signers) != 3 {
+	if signers := desktop.See().State.ForcedChanges[0].Signers; len(signers) != 3 {
 		t.Errorf("%d signers", len(signers))
 	}
 	webtest.WantText(t, a.Get("/"), "was replaced as a teller but can still sign for you")
@@ -162,7 +162,7 @@ func TestTellerIsAskedAfterAWeekAlone(t *testing.T) {
 	}
 	a.Post("/settings", "do", "rename", "name", "Anne") // one answer lasts for a day
 	street.Meet(ana, bo)
-	ana.Await("the end of the warning", func(d *desk.Desk) bool { return d.Unsynced() == nil })
+	ana.Await("the end of the warning", func(v *desk.View) bool { return v.Unsynced() == nil })
 }
 
 func reversalPages(t *testing.T, ctx context.Context) {

@@ -18,14 +18,14 @@ const replacementPath = "/sync/others"
 // each adds a signature until there are enough.
 type replacementPage struct {
 	replacementForm
-	Made      *api.ReseatA // the replacement that was just started, signed or reviewed, or nil
-	Seats     []seatRow    // the tellers of Made
-	Signed    bool         // whether the user has just signed Made
-	Advice    *api.Said    // why a replacement is needed, or nil if it is not
-	Anew      string       // the data folder to found a new co-op from, if too few members are left to sign
-	Completes bool         // whether Made has enough signatures with the user's, and others could still sign
-	Reverted  bool         // whether this device has seen a reversal
-	OnlySigns bool         // whether the user has come to sign a replacement that someone else has started
+	Made      *api.ReseatResponse // the replacement that was just started, signed or reviewed, or nil
+	Seats     []seatRow           // the tellers of Made
+	Signed    bool                // whether the user has just signed Made
+	Advice    *api.Localized      // why a replacement is needed, or nil if it is not
+	Anew      string              // the data folder to found a new co-op from, if too few members are left to sign
+	Completes bool                // whether Made has enough signatures with the user's, and others could still sign
+	Reverted  bool                // whether this device has seen a reversal
+	OnlySigns bool                // whether the user has come to sign a replacement that someone else has started
 }
 
 // Form returns the data of the form that starts a replacement.
@@ -34,24 +34,24 @@ func (d replacementPage) Form() replacementForm { return d.replacementForm }
 // Text returns the text to pass to the next member.
 func (d replacementPage) Text() string { return string(d.Made.File) }
 
-func showReplacement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showReplacement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := replacementPage{OnlySigns: r.Query("sign") != ""}
-	if made, ok := r.Result.(api.ReseatA); ok {
+	if made, ok := r.Result.(api.ReseatResponse); ok {
 		d.Made, d.Signed = &made, r.Typed("do") != "look"
-		others := slices.DeleteFunc(slices.Clone(made.Missing), func(w api.Who) bool { return w.ID == v.Me.ID })
+		others := slices.DeleteFunc(slices.Clone(made.Missing), func(w api.Who) bool { return w.ID == pr.Me.ID })
 		d.Completes = len(others) > 0 && len(made.Signed)+len(made.Missing)-len(others) >= made.Needs
 		for _, seat := range made.Tellers {
-			d.Seats = append(d.Seats, describeSeat(v, seat.Key))
+			d.Seats = append(d.Seats, describeSeat(pr, seat.Key))
 		}
 	}
 	if r.Typed("do") == "keep" && replacementText(r) != "" {
 		return kit.Page{Download: &kit.Download{Name: "teller-replacement.txt", Body: []byte(replacementText(r))}}, nil
 	}
-	tellers, err := api.TellersR.Answer(v, api.Nothing{})
+	tellers, err := api.TellersRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
-	reversals, err := api.ReversalsR.Answer(v, api.Nothing{})
+	reversals, err := api.ReversalsRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
@@ -66,7 +66,7 @@ func showReplacement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		advised = nil
 		_ = kit.ConvertArg(others.Args[len(others.Args)-1], &advised) // otherwise nothing is preselected
 	}
-	d.replacementForm = newReplacementForm(v, advised)
+	d.replacementForm = newReplacementForm(pr, advised)
 	if kit.FindReason(tellers.Advice, "reseat/too-few-left") != nil ||
 		kit.FindReason(tellers.Advice, "reseat/reach-them") != nil {
 		if c, err := hostOf(r); err == nil {
@@ -80,7 +80,7 @@ func showReplacement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 var pastedReplacement = lazy.Regexp(`coop/1 reseat\s+((?:[A-Za-z0-9+/=]+[ \t]*(?:\n|$))+)`)
 
 // replacementText returns the replacement within the pasted message, or else the whole message.
-func replacementText(v *kit.Visit) string {
+func replacementText(v *kit.Request) string {
 	pasted := kit.NormalizeNewlines(v.PostFormValue("text"))
 	found := pastedReplacement().FindStringSubmatch(pasted)
 	if found == nil {
@@ -89,31 +89,33 @@ func replacementText(v *kit.Visit) string {
 	return "coop/1 reseat\n" + strings.Join(strings.Fields(found[1]), "") + "\n"
 }
 
-func replaceTellers(v *kit.Visit) (string, error) {
+func replaceTellers(v *kit.Request) (string, error) {
 	w := wish.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.Typed("again") != "", Words: v.Typed("words")}
 	// Tellers who have come back by undoing a replacement may well be reachable.
-	err := v.ReadView(func(view *api.View) error { w.Force = len(view.UndoneTellers()) > 0; return nil })
+	err := v.ReadView(func(pr *api.Presenter) error { w.Force = len(pr.UndoneTellers()) > 0; return nil })
 	if err != nil {
 		return "", err
 	}
-	return askReplacement(v.IdempotentContext(), v, api.ReplaceTellersR, w)
+	return askReplacement(v.IdempotentContext(), v, api.ReplaceTellersRoute, w)
 }
 
 // reviewReplacement uses no idempotency key, which stays free for the signature that follows.
-func reviewReplacement(v *kit.Visit) (string, error) {
-	return askReplacement(v.Context(), v, api.SignReseatR,
-		wish.SignReseat{File: []byte(replacementText(v)), Look: true})
+func reviewReplacement(v *kit.Request) (string, error) {
+	return askReplacement(v.Context(), v, api.SignReseatRoute,
+		wish.SignForcedChange{File: []byte(replacementText(v)), Look: true})
 }
 
-func signReplacement(v *kit.Visit) (string, error) {
-	w := wish.SignReseat{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
+func signReplacement(v *kit.Request) (string, error) {
+	w := wish.SignForcedChange{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
 		Collect: v.Typed("do") == "collect", Words: v.Typed("words")}
-	return askReplacement(v.IdempotentContext(), v, api.SignReseatR, w)
+	return askReplacement(v.IdempotentContext(), v, api.SignReseatRoute, w)
 }
 
 // askReplacement calls r and shows the resulting replacement on the same page.
-func askReplacement[Q any](ctx context.Context, v *kit.Visit, r api.Route[Q, api.ReseatA], q Q) (string, error) {
-	made, err := api.Ask(ctx, v.Backend.Client, r, q)
+func askReplacement[Q any](
+	ctx context.Context, v *kit.Request, r api.Route[Q, api.ReseatResponse], q Q,
+) (string, error) {
+	made, err := api.Call(ctx, v.Backend.Client, r, q)
 	if err != nil {
 		return "", err
 	}

@@ -48,7 +48,7 @@ func readStep(number string) int {
 }
 
 // showTour shows a step. Only Alex's server may frame the pages, so Bo's forwards to it.
-func showTour(v *kit.Visit, t Tour) kit.Page {
+func showTour(v *kit.Request, t Tour) kit.Page {
 	origins := t.Origins()
 	if "http://"+v.Host != origins[0] {
 		address := kit.LeadingTo(v.WithLanguage(t.OpenOther()), v.URL.RequestURI())
@@ -76,7 +76,7 @@ func showTour(v *kit.Visit, t Tour) kit.Page {
 }
 
 // startTour opens a sample at the first step of its tour. A tour that was played needs a new sample.
-func startTour(v *kit.Visit) (string, error) {
+func startTour(v *kit.Request) (string, error) {
 	c, _ := hostOf(v)
 	if c.Tour != nil && !c.Tour.WasPlayed(v.Context()) {
 		return switchPlug(v)
@@ -92,7 +92,7 @@ func startTour(v *kit.Visit) (string, error) {
 }
 
 // switchPlug takes Bo online or offline, and leads to a step.
-func switchPlug(v *kit.Visit) (string, error) {
+func switchPlug(v *kit.Request) (string, error) {
 	if c, _ := hostOf(v); c.Tour != nil {
 		c.Tour.SetOnline(v.Context(), v.Typed("do") == "online")
 	}
@@ -100,7 +100,7 @@ func switchPlug(v *kit.Visit) (string, error) {
 }
 
 // openOtherWindow leads to the other member's Home. It has no plug, so Bo goes online first.
-func openOtherWindow(v *kit.Visit) (string, error) {
+func openOtherWindow(v *kit.Request) (string, error) {
 	c, _ := hostOf(v)
 	if c.Tour == nil {
 		return "/", nil
@@ -110,7 +110,7 @@ func openOtherWindow(v *kit.Visit) (string, error) {
 }
 
 // createOwnCoop leads from a sample to the form that creates a real co-op.
-func createOwnCoop(v *kit.Visit) (string, error) {
+func createOwnCoop(v *kit.Request) (string, error) {
 	const formPath = "/found"
 	c, _ := hostOf(v)
 	if c.Tour == nil {

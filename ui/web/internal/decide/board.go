@@ -28,25 +28,25 @@ type boardsPage struct {
 // boardCard is one board with its latest decisions.
 type boardCard struct {
 	api.Board
-	Decisions api.ProposalsA
+	Decisions api.ProposalsResponse
 	Votes     bool
 }
 
 // showBoards shows all boards, or the one that the path names.
-func showBoards(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showBoards(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	out, only := kit.Page{Template: "boards", Title: "Boards and committees", Live: "boards"}, r.PathValue("id")
-	all, err := api.BoardsR.Answer(v, api.Nothing{})
+	all, err := api.BoardsRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
-	usual := v.Board(member.Board{Charter: wish.UsualCharter("", v.State.People.Units[0])})
-	d := boardsPage{Votes: shared.MayPropose(v), NewPath: boardCard{Board: usual}.FormPath(proposal.EffectBoard)}
+	usual := pr.Board(member.Board{Charter: wish.UsualCharter("", pr.State.People.Units[0])})
+	d := boardsPage{Votes: shared.MayPropose(pr), NewPath: boardCard{Board: usual}.FormPath(proposal.EffectBoard)}
 	for _, b := range all.Boards {
 		if only != "" && only != b.ID.String() {
 			continue
 		}
 		page := api.Page{After: r.Query("after"), Limit: boardDecisionsShown}
-		decisions, err := api.BoardDecisionsR.Answer(v, api.BoardDecisionsQ{Board: b.Name, Page: page})
+		decisions, err := api.BoardDecisionsRoute.Answer(pr, api.BoardDecisionsRequest{Board: b.Name, Page: page})
 		if err != nil {
 			return out, err
 		}
@@ -87,21 +87,21 @@ type boardAdmission struct {
 	Endorsements int    // how many the bylaws require; 0 if they allow none
 }
 
-func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
-	meeting, _ := v.FindMeetingID(query.Get("meeting")) // zero if there is none
-	preset := cmp.Or(query.Get("board"), v.State.Proposals.BoardOfMeeting(meeting))
+func newDeciderChoice(pr *api.Presenter, query url.Values) (c deciderChoice) {
+	meeting, _ := pr.FindMeetingID(query.Get("meeting")) // zero if there is none
+	preset := cmp.Or(query.Get("board"), pr.State.Proposals.BoardOfMeeting(meeting))
 	kind := query.Get("what")
 	c.UsesPower = kind != pollKind
 	if kind == proposal.EffectMembers && preset != "" {
 		resolution := url.Values{"what": {pollKind}, "board": {preset}, "meeting": query["meeting"]}
-		needed := v.State.People.Bylaws.Number(member.EndorsementsNeeded)
+		needed := pr.State.People.Bylaws.Number(member.EndorsementsNeeded)
 		c.Admission = &boardAdmission{"/decisions/new?" + resolution.Encode(), int(needed)}
 	}
-	for _, b := range v.Boards() { // at its meeting, directors without a device vote too
-		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (v.CanDecide(b) || b.Name == preset) {
-			shown := v.Board(b)
+	for _, b := range pr.Boards() { // at its meeting, directors without a device vote too
+		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (pr.CanDecide(b) || b.Name == preset) {
+			shown := pr.Board(b)
 			// A task needs no signatures at a meeting, and the members' own meeting needs no board.
-			if (kind == proposal.EffectTask || preset == "") && v.State.Proposals.Meetings.Has(meeting) {
+			if (kind == proposal.EffectTask || preset == "") && pr.State.Proposals.Meetings.Has(meeting) {
 				shown.Warning = nil
 			}
 			c.Boards = append(c.Boards, shown)

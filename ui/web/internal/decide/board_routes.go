@@ -13,7 +13,7 @@ var boardSubject = kit.Subject{
 	Name:   "board",
 	Routes: []kit.Route{{Path: "/boards", Show: showBoards}, {Path: "/boards/{id}", Show: showBoards}},
 	Tab:    kit.PeopleMenu,
-	Things: map[string]kit.ThingPages{"board": {Path: "/boards/"}},
+	Items:  map[string]kit.ItemPages{"board": {Path: "/boards/"}},
 	ErrorFields: kit.ErrorFields{
 		"board/name": {"name"}, "board/role": {"name"}, "board/seats": {"seats"}, "board/election-seats": {"seats"},
 		"board/term": {"months"}, "board/ceiling-above-total": {"ceiling"}, "board/ceiling": {"amount"},

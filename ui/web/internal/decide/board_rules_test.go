@@ -59,12 +59,12 @@ func TestFirstBoardChoosesItsChairOnTheEvening(t *testing.T) {
 		Title: "Directors", Role: "board", Meeting: annual, Options: []wish.PollOption{{Person: "Ana"}, {Person: "Bo"}},
 	})
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/new", "!Who meets?")
-	for _, w := range []wish.Wish{
+	for _, cmd := range []wish.Command{
 		wish.SignAttendance{Meeting: annual, Present: []string{"Ana", "Bo", "Chi", "Dee"}},
 		wish.SignCount{Proposal: election, Papers: "1 2\n1 2\n2 1\n2 1"},
 	} {
-		c.do(c.houses[2], w)
-		c.do(c.houses[3], w)
+		c.do(c.houses[2], cmd)
+		c.do(c.houses[3], cmd)
 	}
 	webtest.CheckPageTexts(t, c.people[0], "/", "the officers of")
 	webtest.CheckPageTexts(t, c.people[2], "/", "!the officers of")

@@ -37,8 +37,8 @@ type clauseGroup struct {
 	Clauses []api.Clause
 }
 
-func showBylaws(v *api.View, r *kit.Visit) (kit.Page, error) {
-	all, err := api.BylawsR.Answer(v, api.Nothing{})
+func showBylaws(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	all, err := api.BylawsRoute.Answer(pr, api.Nothing{})
 	p := bylawsPage{Units: all.Units}
 	for _, c := range all.Clauses {
 		if c.Name == "purpose" {

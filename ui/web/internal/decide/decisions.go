@@ -23,7 +23,7 @@ type decisionsPage struct {
 	Drafts []api.Draft
 	More   string // the address of the next page, if there is one
 
-	Discussions api.DiscussionsA
+	Discussions api.DiscussionsResponse
 }
 
 const (
@@ -31,21 +31,21 @@ const (
 	maxRecentDecisions = 5  // decided proposals in the overview
 )
 
-func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showDecisions(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	q := r.URL.Query()
 	d := decisionsPage{Which: q.Get("which")}
 	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions heard"}
 	if d.Which == "" || (d.Which == "open" && !q.Has("after") && !q.Has("about")) {
-		d.Open = settledPolls(v)
+		d.Open = settledPolls(pr)
 	}
 	if d.Which == "" {
-		err := d.fillOverview(v)
+		err := d.fillOverview(pr)
 		out.Data = d
 		return out, err
 	}
-	page, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: d.Which, About: q.Get("about"), Brief: true,
+	page, err := api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Status: d.Which, About: q.Get("about"), Brief: true,
 		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
-	d.addProposals(v, page.Proposals...)
+	d.addProposals(pr, page.Proposals...)
 	if page.Next != "" {
 		q.Set("after", page.Next)
 		d.More = "/decisions?" + q.Encode()
@@ -58,38 +58,39 @@ func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
 func (decisionsPage) Statuses() []string { return []string{"open", "passed", "rejected", "withdrawn"} }
 
 // fillOverview loads the open proposals, the latest decisions and the drafts.
-func (d *decisionsPage) fillOverview(v *api.View) error {
-	open, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Brief: true,
+func (d *decisionsPage) fillOverview(pr *api.Presenter) error {
+	open, err := api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Status: "open", Brief: true,
 		Page: api.Page{Limit: proposalsPerPage}})
 	if err != nil {
 		return err
 	}
-	d.addProposals(v, open.Proposals...)
+	d.addProposals(pr, open.Proposals...)
 	if open.Next != "" {
 		d.More = "/decisions?which=open&after=" + open.Next
 	}
-	for p := range v.LatestDecisions() {
-		d.addProposals(v, p)
+	for p := range pr.LatestDecisions() {
+		d.addProposals(pr, p)
 		if len(d.Past) == maxRecentDecisions {
 			break
 		}
 	}
 	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
-	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
+	drafts, err := api.DraftsRoute.Answer(pr, api.DraftsRequest{})
 	d.Drafts = drafts.Drafts
 	if err == nil {
-		d.Discussions, err = api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: api.Page{Limit: maxRecentDecisions}})
+		d.Discussions, err = api.DiscussionsRoute.Answer(pr,
+			api.DiscussionsRequest{Page: api.Page{Limit: maxRecentDecisions}})
 	}
 	return err
 }
 
 // addProposals distributes proposals among the sections of the page.
-func (d *decisionsPage) addProposals(v *api.View, all ...api.Proposal) {
+func (d *decisionsPage) addProposals(pr *api.Presenter, all ...api.Proposal) {
 	for _, p := range all {
 		if p.Status == "open" {
 			d.Open = append(d.Open, p)
 		} else if !slices.ContainsFunc(d.Open, func(listed api.Proposal) bool { return listed.ID == p.ID }) {
-			includeAddedVotes(v, &p)
+			includeAddedVotes(pr, &p)
 			d.Past = append(d.Past, p)
 		}
 	}
@@ -158,30 +159,30 @@ type optionVotes struct {
 // Len returns the number of votes.
 func (s optionVotes) Len() int { return len(s.Votes) + len(s.Quiet) }
 
-func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
-	id := api.IDQ{ID: r.PathValue("id")}
+func showDecision(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	id := api.IDRequest{ID: r.PathValue("id")}
 	maxBallots := maxListedBallots
 	if r.URL.Query().Has("ballots") {
 		maxBallots = math.MaxInt
 	}
-	p, abridged, err := v.AbridgedProposal(id, maxBallots)
+	p, abridged, err := pr.AbridgedProposal(id, maxBallots)
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := decisionPage{Proposal: p, Hidden: abridged, Outcome: outcomeOf(v, p), AllVoted: p.Result.Outstanding == 0}
-	d.StillOpen = includeAddedVotes(v, &d.Proposal)
+	d := decisionPage{Proposal: p, Hidden: abridged, Outcome: outcomeOf(pr, p), AllVoted: p.Result.Outstanding == 0}
+	d.StillOpen = includeAddedVotes(pr, &d.Proposal)
 	d.Added = d.Result.Cast - p.Result.Cast
 	if o := d.Outcome; o != nil && !leadsToWork(p) && len(o.Reports) == 0 {
 		d.Outcome = nil
 	}
 	d.groupVotes()
-	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
+	if now, err := api.DraftRoute.Answer(pr, id); err == nil && p.TextUnread == nil {
 		d.Since = shared.CompareTexts(p.Text, now.Text)
 	}
-	d.Thread = newThreadView(v, p.ID)
-	d.SameDay = meetingsOnChosenDay(v, p.ID)
-	d.Known, d.Copies = v.Provenance(p.ID)
-	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d, Shown: kit.Shown(v, p.ID),
+	d.Thread = newThreadView(pr, p.ID)
+	d.SameDay = meetingsOnChosenDay(pr, p.ID)
+	d.Known, d.Copies = pr.Provenance(p.ID)
+	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d, Shown: kit.Shown(pr, p.ID),
 		Style: "polls",
 		Live:  "state links item managed effects decider tally ended wait forward papers votes comments progress known"}
 	if !d.IsSimple() {
@@ -240,11 +241,11 @@ func (d *decisionPage) groupVotes() {
 }
 
 // downloadDecisionProof downloads the audit file with which anyone can recount a decision.
-func downloadDecisionProof(v *api.View, r *kit.Visit) (kit.Page, error) {
-	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func downloadDecisionProof(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	e, err := api.EvidenceR.Answer(v, api.EvidenceQ{Decision: p.ID.String()})
+	e, err := api.EvidenceRoute.Answer(pr, api.EvidenceRequest{Decision: p.ID.String()})
 	return kit.Page{Download: &kit.Download{Name: "decision-" + p.ID.Short() + ".evidence", Body: e.Evidence}}, err
 }

@@ -22,40 +22,40 @@ func (d draftPage) AwaitsVote() bool {
 	return d.LastVote == nil || (d.LastVote.Failed() && d.Replaced == nil)
 }
 
-func showDraft(v *api.View, r *kit.Visit) (kit.Page, error) {
-	now, err := api.DraftR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showDraft(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	now, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := draftPage{Draft: now, Thread: newThreadView(v, now.ID)}
+	d := draftPage{Draft: now, Thread: newThreadView(pr, now.ID)}
 	d.Thread.Field = "comment"
 	d.LastVote = d.Thread.lastVoteOn(now.ID)
 	d.Replaced = d.Thread.replacement(now.ID)
-	if id, ok := v.State.Meetings.Drafts.Get(now.ID); ok {
-		m, _ := api.MeetingR.Answer(v, api.IDQ{ID: id.String()}) // it exists
+	if id, ok := pr.State.Meetings.Drafts.Get(now.ID); ok {
+		m, _ := api.MeetingRoute.Answer(pr, api.IDRequest{ID: id.String()}) // it exists
 		d.Meeting = &m
 	}
-	d.Writing, err = newWriting(v, r, now)
+	d.Writing, err = newWriting(pr, r, now)
 	return kit.Page{Template: "draft", Title: "{0}", TitleArg: now.Title, Data: d, Style: "polls",
 		Live: "head next stage writing-text comments"}, err
 }
 
-func showNewDraft(*api.View, *kit.Visit) (kit.Page, error) {
+func showNewDraft(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "draft-new", Title: "New draft"}, nil
 }
 
-func addDraft(v *kit.Visit) (string, error) {
-	w := wish.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text"), Continues: v.Query("discussion")}
-	return v.SignAndOpen("/drafts/", w)
+func addDraft(v *kit.Request) (string, error) {
+	cmd := wish.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text"), Continues: v.Query("discussion")}
+	return v.SignAndOpen("/drafts/", cmd)
 }
 
 // commentOnDraft posts a comment from the page of a draft, where the field "text" is the draft itself. It keeps the
 // query of the address, which says whether the editor is open.
-func commentOnDraft(v *kit.Visit) (string, error) {
-	w := wish.Comment{About: v.PathValue("id"), Text: v.Typed("comment")}
-	return v.SignAndOpen(v.URL.RequestURI()+"#c-", w)
+func commentOnDraft(v *kit.Request) (string, error) {
+	cmd := wish.Comment{About: v.PathValue("id"), Text: v.Typed("comment")}
+	return v.SignAndOpen(v.URL.RequestURI()+"#c-", cmd)
 }
 
-func retitleDraft(v *kit.Visit) (string, error) {
+func retitleDraft(v *kit.Request) (string, error) {
 	return v.Sign(wish.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title")})
 }

@@ -63,8 +63,8 @@ func (p proposePage) EffectForm(f kit.Frame) effectForm {
 }
 
 // hideStorefrontSwitch leaves out the choice to close the storefront while there is none.
-func (p *proposePage) hideStorefrontSwitch(v *api.View) {
-	if _, open := v.State.Sales.Storefront(); open || p.Kind != proposal.EffectStorefront {
+func (p *proposePage) hideStorefrontSwitch(pr *api.Presenter) {
+	if _, open := pr.State.Sales.Storefront(); open || p.Kind != proposal.EffectStorefront {
 		return
 	}
 	for i, field := range p.Fields {

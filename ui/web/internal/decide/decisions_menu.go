@@ -41,13 +41,13 @@ var partsOfEffects = map[string]menu.Part{
 var commonPurposes = []string{"time", "approve", "consent", forNominations}
 
 // newProposalMenu returns the menu. Its links keep what the proposal was started from.
-func newProposalMenu(v *api.View, r *kit.Visit) (m proposalMenu, err error) {
-	if v.MustUpgrade() {
-		return menuBeforeUpgrade(v, r), nil
+func newProposalMenu(pr *api.Presenter, r *kit.Request) (m proposalMenu, err error) {
+	if pr.MustUpgrade() {
+		return menuBeforeUpgrade(pr, r), nil
 	}
-	m.addEffects(v, r)
+	m.addEffects(pr, r)
 	m.addPurposes(r)
-	all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
+	all, err := api.PollTemplatesRoute.Answer(pr, api.Nothing{})
 	for _, t := range all.Templates {
 		path := formPath(newPollPath, r.URL.Query(), "for", t.Type, "template", t.ID.String())
 		m.add(r.Say("Poll templates"), menuChoice{kit.Isolated(t.Name), t.TypeName.Text, path})
@@ -56,8 +56,8 @@ func newProposalMenu(v *api.View, r *kit.Visit) (m proposalMenu, err error) {
 }
 
 // menuBeforeUpgrade has all that a co-op can propose while it must upgrade, and takes the place of the form.
-func menuBeforeUpgrade(v *api.View, r *kit.Visit) (m proposalMenu) {
-	for _, k := range v.EffectKinds() {
+func menuBeforeUpgrade(pr *api.Presenter, r *kit.Request) (m proposalMenu) {
+	for _, k := range pr.EffectKinds() {
 		if wish.EffectWorksBeforeUpgrade(k.Kind) {
 			path := formPath(newProposalPath, r.URL.Query(), "what", k.Kind)
 			m.Common = append(m.Common, menuChoice{k.Title.Text, k.Title.Hint, path})
@@ -66,19 +66,19 @@ func menuBeforeUpgrade(v *api.View, r *kit.Visit) (m proposalMenu) {
 	return m
 }
 
-func (m *proposalMenu) addEffects(v *api.View, r *kit.Visit) {
+func (m *proposalMenu) addEffects(pr *api.Presenter, r *kit.Request) {
 	titles := map[string]any{
 		"propose/people": r.Say("Decide about people"), "propose/money": r.Say("Decide about money"),
 		"propose/rules": r.Say("Change the rules"),
 	}
-	parts := v.State.Menus.Choice()
-	for _, k := range v.EffectKinds() {
+	parts := pr.State.Menus.Choice()
+	for _, k := range pr.EffectKinds() {
 		if k.Group == nil || !parts.Uses(partsOfEffects[k.Kind]) {
 			continue
 		}
 		choice := menuChoice{k.Title.Text, k.Title.Hint, formPath(newProposalPath, r.URL.Query(), "what", k.Kind)}
 		if k.Kind == proposal.EffectNetwork {
-			choice.Path = networkPath(v, r, choice.Path)
+			choice.Path = networkPath(pr, r, choice.Path)
 		}
 		if k.Kind == proposal.EffectBudget {
 			m.Common = append(m.Common, choice)
@@ -89,17 +89,17 @@ func (m *proposalMenu) addEffects(v *api.View, r *kit.Visit) {
 }
 
 // networkPath returns the page that guides the user through a vote on a network, or else form.
-func networkPath(v *api.View, r *kit.Visit, form string) string {
-	if link, linked := v.State.Network.Link(); linked && !link.Closed {
+func networkPath(pr *api.Presenter, r *kit.Request, form string) string {
+	if link, linked := pr.State.Network.Link(); linked && !link.Closed {
 		return "/network/terms"
 	}
-	if r.Server.OnPhone() || !v.State.People.IsOfficer(v.Me) {
+	if r.Server.OnPhone() || !pr.State.People.IsOfficer(pr.Me) {
 		return form
 	}
 	return "/network/setup"
 }
 
-func (m *proposalMenu) addPurposes(r *kit.Visit) {
+func (m *proposalMenu) addPurposes(r *kit.Request) {
 	meeting := r.Query("meeting")
 	for _, p := range pollPurposes(r.Translator) {
 		choice := menuChoice{p.Title, p.Hint, formPath(newPollPath, r.URL.Query(), "for", p.Name)}

@@ -22,9 +22,9 @@ const pollKind = "poll"
 
 // proposePage is the page that opens a proposal. It shows the form for a question or an effect, and then a preview.
 type proposePage struct {
-	Menu   proposalMenu // only beside the form for a question
-	Kind   string       // the chosen kind of effect, or pollKind
-	Title  *api.Said    // the title of the chosen effect; nil for a poll
+	Menu   proposalMenu   // only beside the form for a question
+	Kind   string         // the chosen kind of effect, or pollKind
+	Title  *api.Localized // the title of the chosen effect; nil for a poll
 	Fields []api.FormField
 	Types  []api.PollType // the types of motion that can carry the effect
 
@@ -74,46 +74,46 @@ func (c control) UnitField() string { return c.Page.prefix + "unit" }
 // Unit returns the currency that the link to the form names, or "".
 func (c control) Unit() string { return c.Page.query.Get("unit") }
 
-func showProposalForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showProposalForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	out = kit.Page{Template: "decision-new", Title: "New proposal", Style: "polls"}
 	p := proposePage{Kind: pollKind, query: r.URL.Query()}
-	p.fillEffects(v)
+	p.fillEffects(pr)
 	p.query.Set("what", p.Kind)
-	p.Decider = newDeciderChoice(v, p.query)
-	types, err := api.PollTypesR.Answer(v, api.Nothing{})
+	p.Decider = newDeciderChoice(pr, p.query)
+	types, err := api.PollTypesRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
 	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool {
 		return !t.Motion || (p.Title != nil && !proposal.MayCarry(tally.Type(t.Type), p.Kind))
 	})
-	if err := p.fillBylaws(v, r, p.query.Get("clause")); err != nil {
+	if err := p.fillBylaws(pr, r, p.query.Get("clause")); err != nil {
 		return out, err
 	}
-	if err := p.fillStart(v, r); err != nil {
+	if err := p.fillStart(pr, r); err != nil {
 		return out, err
 	}
 	if do := r.Typed("do"); (do == "look" || do == "open") && r.Err == nil {
-		err = p.fillPreview(v, r)
+		err = p.fillPreview(pr, r)
 	} else if p.IsPoll() {
-		p.Menu, err = newProposalMenu(v, r)
+		p.Menu, err = newProposalMenu(pr, r)
 	}
 	out.Data = p
 	return out, err
 }
 
 // fillEffects builds the form of the chosen effect, if there is one.
-func (p *proposePage) fillEffects(v *api.View) {
-	for _, k := range v.EffectKinds() {
+func (p *proposePage) fillEffects(pr *api.Presenter) {
+	for _, k := range pr.EffectKinds() {
 		if k.Kind == p.query.Get("what") {
-			p.Kind, p.Title, p.Fields = k.Kind, k.Title, v.EffectForm(k.Kind, wish.Values(p.query))
+			p.Kind, p.Title, p.Fields = k.Kind, k.Title, pr.EffectForm(k.Kind, wish.Values(p.query))
 		}
 	}
-	p.hideStorefrontSwitch(v)
+	p.hideStorefrontSwitch(pr)
 }
 
-func (p *proposePage) fillBylaws(v *api.View, r *kit.Visit, chosen string) error {
-	laws, err := api.BylawsR.Answer(v, api.Nothing{})
+func (p *proposePage) fillBylaws(pr *api.Presenter, r *kit.Request, chosen string) error {
+	laws, err := api.BylawsRoute.Answer(pr, api.Nothing{})
 	p.Units, p.Clauses = laws.Units, groupClauses(r.Translator, laws.Clauses)
 	if i := slices.IndexFunc(laws.Clauses, func(c api.Clause) bool { return c.Name == chosen }); i >= 0 {
 		p.Clause = &laws.Clauses[i]
@@ -122,31 +122,31 @@ func (p *proposePage) fillBylaws(v *api.View, r *kit.Visit, chosen string) error
 }
 
 // fillStart loads what every form starts from: the usual period, the drafts, and the thread that it continues.
-func (p *proposePage) fillStart(v *api.View, r *kit.Visit) error {
-	laws := v.State.People.Bylaws
+func (p *proposePage) fillStart(pr *api.Presenter, r *kit.Request) error {
+	laws := pr.State.People.Bylaws
 	p.PollDays = int(max(laws.Number(member.PollDays), laws.Number(member.ShortestDays)))
-	p.SuggestedDays = v.SuggestedDays(p.PollDays)
+	p.SuggestedDays = pr.SuggestedDays(p.PollDays)
 	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
-	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
+	drafts, err := api.DraftsRoute.Answer(pr, api.DraftsRequest{})
 	if err != nil {
 		return err
 	}
 	p.Drafts = drafts.Drafts
 	if chosen != "" {
-		if p.Draft, err = api.DraftR.Answer(v, api.IDQ{ID: chosen}); err != nil {
+		if p.Draft, err = api.DraftRoute.Answer(pr, api.IDRequest{ID: chosen}); err != nil {
 			return err
 		}
 		p.offerDraft()
 	}
-	return p.fillThread(v)
+	return p.fillThread(pr)
 }
 
-func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
-	w, err := proposalCommand(r)
+func (p *proposePage) fillPreview(pr *api.Presenter, r *kit.Request) error {
+	cmd, err := proposalCommand(r)
 	if err != nil {
 		return err
 	}
-	opening, err := v.Opening(w)
+	opening, err := pr.Opening(cmd)
 	p.Opening, p.DraftChanged, p.TitleSuggested = &opening, r.Typed("do") == "open", r.Result == titleSuggested
 	p.Typed = slices.DeleteFunc(r.InputFields(), func(f kit.Field) bool {
 		return f.Name == "seen" || f.Name == kit.AloneField || (p.TitleSuggested && f.Name == "title")
@@ -192,50 +192,50 @@ func (p proposePage) Link(pairs ...string) string {
 }
 
 // proposalCommand returns the command that the submitted form describes.
-func proposalCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
-	w = wish.OpenProposal{
+func proposalCommand(v *kit.Request) (cmd wish.OpenProposal, err error) {
+	cmd = wish.OpenProposal{
 		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: v.Typed("type"),
 		Meeting: v.Query("meeting"), Board: v.Typed("board"), Secret: v.Typed("secret") != "",
 	}
-	w.ByMembers = w.Board == ""
+	cmd.ByMembers = cmd.Board == ""
 	if kind := v.Query("what"); kind != pollKind && kind != "" {
-		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
+		cmd.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	} else {
-		w.Rule = v.Typed("rule")
+		cmd.Rule = v.Typed("rule")
 	}
-	w.Closes = v.Typed("closes")
-	w.Days, err = v.OptionalNumber("days")
-	return w, err
+	cmd.Closes = v.Typed("closes")
+	cmd.Days, err = v.OptionalNumber("days")
+	return cmd, err
 }
 
 // previewProposal shows the preview, unless the proposal would be refused.
-func previewProposal(v *kit.Visit) (string, error) {
+func previewProposal(v *kit.Request) (string, error) {
 	if err := settleProposedDraft(v); err != nil {
 		return kit.ShowAgain, err
 	}
-	w, err := proposalCommand(v)
+	cmd, err := proposalCommand(v)
 	if err != nil {
 		return kit.ShowAgain, err
 	}
-	title, err := automaticTitle(v, w)
+	title, err := automaticTitle(v, cmd)
 	if err != nil {
 		return kit.ShowAgain, err
 	}
-	if w.Title == "" && w.Draft == "" && title != "" {
-		w.Title, v.Result = title, titleSuggested
+	if cmd.Title == "" && cmd.Draft == "" && title != "" {
+		cmd.Title, v.Result = title, titleSuggested
 		v.PostForm.Set("title", title)
 		v.PostForm.Set("suggested", title) // so that the form does not offer it again for other effects
 	}
-	return kit.ShowAgain, v.Backend.Client.Try(v.Context(), w)
+	return kit.ShowAgain, v.Backend.Client.Try(v.Context(), cmd)
 }
 
-// titleSuggested is the value of [kit.Visit.Result] after a title was generated.
+// titleSuggested is the value of [kit.Request.Result] after a title was generated.
 const titleSuggested = "title suggested"
 
 // automaticTitle returns a title that says what w changes, or "" for a poll.
-func automaticTitle(v *kit.Visit, w wish.OpenProposal) (title string, err error) {
-	err = v.ReadView(func(at *api.View) error {
-		terms, err := w.Terms(at.Desk)
+func automaticTitle(v *kit.Request, cmd wish.OpenProposal) (title string, err error) {
+	err = v.ReadView(func(at *api.Presenter) error {
+		terms, err := cmd.Terms(at.View)
 		title = at.AutomaticTitle(terms.Effects)
 		return err
 	})
@@ -244,25 +244,25 @@ func automaticTitle(v *kit.Visit, w wish.OpenProposal) (title string, err error)
 
 // openDecision opens the proposal. If its draft has changed since the preview,
 // it shows the preview again, so that nobody proposes a text they have not seen.
-func openDecision(v *kit.Visit) (string, error) {
-	w, err := proposalCommand(v)
+func openDecision(v *kit.Request) (string, error) {
+	cmd, err := proposalCommand(v)
 	if err != nil {
 		return "", err
 	}
-	return openAsPreviewed(v, w)
+	return openAsPreviewed(v, cmd)
 }
 
 // openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
-func openAsPreviewed(v *kit.Visit, w wish.OpenProposal) (string, error) {
-	if w.Draft != "" {
+func openAsPreviewed(v *kit.Request, cmd wish.OpenProposal) (string, error) {
+	if cmd.Draft != "" {
 		if err := settleProposedDraft(v); err != nil {
 			return kit.ShowAgain, err
 		}
-		now, err := kit.Ask(v, api.DraftR, api.IDQ{ID: w.Draft})
+		now, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: cmd.Draft})
 		if err != nil || kit.FormatVersion(now.Version) != v.Typed("seen") {
 			return kit.ShowAgain, err
 		}
 	}
-	w.Continues = continuedItem(v.URL.Query())
-	return v.Propose(w, "")
+	cmd.Continues = continuedItem(v.URL.Query())
+	return v.Propose(cmd, "")
 }

@@ -39,7 +39,7 @@ var decisionSubject = kit.Subject{
 	},
 	Tab:       kit.DecisionsMenu,
 	OtherTabs: map[string]string{"/records": kit.NoTab},
-	Things:    map[string]kit.ThingPages{"proposal": {Path: "/decisions/", Icon: "vote"}, "draft": {Path: "/drafts/"}},
+	Items:     map[string]kit.ItemPages{"proposal": {Path: "/decisions/", Icon: "vote"}, "draft": {Path: "/drafts/"}},
 	ErrorFields: kit.ErrorFields{
 		"clause": {"value"}, "effect/budget-purpose": {"for"}, "effect/choice-gone": {kit.NamedField},
 		"effect/days": {"apart"}, "effect/one-value": {kit.NamedField}, "effect/parts": {"parts"},

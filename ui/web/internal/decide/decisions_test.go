@@ -204,7 +204,7 @@ func TestRecoveryProposalShowsItsVerificationCode(t *testing.T) {
 	others[0].Close()
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo's new desk")
 	street.Meet(ana, lost)
-	ana.Await("the card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
+	ana.Await("the card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
 	page := a.Get("/")
 	webtest.WantText(t, page, "Bo asks to restore access")
 	_, link, _ := strings.Cut(page, `href="/decisions/new?what=recover`)
@@ -229,7 +229,7 @@ func TestRecoveringATellerNamesReplacements(t *testing.T) {
 	others[0].Close()
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo's new desk")
 	street.Meet(ana, lost)
-	ana.Await("the card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
+	ana.Await("the card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
 	const form = "/decisions/new?what=recover"
 	page := a.Get(form)
 	webtest.WantText(t, page, "The device that Bo lost was confirming payments and votes.")
@@ -290,9 +290,9 @@ type retitle struct {
 	title string
 }
 
-func (w retitle) Statements(*wish.Author) ([]wish.Statement, error) {
-	e := document.Edit{Doc: w.draft, Ops: []document.Op{{Verb: document.VerbPutString, Field: "title", Text: w.title}}}
-	return []wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, nil
+func (cmd retitle) Records(*wish.Author) ([]wish.Unsigned, error) {
+	e := document.Edit{Doc: cmd.draft, Ops: []document.Op{{Verb: document.VerbPutString, Field: "title", Text: cmd.title}}}
+	return []wish.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, nil
 }
 
 // TestNobodyProposesAnUnseenTitle checks that nobody opens a proposal under a title that they did not see.
@@ -387,7 +387,7 @@ func TestResultsAgreeAboutADepartedVoter(t *testing.T) {
 	ana.Does(wish.Vote{Proposal: id, Option: "yes"})
 	nodetest.AwaitSame(all...)
 	others[4].Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("the departure", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 5 })
+	ana.Await("the departure", func(v *desk.View) bool { return len(v.State.People.Voters()) == 5 })
 
 	page := webtest.OpenAsMember(t, ana).Get("/decisions/" + id)
 	webtest.WantText(t, page, "Not voted 4 Left without voting 1", "3 more yes votes needed.",

@@ -22,8 +22,8 @@ type meetingsPage struct {
 	Next     string
 }
 
-func showMeetings(v *api.View, r *kit.Visit) (kit.Page, error) {
-	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{Page: api.Page{After: r.Query("after")}})
+func showMeetings(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	all, err := api.MeetingsRoute.Answer(pr, api.MeetingsRequest{Page: api.Page{After: r.Query("after")}})
 	d := meetingsPage{Next: all.Next}
 	for _, m := range all.Meetings {
 		if m.Status == "upcoming" {
@@ -36,8 +36,8 @@ func showMeetings(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "meetings", Title: "Meetings", Data: d, Live: "meetings"}, err
 }
 
-func downloadCalendar(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	out, err := api.ICalR.Answer(v, api.Nothing{})
+func downloadCalendar(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	out, err := api.ICalRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Download: &kit.Download{Name: "coop.ics", Body: []byte(out.Calendar)}}, err
 }
 
@@ -88,21 +88,21 @@ func (p meetingPage) Base() string { return kit.FormatVersion(p.Version) }
 // Open reports whether the meeting is neither cancelled nor signed.
 func (p meetingPage) Open() bool { return p.Status == "upcoming" || p.Status == "unsigned" }
 
-func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
+func newMeetingPage(pr *api.Presenter, m api.Meeting) (meetingPage, error) {
 	d := meetingPage{Meeting: m, present: map[record.ID]bool{}}
 	for _, who := range m.Present {
 		d.present[who.ID] = true
 	}
-	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
 	for _, p := range people.Members {
-		if p.Standing == member.StatusMember.String() && !v.State.People.WithoutDevice(p.ID) {
+		if p.Standing == member.StatusMember.String() && !pr.State.People.WithoutDevice(p.ID) {
 			d.Officers = append(d.Officers, shared.DisplayName(p))
 		}
 		if !d.IsPresent(shared.DisplayName(p)) && p.Standing != member.StatusArchive.String() {
 			d.Everyone = append(d.Everyone, shared.DisplayName(p))
 		}
 	}
-	if directors := directorsOf(v, m.Board); directors != nil {
+	if directors := directorsOf(pr, m.Board); directors != nil {
 		expected := append(directors, m.Chair.ID, m.Secretary.ID)
 		isExpected := func(who api.Who) bool { return slices.Contains(expected, who.ID) }
 		d.Guests = slices.DeleteFunc(slices.Clone(d.Everyone), isExpected)
@@ -113,29 +113,29 @@ func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
 }
 
 // directorsOf returns who has a seat on the board with the given name.
-func directorsOf(v *api.View, name string) (all []record.ID) {
-	for _, board := range v.Boards() {
+func directorsOf(pr *api.Presenter, name string) (all []record.ID) {
+	for _, board := range pr.Boards() {
 		if board.Name == name {
 			for _, seats := range board.Seats {
-				all = append(all, v.State.People.Appointed(seats.Role)...)
+				all = append(all, pr.State.People.Appointed(seats.Role)...)
 			}
 		}
 	}
-	incoming, _ := v.State.Proposals.IncomingDirectors(v.State.People, name)
+	incoming, _ := pr.State.Proposals.IncomingDirectors(pr.State.People, name)
 	return append(all, incoming...)
 }
 
-func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {
-	m, err := v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
+func showMeeting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	m, err := pr.MeetingOutline(api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d, err := newMeetingPage(v, m)
-	d.HasDraft = v.State.Texts.Has(m.Draft)
+	d, err := newMeetingPage(pr, m)
+	d.HasDraft = pr.State.Texts.Has(m.Draft)
 	mayEnd := slices.Contains(m.Actions, "sign") || slices.Contains(m.Actions, "cancel")
 	for _, p := range m.Polls {
 		if p.Item != nil && p.Item.Lapses && mayEnd {
-			totals, _ := v.ProposalTotals(api.IDQ{ID: p.ID.String()}) // the meeting has just listed it
+			totals, _ := pr.ProposalTotals(api.IDRequest{ID: p.ID.String()}) // the meeting has just listed it
 			d.Lapsing = append(d.Lapsing, totals)
 		}
 	}
@@ -143,7 +143,7 @@ func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {
 		Live: "head papers attendance polls minutes-now comments"}, err
 }
 
-func callMeeting(v *kit.Visit) (string, error) {
+func callMeeting(v *kit.Request) (string, error) {
 	return v.SignAndOpen("/meetings/", wish.CallMeeting{
 		Title: v.Typed("title"), Start: v.Typed("day") + " " + v.Typed("start"), Place: v.Typed("place"),
 		Agenda: v.Typed("agenda"), Chair: v.Typed("chair"), Secretary: v.Typed("secretary"), End: v.Typed("end"),
@@ -151,11 +151,11 @@ func callMeeting(v *kit.Visit) (string, error) {
 	})
 }
 
-func attendMeeting(v *kit.Visit) (string, error) {
+func attendMeeting(v *kit.Request) (string, error) {
 	return v.Sign(wish.AttendMeeting{Meeting: v.PathValue("id"), Absent: v.Typed("do") == "absent"})
 }
 
-func signMinutes(v *kit.Visit) (string, error) {
+func signMinutes(v *kit.Request) (string, error) {
 	version, err := kit.PostedVersion(v)
 	if err != nil {
 		return "", err
@@ -169,7 +169,7 @@ func signMinutes(v *kit.Visit) (string, error) {
 	return v.Sign(wish.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
 }
 
-func correctMinutes(v *kit.Visit) (string, error) {
+func correctMinutes(v *kit.Request) (string, error) {
 	return v.Sign(wish.CorrectMinutes{
 		Meeting: v.PathValue("id"), Text: v.Typed("correction"), Confirm: v.Typed("confirm"),
 	})
@@ -181,8 +181,8 @@ type minutesPage struct {
 	Code template.HTML // the hash of the evidence as a QR code
 }
 
-func showMinutes(v *api.View, r *kit.Visit) (kit.Page, error) {
-	m, err := api.MeetingMinutesR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showMinutes(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	m, err := api.MeetingMinutesRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -196,14 +196,14 @@ func showMinutes(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "meeting-minutes", Title: "{0}", TitleArg: m.Heading, Data: d, Style: "minutes"}, err
 }
 
-func downloadMeetingProof(v *api.View, r *kit.Visit) (kit.Page, error) {
+func downloadMeetingProof(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	typed := r.Query("records")
 	n, ok := parse.Int[int](cmp.Or(typed, "0"))
 	if !ok {
 		return kit.Page{}, reason.New("request/number", "records", typed)
 	}
-	q := api.MeetingEvidenceQ{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}
-	e, err := api.MeetingEvidenceR.Answer(v, q)
+	q := api.MeetingEvidenceRequest{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}
+	e, err := api.MeetingEvidenceRoute.Answer(pr, q)
 	return kit.Page{Download: &kit.Download{Name: "minutes.evidence", Body: e.Evidence}}, err
 }
 

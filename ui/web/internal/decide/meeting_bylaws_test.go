@@ -14,8 +14,8 @@ import (
 
 // shown returns a proposal as the API gives it to Ana.
 func (c roomCoop) shown(t *testing.T, id string) api.Proposal {
-	return nodetest.Ask(c.ana, func(d *desk.Desk) api.Proposal {
-		p, err := api.ProposalR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: id})
+	return nodetest.Ask(c.ana, func(v *desk.View) api.Proposal {
+		p, err := api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id})
 		if err != nil {
 			t.Error(err)
 		}

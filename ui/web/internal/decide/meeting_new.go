@@ -23,37 +23,37 @@ type meetingForm struct {
 	StartTime, EndTime string
 }
 
-func showMeetingForm(v *api.View, r *kit.Visit) (kit.Page, error) {
-	page, err := newMeetingPage(v, api.Meeting{NoticeDays: int(v.State.People.Bylaws.Number(member.MeetingNotice))})
+func showMeetingForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	page, err := newMeetingPage(pr, api.Meeting{NoticeDays: int(pr.State.People.Bylaws.Number(member.MeetingNotice))})
 	d := meetingForm{meetingPage: page}
-	d.Chair.ID = v.Me.ID
-	d.FirstDay = v.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly) // it gives full notice
-	d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanMeet(b) })
-	if board, unknown := v.State.People.Board(r.Query("board")); unknown == nil { // it meets at once
+	d.Chair.ID = pr.Me.ID
+	d.FirstDay = pr.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly) // it gives full notice
+	d.Boards = slices.DeleteFunc(pr.Boards(), func(b member.Board) bool { return !pr.CanMeet(b) })
+	if board, unknown := pr.State.People.Board(r.Query("board")); unknown == nil { // it meets at once
 		d.Board = board.Name
 		d.Title = board.Name
 		d.Agenda = r.Language.Say("Election of the board’s officers")
-		d.FirstDay = v.Now.Local().Format(time.DateOnly)
-		d.StartTime = v.Now.Local().Format(clockLayout)
+		d.FirstDay = pr.Now.Local().Format(time.DateOnly)
+		d.StartTime = pr.Now.Local().Format(clockLayout)
 	}
 	if poll := r.Query("poll"); poll != "" && err == nil {
-		err = d.fillFromPoll(v, poll, r.Query("time"))
+		err = d.fillFromPoll(pr, poll, r.Query("time"))
 	}
 	return kit.Page{Template: "meeting-new", Title: "Call a meeting", Data: d}, err
 }
 
 // fillFromPoll presets the form with the winner of a time poll. start is the time to use if a whole day won.
-func (d *meetingForm) fillFromPoll(v *api.View, poll, start string) error {
-	p, err := desk.FindProposal(v.State, poll)
+func (d *meetingForm) fillFromPoll(pr *api.Presenter, poll, start string) error {
+	p, err := desk.FindProposal(pr.State, poll)
 	if err != nil {
 		return err
 	}
-	date, won := v.ChosenDate(p)
+	date, won := pr.ChosenDate(p)
 	if !won {
 		return reason.New("date/no-winner")
 	}
 	d.Title = p.Title
-	d.Agenda, _ = desk.TextOf(v.Coop, p) // the user can write one
+	d.Agenda, _ = desk.TextOf(pr.Coop, p) // the user can write one
 	d.Secretary.ID = date.Secretary
 	d.FirstDay = date.Start.Format(time.DateOnly)
 	d.StartTime = start
@@ -67,7 +67,7 @@ func (d *meetingForm) fillFromPoll(v *api.View, poll, start string) error {
 }
 
 // meetAsPolled leads from a time poll to the form that calls a meeting. It signs nothing.
-func meetAsPolled(v *kit.Visit) (string, error) {
+func meetAsPolled(v *kit.Request) (string, error) {
 	query := url.Values{"poll": {v.PathValue("id")}}
 	if typed := v.Typed("time"); typed != "" {
 		clock, ok := parse.Clock(typed)
@@ -80,13 +80,13 @@ func meetAsPolled(v *kit.Visit) (string, error) {
 }
 
 // meetingsOnChosenDay returns the meetings on the day that won a time poll. One may be the poll's under another title.
-func meetingsOnChosenDay(v *api.View, id record.ID) (all []api.Decision) {
-	p, _ := v.State.Proposals.Proposals.Get(id)
-	date, won := v.ChosenDate(p)
+func meetingsOnChosenDay(pr *api.Presenter, id record.ID) (all []api.Decision) {
+	p, _ := pr.State.Proposals.Proposals.Get(id)
+	date, won := pr.ChosenDate(p)
 	if !won {
 		return nil
 	}
-	for m := range v.State.Meetings.Newest() {
+	for m := range pr.State.Meetings.Newest() {
 		if !m.Cancelled && time.UnixMilli(m.Start).Format(time.DateOnly) == date.Start.Format(time.DateOnly) {
 			all = append(all, api.Decision{ID: m.ID, Title: m.Title})
 		}

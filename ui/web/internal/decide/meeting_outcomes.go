@@ -12,35 +12,35 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-func showOutcomes(v *api.View, r *kit.Visit) (kit.Page, error) {
-	all, err := api.OutcomesR.Answer(v, api.OutcomesQ{Page: api.Page{After: r.Query("after")}})
+func showOutcomes(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	all, err := api.OutcomesRoute.Answer(pr, api.OutcomesRequest{Page: api.Page{After: r.Query("after")}})
 	return kit.Page{Template: "outcomes", Title: "Outcomes", Data: all, Live: "outcomes"}, err
 }
 
-func showOutcome(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, err := api.OutcomeR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showOutcome(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	o, err := api.OutcomeRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "outcome", Title: "{0}", TitleArg: o.Title, Data: o, Live: "head reports"}, err
 }
 
 // outcomeOf returns the outcome that the page of a decision shows, or nil if it has not passed.
-func outcomeOf(v *api.View, p api.Proposal) *api.Outcome {
-	o, err := api.OutcomeR.Answer(v, api.IDQ{ID: p.ID.String()})
+func outcomeOf(pr *api.Presenter, p api.Proposal) *api.Outcome {
+	o, err := api.OutcomeRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
 	if err != nil {
 		return nil
 	}
 	return &o
 }
 
-func reportOutcome(v *kit.Visit) (string, error) {
+func reportOutcome(v *kit.Request) (string, error) {
 	progress, ok := parse.Int[int](v.Typed("progress"))
 	if !ok {
 		return "", reason.New("outcome/progress")
 	}
-	w := wish.ReportOutcome{Proposal: v.PathValue("id"), Text: v.Typed("text"), Progress: &progress}
-	if w.State = v.Typed("state"); w.State == "" && progress < 100 { // finished work needs no review
-		w.Review = new(v.Typed("review"))
+	cmd := wish.ReportOutcome{Proposal: v.PathValue("id"), Text: v.Typed("text"), Progress: &progress}
+	if cmd.State = v.Typed("state"); cmd.State == "" && progress < 100 { // finished work needs no review
+		cmd.Review = new(v.Typed("review"))
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }
 
 // OutcomeState words how far a decision has been carried out.

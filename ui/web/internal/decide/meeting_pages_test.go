@@ -91,8 +91,8 @@ func TestAttendanceListIsAlphabetical(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	_, ana, _ := nodetest.Willow(t, true, "Zoe", "Éric")
-	got := nodetest.Ask(ana, func(d *desk.Desk) (names []string) {
-		for _, who := range api.ViewOf(d, words.Speaker{Language: words.English}).RoomVoters() {
+	got := nodetest.Ask(ana, func(v *desk.View) (names []string) {
+		for _, who := range api.NewPresenter(v, words.Speaker{Language: words.English}).RoomVoters() {
 			names = append(names, who.Name)
 		}
 		return names

@@ -18,17 +18,19 @@ type papersPage struct {
 	Copies int
 }
 
-func showBallotPapers(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showBallotPapers(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const copies = 4 // one sheet for most ballots
-	return showPapers(v, r, api.BallotPaperR, copies)
+	return showPapers(pr, r, api.BallotPaperRoute, copies)
 }
 
-func showProxyForm(v *api.View, r *kit.Visit) (kit.Page, error) {
-	return showPapers(v, r, api.ProxyFormR, 1)
+func showProxyForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	return showPapers(pr, r, api.ProxyFormRoute, 1)
 }
 
-func showPapers(v *api.View, r *kit.Visit, route api.Route[api.IDQ, api.PaperForm], copies int) (kit.Page, error) {
-	form, err := route.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showPapers(
+	pr *api.Presenter, r *kit.Request, route api.Route[api.IDRequest, api.PaperForm], copies int,
+) (kit.Page, error) {
+	form, err := route.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if typed := r.Query("copies"); typed != "" {
 		if copies, _ = parse.Int[int](typed); copies < 1 || copies > maxPaperCopies {
 			err = cmp.Or(err, error(reason.New("paper/copies", maxPaperCopies)))

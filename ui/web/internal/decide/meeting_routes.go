@@ -26,8 +26,8 @@ var meetingSubject = kit.Subject{
 		{Path: "/outcomes", Show: showOutcomes},
 		{Path: "/outcomes/{id}", Show: showOutcome, Actions: kit.Actions{"": reportOutcome}},
 	},
-	Tab:    kit.DecisionsMenu,
-	Things: map[string]kit.ThingPages{"meeting": {Path: "/meetings/", Icon: "calendar"}},
+	Tab:   kit.DecisionsMenu,
+	Items: map[string]kit.ItemPages{"meeting": {Path: "/meetings/", Icon: "calendar"}},
 	ErrorFields: kit.ErrorFields{
 		"field/too-long": {"agenda"}, "meeting/no-agenda": {"agenda"}, "meeting/nobody-ticked": {"present"},
 		"meeting/one-signer": {"secretary"}, "meeting/place": {"place"}, "meeting/present": {"present"},

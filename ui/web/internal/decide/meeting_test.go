@@ -154,7 +154,7 @@ func TestDiscussionFollowsADraftToItsProposal(t *testing.T) {
 
 	decision := ana.Does(wish.OpenProposal{Draft: draft}).String()
 	ana.Does(wish.Erase{ID: first.String()})
-	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Comments.Has(first) })
+	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Comments.Has(first) })
 	webtest.CheckPageTexts(t, a, "/decisions/"+decision, "Not on Sundays", "!What does")
 }
 

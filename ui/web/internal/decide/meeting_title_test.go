@@ -27,15 +27,15 @@ func TestSuggestedTitleFollowsTheAmount(t *testing.T) {
 		}
 	}
 
-	w := wish.OpenProposal{Meeting: webtest.BeginMeeting(ana), Effects: []string{"budget:Bo,900 euro,Roof"}}
-	_ = ana.Node.Read(t.Context(), func(d *desk.Desk) {
-		terms, _ := w.Terms(d)
-		w.Title = api.ViewOf(d, words.Speaker{Language: words.Window}).AutomaticTitle(terms.Effects)
+	cmd := wish.OpenProposal{Meeting: webtest.BeginMeeting(ana), Effects: []string{"budget:Bo,900 euro,Roof"}}
+	_ = ana.Node.Read(t.Context(), func(v *desk.View) {
+		terms, _ := cmd.Terms(v)
+		cmd.Title = api.NewPresenter(v, words.Speaker{Language: words.Window}).AutomaticTitle(terms.Effects)
 	})
-	id := ana.Does(w)
-	a.Post("/items/"+id.String(), "do", "amend", "title", w.Title, "amount", "700")
+	id := ana.Does(cmd)
+	a.Post("/items/"+id.String(), "do", "amend", "title", cmd.Title, "amount", "700")
 	p, _ := ana.See().State.Proposals.Proposals.Get(id)
-	if want := strings.Replace(w.Title, "900", "700", 1); p.Title != want || want == w.Title {
+	if want := strings.Replace(cmd.Title, "900", "700", 1); p.Title != want || want == cmd.Title {
 		t.Errorf("the amended title is %q, want %q", p.Title, want)
 	}
 }

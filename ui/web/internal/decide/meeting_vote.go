@@ -32,36 +32,36 @@ func (d chairPage) InHall() bool {
 
 func awaitsMeeting(p api.Proposal) bool { return p.Item != nil && p.Item.Stage == "waiting" }
 
-func (d chairPage) result(v *api.View) kit.Page {
+func (d chairPage) result(pr *api.Presenter) kit.Page {
 	out := kit.Page{
 		Template: "meeting-vote", Title: "{0}", TitleArg: d.Title, Data: d, Style: "meeting-vote",
 		Live: "attendance current items",
 	}
 	if d.Current != nil {
-		out.Shown = kit.Shown(v, d.Current.ID)
+		out.Shown = kit.Shown(pr, d.Current.ID)
 	}
 	return out
 }
 
 // showChair leads to the first item that waits. Each item has its own address, so that no form changes its subject.
-func showChair(v *api.View, r *kit.Visit) (kit.Page, error) {
-	m, err := votingMeeting(v, r)
+func showChair(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	m, err := votingMeeting(pr, r)
 	if i := slices.IndexFunc(m.Polls, awaitsMeeting); i >= 0 {
 		return kit.Page{Redirect: "/items/" + m.Polls[i].ID.String()}, err
 	}
-	return chairPage{Meeting: m}.result(v), err
+	return chairPage{Meeting: m}.result(pr), err
 }
 
-func itemWithMeeting(v *api.View, r *kit.Visit) (p api.Proposal, m api.Meeting, err error) {
-	if p, err = v.ProposalTotals(api.IDQ{ID: r.PathValue("id")}); p.Item == nil {
+func itemWithMeeting(pr *api.Presenter, r *kit.Request) (p api.Proposal, m api.Meeting, err error) {
+	if p, err = pr.ProposalTotals(api.IDRequest{ID: r.PathValue("id")}); p.Item == nil {
 		return p, m, cmp.Or(err, error(reason.New("room/no-item", p.ID)))
 	}
-	m, err = v.MeetingOutline(api.IDQ{ID: p.Item.Meeting.ID.String()})
+	m, err = pr.MeetingOutline(api.IDRequest{ID: p.Item.Meeting.ID.String()})
 	return p, m, err
 }
 
-func showItem(v *api.View, r *kit.Visit) (kit.Page, error) {
-	p, m, err := itemWithMeeting(v, r)
+func showItem(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	p, m, err := itemWithMeeting(pr, r)
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -70,10 +70,10 @@ func showItem(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if i := slices.IndexFunc(later, awaitsMeeting); i >= 0 {
 		d.Next = &later[i]
 	}
-	row, _ := v.State.Proposals.Proposals.Get(p.ID)
+	row, _ := pr.State.Proposals.Proposals.Get(p.ID)
 	for i, e := range row.Effects {
 		if sum := e.AmendableAmount(); sum.N > 0 || e.Struck() {
-			unit, _ := v.State.People.Unit(sum.Unit)
+			unit, _ := pr.State.People.Unit(sum.Unit)
 			a := amendableAmount{Does: p.Effects[i].Does.Text, Amount: ledger.FormatAmount(sum.N, unit)}
 			if typed := r.PostForm["amount"]; len(d.Amounts) < len(typed) {
 				a.Typed = typed[len(d.Amounts)]
@@ -82,50 +82,50 @@ func showItem(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 	}
 	if slices.Contains(p.Item.Actions, "nominate") {
-		d.Candidates = possibleCandidates(v, p.Poll.Role)
+		d.Candidates = possibleCandidates(pr, p.Poll.Role)
 	}
-	own := v.Declinable(row)
-	helps := slices.ContainsFunc(own, func(w api.Who) bool { return w.ID != v.Me.ID })
+	own := pr.Declinable(row)
+	helps := slices.ContainsFunc(own, func(w api.Who) bool { return w.ID != pr.Me.ID })
 	if helps || slices.Contains(p.Item.Actions, "decline") {
 		d.Declinable = own
 	}
-	d.Others, err = openMeetings(v)
+	d.Others, err = openMeetings(pr)
 	d.Others = slices.DeleteFunc(d.Others, func(o api.MeetingSummary) bool {
-		return o.ID == m.ID || o.Board != m.Board || o.End.Before(v.Now)
+		return o.ID == m.ID || o.Board != m.Board || o.End.Before(pr.Now)
 	})
 	slices.SortStableFunc(d.Others, func(a, b api.MeetingSummary) int { return a.Start.Compare(b.Start) })
-	return d.result(v), err
+	return d.result(pr), err
 }
 
 // possibleCandidates returns the members who could hold a role, or "" if that is not chosen yet.
-func possibleCandidates(v *api.View, role string) []api.Who {
-	return slices.DeleteFunc(v.RoomVoters(), func(w api.Who) bool {
-		return v.State.People.CheckDeviceFor(w.ID, role) != nil
+func possibleCandidates(pr *api.Presenter, role string) []api.Who {
+	return slices.DeleteFunc(pr.RoomVoters(), func(w api.Who) bool {
+		return pr.State.People.CheckDeviceFor(w.ID, role) != nil
 	})
 }
 
-func amendItem(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.AmendItem](v, "proposal")
-	w.Amounts = v.PostForm["amount"]
+func amendItem(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.AmendItem](v, "proposal")
+	cmd.Amounts = v.PostForm["amount"]
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }
 
-func nominateCandidate(v *kit.Visit) (string, error) {
+func nominateCandidate(v *kit.Request) (string, error) {
 	return v.Sign(wish.NominateCandidate{
 		Proposal: v.PathValue("id"), Person: v.Typed("person"), Withdraw: v.Typed("do") == "stand-down",
 	})
 }
 
-func voteByProxy(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.VoteByProxy](v, "proposal")
+func voteByProxy(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.VoteByProxy](v, "proposal")
 	if err == nil {
-		w.Choices, err = ballotChoices(v)
+		cmd.Choices, err = ballotChoices(v)
 	}
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }

@@ -237,7 +237,7 @@ func TestSecretResultsComeWhileTheRoomWaits(t *testing.T) {
 			c.do(h, wish.Vote{Proposal: id, Option: "yes"})
 		}
 		c.both(wish.ConcludeItem{Proposal: id})
-		c.ana.Await("the result", func(d *desk.Desk) bool { return d.State.Proposals.Undecided.Len() == 0 })
+		c.ana.Await("the result", func(v *desk.View) bool { return v.State.Proposals.Undecided.Len() == 0 })
 		if p := s.proposal(at); p.Status != "passed" || p.Yes != 5 {
 			t.Errorf("got %s with %d votes", p.Status, p.Yes)
 		}

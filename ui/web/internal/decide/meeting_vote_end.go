@@ -27,8 +27,8 @@ type directorRow struct {
 	Reason  string
 }
 
-func showEndOfVote(v *api.View, r *kit.Visit) (kit.Page, error) {
-	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showEndOfVote(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if p.Item == nil {
 		return kit.Page{}, cmp.Or(err, error(reason.New("room/no-item", p.ID)))
 	}
@@ -38,11 +38,11 @@ func showEndOfVote(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.fillRoom(r)
 		out.Title = "Enter the votes"
 	}
-	out.Data, out.Shown = d, kit.Shown(v, p.ID)
+	out.Data, out.Shown = d, kit.Shown(pr, p.ID)
 	return out, nil
 }
 
-func (d *endVotePage) fillRoom(r *kit.Visit) {
+func (d *endVotePage) fillRoom(r *kit.Request) {
 	d.Answers = roomCountPage{Proposal: d.Proposal}.Rows(nil)
 	if d.Poll.Opposable {
 		d.Answers = append(d.Answers, countRow{Name: "none", Label: string(r.Say("None of these"))})
@@ -100,24 +100,24 @@ func (d endVotePage) OnPaper() bool {
 }
 
 // endVote signs the votes in the form. With do=confirm, it signs those of the other officer.
-func endVote(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.ConcludeItem](v, "proposal")
+func endVote(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.ConcludeItem](v, "proposal")
 	if err != nil {
 		return "", err
 	}
-	w.Room = &wish.BoardVotes{Confirm: v.Typed("confirm"), CastingVote: v.Typed("casting")}
+	cmd.Room = &wish.BoardVotes{Confirm: v.Typed("confirm"), CastingVote: v.Typed("casting")}
 	if v.Typed("do") != "confirm" {
-		w.Room.Votes, w.Room.Papers = []wish.DirectorVote{}, postedPairs(v, "total-")
+		cmd.Room.Votes, cmd.Room.Papers = []wish.DirectorVote{}, postedPairs(v, "total-")
 		for _, f := range v.FilledFields("vote-") {
 			director, _, _ := strings.Cut(f.Name, ".") // the fields for further seats are numbered
-			i := slices.IndexFunc(w.Room.Votes, func(o wish.DirectorVote) bool { return o.Director == director })
+			i := slices.IndexFunc(cmd.Room.Votes, func(o wish.DirectorVote) bool { return o.Director == director })
 			if i < 0 {
 				vote := wish.DirectorVote{Director: director, Reason: v.Typed("reason-" + director)}
-				i, w.Room.Votes = len(w.Room.Votes), append(w.Room.Votes, vote)
+				i, cmd.Room.Votes = len(cmd.Room.Votes), append(cmd.Room.Votes, vote)
 			}
-			w.Room.Votes[i].Choices = append(w.Room.Votes[i].Choices, f.Value)
+			cmd.Room.Votes[i].Choices = append(cmd.Room.Votes[i].Choices, f.Value)
 		}
 	}
-	_, err = v.Do(w)
-	return "/items/" + w.Proposal, err
+	_, err = v.Do(cmd)
+	return "/items/" + cmd.Proposal, err
 }

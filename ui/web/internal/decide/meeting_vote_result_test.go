@@ -113,12 +113,12 @@ func TestPostponedMotionKeepsItsCarriedAmendment(t *testing.T) {
 // falseResult declares that one vote against has carried a motion.
 type falseResult struct{ motion string }
 
-func (w falseResult) Statements(a *wish.Author) ([]wish.Statement, error) {
-	p, _ := desk.FindProposal(a.State, w.motion)
+func (cmd falseResult) Records(a *wish.Author) ([]wish.Unsigned, error) {
+	p, _ := desk.FindProposal(a.State, cmd.motion)
 	b := proposal.CountBody{Poll: p.ID, Totals: []uint32{1, 0, 0}}
 	b, _, err := a.State.Proposals.Declare(a.State.People, p, b, proposal.Declaring{Early: true})
 	b.Result.Carried = true
-	return []wish.Statement{{Kind: proposal.KindCount, Body: record.MarshalFields(b)}}, err
+	return []wish.Unsigned{{Kind: proposal.KindCount, Body: record.MarshalFields(b)}}, err
 }
 
 func TestFalseResultIsPointedOut(t *testing.T) {

@@ -30,8 +30,8 @@ type rollRow struct {
 	Holder string // the name of whoever holds their written proxy
 }
 
-func showRoll(v *api.View, r *kit.Visit) (kit.Page, error) {
-	m, err := votingMeeting(v, r)
+func showRoll(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	m, err := votingMeeting(pr, r)
 	last := *cmp.Or(m.List, &api.AttendanceList{Present: m.Attendees})
 	if n := len(m.ListsWaiting); n > 0 {
 		last = m.ListsWaiting[n-1]
@@ -44,7 +44,7 @@ func showRoll(v *api.View, r *kit.Visit) (kit.Page, error) {
 		holders[p.Voter.ID] = p.Holder.Name
 	}
 	d, posted := rollPage{Meeting: m}, slices.Sorted(slices.Values(r.PostForm["present"]))
-	for _, who := range v.RoomVoters() {
+	for _, who := range pr.RoomVoters() {
 		if r.Typed("do") == "sign" {
 			_, ticked[who.ID] = slices.BinarySearch(posted, who.ID.String())
 		}
@@ -55,14 +55,14 @@ func showRoll(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // postedPairs returns NAME=VALUE for each filled field whose name is prefix and NAME.
-func postedPairs(v *kit.Visit, prefix string) (all []string) {
+func postedPairs(v *kit.Request, prefix string) (all []string) {
 	for _, f := range v.FilledFields(prefix) {
 		all = append(all, f.Name+"="+f.Value)
 	}
 	return all
 }
 
-func signRoll(v *kit.Visit) (string, error) {
+func signRoll(v *kit.Request) (string, error) {
 	return v.Sign(wish.SignAttendance{
 		Meeting: v.PathValue("id"), Present: v.PostForm["present"], Proxies: postedPairs(v, "holder-"),
 	})
@@ -75,8 +75,8 @@ type roomCountPage struct {
 	Last    api.RoomCount
 }
 
-func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
-	p, m, err := itemWithMeeting(v, r)
+func showRoomCount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	p, m, err := itemWithMeeting(pr, r)
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -86,7 +86,7 @@ func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	return kit.Page{
 		Template: "meeting-vote-count", Title: "Count the votes", Data: d, Style: "meeting-vote",
-		Shown: kit.Shown(v, p.ID),
+		Shown: kit.Shown(pr, p.ID),
 	}, nil
 }
 
@@ -146,25 +146,25 @@ func (d roomCountPage) Papers() string {
 	return lines.String()
 }
 
-func signRoomCount(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.SignCount](v, "proposal")
-	w.Totals, w.RunOff, w.OnPaper = postedPairs(v, "total-"), postedPairs(v, "again-"), v.Typed("how") == "paper"
-	w.FromApp = v.Typed("app") == "add"
-	w.KeepList = true
-	w.CastingVote, w.Majority = v.Typed("casting"), v.Typed("first") == "absolute"
+func signRoomCount(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.SignCount](v, "proposal")
+	cmd.Totals, cmd.RunOff, cmd.OnPaper = postedPairs(v, "total-"), postedPairs(v, "again-"), v.Typed("how") == "paper"
+	cmd.FromApp = v.Typed("app") == "add"
+	cmd.KeepList = true
+	cmd.CastingVote, cmd.Majority = v.Typed("casting"), v.Typed("first") == "absolute"
 	file, layout, unread := shared.CarryTable(v)
 	if unread == nil {
-		w.Papers = ""
-		w.BLT, unread = charset.Text(file, layout.Encoding)
+		cmd.Papers = ""
+		cmd.BLT, unread = charset.Text(file, layout.Encoding)
 	} else if reason.Is(unread, "table/empty") {
 		unread = nil
 	}
 	if err := cmp.Or(err, unread); err != nil {
 		return "", err
 	}
-	path, err := v.Sign(w)
+	path, err := v.Sign(cmd)
 	refusal, refused := errors.AsType[*api.Error](err)
-	if refused && refusal.Code == "room/count-form" && v.PostForm.Has("voters") && w.Voters == 0 {
+	if refused && refusal.Code == "room/count-form" && v.PostForm.Has("voters") && cmd.Voters == 0 {
 		err = reason.New("room/no-voters")
 	}
 	return path, err
@@ -179,6 +179,6 @@ func (d roomCountPage) AppVotes() string {
 	return "omit"
 }
 
-func removeResult(v *kit.Visit) (string, error) {
+func removeResult(v *kit.Request) (string, error) {
 	return v.Sign(wish.SignCount{Proposal: v.PathValue("id"), Remove: true})
 }

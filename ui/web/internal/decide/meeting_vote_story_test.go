@@ -161,7 +161,7 @@ func (g *generalMeeting) amendAndVote() {
 	g.visit(g.bo, "/")
 	g.press("Check and sign")
 	g.press("End this vote", "Carried: 3 for, 1 against")
-	g.ana.Await("the budget", func(d *desk.Desk) bool { return d.State.Minuted.Ledger.Budgets.Len() == 1 })
+	g.ana.Await("the budget", func(v *desk.View) bool { return v.State.Committed.Ledger.Budgets.Len() == 1 })
 }
 
 func (g *generalMeeting) voteInRoom() {
@@ -201,19 +201,19 @@ func (g *generalMeeting) signAndVerify() {
 	printed := webtest.Evaluate[string](g.t, g.ctx, `document.body.innerText`)
 	webtest.Run(g.t, g.ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{}))
 	audited, err := api.Audit([]byte(file))
-	if err != nil || audited.Minutes == nil {
+	if err != nil || audited.Log == nil {
 		g.t.Fatalf("the audit shows no minutes: %v", err)
 	}
 	for _, want := range []string{
 		"Signed by the chair and the secretary.", "Quorate: 9 of 10", "Mrs Lind for Ms Petrov", "Emeka for Farah",
 		"We buy a used one.", "700.00", "Carried: 3 for, 1 against", "Carried: 7 for, 1 against", "Show of hands",
-		"Emeka (elected)", "Ana (elected)", audited.Coop.String(), audited.Minutes.SHA256,
+		"Emeka (elected)", "Ana (elected)", audited.Coop.String(), audited.Log.SHA256,
 	} {
-		if !strings.Contains(printed, want) || !strings.Contains(audited.Minutes.Markdown, want) {
+		if !strings.Contains(printed, want) || !strings.Contains(audited.Log.Markdown, want) {
 			g.t.Errorf("want %q both in print and in the audit", want)
 		}
 	}
-	g.t.Log(printed, audited.Minutes.Markdown)
+	g.t.Log(printed, audited.Log.Markdown)
 }
 
 func (g *generalMeeting) boardDecides() {

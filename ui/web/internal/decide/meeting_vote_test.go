@@ -49,11 +49,11 @@ func newRoomCoopWith(t *testing.T, motion string) roomCoop {
 	return c
 }
 
-func (c roomCoop) do(by *nodetest.House, w wish.Wish) string {
-	id := by.Does(w)
+func (c roomCoop) do(by *nodetest.House, cmd wish.Command) string {
+	id := by.Does(cmd)
 	if c.houses[0].Name != "Ana" { // without her, the only teller, nothing is confirmed
 		for _, h := range c.houses {
-			h.Await("the record", func(d *desk.Desk) bool { return slices.Contains(d.State.Pending, id) })
+			h.Await("the record", func(v *desk.View) bool { return slices.Contains(v.State.Pending, id) })
 		}
 	} else {
 		c.sync()
@@ -68,9 +68,9 @@ func (c roomCoop) addElection(kind string) string {
 }
 
 // both has Ana and Bo give the same command.
-func (c roomCoop) both(w wish.Wish) {
-	c.do(c.ana, w)
-	c.do(c.bo, w)
+func (c roomCoop) both(cmd wish.Command) {
+	c.do(c.ana, cmd)
+	c.do(c.bo, cmd)
 }
 
 func (c roomCoop) roll() wish.SignAttendance {

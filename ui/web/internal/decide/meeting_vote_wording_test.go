@@ -109,10 +109,10 @@ func TestAmendmentsFollowAMovedMotion(t *testing.T) {
 	next := c.do(c.ana, wish.CallMeeting{Title: "Adjourned", Agenda: "The rest", Start: start, Secretary: "Bo"})
 	c.do(c.ana, wish.PostponeItem{Proposal: second, Meeting: next})
 	c.both(wish.SignCount{Proposal: first, Totals: []string{"yes=1", "no=3"}})
-	got := nodetest.Ask(c.ana, func(d *desk.Desk) desk.FloorText {
-		old, _ := desk.FindProposal(d.State, motion)
-		moved, _ := d.State.Proposals.Proposals.Get(d.State.Proposals.PollOf(old.ID).Next)
-		return d.FloorText(&d.State.Acts, moved)
+	got := nodetest.Ask(c.ana, func(v *desk.View) desk.FloorText {
+		old, _ := desk.FindProposal(v.State, motion)
+		moved, _ := v.State.Proposals.Proposals.Get(v.State.Proposals.PollOf(old.ID).Next)
+		return v.FloorText(&v.State.Acts, moved)
 	})
 	if got.Undecided != 1 || got.Unrecorded() == nil || !strings.HasPrefix(got.Text, "Shares 50.") {
 		t.Errorf("the moved motion has %+v, want one undecided amendment and one to take out", got)

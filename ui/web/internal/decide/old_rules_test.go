@@ -27,8 +27,8 @@ func newOldCoop(t *testing.T, rules int64, others ...string) (*nodetest.Street, 
 }
 
 // doEarlier is like [roomCoop.do], as an earlier release did it.
-func (c roomCoop) doEarlier(by *nodetest.House, w wish.Wish) string {
-	return c.do(by, nodetest.AsEarlierRelease(w))
+func (c roomCoop) doEarlier(by *nodetest.House, cmd wish.Command) string {
+	return c.do(by, nodetest.AsEarlierRelease(cmd))
 }
 
 // beginEarlierMeeting is like [webtest.BeginMeeting], as an earlier release did it.
@@ -93,10 +93,10 @@ func TestEveryVersionOfTheRulesTakesVotesAndTheWayToAnUpgrade(t *testing.T) {
 			c.houses = c.houses[:3]
 			lost := nodetest.Join(t, street, c.ana.RecoveryCode("Dee"), "Dee's new desk")
 			street.Meet(c.ana, lost)
-			c.ana.Await("the request", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
+			c.ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
 			choice := func(kind string) string {
-				return nodetest.Ask(c.ana, func(d *desk.Desk) string {
-					form, _ := wish.EffectForm(d, kind, nil)
+				return nodetest.Ask(c.ana, func(v *desk.View) string {
+					form, _ := wish.EffectForm(v, kind, nil)
 					return form[0].Choices[0].Value
 				})
 			}
@@ -147,11 +147,11 @@ func TestItemKeepsItsProcedureAfterAnUpgrade(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	_, c := newOldCoop(t, 4)
-	for _, w := range []wish.Wish{
+	for _, cmd := range []wish.Command{
 		wish.OpenProposal{Title: "Scrutineers", Effects: []string{"office:Ana,scrutineer", "office:Bo,scrutineer"}},
 		wish.ProposeWithoutDevice{Names: []string{"Chi", "Dee"}, Helpers: []string{"Ana"}},
 	} {
-		c.both(wish.Vote{Proposal: c.doEarlier(c.ana, w), Option: "yes"})
+		c.both(wish.Vote{Proposal: c.doEarlier(c.ana, cmd), Option: "yes"})
 	}
 	c.meeting = c.beginEarlierMeeting()
 	id := c.doEarlier(c.ana, wish.OpenProposal{

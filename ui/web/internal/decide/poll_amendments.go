@@ -16,28 +16,28 @@ type newAmendmentPage struct {
 	Round   *round           // for its objections
 }
 
-func showAmendmentForm(v *api.View, r *kit.Visit) (kit.Page, error) {
-	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showAmendmentForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := newAmendmentPage{Proposal: p, Round: newRound(v, p.ID)}
+	d := newAmendmentPage{Proposal: p, Round: newRound(pr, p.ID)}
 	if typed := r.Typed("text"); typed != "" {
 		d.Changes = shared.CompareTexts(p.Text, typed)
 	}
 	return kit.Page{Template: "amendment-new", Title: "Propose an amendment", Data: d, Style: "polls"}, nil
 }
 
-func previewAmendment(v *kit.Visit) (string, error) {
+func previewAmendment(v *kit.Request) (string, error) {
 	return v.Review(kit.DecodeForm[wish.ProposeAmendment](v, "proposal"))
 }
 
-func proposeAmendment(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.ProposeAmendment](v, "proposal")
+func proposeAmendment(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.ProposeAmendment](v, "proposal")
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/decisions/"+w.Proposal+"/amendments/", w)
+	return v.SignAndOpen("/decisions/"+cmd.Proposal+"/amendments/", cmd)
 }
 
 // amendmentPage shows one amendment with the whole text.
@@ -50,13 +50,13 @@ type amendmentPage struct {
 // Seen returns the version of the amendment that the page shows.
 func (p amendmentPage) Seen() string { return kit.FormatVersion(p.Version) }
 
-func showAmendment(v *api.View, r *kit.Visit) (kit.Page, error) {
-	a, err := api.AmendmentR.Answer(v, api.IDQ{ID: r.PathValue("amendment")})
+func showAmendment(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	a, err := api.AmendmentRoute.Answer(pr, api.IDRequest{ID: r.PathValue("amendment")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	motion, _ := v.State.Proposals.Proposals.Get(a.Proposal.ID)
-	d := amendmentPage{a, a.MayRule && motion.Author == v.Me.ID, newThreadView(v, motion.ID)}
+	motion, _ := pr.State.Proposals.Proposals.Get(a.Proposal.ID)
+	d := amendmentPage{a, a.MayRule && motion.Author == pr.Me.ID, newThreadView(pr, motion.ID)}
 	return kit.Page{Template: "amendment", Title: "Amendment by {0}", TitleArg: a.Author.Name, Data: d, Style: "polls",
 		Live: "state comments"}, nil
 }
@@ -78,8 +78,8 @@ func changedSentences(a api.Amendment) []shared.Excerpt {
 }
 
 // acceptAmendment accepts the version that the page showed, and no other.
-func acceptAmendment(v *kit.Visit) (string, error) {
-	a, err := kit.Ask(v, api.AmendmentR, api.IDQ{ID: v.PathValue("amendment")})
+func acceptAmendment(v *kit.Request) (string, error) {
+	a, err := kit.Call(v, api.AmendmentRoute, api.IDRequest{ID: v.PathValue("amendment")})
 	if err != nil {
 		return "", err
 	}
@@ -90,11 +90,11 @@ func acceptAmendment(v *kit.Visit) (string, error) {
 	return "/decisions/" + a.Proposal.ID.String(), err
 }
 
-func refuseAmendment(v *kit.Visit) (string, error) {
+func refuseAmendment(v *kit.Request) (string, error) {
 	return v.Sign(wish.RefuseAmendment{Amendment: v.PathValue("amendment"), Note: v.Typed("note")})
 }
 
-func promoteAmendment(v *kit.Visit) (string, error) {
-	w := wish.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.Typed("title")}
-	return v.SignAndOpen("/decisions/", w)
+func promoteAmendment(v *kit.Request) (string, error) {
+	cmd := wish.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.Typed("title")}
+	return v.SignAndOpen("/decisions/", cmd)
 }

@@ -95,7 +95,7 @@ func allowsBlocking(r api.Result) bool {
 }
 
 // ballotChoices returns the choices of the posted ballot, in the syntax of [wish.CastBallot].
-func ballotChoices(v *kit.Visit) ([]string, error) {
+func ballotChoices(v *kit.Request) ([]string, error) {
 	choices, byPlace := slices.Clone(v.PostForm["option"]), map[int]string{}
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
 		if v.Typed(name) == "" {
@@ -124,26 +124,26 @@ func ballotChoices(v *kit.Visit) ([]string, error) {
 }
 
 // castBallot casts the posted ballot, on the revision that the page showed.
-func castBallot(v *kit.Visit) (string, error) {
-	w := wish.CastBallot{Proposal: v.PathValue("id"), Reason: v.Typed("reason")}
+func castBallot(v *kit.Request) (string, error) {
+	cmd := wish.CastBallot{Proposal: v.PathValue("id"), Reason: v.Typed("reason")}
 	var err error
-	if w.Choices, err = ballotChoices(v); err != nil {
+	if cmd.Choices, err = ballotChoices(v); err != nil {
 		return "", err
 	}
-	if w.Revision, err = v.OptionalNumber("revision"); err != nil {
+	if cmd.Revision, err = v.OptionalNumber("revision"); err != nil {
 		return "", err
 	}
-	_, err = v.DoOrKeep(w)
+	_, err = v.DoOrKeep(cmd)
 	return "#tally", err
 }
 
 // downloadBallots downloads the ballots of a ranked poll or an election as a BLT file.
-func downloadBallots(v *api.View, r *kit.Visit) (kit.Page, error) {
-	id := api.IDQ{ID: r.PathValue("id")}
-	p, err := api.ProposalR.Answer(v, id)
+func downloadBallots(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	id := api.IDRequest{ID: r.PathValue("id")}
+	p, err := api.ProposalRoute.Answer(pr, id)
 	if err != nil {
 		return kit.Page{}, err
 	}
-	file, err := api.BallotFileR.Answer(v, id)
+	file, err := api.BallotFileRoute.Answer(pr, id)
 	return kit.Page{Download: &kit.Download{Name: "ballots-" + p.ID.Short() + ".blt", Body: []byte(file.BLT)}}, err
 }

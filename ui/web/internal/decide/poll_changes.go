@@ -33,7 +33,7 @@ type optionChange struct {
 func optionKey(o wish.PollOption) string { return cmp.Or(o.Text, o.When, o.Person) }
 
 // postedChanges returns the changes that the posted form carries.
-func postedChanges(v *kit.Visit) (all []optionChange, err error) {
+func postedChanges(v *kit.Request) (all []optionChange, err error) {
 	for _, value := range v.PostForm[changeField] {
 		var c optionChange
 		if json.Unmarshal([]byte(value), &c) != nil {
@@ -57,8 +57,8 @@ func addChanges(options []wish.PollOption, changes ...optionChange) error {
 }
 
 // attachChange adds the change that was just filled in to the form, unless the poll would be refused with it.
-func attachChange(v *kit.Visit) (string, error) {
-	w, err := pollCommand(v)
+func attachChange(v *kit.Request) (string, error) {
+	cmd, err := pollCommand(v)
 	if err != nil {
 		return kit.ShowAgain, err
 	}
@@ -69,10 +69,10 @@ func attachChange(v *kit.Visit) (string, error) {
 		}
 	}
 	c := optionChange{v.Typed(targetField), wish.ChangeFromForm(v.Typed(kindField), values)}
-	if err := addChanges(w.Options, c); err != nil {
+	if err := addChanges(cmd.Options, c); err != nil {
 		return kit.ShowAgain, err
 	}
-	if err := v.Backend.Client.Try(v.Context(), w); err != nil {
+	if err := v.Backend.Client.Try(v.Context(), cmd); err != nil {
 		return kit.ShowAgain, err
 	}
 	encoded, err := json.Marshal(c)
@@ -81,7 +81,7 @@ func attachChange(v *kit.Visit) (string, error) {
 }
 
 // pollFields returns the posted fields that describe the poll, for the next step to carry along.
-func pollFields(v *kit.Visit) []kit.Field {
+func pollFields(v *kit.Request) []kit.Field {
 	return slices.DeleteFunc(v.InputFields(), func(f kit.Field) bool {
 		return slices.Contains([]string{"seen", targetField, kindField}, f.Name) ||
 			strings.HasPrefix(f.Name, effectPrefix)
@@ -90,33 +90,33 @@ func pollFields(v *kit.Visit) []kit.Field {
 
 // optionEffectKinds returns the effects that the pages offer for the options of a type of poll. Restoring access is
 // left out, because only a proposal of its own shows the verification code.
-func optionEffectKinds(v *api.View, t tally.Type) []api.EffectKind {
-	return slices.DeleteFunc(v.EffectKinds(), func(k api.EffectKind) bool {
+func optionEffectKinds(pr *api.Presenter, t tally.Type) []api.EffectKind {
+	return slices.DeleteFunc(pr.EffectKinds(), func(k api.EffectKind) bool {
 		return k.Group == nil || k.Kind == proposal.EffectRecover || k.Kind == proposal.EffectRules ||
 			!proposal.MayCarry(t, k.Kind)
 	})
 }
 
 // fillChangeForm builds the form for the kind of change that was chosen in the preview.
-func (p *newPollPage) fillChangeForm(v *api.View, r *kit.Visit) error {
+func (p *newPollPage) fillChangeForm(pr *api.Presenter, r *kit.Request) error {
 	i := slices.IndexFunc(p.Kinds, func(k api.EffectKind) bool { return k.Kind == r.Typed(kindField) })
 	if i < 0 {
 		return reason.New("request/field", kindField)
 	}
-	p.Kind, p.Title, p.Fields = p.Kinds[i].Kind, p.Kinds[i].Title, v.EffectForm(p.Kinds[i].Kind, nil)
+	p.Kind, p.Title, p.Fields = p.Kinds[i].Kind, p.Kinds[i].Title, pr.EffectForm(p.Kinds[i].Kind, nil)
 	for i := range p.Fields {
 		p.Fields[i].Name = effectPrefix + p.Fields[i].Name
 	}
 	p.prefix, p.unfilled, p.Typed = effectPrefix, r.Typed("do") == "pick", pollFields(r)
 	p.Target = r.Typed(targetField)
-	p.TargetName = optionName(v, p.Target)
-	return p.fillBylaws(v, r, r.Typed(effectPrefix+"clause"))
+	p.TargetName = optionName(pr, p.Target)
+	return p.fillBylaws(pr, r, r.Typed(effectPrefix+"clause"))
 }
 
 // optionName returns the text to show for an option's key, which is an ID if the option is a person.
-func optionName(v *api.View, key string) string {
+func optionName(pr *api.Presenter, key string) string {
 	if id, err := record.ParseID(key); err == nil {
-		if m, ok := v.State.People.Members.Get(id); ok {
+		if m, ok := pr.State.People.Members.Get(id); ok {
 			return m.Name
 		}
 	}
@@ -127,11 +127,11 @@ func optionName(v *api.View, key string) string {
 type addedChange struct{ Value, Option, Title string }
 
 // fillAddedChanges lists the changes that the posted form carries.
-func (p *newPollPage) fillAddedChanges(v *api.View, r *kit.Visit) {
+func (p *newPollPage) fillAddedChanges(pr *api.Presenter, r *kit.Request) {
 	changes, _ := postedChanges(r) // the action has reported the error
 	for i, c := range changes {
 		if k := slices.IndexFunc(p.Kinds, func(k api.EffectKind) bool { return k.Kind == c.Kind }); k >= 0 {
-			added := addedChange{r.PostForm[changeField][i], optionName(v, c.Option), p.Kinds[k].Title.Text}
+			added := addedChange{r.PostForm[changeField][i], optionName(pr, c.Option), p.Kinds[k].Title.Text}
 			p.Added = append(p.Added, added)
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-func showDiscussions(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showDiscussions(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	page := api.Page{After: r.Query("after"), Limit: proposalsPerPage}
-	all, err := api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: page})
+	all, err := api.DiscussionsRoute.Answer(pr, api.DiscussionsRequest{Page: page})
 	return kit.Page{Template: "poll-discussions", Title: "Discussions", Data: all, Live: "discussions"}, err
 }
 
@@ -29,17 +29,17 @@ func (d discussionPage) CurrentRounds() []*round {
 	return open
 }
 
-func showDiscussion(v *api.View, r *kit.Visit) (kit.Page, error) {
-	discussion, err := api.DiscussionR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showDiscussion(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	discussion, err := api.DiscussionRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := discussionPage{Discussion: discussion, Thread: newThreadView(v, discussion.ID)}
-	d.Carried = d.Text != "" && d.Thread.beganWith(v, d.Text)
+	d := discussionPage{Discussion: discussion, Thread: newThreadView(pr, discussion.ID)}
+	d.Carried = d.Text != "" && d.Thread.beganWith(pr, d.Text)
 	return kit.Page{Template: "poll-discussion", Title: "{0}", TitleArg: d.Title, Data: d, Style: "polls",
 		Live: "head current comments"}, nil
 }
 
-func startDiscussion(v *kit.Visit) (string, error) {
+func startDiscussion(v *kit.Request) (string, error) {
 	return v.SignAndOpen("/discussions/", wish.StartDiscussion{Title: v.Typed("title"), Text: v.Typed("text")})
 }

@@ -17,15 +17,15 @@ type managePage struct {
 	MayRetitle bool
 }
 
-func showManagement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showManagement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var p managePage
-	if p.Proposal, _, err = v.AbridgedProposal(api.IDQ{ID: r.PathValue("id")}, 0); err != nil {
+	if p.Proposal, _, err = pr.AbridgedProposal(api.IDRequest{ID: r.PathValue("id")}, 0); err != nil {
 		return out, err
 	}
-	stored, _ := v.State.Proposals.Proposals.Get(p.ID)
-	p.MayRetitle = v.CheckRetitle(stored) == nil
+	stored, _ := pr.State.Proposals.Proposals.Get(p.ID)
+	p.MayRetitle = pr.CheckRetitle(stored) == nil
 	if p.OfPeople = p.Mine != nil && p.Mine.AddOption && p.Poll.Options[0].Person != nil; p.OfPeople {
-		p.Candidates, err = shared.FullMembers(v)
+		p.Candidates, err = shared.FullMembers(pr)
 		p.Candidates = slices.DeleteFunc(p.Candidates, func(who api.Who) bool {
 			stands := func(o api.PollOption) bool { return o.Person != nil && o.Person.ID == who.ID }
 			return slices.ContainsFunc(p.Poll.Options, stands)
@@ -35,43 +35,43 @@ func showManagement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // changePoll executes a command, and returns to the poll's page.
-func changePoll(v *kit.Visit, w wish.Wish) (string, error) {
-	_, err := v.Do(w)
+func changePoll(v *kit.Request, cmd wish.Command) (string, error) {
+	_, err := v.Do(cmd)
 	return "/decisions/" + v.PathValue("id"), err
 }
 
-func extendPoll(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.ExtendProposal](v, "proposal")
+func extendPoll(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.ExtendProposal](v, "proposal")
 	if err != nil {
 		return "", err
 	}
-	return changePoll(v, w)
+	return changePoll(v, cmd)
 }
 
-func withdrawPoll(v *kit.Visit) (string, error) {
+func withdrawPoll(v *kit.Request) (string, error) {
 	return changePoll(v, wish.WithdrawPoll{Proposal: v.PathValue("id"), Note: v.Typed("note")})
 }
 
-func retitlePoll(v *kit.Visit) (string, error) {
-	w := wish.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title"), Restart: v.Typed("restart") != ""}
-	return v.SignAndOpen("/decisions/", w)
+func retitlePoll(v *kit.Request) (string, error) {
+	cmd := wish.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title"), Restart: v.Typed("restart") != ""}
+	return v.SignAndOpen("/decisions/", cmd)
 }
 
-func remindVoters(v *kit.Visit) (string, error) {
+func remindVoters(v *kit.Request) (string, error) {
 	return changePoll(v, wish.RemindVoters{Proposal: v.PathValue("id")})
 }
 
-func addPollOption(v *kit.Visit) (string, error) {
-	w := wish.AddOption{Proposal: v.PathValue("id")}
+func addPollOption(v *kit.Request) (string, error) {
+	cmd := wish.AddOption{Proposal: v.PathValue("id")}
 	if posted := pollOptions(v); len(posted) > 0 {
-		w.Text = posted[0].Text
-		w.When = posted[0].When
-		w.Person = posted[0].Person
+		cmd.Text = posted[0].Text
+		cmd.When = posted[0].When
+		cmd.Person = posted[0].Person
 	}
-	return changePoll(v, w)
+	return changePoll(v, cmd)
 }
 
-func secondChange(v *kit.Visit) (string, error) {
+func secondChange(v *kit.Request) (string, error) {
 	cancel := v.PostForm.Has("cancel")
 	return v.Sign(wish.SecondChange{Proposal: v.PathValue("id"), Request: v.Typed("request"), Cancel: cancel})
 }

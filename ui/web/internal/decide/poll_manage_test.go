@@ -54,9 +54,9 @@ func manageForms(c pollCoop, a webtest.FormTrial) {
 
 // awaitResult waits until the poll at a path is decided, without moving any clock.
 func (c pollCoop) awaitResult(at string) {
-	c.houses[0].Await("the result", func(d *desk.Desk) bool {
-		p, _ := desk.FindProposal(d.State, strings.TrimPrefix(at, "/decisions/"))
-		return !d.State.Proposals.Undecided.Has(p.ID)
+	c.houses[0].Await("the result", func(v *desk.View) bool {
+		p, _ := desk.FindProposal(v.State, strings.TrimPrefix(at, "/decisions/"))
+		return !v.State.Proposals.Undecided.Has(p.ID)
 	})
 	c.sync()
 }
@@ -150,7 +150,7 @@ func TestVoidVotesAreExplained(t *testing.T) {
 	c.sync()
 	webtest.CheckPageTexts(t, ana, election, "Leading: Farm", "!Elected", "!at risk")
 	bo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Bo has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 3 })
+	ana.Await("Bo has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 3 })
 	c.houses = append(c.houses[:1], c.houses[2:]...)
 	for _, at := range []string{election, simple} {
 		webtest.CheckPageTexts(t, ana, at, "at risk because Bo", "nothing would be decided", "!would win")

@@ -35,34 +35,34 @@ type timeSlot struct{ Day, Start, End string }
 // emptyTimeSlots is how many empty rows a time poll's form starts with, and how many its button adds.
 const emptyTimeSlots = 6
 
-func showPollForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showPollForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	query := r.URL.Query()
 	p := newPollPage{Purpose: findPurpose(r.Translator, query.Get("for"))}
 	if p.Purpose == nil {
-		return showProposalForm(v, r)
+		return showProposalForm(pr, r)
 	}
 	out := kit.Page{Template: "poll-new", Title: "New proposal", Style: "polls", Data: &p}
 	p.query = query
-	meeting, _ := v.FindMeetingID(p.Meeting()) // zero if there is none
-	p.Decider.Preset = v.State.Proposals.BoardOfMeeting(meeting)
-	if err := p.fillPresets(v); err != nil {
+	meeting, _ := pr.FindMeetingID(p.Meeting()) // zero if there is none
+	p.Decider.Preset = pr.State.Proposals.BoardOfMeeting(meeting)
+	if err := p.fillPresets(pr); err != nil {
 		return out, err
 	}
-	if err := p.fillStart(v, r); err != nil {
+	if err := p.fillStart(pr, r); err != nil {
 		return out, err
 	}
-	p.Kinds = optionEffectKinds(v, p.Purpose.pollType())
+	p.Kinds = optionEffectKinds(pr, p.Purpose.pollType())
 	switch do := r.Typed("do"); {
 	case do == "pick" && r.Err == nil, do == "attach" && r.Err != nil:
-		return out, p.fillChangeForm(v, r)
+		return out, p.fillChangeForm(pr, r)
 	case (do == "look" || do == "open" || do == "attach") && r.Err == nil:
-		return out, p.fillPollPreview(v, r)
+		return out, p.fillPollPreview(pr, r)
 	}
-	p.fillAddedChanges(v, r)
-	return out, p.fillForm(v, r)
+	p.fillAddedChanges(pr, r)
+	return out, p.fillForm(pr, r)
 }
 
-func (p *newPollPage) fillForm(v *api.View, r *kit.Visit) (err error) {
+func (p *newPollPage) fillForm(pr *api.Presenter, r *kit.Request) (err error) {
 	p.Slots = timeSlots(r)
 	empty := max(1, emptyTimeSlots-len(p.Slots))
 	if r.Typed("do") == "more" {
@@ -70,30 +70,30 @@ func (p *newPollPage) fillForm(v *api.View, r *kit.Visit) (err error) {
 	}
 	p.Slots = append(p.Slots, make([]timeSlot, empty)...)
 	if p.Purpose.Name == "elect" {
-		p.Members, err = shared.FullMembers(v)
+		p.Members, err = shared.FullMembers(pr)
 	}
-	roles, rolesErr := api.RolesR.Answer(v, api.Nothing{})
+	roles, rolesErr := api.RolesRoute.Answer(pr, api.Nothing{})
 	p.Role.Name = r.Query("role")
 	if i := slices.IndexFunc(roles.Roles, func(role api.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
 		p.Role = roles.Roles[i]
 	}
 	var meetingsErr error
-	p.Meetings, meetingsErr = openMeetings(v)
+	p.Meetings, meetingsErr = openMeetings(pr)
 	return cmp.Or(err, rolesErr, meetingsErr)
 }
 
 // openMeetings returns the meetings that polls and proxies can still name.
-func openMeetings(v *api.View) ([]api.MeetingSummary, error) {
-	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{})
-	over := func(m api.MeetingSummary) bool { return !v.State.Proposals.Meetings.Has(m.ID) }
+func openMeetings(pr *api.Presenter) ([]api.MeetingSummary, error) {
+	all, err := api.MeetingsRoute.Answer(pr, api.MeetingsRequest{})
+	over := func(m api.MeetingSummary) bool { return !pr.State.Proposals.Meetings.Has(m.ID) }
 	return slices.DeleteFunc(all.Meetings, over), err
 }
 
-func (p *newPollPage) fillPollPreview(v *api.View, r *kit.Visit) (err error) {
+func (p *newPollPage) fillPollPreview(pr *api.Presenter, r *kit.Request) (err error) {
 	if p.Command, err = pollCommand(r); err != nil {
 		return err
 	}
-	opening, err := v.Opening(p.Command)
+	opening, err := pr.Opening(p.Command)
 	p.Opening, p.DraftChanged = &opening, r.Typed("do") == "open"
 	p.Typed = pollFields(r)
 	return err
@@ -106,7 +106,7 @@ func (p newPollPage) DefaultSeats() int { return usualSeats(p.Role) }
 func (newPollPage) DefaultTop() int { return wish.DefaultTop }
 
 // timeSlots returns the posted rows of a time poll's form that are not empty.
-func timeSlots(v *kit.Visit) (slots []timeSlot) {
+func timeSlots(v *kit.Request) (slots []timeSlot) {
 	at := func(name string, row int) string {
 		if row >= len(v.PostForm[name]) {
 			return ""
@@ -122,7 +122,7 @@ func timeSlots(v *kit.Visit) (slots []timeSlot) {
 }
 
 // checkSlotsHaveDays refuses a row of a time poll's form that has only a time.
-func checkSlotsHaveDays(v *kit.Visit) error {
+func checkSlotsHaveDays(v *kit.Request) error {
 	if i := slices.IndexFunc(timeSlots(v), func(slot timeSlot) bool { return slot.Day == "" }); i >= 0 {
 		return reason.New("option/no-day", i+1)
 	}
@@ -130,7 +130,7 @@ func checkSlotsHaveDays(v *kit.Visit) error {
 }
 
 // pollOptions returns the options, times or candidates of the posted form.
-func pollOptions(v *kit.Visit) (all []wish.PollOption) {
+func pollOptions(v *kit.Request) (all []wish.PollOption) {
 	for _, line := range v.TypedLines("options") {
 		all = append(all, wish.PollOption{Text: line})
 	}
@@ -145,42 +145,42 @@ func pollOptions(v *kit.Visit) (all []wish.PollOption) {
 }
 
 // pollCommand returns the command that the posted form describes.
-func pollCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
+func pollCommand(v *kit.Request) (cmd wish.OpenProposal, err error) {
 	if v.Query("for") == "" {
 		return proposalCommand(v)
 	}
 	purpose := findPurpose(v.Translator, v.Query("for"))
 	if purpose == nil {
-		return w, reason.New("request/field", "for")
+		return cmd, reason.New("request/field", "for")
 	}
-	w = wish.OpenProposal{
+	cmd = wish.OpenProposal{
 		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: string(purpose.pollType()),
 		Options: pollOptions(v), Role: strings.Join(strings.Fields(v.Typed("role")), "-"), Until: v.Typed("until"),
 		Meeting: v.Typed("meeting"), Closes: v.Typed("closes"), Secret: v.Typed("secret") != "",
 	}
-	w.Stay = postedStay(v, w.Role)
+	cmd.Stay = postedStay(v, cmd.Role)
 	if purpose.pollType() == tally.TypeSimple {
-		w.Rule = v.Typed("rule")
+		cmd.Rule = v.Typed("rule")
 	}
 	switch {
 	case purpose.Name != forNominations && purpose.Name != forElection:
-	case w.Role == "":
-		return w, reason.New("election/no-role")
-	case w.Title != "":
+	case cmd.Role == "":
+		return cmd, reason.New("election/no-role")
+	case cmd.Title != "":
 	case purpose.Name == forNominations:
-		w.Title = v.Language.Say("Nominations: {0}", v.Term(w.Role))
+		cmd.Title = v.Language.Say("Nominations: {0}", v.Term(cmd.Role))
 	default:
-		w.Title = v.Language.Say("Election: {0}", v.Term(w.Role))
+		cmd.Title = v.Language.Say("Election: {0}", v.Term(cmd.Role))
 	}
 	changes, err := postedChanges(v)
-	errs := [...]error{3: err, 4: addChanges(w.Options, changes...), 5: checkSlotsHaveDays(v)}
-	w.Seats, errs[0] = v.OptionalNumber("seats")
-	w.Top, errs[1] = v.OptionalNumber("top")
-	w.Days, errs[2] = v.OptionalNumber("days")
-	return w, cmp.Or(errs[:]...)
+	errs := [...]error{3: err, 4: addChanges(cmd.Options, changes...), 5: checkSlotsHaveDays(v)}
+	cmd.Seats, errs[0] = v.OptionalNumber("seats")
+	cmd.Top, errs[1] = v.OptionalNumber("top")
+	cmd.Days, errs[2] = v.OptionalNumber("days")
+	return cmd, cmp.Or(errs[:]...)
 }
 
-func previewPoll(v *kit.Visit) (string, error) {
+func previewPoll(v *kit.Request) (string, error) {
 	if err := settleProposedDraft(v); err != nil {
 		return kit.ShowAgain, err
 	}
@@ -188,10 +188,10 @@ func previewPoll(v *kit.Visit) (string, error) {
 }
 
 // openPoll opens the poll. If its draft has changed since the preview, it shows the preview again.
-func openPoll(v *kit.Visit) (string, error) {
-	w, err := pollCommand(v)
+func openPoll(v *kit.Request) (string, error) {
+	cmd, err := pollCommand(v)
 	if err != nil {
 		return "", err
 	}
-	return openAsPreviewed(v, w)
+	return openAsPreviewed(v, cmd)
 }

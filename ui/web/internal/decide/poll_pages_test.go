@@ -36,8 +36,8 @@ func TestEffectFormsHaveDistinctFields(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	common := []string{"title", "draft", "text", "type", "days", "do", "once", "seen"}
 	for _, k := range wish.EffectKinds() {
-		for _, f := range nodetest.Ask(ana, func(d *desk.Desk) []wish.FormField {
-			fields, _ := wish.EffectForm(d, k.Kind, nil)
+		for _, f := range nodetest.Ask(ana, func(v *desk.View) []wish.FormField {
+			fields, _ := wish.EffectForm(v, k.Kind, nil)
 			return fields
 		}) {
 			if slices.Contains(common, f.Name) {
@@ -97,8 +97,8 @@ func TestTieLeadsToARunOff(t *testing.T) {
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
 	id, _ := desk.FindProposal(ana.See().State, strings.TrimPrefix(at, "/decisions/"))
-	next := func(d *desk.Desk) record.ID { return d.State.Minuted.Proposals.PollOf(id.ID).Next }
-	runOff := "/decisions/" + next(ana.Await("the run-off", func(d *desk.Desk) bool { return next(d) != record.ID{} })).String()
+	next := func(v *desk.View) record.ID { return v.State.Committed.Proposals.PollOf(id.ID).Next }
+	runOff := "/decisions/" + next(ana.Await("the run-off", func(v *desk.View) bool { return next(v) != record.ID{} })).String()
 	c.sync()
 	webtest.CheckPageTexts(t, bo, at, "A run-off will break the tie between Red and Blue.", "Next vote: Paint", "!If voting ended now")
 	webtest.CheckPageTexts(t, bo, runOff, "Follows on from Paint", "Red Blue", "!Green", "Opened automatically after a tie")
@@ -131,7 +131,7 @@ func TestLateVoteIsShownWithItsResult(t *testing.T) {
 	for _, h := range []*nodetest.House{bo, chiara, ana} {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	ana.Await("the result", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+	ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	for _, p := range []*webtest.User{a, b} {

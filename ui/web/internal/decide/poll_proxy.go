@@ -14,7 +14,7 @@ import (
 // proxiesPage lists the proxies in force, and lets the user give one. The query parameters "proposal" and "meeting"
 // suggest a limit for it.
 type proxiesPage struct {
-	api.ProxiesA
+	api.ProxiesResponse
 	Holders  []api.Who            // the members who can hold the user's proxy
 	Open     []api.Proposal       // the open proposals in which proxies count
 	Meetings []api.MeetingSummary // the meetings that are not over
@@ -24,30 +24,31 @@ type proxiesPage struct {
 // The value of the field "scope" is empty, or one of these prefixes and an ID.
 const proposalScope, meetingScope = "proposal:", "meeting:"
 
-func showProxies(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showProxies(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := proxiesPage{Scope: proposalScope + r.Query("proposal")}
 	if id := r.Query("meeting"); id != "" {
 		d.Scope = meetingScope + id
 	}
 	var meetingsErr error
-	d.Meetings, meetingsErr = openMeetings(v)
-	all, err := api.ProxiesR.Answer(v, api.Nothing{})
-	members, membersErr := shared.FullMembers(v)
-	open, openErr := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
-	d.ProxiesA = all
-	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == v.Me.ID })
+	d.Meetings, meetingsErr = openMeetings(pr)
+	all, err := api.ProxiesRoute.Answer(pr, api.Nothing{})
+	members, membersErr := shared.FullMembers(pr)
+	open, openErr := api.ProposalsRoute.Answer(pr,
+		api.ProposalsRequest{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
+	d.ProxiesResponse = all
+	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == pr.Me.ID })
 	noProxies := func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 }
 	d.Open = slices.DeleteFunc(open.Proposals, noProxies)
 	out := kit.Page{Template: "proxy", Title: "Proxies", Data: d, Live: "mine proxies"}
 	return out, cmp.Or(err, meetingsErr, membersErr, openErr)
 }
 
-func giveProxy(v *kit.Visit) (string, error) {
-	w := wish.SetProxy{Holder: v.Typed("who")}
+func giveProxy(v *kit.Request) (string, error) {
+	cmd := wish.SetProxy{Holder: v.Typed("who")}
 	if id, ok := strings.CutPrefix(v.Typed("scope"), meetingScope); ok {
-		w.Meeting = id
+		cmd.Meeting = id
 	} else {
-		w.Proposal = strings.TrimPrefix(id, proposalScope)
+		cmd.Proposal = strings.TrimPrefix(id, proposalScope)
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }

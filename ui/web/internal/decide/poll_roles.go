@@ -8,8 +8,8 @@ import (
 )
 
 // showRoles lists the co-op's own roles and then the built-in ones, each with the next step of its election.
-func showRoles(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	all, err := api.RolesR.Answer(v, api.Nothing{})
+func showRoles(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	all, err := api.RolesRoute.Answer(pr, api.Nothing{})
 	own := slices.DeleteFunc(slices.Clone(all.Roles), func(r api.Role) bool { return r.BuiltIn })
 	builtIn := slices.DeleteFunc(all.Roles, func(r api.Role) bool { return !r.BuiltIn })
 	return kit.Page{Template: "roles", Title: "Roles", Data: append(own, builtIn...), Live: "roles"}, err

@@ -41,7 +41,7 @@ var pollSubject = kit.Subject{
 	},
 	Tab:         kit.DecisionsMenu,
 	SecretForms: map[string]string{secretBallotPath: "replaces"},
-	Things:      map[string]kit.ThingPages{"discussion": {Path: "/discussions/", Icon: "message-circle"}},
+	Items:       map[string]kit.ItemPages{"discussion": {Path: "/discussions/", Icon: "message-circle"}},
 	ErrorFields: kit.ErrorFields{
 		"deadline": {"closes"}, "manage/not-later": {"closes"}, "manage/too-late": {"closes"}, "date": {"time"},
 		"date/ambiguous": {"day", "on", "from", "until", "closes", "pickup", "expires", "review", "effect-*"},

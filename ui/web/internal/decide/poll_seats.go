@@ -18,8 +18,8 @@ func usualSeats(role api.Role) int {
 }
 
 // severalSeats returns the [usualSeats] of the roles that have more than one, by name.
-func severalSeats(v *api.View) map[string]int {
-	all, _ := api.RolesR.Answer(v, api.Nothing{}) // it cannot fail
+func severalSeats(pr *api.Presenter) map[string]int {
+	all, _ := api.RolesRoute.Answer(pr, api.Nothing{}) // it cannot fail
 	seats := map[string]int{}
 	for _, role := range all.Roles {
 		if n := usualSeats(role); n > 1 {
@@ -30,11 +30,11 @@ func severalSeats(v *api.View) map[string]int {
 }
 
 // postedSeats returns the seats of a posted election. If that field is empty, they are those of the posted role.
-func postedSeats(v *kit.Visit) (int, error) {
+func postedSeats(v *kit.Request) (int, error) {
 	if seats, err := v.OptionalNumber("seats"); seats > 0 || err != nil {
 		return seats, err
 	}
-	all, err := kit.Ask(v, api.RolesR, api.Nothing{})
+	all, err := kit.Call(v, api.RolesRoute, api.Nothing{})
 	for _, role := range all.Roles {
 		if strings.EqualFold(role.Name, v.Typed("role")) {
 			return max(1, usualSeats(role)-len(postedStay(v, role.Name))), nil
@@ -44,8 +44,8 @@ func postedSeats(v *kit.Visit) (int, error) {
 }
 
 // sharedRoles returns the roles that have holders and several seats, of which an election can fill some.
-func sharedRoles(v *api.View) (shared []api.Role) {
-	all, _ := api.RolesR.Answer(v, api.Nothing{})
+func sharedRoles(pr *api.Presenter) (shared []api.Role) {
+	all, _ := api.RolesRoute.Answer(pr, api.Nothing{})
 	for _, role := range all.Roles {
 		if len(role.Holders) > 0 && max(role.Seats, len(role.Holders)) > 1 {
 			shared = append(shared, role)
@@ -55,4 +55,4 @@ func sharedRoles(v *api.View) (shared []api.Role) {
 }
 
 // postedStay returns the holders of a role who were ticked to keep their seats.
-func postedStay(v *kit.Visit, role string) []string { return v.PostForm["stay-"+wish.RoleName(role)] }
+func postedStay(v *kit.Request, role string) []string { return v.PostForm["stay-"+wish.RoleName(role)] }

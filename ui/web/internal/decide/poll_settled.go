@@ -6,16 +6,16 @@ import (
 	"coop/ui/api"
 )
 
-// includeAddedVotes counts the [coop/node/desk.Desk.AddedVotes] of p like any others, and asks the user if theirs is
+// includeAddedVotes counts the [coop/node/desk.View.AddedVotes] of p like any others, and asks the user if theirs is
 // missing. It reports whether the pages still show p as open.
-func includeAddedVotes(v *api.View, p *api.Proposal) (stillOpen bool) {
-	added, missing := v.AddedVotes(p.ID)
+func includeAddedVotes(pr *api.Presenter, p *api.Proposal) (stillOpen bool) {
+	added, missing := pr.AddedVotes(p.ID)
 	r := &p.Result
 	r.Cast, r.Outstanding = r.Cast+len(added), r.Outstanding-len(added)
 	for _, vote := range added {
 		i := slices.IndexFunc(r.Options, func(o api.OptionTotal) bool { return o.Name == string(vote.Option) })
 		r.Options[i].Votes++
-		if !v.State.InMinutes(vote.ID) {
+		if !pr.State.InLog(vote.ID) {
 			r.Options[i].Pending++
 		}
 	}
@@ -25,18 +25,18 @@ func includeAddedVotes(v *api.View, p *api.Proposal) (stillOpen bool) {
 		}
 	}
 	p.Silent = slices.DeleteFunc(p.Silent, func(w api.Who) bool { _, voted := added[w.ID]; return voted })
-	if own, voted := added[v.Me.ID]; voted {
+	if own, voted := added[pr.Me.ID]; voted {
 		p.Mine.Vote, p.Mine.Late = string(own.Option), nil
-	} else if slices.Contains(missing, v.Me.ID) {
+	} else if slices.Contains(missing, pr.Me.ID) {
 		p.Mine.Asked = true
 	}
 	return len(missing) > 0
 }
 
 // settledPolls returns the polls whose result is certain, and to which members can still add their votes.
-func settledPolls(v *api.View) (polls []api.Proposal) {
-	for _, row := range v.SettledPolls() {
-		if p, err := v.ProposalTotals(api.IDQ{ID: row.ID.String()}); err == nil && includeAddedVotes(v, &p) {
+func settledPolls(pr *api.Presenter) (polls []api.Proposal) {
+	for _, row := range pr.SettledPolls() {
+		if p, err := pr.ProposalTotals(api.IDRequest{ID: row.ID.String()}); err == nil && includeAddedVotes(pr, &p) {
 			polls = append(polls, p)
 		}
 	}

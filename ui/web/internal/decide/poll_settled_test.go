@@ -47,7 +47,7 @@ func TestPendingResultIsMarkedOnEveryPage(t *testing.T) {
 	for _, h := range others {
 		h.Votes(id, proposal.Yes)
 	}
-	others[0].Await("both votes", func(d *desk.Desk) bool { return d.State.Provisional() == 2 })
+	others[0].Await("both votes", func(v *desk.View) bool { return v.State.Provisional() == 2 })
 	bo := webtest.OpenAsMember(t, others[0])
 	webtest.CheckPageTexts(t, bo, "/decisions/"+id.String(), "Passed (pending)", "can still change", "!What changed")
 	webtest.CheckPageTexts(t, bo, "/decisions", "Passed (pending)")

@@ -108,8 +108,8 @@ func TestWorkerCoopGetsFromDraftToMinutes(t *testing.T) {
 }
 
 func (w workerCoop) proposal(at string) api.Proposal {
-	return nodetest.Ask(w.ana.House, func(d *desk.Desk) api.Proposal {
-		p, err := api.ProposalR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: strings.TrimPrefix(at, "/decisions/")})
+	return nodetest.Ask(w.ana.House, func(v *desk.View) api.Proposal {
+		p, err := api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: strings.TrimPrefix(at, "/decisions/")})
 		if err != nil {
 			w.t.Error(err)
 		}

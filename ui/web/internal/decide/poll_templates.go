@@ -14,43 +14,43 @@ import (
 
 const templatesPath = "/poll-templates"
 
-func showPollTemplates(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
+func showPollTemplates(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	all, err := api.PollTemplatesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "poll-templates", Title: "Poll templates", Data: all}, err
 }
 
-func downloadPollTemplate(v *api.View, r *kit.Visit) (kit.Page, error) {
-	t, err := api.PollTemplateR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func downloadPollTemplate(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	t, err := api.PollTemplateRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Download: &kit.Download{Name: "template-" + t.ID.Short() + ".json", Body: t.File()}}, err
 }
 
-func savePollTemplate(v *kit.Visit) (string, error) {
-	w := wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: v.Typed("name")}, Proposal: v.PathValue("id")}
-	return v.SignAndConfirm(w, v.Say("Saved."), templatesPath)
+func savePollTemplate(v *kit.Request) (string, error) {
+	cmd := wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: v.Typed("name")}, Proposal: v.PathValue("id")}
+	return v.SignAndConfirm(cmd, v.Say("Saved."), templatesPath)
 }
 
-func importPollTemplate(v *kit.Visit) (string, error) {
+func importPollTemplate(v *kit.Request) (string, error) {
 	limit := func([]byte) (int64, error) { return api.MaxTemplateBytes, reason.New("template/file") }
 	file, err := shared.PostedImportFile(v, limit)
 	if err != nil {
 		return "", err
 	}
-	w, err := api.ReadPollTemplate(file, v.Typed("encoding"))
+	cmd, err := api.ReadPollTemplate(file, v.Typed("encoding"))
 	if shared.AsksEncoding(v, err) {
 		v.PostForm.Set("packed", kit.PackFile(file))
 	}
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("Saved."), templatesPath)
+	return v.SignAndConfirm(cmd, v.Say("Saved."), templatesPath)
 }
 
 // fillPresets takes the initial values of the form from the chosen template.
-func (p *newPollPage) fillPresets(v *api.View) error {
+func (p *newPollPage) fillPresets(pr *api.Presenter) error {
 	if !p.query.Has("template") {
 		return nil
 	}
-	t, err := api.PollTemplateR.Answer(v, api.IDQ{ID: p.query.Get("template")})
+	t, err := api.PollTemplateRoute.Answer(pr, api.IDRequest{ID: p.query.Get("template")})
 	p.presets = map[string]string{"title": t.Title, "text": t.Text, "options": strings.Join(t.Options, "\n")}
 	for name, n := range map[string]int{"seats": t.Seats, "top": t.Top, "days": t.Days} {
 		if n > 0 {

@@ -59,7 +59,7 @@ func (c pollCoop) closeAfter(d time.Duration) {
 	for _, h := range slices.Backward(c.houses) {
 		h.Sleep(d)
 	}
-	c.houses[0].Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+	c.houses[0].Await("the results", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	c.sync()
 }
 

@@ -18,7 +18,7 @@ func beginVoterWait(houses ...*nodetest.House) {
 	for _, h := range slices.Backward(houses) {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	houses[0].Await("the wait", func(d *desk.Desk) bool { return len(d.TellerHeard.Began) > 0 })
+	houses[0].Await("the wait", func(v *desk.View) bool { return len(v.TellerHeard.Began) > 0 })
 }
 
 func TestPagesSayForWhomTheSoleTellerWaits(t *testing.T) {
@@ -44,9 +44,9 @@ func TestPagesSayForWhomTheSoleTellerWaits(t *testing.T) {
 	webtest.CheckPageTexts(t, b, "/", "!Read and vote")
 
 	street.Meet(ana, bo)
-	ana.Await("Bo's answer", func(d *desk.Desk) bool {
-		began, waits := d.TellerHeard.Began[colour]
-		return waits && d.TellerHeard.Pulled[bo.Home.Device().Public()] >= began
+	ana.Await("Bo's answer", func(v *desk.View) bool {
+		began, waits := v.TellerHeard.Began[colour]
+		return waits && v.TellerHeard.Pulled[bo.DataDir.Device().Public()] >= began
 	})
 	street.Part(bo)
 	ana.Reopen()

@@ -48,12 +48,12 @@ func describeNeededUpgrade(f kit.Frame, c *kit.TaskCard) {
 
 // ProposeUpgrade starts the vote on the newest rules that enough tellers know. If there is such a vote already, it
 // leads to Home, which says so.
-func ProposeUpgrade(v *kit.Visit) (string, error) {
+func ProposeUpgrade(v *kit.Request) (string, error) {
 	var version int64
 	isDue := false
-	err := v.ReadView(func(view *api.View) error {
-		version = view.NextRules()
-		isDue = view.MustUpgrade() && !view.IsUpgradeUnderVote()
+	err := v.ReadView(func(pr *api.Presenter) error {
+		version = pr.NextRules()
+		isDue = pr.MustUpgrade() && !pr.IsUpgradeUnderVote()
 		return nil
 	})
 	if err != nil || !isDue {

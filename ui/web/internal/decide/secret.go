@@ -13,13 +13,13 @@ import (
 const (
 	secrecyPath = "/secret-ballots"
 
-	// secretBallotPath is the page of a secret poll's ballot. [kit.Visit.digest] and sent.js keep no marks that are
+	// secretBallotPath is the page of a secret poll's ballot. [kit.Request.digest] and sent.js keep no marks that are
 	// posted there. The query parameter "for" has the ID of a proxy's grantor.
 	secretBallotPath = "/decisions/{id}/secret-ballot"
 )
 
-func showSecrecy(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.TrusteesR.Answer(v, api.Nothing{})
+func showSecrecy(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.TrusteesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "secret-ballots", Title: "Secret ballots", Live: "trustees", Data: d}, err
 }
 
@@ -29,14 +29,14 @@ type secretBallotPage struct {
 	Ballot api.SecretBallot
 }
 
-func showSecretBallot(v *api.View, r *kit.Visit) (kit.Page, error) {
-	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showSecretBallot(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
 	d, voter := secretBallotPage{decisionPage: decisionPage{Proposal: p}}, r.Query("for")
 	if p.Secret != nil {
-		wanted := func(b api.SecretBallot) bool { return b.Voter.ID.String() == cmp.Or(voter, v.Me.ID.String()) }
+		wanted := func(b api.SecretBallot) bool { return b.Voter.ID.String() == cmp.Or(voter, pr.Me.ID.String()) }
 		if i := slices.IndexFunc(p.Secret.Ballots, wanted); i >= 0 {
 			d.Ballot = p.Secret.Ballots[i]
 		}
@@ -47,17 +47,17 @@ func showSecretBallot(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "secret-ballot", Title: "{0}", TitleArg: p.DisplayTitle, Style: "polls", Data: d}, nil
 }
 
-func castSecretBallot(v *kit.Visit) (string, error) {
+func castSecretBallot(v *kit.Request) (string, error) {
 	id := v.PathValue("id")
 	choices, err := ballotChoices(v)
 	if err != nil {
 		return "", err
 	}
-	var w wish.Wish = wish.CastBallot{Proposal: id, Choices: choices}
+	var cmd wish.Command = wish.CastBallot{Proposal: id, Choices: choices}
 	if grantor := v.Query("for"); grantor != "" {
-		w = wish.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
+		cmd = wish.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
 	}
-	_, err = v.Do(w)
+	_, err = v.Do(cmd)
 	return "/decisions/" + id + "#tally", err
 }
 

@@ -40,8 +40,8 @@ func newSecretCoop(t *testing.T) secretCoop {
 }
 
 func (c secretCoop) awaitKeys() {
-	c.ana.Await("the keys", func(d *desk.Desk) bool {
-		return d.State.Minuted.Proposals.ReadyKeys() == proposal.StockedKeys
+	c.ana.Await("the keys", func(v *desk.View) bool {
+		return v.State.Committed.Proposals.ReadyKeys() == proposal.StockedKeys
 	})
 	c.sync()
 }
@@ -133,7 +133,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 		h.Sleep(8 * 24 * time.Hour)
 	}
 	id := c.proposal(at).ID
-	c.ana.Await("her share", func(d *desk.Desk) bool { return len(d.State.Proposals.AwaitedShares(id)) == 2 })
+	c.ana.Await("her share", func(v *desk.View) bool { return len(v.State.Proposals.AwaitedShares(id)) == 2 })
 	webtest.WantText(t, c.ana.Get(at), "Voting closed", "5 of 5 have voted", "needs 1 more of these trustees")
 	c.lacks(c.ana.Get(at), "Close voting", "Change vote")
 	webtest.WantText(t, c.ana.Get("/"), "The count of")

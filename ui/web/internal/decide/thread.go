@@ -50,38 +50,38 @@ type draftEntry struct {
 }
 
 // findThread returns the items of the thread to which id belongs.
-func findThread(v *api.View, id record.ID) thread.Thread {
-	s := v.State.Proposals
+func findThread(pr *api.Presenter, id record.ID) thread.Thread {
+	s := pr.State.Proposals
 	version := [2]any{s.Proposals.Identity(), s.Polls.Identity()}
-	index := desk.Derive(v.Desk, "threads", version, func() thread.Index { return thread.NewIndex(s) })
-	return thread.Of(v.State, index, id, func(comment record.ID) bool {
-		return v.State.Hidden.Has(comment) || slices.Contains(v.Hidden, comment)
+	index := desk.Derive(pr.View, "threads", version, func() thread.Index { return thread.NewIndex(s) })
+	return thread.Of(pr.State, index, id, func(comment record.ID) bool {
+		return pr.State.Hidden.Has(comment) || slices.Contains(pr.Hidden, comment)
 	})
 }
 
 // newThreadView describes the thread of the item that a page shows.
-func newThreadView(v *api.View, here record.ID) *threadView {
-	found := findThread(v, here)
+func newThreadView(pr *api.Presenter, here record.ID) *threadView {
+	found := findThread(pr, here)
 	t := &threadView{Here: here, More: found.More, Field: "text"}
-	t.Rounds = loadRounds(v, found)
-	links := t.addComments(v, found)
+	t.Rounds = loadRounds(pr, found)
+	links := t.addComments(pr, found)
 	for _, r := range t.Rounds {
 		r.Link = links[r.ID]
-		t.addRound(v, r)
+		t.addRound(pr, r)
 	}
 	for _, item := range found.Items {
 		if item.Kind == thread.Draft {
-			t.addDraft(v, item.ID, links[item.ID])
+			t.addDraft(pr, item.ID, links[item.ID])
 		}
 	}
-	t.addRewrites(v)
-	sortByTime(v, t.Entries, func(e threadEntry) moment { return e.at })
+	t.addRewrites(pr)
+	sortByTime(pr, t.Entries, func(e threadEntry) moment { return e.at })
 	return t
 }
 
 // addComments adds the comments on all items, except those of links and the page's own text. It returns the comment
 // of each item's link with which a moderator can end it.
-func (t *threadView) addComments(v *api.View, found thread.Thread) map[record.ID]*api.Comment {
+func (t *threadView) addComments(pr *api.Presenter, found thread.Thread) map[record.ID]*api.Comment {
 	var subjects []record.ID
 	for _, item := range found.Items {
 		subjects = append(subjects, item.ID)
@@ -91,51 +91,51 @@ func (t *threadView) addComments(v *api.View, found thread.Thread) map[record.ID
 	for id, link := range found.Links {
 		omitted[link.Forward] = true
 		omitted[link.Back] = true
-		if c, err := api.CommentR.Answer(v, api.IDQ{ID: link.Forward.String()}); err == nil {
+		if c, err := api.CommentRoute.Answer(pr, api.IDRequest{ID: link.Forward.String()}); err == nil {
 			links[id] = &c
 		}
 	}
-	comments := slices.DeleteFunc(v.CommentsOn(subjects...), func(c api.Comment) bool { return omitted[c.ID] })
-	comments = slices.DeleteFunc(comments, func(c api.Comment) bool { return t.addStart(v, c) })
+	comments := slices.DeleteFunc(pr.CommentsOn(subjects...), func(c api.Comment) bool { return omitted[c.ID] })
+	comments = slices.DeleteFunc(comments, func(c api.Comment) bool { return t.addStart(pr, c) })
 	for _, c := range shared.GroupComments(comments) {
-		t.Entries = append(t.Entries, threadEntry{Comment: &c, at: momentOf(v, c.ID)})
+		t.Entries = append(t.Entries, threadEntry{Comment: &c, at: momentOf(pr, c.ID)})
 	}
 	return links
 }
 
 // addStart adds a comment if it opens a discussion and is neither hidden nor withdrawn, and reports whether it did.
-func (t *threadView) addStart(v *api.View, c api.Comment) bool {
-	stored, _ := v.State.Comments.Get(c.ID)
-	if !desk.OpensDiscussion(v.State, stored) || c.Hidden != nil || c.Withdrawn {
+func (t *threadView) addStart(pr *api.Presenter, c api.Comment) bool {
+	stored, _ := pr.State.Comments.Get(c.ID)
+	if !desk.OpensDiscussion(pr.State, stored) || c.Hidden != nil || c.Withdrawn {
 		return false
 	}
-	start := &startEntry{Comment: c, Title: desk.DiscussionTitle(v.State, stored)}
-	if text := strings.TrimSpace(strings.TrimPrefix(c.Text, start.Title)); !t.beganWith(v, text) {
+	start := &startEntry{Comment: c, Title: desk.DiscussionTitle(pr.State, stored)}
+	if text := strings.TrimSpace(strings.TrimPrefix(c.Text, start.Title)); !t.beganWith(pr, text) {
 		start.Words = text
 	}
-	t.Entries = append(t.Entries, threadEntry{Start: start, at: momentOf(v, c.ID)})
+	t.Entries = append(t.Entries, threadEntry{Start: start, at: momentOf(pr, c.ID)})
 	return true
 }
 
 // beganWith reports whether the first vote was opened with exactly a text.
-func (t *threadView) beganWith(v *api.View, text string) bool {
+func (t *threadView) beganWith(pr *api.Presenter, text string) bool {
 	if len(t.Rounds) == 0 {
 		return false
 	}
-	first, err := v.TextOfRevision(t.Rounds[0].stored, 1)
+	first, err := pr.TextOfRevision(t.Rounds[0].stored, 1)
 	return err == nil && first == text
 }
 
 // addDraft adds the start of a draft, unless the user may not see it or it was signed only to be voted on.
-func (t *threadView) addDraft(v *api.View, id record.ID, link *api.Comment) {
-	if slices.ContainsFunc(t.Rounds, func(r *round) bool { return r.created(v, id) }) {
+func (t *threadView) addDraft(pr *api.Presenter, id record.ID, link *api.Comment) {
+	if slices.ContainsFunc(t.Rounds, func(r *round) bool { return r.created(pr, id) }) {
 		return
 	}
-	draft, err := api.DraftR.Answer(v, api.IDQ{ID: id.String()})
+	draft, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	if err != nil {
 		return
 	}
-	at := momentOf(v, id)
+	at := momentOf(pr, id)
 	t.Entries = append(t.Entries, threadEntry{Draft: &draftEntry{Draft: draft, Time: at.time, Link: link}, at: at})
 }
 

@@ -17,38 +17,38 @@ type moment struct {
 }
 
 // momentOf returns the moment at which a record was signed.
-func momentOf(v *api.View, id record.ID) moment {
-	return moment{record: id, time: time.UnixMilli(headerOf(v, id).Time)}
+func momentOf(pr *api.Presenter, id record.ID) moment {
+	return moment{record: id, time: time.UnixMilli(headerOf(pr, id).Time)}
 }
 
 // headerOf returns the header of a record, or zero if this node does not hold it.
-func headerOf(v *api.View, id record.ID) history.Vertex {
-	if ref, held := v.Coop.History().Find(id); held {
-		return v.Coop.History().At(ref)
+func headerOf(pr *api.Presenter, id record.ID) history.Vertex {
+	if ref, held := pr.Coop.History().Find(id); held {
+		return pr.Coop.History().At(ref)
 	}
 	return history.Vertex{}
 }
 
 // sortByTime puts events in the order of their times. Since a clock can be wrong, none moves in front of an event that
 // its author had seen. All nodes agree on the order.
-func sortByTime[E any](v *api.View, events []E, when func(E) moment) {
+func sortByTime[E any](pr *api.Presenter, events []E, when func(E) moment) {
 	slices.SortStableFunc(events, func(a, b E) int {
 		x, y := when(a).record, when(b).record
-		return cmp.Or(cmp.Compare(headerOf(v, x).Depth, headerOf(v, y).Depth), x.Compare(y))
+		return cmp.Or(cmp.Compare(headerOf(pr, x).Depth, headerOf(pr, y).Depth), x.Compare(y))
 	})
 	for next := range events {
-		for i := next; i > 0 && happenedBefore(v, when(events[i]), when(events[i-1])); i-- {
+		for i := next; i > 0 && happenedBefore(pr, when(events[i]), when(events[i-1])); i-- {
 			events[i-1], events[i] = events[i], events[i-1]
 		}
 	}
 }
 
 // happenedBefore reports whether a has an earlier time than b, and its author had not seen b.
-func happenedBefore(v *api.View, a, b moment) bool {
+func happenedBefore(pr *api.Presenter, a, b moment) bool {
 	if !a.time.Before(b.time) {
 		return false
 	}
-	h := v.Coop.History()
+	h := pr.Coop.History()
 	other, held := h.Find(b.record)
 	return !held || !includes(h, []record.ID{a.record}, other)
 }

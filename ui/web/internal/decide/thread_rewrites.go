@@ -23,7 +23,7 @@ type rewrite struct {
 }
 
 // addRewrites adds what was changed in the text of each vote for another one. Other edits amend nothing.
-func (t *threadView) addRewrites(v *api.View) {
+func (t *threadView) addRewrites(pr *api.Presenter) {
 	for i, r := range t.Rounds {
 		if r.TextID == nil || r.TextUnread != nil {
 			continue
@@ -34,36 +34,36 @@ func (t *threadView) addRewrites(v *api.View) {
 		})
 		if next >= 0 {
 			later := t.Rounds[i+1+next]
-			if text, err := v.TextOfRevision(later.stored, 1); err == nil {
+			if text, err := pr.TextOfRevision(later.stored, 1); err == nil {
 				_, version := later.firstText()
-				t.addRewrite(v, r, text, version)
+				t.addRewrite(pr, r, text, version)
 			}
 		} else if r.Failed() {
-			if now, err := api.DraftR.Answer(v, api.IDQ{ID: r.TextID.String()}); err == nil {
-				t.addRewrite(v, r, now.Text, now.Version)
+			if now, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: r.TextID.String()}); err == nil {
+				t.addRewrite(pr, r, now.Text, now.Version)
 			}
 		}
 	}
 }
 
 // addRewrite adds the changes from the text of a vote to a later version of its draft, if there are any.
-func (t *threadView) addRewrite(v *api.View, r *round, text string, version []record.ID) {
+func (t *threadView) addRewrite(pr *api.Presenter, r *round, text string, version []record.ID) {
 	if text == r.Text {
 		return
 	}
-	h := v.Coop.History()
+	h := pr.Coop.History()
 	entry := threadEntry{Rewrite: &rewrite{Draft: *r.TextID}}
 	out := entry.Rewrite
 	var editors []record.ID
-	for _, ref := range v.Coop.Library().History(*r.TextID) {
+	for _, ref := range pr.Coop.Library().History(*r.TextID) {
 		if includes(h, r.stored.Version, ref) || !includes(h, version, ref) {
 			continue
 		}
 		edit := h.At(ref)
-		if at := momentOf(v, edit.ID); editors == nil || !happenedBefore(v, at, entry.at) {
+		if at := momentOf(pr, edit.ID); editors == nil || !happenedBefore(pr, at, entry.at) {
 			entry.at = at
 		}
-		if editor, _ := v.State.People.Person(edit.Owner); !slices.Contains(editors, editor.ID) {
+		if editor, _ := pr.State.People.Person(edit.Owner); !slices.Contains(editors, editor.ID) {
 			editors = append(editors, editor.ID)
 		}
 	}
@@ -71,10 +71,10 @@ func (t *threadView) addRewrite(v *api.View, r *round, text string, version []re
 		return
 	}
 	out.Time = entry.at.time
-	if happenedBefore(v, entry.at, r.start()) { // the editor had not seen the vote, whose text lacks the edit
+	if happenedBefore(pr, entry.at, r.start()) { // the editor had not seen the vote, whose text lacks the edit
 		entry.at = r.start()
 	}
-	out.By = v.People(editors)
+	out.By = pr.People(editors)
 	all := shared.CompareTexts(r.Text, text)
 	out.Excerpts = all[:min(len(all), maxRewriteExcerpts)]
 	out.More = len(all) - len(out.Excerpts)

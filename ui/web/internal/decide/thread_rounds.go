@@ -45,13 +45,13 @@ type amendmentEntry struct {
 }
 
 // loadRounds returns the votes of a thread in the order of their start.
-func loadRounds(v *api.View, found thread.Thread) (rounds []*round) {
+func loadRounds(pr *api.Presenter, found thread.Thread) (rounds []*round) {
 	for _, item := range found.Items {
 		if item.Kind == thread.Vote {
-			rounds = append(rounds, newRound(v, item.ID))
+			rounds = append(rounds, newRound(pr, item.ID))
 		}
 	}
-	sortByTime(v, rounds, (*round).start)
+	sortByTime(pr, rounds, (*round).start)
 	for i, r := range rounds {
 		r.Number = i + 1
 		r.Only = len(rounds) == 1
@@ -60,22 +60,22 @@ func loadRounds(v *api.View, found thread.Thread) (rounds []*round) {
 	return rounds
 }
 
-func newRound(v *api.View, id record.ID) *round {
-	s := v.State.Proposals
+func newRound(pr *api.Presenter, id record.ID) *round {
+	s := pr.State.Proposals
 	r := &round{poll: s.PollOf(id)}
 	r.stored, _ = s.Proposals.Get(id)
-	r.Proposal, _ = v.ProposalTotals(api.IDQ{ID: id.String()}) // it exists
-	r.stillOpen = includeAddedVotes(v, &r.Proposal)
-	r.MayAmend = s.Amendable(r.stored) == nil && slices.Contains(r.stored.Voters, v.Me.ID)
+	r.Proposal, _ = pr.ProposalTotals(api.IDRequest{ID: id.String()}) // it exists
+	r.stillOpen = includeAddedVotes(pr, &r.Proposal)
+	r.MayAmend = s.Amendable(r.stored) == nil && slices.Contains(r.stored.Voters, pr.Me.ID)
 	if allowsBlocking(r.Result) && !r.poll.Procedure.InRoom {
-		r.Objections = findObjections(v, r.stored, r.poll)
+		r.Objections = findObjections(pr, r.stored, r.poll)
 	}
 	return r
 }
 
 // findObjections returns the objections to p that were made in time.
-func findObjections(v *api.View, p proposal.Proposal, poll proposal.Poll) (all []objection) {
-	s := v.State.Proposals
+func findObjections(pr *api.Presenter, p proposal.Proposal, poll proposal.Poll) (all []objection) {
+	s := pr.State.Proposals
 	for _, voter := range p.Voters {
 		ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
 		changed := false
@@ -85,20 +85,20 @@ func findObjections(v *api.View, p proposal.Proposal, poll proposal.Poll) (all [
 			}
 			if poll.Type.Stance(s.MarkingOf(vote).Marks) == tally.Blocking {
 				all = append(all, objection{
-					ID: vote.ID, By: v.People([]record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
-					Pending: !v.State.InMinutes(vote.ID),
+					ID: vote.ID, By: pr.People([]record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
+					Pending: !pr.State.InLog(vote.ID),
 				})
 				break
 			}
 			changed = true
 		}
 	}
-	sortByTime(v, all, func(o objection) moment { return momentOf(v, o.ID) })
+	sortByTime(pr, all, func(o objection) moment { return momentOf(pr, o.ID) })
 	return all
 }
 
 // addRound adds a vote and its amendments.
-func (t *threadView) addRound(v *api.View, r *round) {
+func (t *threadView) addRound(pr *api.Presenter, r *round) {
 	t.Entries = append(t.Entries, threadEntry{Round: r, at: r.start()})
 	if r.Poll == nil {
 		return
@@ -109,7 +109,7 @@ func (t *threadView) addRound(v *api.View, r *round) {
 		if anchor == nil || a.MayRule {
 			anchor = entry
 		}
-		t.Entries = append(t.Entries, threadEntry{Amendment: entry, at: momentOf(v, a.ID)})
+		t.Entries = append(t.Entries, threadEntry{Amendment: entry, at: momentOf(pr, a.ID)})
 	}
 	if anchor != nil {
 		anchor.Anchor = r.ID == t.Here
@@ -165,9 +165,9 @@ func (r *round) firstText() (record.ID, []record.ID) {
 
 // created reports whether a draft exists only as a text of this vote: it was signed just before the vote, or
 // holds an accepted amendment.
-func (r *round) created(v *api.View, draft record.ID) bool {
+func (r *round) created(pr *api.Presenter, draft record.ID) bool {
 	if first, _ := r.firstText(); draft == first {
-		text, opening := headerOf(v, draft), headerOf(v, r.poll.Began)
+		text, opening := headerOf(pr, draft), headerOf(pr, r.poll.Began)
 		return text.Device == opening.Device && text.Seq+1 == opening.Seq
 	}
 	return r.uses(draft)

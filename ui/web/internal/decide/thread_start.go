@@ -25,11 +25,11 @@ func continuedItem(query url.Values) string {
 }
 
 // fillThread loads the thread that the proposal continues, and presets the form from it. It needs p.Draft.
-func (p *proposePage) fillThread(v *api.View) error {
+func (p *proposePage) fillThread(pr *api.Presenter) error {
 	presets := map[string]string{}
 	from := p.Draft.ID
 	if id := p.query.Get("discussion"); id != "" {
-		discussion, err := api.DiscussionR.Answer(v, api.IDQ{ID: id})
+		discussion, err := api.DiscussionRoute.Answer(pr, api.IDRequest{ID: id})
 		if err != nil {
 			return err
 		}
@@ -42,7 +42,7 @@ func (p *proposePage) fillThread(v *api.View) error {
 			presets["text"] = discussion.Text
 		}
 	} else if id := p.query.Get("after"); id != "" {
-		earlier, err := desk.FindProposal(v.State, id)
+		earlier, err := desk.FindProposal(pr.State, id)
 		if err != nil {
 			return err
 		}
@@ -51,7 +51,7 @@ func (p *proposePage) fillThread(v *api.View) error {
 	if from == (record.ID{}) {
 		return nil
 	}
-	t := threadView{Rounds: loadRounds(v, findThread(v, from))}
+	t := threadView{Rounds: loadRounds(pr, findThread(pr, from))}
 	if from == p.Draft.ID {
 		p.From.Replaced = t.replacement(from)
 	}

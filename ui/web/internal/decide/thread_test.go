@@ -50,17 +50,17 @@ func openLinkedVote(t *testing.T, p *webtest.User, title string, discussion reco
 
 // signedText returns the permanent text of the vote at a path.
 func signedText(h *nodetest.House, at string) string {
-	return nodetest.Ask(h, func(d *desk.Desk) string {
-		p, _ := desk.FindProposal(d.State, path.Base(at))
-		text, _ := desk.TextOf(d.Coop, p)
+	return nodetest.Ask(h, func(v *desk.View) string {
+		p, _ := desk.FindProposal(v.State, path.Base(at))
+		text, _ := desk.TextOf(v.Coop, p)
 		return text
 	})
 }
 
 // commentsOn returns the IDs of the comments on an item.
 func commentsOn(h *nodetest.House, id record.ID) []record.ID {
-	return nodetest.Ask(h, func(d *desk.Desk) (ids []record.ID) {
-		for c := range d.State.CommentsAbout(id) {
+	return nodetest.Ask(h, func(v *desk.View) (ids []record.ID) {
+		for c := range v.State.CommentsAbout(id) {
 			ids = append(ids, c.ID)
 		}
 		return ids
@@ -101,8 +101,8 @@ func TestEveryAddressShowsTheWholeDecision(t *testing.T) {
 	c.closeAfter(30 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, ana, first, "Rejected", "Amend the text for another vote")
 
-	text := nodetest.Ask(ana.House, func(d *desk.Desk) string {
-		draft, _ := desk.FindText(d.State, path.Base(first))
+	text := nodetest.Ask(ana.House, func(v *desk.View) string {
+		draft, _ := desk.FindText(v.State, path.Base(first))
 		return draft.ID.String()
 	})
 	bo.Does(wish.EditText{Draft: text, Text: "A day costs 12. Short trips are free."})
@@ -165,7 +165,7 @@ func TestAnotherMembersTextIsShownButNotCopied(t *testing.T) {
 	wantInOrder(t, ana, vote, "5 Elm Row", "The vote")
 
 	bo.Does(wish.Erase{ID: talk.String()})
-	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Comments.Has(talk) })
+	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Comments.Has(talk) })
 	webtest.CheckPageTexts(t, ana, vote, "Submit vote", "!5 Elm Row")
 }
 
@@ -214,7 +214,7 @@ func TestLinkEndsWithEitherOfItsComments(t *testing.T) {
 			end(comment.String())
 			c.sync()
 			if name == "erased" {
-				ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Comments.Has(comment) })
+				ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Comments.Has(comment) })
 			}
 			webtest.CheckPageTexts(t, ana, "/decisions/"+vote.String(), "Submit vote", "!Opening words")
 			webtest.CheckPageTexts(t, ana, "/discussions/"+talk.String(), "Put it to a vote", "!The vote")
@@ -308,7 +308,7 @@ func TestProposalsAndNoticesSayWhomTheyReached(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	apart := func() {
 		street.Part(bo)
-		ana.Await("Bo is gone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+		ana.Await("Bo is gone", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	}
 	apart()
 	vote := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Paint"}).String()
@@ -320,10 +320,10 @@ func TestProposalsAndNoticesSayWhomTheyReached(t *testing.T) {
 
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
-	ana.Await("the delivery", func(*desk.Desk) bool {
-		return nodetest.Ask(ana, func(d *desk.Desk) bool {
-			ref, _ := d.Coop.History().Find(meeting)
-			return d.DeliveryOf(ref) == desk.DeliveryReached
+	ana.Await("the delivery", func(*desk.View) bool {
+		return nodetest.Ask(ana, func(v *desk.View) bool {
+			ref, _ := v.Coop.History().Find(meeting)
+			return v.DeliveryOf(ref) == desk.DeliveryReached
 		})
 	})
 	webtest.CheckPageTexts(t, a, notice, "Your notice: Confirmed")
@@ -355,8 +355,8 @@ func TestThreadHasOneCurrentText(t *testing.T) {
 	wantReplacedBy(first, vote)
 
 	c.closeAfter(30 * 24 * time.Hour)
-	amended := nodetest.Ask(ana.House, func(d *desk.Desk) string {
-		draft, _ := desk.FindText(d.State, path.Base(vote))
+	amended := nodetest.Ask(ana.House, func(v *desk.View) string {
+		draft, _ := desk.FindText(v.State, path.Base(vote))
 		return draft.ID.String()
 	})
 	wantReplacedBy(first, "/drafts/"+amended)

@@ -51,12 +51,12 @@ func TestUpgradeKeepsTheNoticeForSharesOrSaysThatItChanges(t *testing.T) {
 
 func TestUpgradeSaysThatStandingOrdersStop(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro:2")
-	isWarned := func(d *desk.Desk) bool {
-		older := *d.State
+	isWarned := func(v *desk.View) bool {
+		older := *v.State
 		older.People = older.People.Clone()
 		older.People.Rules = 2
-		d.State = &older
-		return slices.ContainsFunc(d.UpgradeWarnings(member.Rules), func(r *reason.Reason) bool {
+		v.State = &older
+		return slices.ContainsFunc(v.UpgradeWarnings(member.Rules), func(r *reason.Reason) bool {
 			return r.Code == "adopt/standing-orders"
 		})
 	}
@@ -85,7 +85,7 @@ func TestSoleVoterUpgradesInOneClick(t *testing.T) {
 
 		form, _ := webtest.FillForm(t, "/", home, "upgrade")
 		webtest.WantText(t, a.Submit(form), "Decided", "Send payment")
-		if got := ana.See().State.Minuted.People.Rules; got != member.Rules {
+		if got := ana.See().State.Committed.People.Rules; got != member.Rules {
 			t.Errorf("one click leads from rules %d to %d", rules, got)
 		}
 		webtest.WantNoText(t, a.Get("/money/pay"), "must wait")
@@ -100,7 +100,7 @@ func TestSecondTabStartsNoSecondUpgrade(t *testing.T) {
 	a.Submit(form)
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Submit(stale), "The upgrade is waiting for votes from", "Read and vote")
-	if open := nodetest.Ask(others[0], func(d *desk.Desk) int { return len(d.Open()) }); open != 1 {
+	if open := nodetest.Ask(others[0], func(v *desk.View) int { return len(v.Open()) }); open != 1 {
 		t.Errorf("%d proposals are open", open)
 	}
 }

@@ -34,7 +34,7 @@ type writing struct {
 
 // newWriting prepares the text of a draft for reading, or for editing if the address has the parameter "edit". The
 // page must accept [saveText] as its default action.
-func newWriting(v *api.View, r *kit.Visit, draft api.Draft) (writing, error) {
+func newWriting(pr *api.Presenter, r *kit.Request, draft api.Draft) (writing, error) {
 	w := writing{
 		Mode: modeRead, Draft: draft.ID, Text: draft.Text, Apart: draft.Apart, Back: r.URL.Path,
 		Typed: draft.Text, Base: kit.FormatVersion(draft.Version),
@@ -54,11 +54,11 @@ func newWriting(v *api.View, r *kit.Visit, draft api.Draft) (writing, error) {
 		w.Mode = modeLive
 	}
 
-	id, isMinutes := v.State.Meetings.Drafts.Get(draft.ID)
+	id, isMinutes := pr.State.Meetings.Drafts.Get(draft.ID)
 	if !isMinutes {
 		return w, nil
 	}
-	meeting, err := v.MeetingOutline(api.IDQ{ID: id.String()})
+	meeting, err := pr.MeetingOutline(api.IDRequest{ID: id.String()})
 	w.Back = "/meetings/" + id.String()
 	if meeting.Status == "signed" {
 		w.Mode = modeSigned
@@ -70,7 +70,7 @@ func newWriting(v *api.View, r *kit.Visit, draft api.Draft) (writing, error) {
 }
 
 // saveText merges the text of the plain form with any concurrent edits, and shows those if there are some.
-func saveText(v *kit.Visit) (string, error) {
+func saveText(v *kit.Request) (string, error) {
 	id := v.PathValue("id")
 	typed := v.Typed("text")
 	base, err := kit.PostedVersion(v)
@@ -81,7 +81,7 @@ func saveText(v *kit.Visit) (string, error) {
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}
-	now, err := kit.Ask(v, api.DraftR, api.IDQ{ID: id})
+	now, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: id})
 	if err == nil && now.Text != typed {
 		return kit.ShowAgain, nil
 	}

@@ -30,8 +30,8 @@ var undo = chromedp.KeyEvent("z", chromedp.KeyModifiers(kb.ModifierCtrl))
 
 // readersText returns what a node's readers see of a draft.
 func readersText(h *nodetest.House, draft string) string {
-	return nodetest.Ask(h, func(d *desk.Desk) string {
-		out, _ := api.DraftR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: draft})
+	return nodetest.Ask(h, func(v *desk.View) string {
+		out, _ := api.DraftRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: draft})
 		return out.Text
 	})
 }
@@ -265,15 +265,15 @@ func TestTypingWaitsForAFullDisk(t *testing.T) {
 	draft := h.Does(wish.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), h, draft)
 	h.Close()
-	home, err := keys.Open(filepath.Dir(h.Home.StoreDir()))
+	dataDir, err := keys.Open(filepath.Dir(h.DataDir.StoreDir()))
 	if err != nil {
 		t.Fatal(err)
 	}
-	full, err := store.OpenFixed(home.StoreDir(), reason.New(store.Full, home.StoreDir(), "no space left on device"))
+	full, err := store.OpenFixed(dataDir.StoreDir(), reason.New(store.Full, dataDir.StoreDir(), "no space left on device"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	readOnly, err := node.Open(node.Config{Home: home, Store: full, Now: h.Now, Log: slog.New(slog.DiscardHandler)})
+	readOnly, err := node.Open(node.Config{DataDir: dataDir, Store: full, Now: h.Now, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -284,7 +284,7 @@ func TestTypingWaitsForAFullDisk(t *testing.T) {
 	ana.AwaitFoot("This browser keeps your typing")
 	readOnly.Close()
 	full.Close()
-	home.Close()
+	dataDir.Close()
 	if err := h.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -330,8 +330,8 @@ func TestSignedMinutesHaveNoEditor(t *testing.T) {
 	boNode := others[0]
 	id := webtest.BeginMeeting(anaNode)
 	anaNode.Does(wish.WriteMinutes{Meeting: id, Text: "The roof"})
-	draft := nodetest.Ask(anaNode, func(d *desk.Desk) string {
-		m, _ := desk.FindMeeting(d.State, id)
+	draft := nodetest.Ask(anaNode, func(v *desk.View) string {
+		m, _ := desk.FindMeeting(v.State, id)
 		return m.Doc.String()
 	})
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)

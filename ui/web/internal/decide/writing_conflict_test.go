@@ -97,8 +97,8 @@ func TestOfficerWhoSignsAgainSeesWhatChanged(t *testing.T) {
 	ana.Does(wish.WriteMinutes{Meeting: id, Text: "The roof costs 900 euros. Nothing else."})
 	ana.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Chiara"}})
 	nodetest.AwaitSame(ana, bo)
-	draft := nodetest.Ask(ana, func(d *desk.Desk) string {
-		m, _ := desk.FindMeeting(d.State, id)
+	draft := nodetest.Ask(ana, func(v *desk.View) string {
+		m, _ := desk.FindMeeting(v.State, id)
 		return "/drafts/" + m.Doc.String()
 	})
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)

@@ -188,8 +188,8 @@ func TestTypingCanBeCopiedAfterOthersSign(t *testing.T) {
 	boNode := others[0]
 	id := webtest.BeginMeeting(anaNode)
 	anaNode.Does(wish.WriteMinutes{Meeting: id, Text: "The roof leaks.\nReports:"})
-	draft := nodetest.Ask(anaNode, func(d *desk.Desk) string {
-		m, _ := desk.FindMeeting(d.State, id)
+	draft := nodetest.Ask(anaNode, func(v *desk.View) string {
+		m, _ := desk.FindMeeting(v.State, id)
 		return m.Doc.String()
 	})
 	nodetest.AwaitSame(anaNode, boNode)

@@ -44,33 +44,33 @@ type editorRequest struct {
 
 // editorAnswer is the response to an [editorRequest] whose outcome is certain.
 type editorAnswer struct {
-	Refusal *api.Said     `json:"refusal,omitempty"` // why the request had no effect
-	Writer  string        `json:"writer,omitempty"`
-	Update  *editorUpdate `json:"update,omitempty"`
-	Applied int           `json:"applied,omitempty"` // the client's last push that the node has
+	Refusal *api.Localized `json:"refusal,omitempty"` // why the request had no effect
+	Writer  string         `json:"writer,omitempty"`
+	Update  *editorUpdate  `json:"update,omitempty"`
+	Applied int            `json:"applied,omitempty"` // the client's last push that the node has
 }
 
 // editorUpdate is an update with its messages in the page's language.
 type editorUpdate struct {
 	live.Update
-	Problem *api.Said `json:"problem,omitempty"`
-	Warning *api.Said `json:"warning,omitempty"`
+	Problem *api.Localized `json:"problem,omitempty"`
+	Warning *api.Localized `json:"warning,omitempty"`
 }
 
-func localizeUpdate(v *kit.Visit, u live.Update) *editorUpdate {
+func localizeUpdate(v *kit.Request, u live.Update) *editorUpdate {
 	out := &editorUpdate{Update: u}
 	if u.Status.Problem != nil {
-		out.Problem = &v.LocalizeError(u.Status.Problem).Said
+		out.Problem = &v.LocalizeError(u.Status.Problem).Localized
 	}
 	if u.Status.Warning != nil {
-		out.Warning = &v.LocalizeError(u.Status.Warning).Said
+		out.Warning = &v.LocalizeError(u.Status.Warning).Localized
 	}
 	return out
 }
 
 // serveEditor answers a request of the editor. A node that is stopping may or may not have done what was asked, so
 // that is an HTTP error and no refusal.
-func serveEditor(v *kit.Visit) {
+func serveEditor(v *kit.Request) {
 	if v.Backend == nil {
 		http.NotFound(v.Writer, v.Request)
 		return
@@ -81,13 +81,13 @@ func serveEditor(v *kit.Visit) {
 		return
 	}
 	if err != nil {
-		answer = editorAnswer{Refusal: &v.LocalizeError(err).Said}
+		answer = editorAnswer{Refusal: &v.LocalizeError(err).Localized}
 	}
 	v.Writer.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(v.Writer).Encode(answer) // a client that went away is not our error
 }
 
-func runEditorAction(v *kit.Visit) (answer editorAnswer, err error) {
+func runEditorAction(v *kit.Request) (answer editorAnswer, err error) {
 	var q editorRequest
 	if err := json.NewDecoder(http.MaxBytesReader(v.Writer, v.Body, kit.MaxFormBytes)).Decode(&q); err != nil {
 		return answer, api.UnreadableRequest(err)
@@ -107,7 +107,7 @@ func runEditorAction(v *kit.Visit) (answer editorAnswer, err error) {
 	case "close":
 		hub.Close(q.Writer)
 	case "unlock":
-		_, err = kit.Ask(v, api.UnlockR, api.UnlockQ{Passphrase: q.Passphrase})
+		_, err = kit.Call(v, api.UnlockRoute, api.UnlockRequest{Passphrase: q.Passphrase})
 	case "unsynced":
 		v.Backend.Node.AcceptUnsynced()
 	default:
@@ -117,12 +117,12 @@ func runEditorAction(v *kit.Visit) (answer editorAnswer, err error) {
 }
 
 // findDraft returns the ID of a draft that the user's pages may show.
-func findDraft(v *kit.Visit, name string) (record.ID, error) {
-	draft, err := kit.Ask(v, api.DraftR, api.IDQ{ID: name})
+func findDraft(v *kit.Request, name string) (record.ID, error) {
+	draft, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: name})
 	return draft.ID, err
 }
 
-func openEditor(v *kit.Visit, q editorRequest) (editorAnswer, error) {
+func openEditor(v *kit.Request, q editorRequest) (editorAnswer, error) {
 	id, err := findDraft(v, q.Doc)
 	if err != nil {
 		return editorAnswer{}, err
@@ -136,7 +136,7 @@ func openEditor(v *kit.Visit, q editorRequest) (editorAnswer, error) {
 	return editorAnswer{Writer: writer, Update: localizeUpdate(v, first)}, err
 }
 
-func findAppliedPush(v *kit.Visit, q editorRequest) (int, error) {
+func findAppliedPush(v *kit.Request, q editorRequest) (int, error) {
 	id, err := findDraft(v, q.Doc)
 	if err != nil {
 		return 0, err
@@ -146,7 +146,7 @@ func findAppliedPush(v *kit.Visit, q editorRequest) (int, error) {
 
 // flushDraft signs the typing in a draft for someone who leaves its editor. Unless a clash is left, readers then see
 // what the editor showed.
-func flushDraft(v *kit.Visit, name string) error {
+func flushDraft(v *kit.Request, name string) error {
 	id, err := findDraft(v, name)
 	if err != nil {
 		return err
@@ -161,7 +161,7 @@ func flushDraft(v *kit.Visit, name string) error {
 
 // streamUpdates sends a writer's updates, and null as a heartbeat. An update that was not delivered cannot be had
 // again, so the writer ends with its stream.
-func streamUpdates(v *kit.Visit) {
+func streamUpdates(v *kit.Request) {
 	if v.Backend == nil {
 		http.NotFound(v.Writer, v.Request)
 		return

@@ -125,8 +125,8 @@ func reviseInBrowsers(t *testing.T, seed uint64) {
 
 // mergedText returns a draft's signed text as editors show it.
 func mergedText(h *nodetest.House, draft string) string {
-	return nodetest.Ask(h, func(d *desk.Desk) string {
-		text, _ := desk.FindText(d.State, draft)
+	return nodetest.Ask(h, func(v *desk.View) string {
+		text, _ := desk.FindText(v.State, draft)
 		return text.Text
 	})
 }

@@ -12,8 +12,8 @@ import (
 
 // settleDraft settles a draft of which the user has seen a version, or none. If its readers see a conflict, it leaves
 // the refusal to the command, which quotes the wordings.
-func settleDraft(v *kit.Visit, name string, seen []record.ID) error {
-	draft, err := kit.Ask(v, api.DraftR, api.IDQ{ID: name})
+func settleDraft(v *kit.Request, name string, seen []record.ID) error {
+	draft, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: name})
 	if err != nil {
 		return err
 	}
@@ -25,7 +25,7 @@ func settleDraft(v *kit.Visit, name string, seen []record.ID) error {
 }
 
 // settleProposedDraft settles the draft that the posted form proposes, if any.
-func settleProposedDraft(v *kit.Visit) error {
+func settleProposedDraft(v *kit.Request) error {
 	if v.Typed("draft") == "" {
 		return nil
 	}
@@ -33,12 +33,12 @@ func settleProposedDraft(v *kit.Visit) error {
 }
 
 // settleMinutes settles the minutes of the meeting in the path.
-func settleMinutes(v *kit.Visit, seen []record.ID) error {
+func settleMinutes(v *kit.Request, seen []record.ID) error {
 	var meeting api.Meeting
 	hasDraft := false
-	err := v.ReadView(func(view *api.View) (err error) {
-		meeting, err = view.MeetingOutline(api.IDQ{ID: v.PathValue("id")})
-		hasDraft = view.State.Texts.Has(meeting.Draft)
+	err := v.ReadView(func(pr *api.Presenter) (err error) {
+		meeting, err = pr.MeetingOutline(api.IDRequest{ID: v.PathValue("id")})
+		hasDraft = pr.State.Texts.Has(meeting.Draft)
 		return err
 	})
 	if err != nil || !hasDraft || meeting.Status != "unsigned" {

@@ -15,23 +15,23 @@ import (
 // searchPage shows the things in the co-op that contain all words of a search, and the guides that match it.
 type searchPage struct {
 	Search     string
-	Corrected  string    // the spelling that was searched because the typed one found nothing
-	Incomplete *api.Said // set if records are still arriving
-	Offers     api.ListingsA
-	People     api.MembersA
-	Decisions  api.ProposalsA
-	Meetings   api.MeetingsA
-	Invoices   api.InvoicesA
-	Entries    api.BookEntriesA
-	Hours      api.HoursA
-	Things     []*api.Thing // those that have no section of their own
+	Corrected  string         // the spelling that was searched because the typed one found nothing
+	Incomplete *api.Localized // set if records are still arriving
+	Offers     api.ListingsResponse
+	People     api.MembersResponse
+	Decisions  api.ProposalsResponse
+	Meetings   api.MeetingsResponse
+	Invoices   api.InvoicesResponse
+	Entries    api.BookEntriesResponse
+	Hours      api.HoursResponse
+	Items      []*api.Item // those that have no section of their own
 
-	Attachments api.AttachmentsA
+	Attachments api.AttachmentsResponse
 
 	Articles     []api.ArticleHit
 	MoreArticles bool
 	ShopItems    []shelf.Item
-	Drafts       api.DraftsA
+	Drafts       api.DraftsResponse
 
 	Help []help.Hit
 }
@@ -39,14 +39,14 @@ type searchPage struct {
 // maxResultsPerKind bounds each section of a [searchPage].
 const maxResultsPerKind = 12
 
-func showSearch(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showSearch(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	p := searchPage{Search: strings.TrimSpace(r.Query("q"))}
 	out = kit.Page{Template: "find", Title: "Search", Live: "sought found"}
 	if p.Search != "" {
 		out = kit.Page{Template: out.Template, Title: "Results for {0}", TitleArg: p.Search, Live: out.Live}
-		p.Incomplete = v.SearchWarning(p.Search)
-		p.Corrected, err = shared.SearchOrCorrect(v, p.Search, true, func(words string) (bool, error) {
-			err := p.search(v, r, words)
+		p.Incomplete = pr.SearchWarning(p.Search)
+		p.Corrected, err = shared.SearchOrCorrect(pr, p.Search, true, func(words string) (bool, error) {
+			err := p.search(pr, r, words)
 			return p.HasResults(), err
 		})
 	}
@@ -64,58 +64,61 @@ func (p searchPage) Sections() []help.Hit { return p.Help[len(p.Definition()):] 
 
 // HasResults reports whether anything was found.
 func (p searchPage) HasResults() bool {
-	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals)+len(p.Articles)+len(p.Things)+
+	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals)+len(p.Articles)+len(p.Items)+
 		len(p.Attachments.Attachments)+len(p.Entries.Entries)+len(p.Invoices.Invoices)+len(p.Hours.Entries)+
 		len(p.Meetings.Meetings)+len(p.ShopItems)+len(p.Drafts.Drafts)+len(p.Help) > 0
 }
 
-func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error) {
+func (p *searchPage) search(pr *api.Presenter, r *kit.Request, words string) (err error) {
 	page := api.Page{Limit: maxResultsPerKind}
-	newest := api.ListingsQ{Search: words, Sort: api.SortNewest, Page: page}
-	if p.Offers, err = api.ListingsR.Answer(v, newest); err != nil {
+	newest := api.ListingsRequest{Search: words, Sort: api.SortNewest, Page: page}
+	if p.Offers, err = api.ListingsRoute.Answer(pr, newest); err != nil {
 		return err
 	}
-	if p.People, err = api.MembersR.Answer(v, api.MembersQ{Search: words, Gone: true, Page: page}); err != nil {
+	p.People, err = api.MembersRoute.Answer(pr, api.MembersRequest{Search: words, Gone: true, Page: page})
+	if err != nil {
 		return err
 	}
-	p.Articles, p.MoreArticles = v.FindArticles(words, maxResultsPerKind)
-	if v.SeesAll() {
-		if p.Invoices, err = api.InvoicesR.Answer(v, api.InvoicesQ{Search: words, Page: page}); err != nil {
+	p.Articles, p.MoreArticles = pr.FindArticles(words, maxResultsPerKind)
+	if pr.SeesAll() {
+		if p.Invoices, err = api.InvoicesRoute.Answer(pr, api.InvoicesRequest{Search: words, Page: page}); err != nil {
 			return err
 		}
 	}
-	if p.Hours, err = api.HoursR.Answer(v, api.HoursQ{Search: words, Page: page}); err != nil {
+	if p.Hours, err = api.HoursRoute.Answer(pr, api.HoursRequest{Search: words, Page: page}); err != nil {
 		return err
 	}
-	if p.Attachments, err = api.AttachmentsR.Answer(v, api.AttachmentsQ{Search: words, Page: page}); err != nil {
+	p.Attachments, err = api.AttachmentsRoute.Answer(pr, api.AttachmentsRequest{Search: words, Page: page})
+	if err != nil {
 		return err
 	}
-	if v.SeesAll() {
-		if p.Entries, err = api.BookEntriesR.Answer(v, api.BookEntriesQ{Search: words, Page: page}); err != nil {
+	if pr.SeesAll() {
+		p.Entries, err = api.BookEntriesRoute.Answer(pr, api.BookEntriesRequest{Search: words, Page: page})
+		if err != nil {
 			return err
 		}
 	}
-	if p.Meetings, err = api.MeetingsR.Answer(v, api.MeetingsQ{Search: words, Page: page}); err != nil {
+	if p.Meetings, err = api.MeetingsRoute.Answer(pr, api.MeetingsRequest{Search: words, Page: page}); err != nil {
 		return err
 	}
-	if p.Drafts, err = api.DraftsR.Answer(v, api.DraftsQ{Search: words, Page: page}); err != nil {
+	if p.Drafts, err = api.DraftsRoute.Answer(pr, api.DraftsRequest{Search: words, Page: page}); err != nil {
 		return err
 	}
-	p.ShopItems = findShopItems(v, words)
+	p.ShopItems = findShopItems(pr, words)
 	p.Help = help.Embedded().Search(words)
-	p.Things = nil
-	for _, t := range v.FindThings(words, maxResultsPerKind) {
-		if t.Kind != "meeting" && r.MayOpenThing(t.Kind) {
-			p.Things = append(p.Things, new(api.Thing(t)))
+	p.Items = nil
+	for _, t := range pr.FindItems(words, maxResultsPerKind) {
+		if t.Kind != "meeting" && r.MayOpenItem(t.Kind) {
+			p.Items = append(p.Items, new(api.Item(t)))
 		}
 	}
-	p.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
+	p.Decisions, err = api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Search: words, Page: page})
 	return err
 }
 
-func findShopItems(v *api.View, words string) (found []shelf.Item) {
+func findShopItems(pr *api.Presenter, words string) (found []shelf.Item) {
 	query := listing.NewQuery(words, "")
-	for _, item := range v.State.Shop.Items.All() {
+	for _, item := range pr.State.Shop.Items.All() {
 		if len(found) < maxResultsPerKind && query.Finds(item.Name, item.Code) {
 			found = append(found, item)
 		}

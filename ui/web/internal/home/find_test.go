@@ -31,7 +31,7 @@ func TestSearchWarnsWhileSyncing(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for _, path := range []string{"/find", "/offers"} {
 		for _, peer := range []replica.Peer{{Live: true, Left: 500}, {Live: true, Equal: true}} {
-			page := ana.ShowWith(path+"?q=rice", func(v *api.View) { v.Peers = []replica.Peer{peer} })
+			page := ana.ShowWith(path+"?q=rice", func(pr *api.Presenter) { pr.Peers = []replica.Peer{peer} })
 			if warns := strings.Contains(page, "still syncing"); warns != (peer.Left > 0) {
 				t.Errorf("%s with %d records to come: warns %v", path, peer.Left, warns)
 			}

@@ -42,7 +42,7 @@ type helpPage struct {
 	Hits   []help.Hit
 }
 
-func showHelp(_ *api.View, r *kit.Visit) (kit.Page, error) {
+func showHelp(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	p := helpPage{Search: strings.TrimSpace(r.Query("q"))}
 	p.Hits = help.Embedded().Search(p.Search)
 	return kit.Page{Template: "help", Title: "Help", Style: "help", Data: p}, nil
@@ -58,7 +58,7 @@ type articlePage struct {
 // IsStart reports whether the page is the start of its guide.
 func (p articlePage) IsStart() bool { return p.Article == p.Guide.Start }
 
-func showArticle(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showArticle(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	var p articlePage
 	switch guide, anchor := help.Embedded().Guide(r.PathValue("guide")), r.PathValue("article"); {
 	case guide != nil && anchor == "":
@@ -69,36 +69,36 @@ func showArticle(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if p.Article == nil {
 		return kit.Page{}, reason.New("request/route", r.Method, r.URL.Path)
 	}
-	if v != nil && v.State != nil {
-		p.ForRoles = guidesForRoles(v)
+	if pr != nil && pr.State != nil {
+		p.ForRoles = guidesForRoles(pr)
 	}
 	return kit.Page{Template: "help-article", Title: "Help: {0}", TitleArg: p.Title, Style: "help", Data: p}, nil
 }
 
 // guidesForRoles returns the guides for the jobs that the user has in this co-op.
-func guidesForRoles(v *api.View) (guides []*help.Guide) {
-	people := v.State.People
-	link, _ := v.State.Network.Link()
-	_, sells := v.State.Sales.Storefront()
+func guidesForRoles(pr *api.Presenter) (guides []*help.Guide) {
+	people := pr.State.People
+	link, _ := pr.State.Network.Link()
+	_, sells := pr.State.Sales.Storefront()
 	sitsOnBoard := false
 	for _, board := range people.Boards.All() {
-		sitsOnBoard = sitsOnBoard || v.Me.SitsOn(board)
+		sitsOnBoard = sitsOnBoard || pr.Me.SitsOn(board)
 	}
-	isTreasurer := v.Me.Holds(member.Treasurer)
+	isTreasurer := pr.Me.Holds(member.Treasurer)
 	for _, job := range []struct {
 		guide string
 		has   bool
 	}{
-		{"organizers-membership-admin", v.Me.Holds(member.Sponsor)},
+		{"organizers-membership-admin", pr.Me.Holds(member.Sponsor)},
 		{"organizers-treasurer", isTreasurer},
-		{"organizers-worker-coop", isTreasurer && v.UsesClients()},
-		{"organizers-auditor", v.Me.Holds(member.Auditor)},
-		{"organizers-buyer", v.Me.Holds(member.Buyer) && v.State.Orders.Suppliers.Len() > 0},
-		{"organizers-seller", v.Me.Holds(member.Buyer) && sells},
-		{"organizers-secretary", v.Me.Holds("secretary") || v.Me.Holds("chair")},
+		{"organizers-worker-coop", isTreasurer && pr.UsesClients()},
+		{"organizers-auditor", pr.Me.Holds(member.Auditor)},
+		{"organizers-buyer", pr.Me.Holds(member.Buyer) && pr.State.Orders.Suppliers.Len() > 0},
+		{"organizers-seller", pr.Me.Holds(member.Buyer) && sells},
+		{"organizers-secretary", pr.Me.Holds("secretary") || pr.Me.Holds("chair")},
 		{"organizers-boards", sitsOnBoard},
-		{"organizers-network", slices.Contains(link.Terms.Delegates, v.Me.ID)},
-		{"admin-tellers", people.IsTeller(v.Me.ID)},
+		{"organizers-network", slices.Contains(link.Terms.Delegates, pr.Me.ID)},
+		{"admin-tellers", people.IsTeller(pr.Me.ID)},
 	} {
 		if guide := help.Embedded().Guide(job.guide); guide != nil && job.has {
 			guides = append(guides, guide)

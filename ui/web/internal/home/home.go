@@ -19,7 +19,7 @@ import (
 
 // dashboardPage is the data of Home, in addition to the status.
 type dashboardPage struct {
-	api.NewsA
+	api.NotificationsResponse
 	Pending      []api.Payment                // the user's payments that are not confirmed yet
 	Unaccepted   map[string]shared.Unaccepted // by currency, the payments that the balances leave out
 	Dates        []api.UpcomingDate           // what is coming up
@@ -49,18 +49,18 @@ var homeActions = kit.Actions{
 }
 
 // showHome shows the user's tasks, pending payments, balances and latest notifications.
-func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d dashboardPage
-	var mine api.PaymentsA
-	warned := len(v.Bugs)
-	v.Section(func() {
-		mine, err = api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Page: api.Page{Limit: 20}})
+	var mine api.PaymentsResponse
+	warned := len(pr.Bugs)
+	pr.Section(func() {
+		mine, err = api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: pr.Me.ID.String(), Page: api.Page{Limit: 20}})
 	})
 	if err != nil {
 		return out, err
 	}
 	for _, p := range mine.Payments {
-		if !p.Minuted {
+		if !p.Committed {
 			d.Pending = append(d.Pending, p)
 		}
 	}
@@ -70,32 +70,32 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			cards = append(cards, *task.Payment)
 		}
 	}
-	listings, err := shared.FindPaymentListings(v, nil, cards...)
+	listings, err := shared.FindPaymentListings(pr, nil, cards...)
 	if err != nil {
 		return out, err
 	}
-	v.Section(func() { d.Unaccepted = shared.FindUnaccepted(v, v.Me.ID) })
-	v.Section(func() {
-		all, _ := api.UpcomingR.Answer(v, api.Nothing{}) // it cannot fail
+	pr.Section(func() { d.Unaccepted = shared.FindUnaccepted(pr, pr.Me.ID) })
+	pr.Section(func() {
+		all, _ := api.UpcomingRoute.Answer(pr, api.Nothing{}) // it cannot fail
 		d.Dates = all.Dates
 	})
-	v.Section(func() { d.Requests = orders.FirstRequests(v) })
-	v.Section(func() { d.Work = summarizeWork(v) })
-	d.ShowsBalance = d.Work == nil || hasMoney(v)
-	_, d.AwaitsLink = v.State.People.Claims(v.Me)
-	d.Words = v.Words && !v.HasTypedPhrase()
-	d.PhraseOnLoan = v.Origin.PhraseOnLoan
-	d.TypedPhrase = v.HasTypedPhrase() && (d.PhraseOnLoan || v.NeedsPhrase())
-	d.Awaited = awaitedTellers(v)
-	if missed, ok := v.MissedComputer(); ok {
+	pr.Section(func() { d.Requests = orders.FirstRequests(pr) })
+	pr.Section(func() { d.Work = summarizeWork(pr) })
+	d.ShowsBalance = d.Work == nil || hasMoney(pr)
+	_, d.AwaitsLink = pr.State.People.Claims(pr.Me)
+	d.Words = pr.Words && !pr.HasTypedPhrase()
+	d.PhraseOnLoan = pr.Origin.PhraseOnLoan
+	d.TypedPhrase = pr.HasTypedPhrase() && (d.PhraseOnLoan || pr.NeedsPhrase())
+	d.Awaited = awaitedTellers(pr)
+	if missed, ok := pr.MissedComputer(); ok {
 		d.OwnTellerAway = missed.Name
-		d.MovesSeat = v.Restored() && v.SeatMove().Step == desk.SeatBlocked
+		d.MovesSeat = pr.Restored() && pr.SeatMove().Step == desk.SeatBlocked
 	}
-	v.Section(func() { d.NewsA, err = latestNews(v) })
+	pr.Section(func() { d.NotificationsResponse, err = latestNotifications(pr) })
 	d.Keep = computer.KeepTaskOf(r)
-	d.Faces = findFaces(v, d.News)
-	if len(v.Bugs) > warned { // the status has the earlier ones
-		d.Missing = v.Error(v.Bugs[warned])
+	d.Faces = findFaces(pr, d.Notifications)
+	if len(pr.Bugs) > warned { // the status has the earlier ones
+		d.Missing = pr.Error(pr.Bugs[warned])
 	}
 	if _, err := r.Cookie(r.Server.CookieName() + "-begun"); err != nil && r.Header.Get("HX-Request") == "" {
 		d.FirstVisit = true
@@ -106,12 +106,12 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // awaitedTellers returns the other people for whose computers confirmations wait.
-func awaitedTellers(v *api.View) (owners []api.Who) {
-	if v.Sample || v.Reachable() {
+func awaitedTellers(pr *api.Presenter) (owners []api.Who) {
+	if pr.Sample || pr.Reachable() {
 		return nil
 	}
-	for _, teller := range v.Tellers() {
-		if seat, _ := v.DescribeSeat(teller.Device.Key); !teller.Reached && seat.Member.ID != v.Me.ID {
+	for _, teller := range pr.Tellers() {
+		if seat, _ := pr.DescribeSeat(teller.Device.Key); !teller.Reached && seat.Member.ID != pr.Me.ID {
 			owners = append(owners, seat.Member)
 		}
 	}

@@ -13,7 +13,11 @@ var homeSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: "/", Show: showHome, Actions: homeActions},
 		{Path: "/find", Show: showSearch},
-		{Path: "/news", Show: showNews, Actions: kit.Actions{"seen": markNewsRead, "hear": setFollowing}},
+		{
+			Path: "/news", Show: showNotifications, Actions: kit.Actions{
+				"seen": markNotificationsRead, "hear": setFollowing,
+			},
+		},
 	},
 	Tab:              "/",
 	OtherTabs:        map[string]string{"/find": kit.NoTab, "/news": kit.NoTab},

@@ -28,27 +28,29 @@ type latestWage struct {
 }
 
 // summarizeWork returns nil unless the user is a member of a co-op whose main job is work.
-func summarizeWork(v *api.View) *workSummary {
-	if v.State.Menus.Choice().Job() != menu.Hours || !v.Me.Full() {
+func summarizeWork(pr *api.Presenter) *workSummary {
+	if pr.State.Menus.Choice().Job() != menu.Hours || !pr.Me.Full() {
 		return nil
 	}
-	today, minutes := v.Today(), map[hours.Status]int64{}
-	for e := range v.State.Hours.Between(v.Me.ID, today-bank.Day(today.Time().Day()-1), today) {
+	today, minutes := pr.Today(), map[hours.Status]int64{}
+	for e := range pr.State.Hours.Between(pr.Me.ID, today-bank.Day(today.Time().Day()-1), today) {
 		minutes[e.Status] += e.Minutes
 	}
-	out := &workSummary{Hours: desk.FormatMinutes(minutes[hours.Confirmed] + minutes[hours.Waiting]), Wage: findWage(v)}
+	out := &workSummary{
+		Hours: desk.FormatMinutes(minutes[hours.Confirmed] + minutes[hours.Waiting]), Wage: findWage(pr),
+	}
 	if minutes[hours.Waiting] > 0 {
 		out.Waiting = desk.FormatMinutes(minutes[hours.Waiting])
 	}
 	return out
 }
 
-func findWage(v *api.View) *latestWage {
-	for _, month := range v.PayMonths() {
-		list, _ := v.State.Wages.Booked.Get(wage.ListID(month))
-		if i := slices.IndexFunc(list.Slips, func(s wage.Slip) bool { return s.Worker == v.Me.ID }); i >= 0 {
-			committed, _ := v.State.Minuted.Wages.Booked.Get(list.ID())
-			unit, _ := v.State.People.Unit(list.Unit)
+func findWage(pr *api.Presenter) *latestWage {
+	for _, month := range pr.PayMonths() {
+		list, _ := pr.State.Wages.Booked.Get(wage.ListID(month))
+		if i := slices.IndexFunc(list.Slips, func(s wage.Slip) bool { return s.Worker == pr.Me.ID }); i >= 0 {
+			committed, _ := pr.State.Committed.Wages.Booked.Get(list.ID())
+			unit, _ := pr.State.People.Unit(list.Unit)
 			return &latestWage{list.ID(), ledger.FormatAmount(list.Slips[i].Net, unit), list.Unit,
 				committed.Record == list.Record}
 		}
@@ -57,8 +59,8 @@ func findWage(v *api.View) *latestWage {
 }
 
 // hasMoney reports whether any of the user's balances is not zero.
-func hasMoney(v *api.View) bool {
-	return slices.ContainsFunc(desk.Units(v.State), func(unit string) bool {
-		return v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: v.Me.ID}).Balance != 0
+func hasMoney(pr *api.Presenter) bool {
+	return slices.ContainsFunc(desk.Units(pr.State), func(unit string) bool {
+		return pr.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: pr.Me.ID}).Balance != 0
 	})
 }

@@ -17,6 +17,6 @@ var menuSubject = kit.Subject{
 	ErrorFields: kit.ErrorFields{"parts/no-job": {"main"}, "parts/unknown": {"show"}, "parts/unchanged": {"show"}},
 }
 
-func showMore(*api.View, *kit.Visit) (kit.Page, error) {
+func showMore(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "menu-more", Title: "More", Live: "more"}, nil
 }

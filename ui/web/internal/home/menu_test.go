@@ -83,7 +83,7 @@ func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
 	bo.Does(wish.ClaimExpense{Amount: "4 euro", Note: "Soap"})
 	nodetest.AwaitSame(append(others, ana)...)
 	wantMenu(ana, "hours expenses")
-	hidden := nodetest.Ask(bo, func(d *desk.Desk) []menu.Part { return d.HiddenParts(nil) })
+	hidden := nodetest.Ask(bo, func(v *desk.View) []menu.Part { return v.HiddenParts(nil) })
 	if want := menu.Only(menu.Orders, menu.Expenses, menu.Hours, menu.Offers); !slices.Equal(slices.Sorted(slices.Values(hidden)), want.Hidden) {
 		t.Errorf("Bo does not see %v, want %v", hidden, want.Hidden)
 	}
@@ -130,8 +130,8 @@ func TestBylawsRequireApproval(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !nodetest.Ask(ana, func(d *desk.Desk) bool {
-		i, _ := d.State.People.Invites.Get(code.Key().Public())
+	if !nodetest.Ask(ana, func(v *desk.View) bool {
+		i, _ := v.State.People.Invites.Get(code.Key().Public())
 		return i.Asks
 	}) {
 		t.Error("the invitation admits people without approval")

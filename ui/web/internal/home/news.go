@@ -17,41 +17,41 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-// newsPage is the data of the notifications page.
-type newsPage struct {
-	api.NewsA
-	Groups []newsGroup
+// notificationsPage is the data of the notifications page.
+type notificationsPage struct {
+	api.NotificationsResponse
+	Groups []notificationGroup
 }
 
-// newsGroup holds the notifications under one heading.
-type newsGroup struct {
-	Heading template.HTML
-	News    []api.News
+// notificationGroup holds the notifications under one heading.
+type notificationGroup struct {
+	Heading       template.HTML
+	Notifications []api.Notification
 }
 
-// showNews shows reminders and unread notifications by their cause, followed by those that were read. The
+// showNotifications shows reminders and unread notifications by their cause, followed by those that were read. The
 // link in a reminder names a subject, and leads on to its page.
-func showNews(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showNotifications(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if id, err := record.ParseID(r.URL.Query().Get("about")); err == nil {
-		kind := desk.AboutWhat(v.State, id)
+		kind := desk.AboutWhat(pr.State, id)
 		pages := kit.Frame{Site: r.Server.Site}.PageOf(kind)
-		if pages.Path == "" || (kind == "member" && !v.State.People.Members.Has(id)) { // it may not have synced yet
+		if pages.Path == "" || (kind == "member" && !pr.State.People.Members.Has(id)) { // it may not have synced yet
 			return kit.Page{Redirect: "/"}, nil
 		}
 		return kit.Page{Redirect: pages.Path + id.String()}, nil
 	}
-	all, err := api.NewsR.Answer(v, api.Nothing{})
-	d := newsPage{NewsA: all}
+	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})
+	d := notificationsPage{NotificationsResponse: all}
 	const read desk.Why = ""
-	byCause := map[desk.Why][]api.News{}
-	for _, n := range all.News {
+	byCause := map[desk.Why][]api.Notification{}
+	for _, n := range all.Notifications {
 		cause := desk.Why(n.Why)
 		if !n.New && cause != desk.WhyDue {
 			cause = read
 		}
 		byCause[cause] = append(byCause[cause], n)
 	}
-	for _, group := range []newsGroup{
+	for _, group := range []notificationGroup{
 		{r.Say("Ending soon"), byCause[desk.WhyDue]},
 		{r.Say("Your account"), byCause[desk.WhyAccount]},
 		{r.Say("Your posts"), byCause[desk.WhyYours]},
@@ -62,15 +62,15 @@ func showNews(v *api.View, r *kit.Visit) (kit.Page, error) {
 		{r.Say("For everyone"), byCause[desk.WhyAll]},
 		{r.Say("Already read"), byCause[read]},
 	} {
-		if group.News != nil {
+		if group.Notifications != nil {
 			d.Groups = append(d.Groups, group)
 		}
 	}
 	return kit.Page{Template: "news", Title: "Notifications", Data: d, Style: "home", Live: "news"}, err
 }
 
-// NewsTo returns the address of a notification's subject.
-func (f homeHelpers) NewsTo(n api.News) string {
+// NotificationLink returns the address of a notification's subject.
+func (f homeHelpers) NotificationLink(n api.Notification) string {
 	if n.About == (record.ID{}) { // a rejected record may name nothing
 		return "/news"
 	}
@@ -81,28 +81,28 @@ func (f homeHelpers) NewsTo(n api.News) string {
 	return to
 }
 
-// NewsIcon returns the icon for a notification's kind of subject.
-func (f homeHelpers) NewsIcon(n api.News) template.HTML {
+// NotificationIcon returns the icon for a notification's kind of subject.
+func (f homeHelpers) NotificationIcon(n api.Notification) template.HTML {
 	if n.What.Code == "news/said" {
 		return kit.Icon("message-circle")
 	}
 	return kit.Icon(cmp.Or(f.PageOf(n.Of).Icon, "bell"))
 }
 
-// markNewsRead marks as read the notifications that the page showed.
-func markNewsRead(v *kit.Visit) (string, error) {
+// markNotificationsRead marks as read the notifications that the page showed.
+func markNotificationsRead(v *kit.Request) (string, error) {
 	place, err := strconv.Atoi(v.Typed("place"))
 	if err != nil {
 		return "", reason.New("request/number", "place", v.Typed("place"))
 	}
-	_, err = api.Ask(v.IdempotentContext(), v.Backend.Client, api.SeeR, api.SeeQ{Place: place})
+	_, err = api.Call(v.IdempotentContext(), v.Backend.Client, api.SeeRoute, api.SeeRequest{Place: place})
 	return "", err
 }
 
 // setFollowing follows or mutes a subject.
-func setFollowing(v *kit.Visit) (string, error) {
-	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.HearR,
-		api.HearQ{ID: v.Typed("id"), How: v.Typed("how")})
+func setFollowing(v *kit.Request) (string, error) {
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.HearRoute,
+		api.HearRequest{ID: v.Typed("id"), How: v.Typed("how")})
 	return "", err
 }
 
@@ -116,7 +116,7 @@ const (
 
 // streamNotices streams desktop notifications. They give only the number of unread items, because a locked screen may
 // show them.
-func streamNotices(v *kit.Visit) {
+func streamNotices(v *kit.Request) {
 	w, r := v.Writer, v.Request
 	if v.Backend == nil {
 		http.NotFound(w, r)
@@ -159,47 +159,47 @@ func streamNotices(v *kit.Visit) {
 
 // countUnread returns the number of unread notifications.
 func countUnread(in *kit.Backend, ctx context.Context) (n int) {
-	_ = in.Node.Read(ctx, func(d *desk.Desk) { // a stopped node has none
-		if d.State != nil && d.Known {
-			_, n = d.News()
+	_ = in.Node.Read(ctx, func(v *desk.View) { // a stopped node has none
+		if v.State != nil && v.Known {
+			_, n = v.Notifications()
 		}
 	})
 	return n
 }
 
-// maxHomeNews is the number of notifications on Home.
-const maxHomeNews = 5
+// maxHomeNotifications is the number of notifications on Home.
+const maxHomeNotifications = 5
 
-// latestNews returns the newest unread notifications, except those about something that Home shows as a task.
-func latestNews(v *api.View) (api.NewsA, error) {
+// latestNotifications returns the newest unread notifications, except those about something that Home shows as a task.
+func latestNotifications(pr *api.Presenter) (api.NotificationsResponse, error) {
 	waits := map[record.ID]bool{}
-	for _, p := range v.AwaitingVote() {
+	for _, p := range pr.AwaitingVote() {
 		waits[p.ID] = true
 	}
-	for _, p := range v.AwaitingAnswer() {
+	for _, p := range pr.AwaitingAnswer() {
 		waits[p.ID] = true
 	}
-	for _, l := range v.Unsettled() {
+	for _, l := range pr.Unsettled() {
 		waits[l.ID] = true
 	}
-	all, err := api.NewsR.Answer(v, api.Nothing{})
-	all.News = slices.DeleteFunc(all.News, func(n api.News) bool {
+	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})
+	all.Notifications = slices.DeleteFunc(all.Notifications, func(n api.Notification) bool {
 		repeatsTask := waits[n.About] && n.What.Code != "news/objected"
 		return !n.New || repeatsTask
 	})
-	all.News = all.News[:min(len(all.News), maxHomeNews)]
+	all.Notifications = all.Notifications[:min(len(all.Notifications), maxHomeNotifications)]
 	return all, err
 }
 
 // findFaces returns the person with whom each notification begins, if there is one.
-func findFaces(v *api.View, all []api.News) map[record.ID]*api.Who {
+func findFaces(pr *api.Presenter, all []api.Notification) map[record.ID]*api.Who {
 	faces := map[record.ID]*api.Who{}
 	for _, n := range all {
 		if len(n.What.Args) == 0 {
 			continue
 		}
 		id, _ := record.ParseID(fmt.Sprint(n.What.Args[0])) // any other argument names no one
-		if m, ok := v.State.People.Person(id); ok {
+		if m, ok := pr.State.People.Person(id); ok {
 			faces[n.ID] = &api.Who{ID: m.ID, Name: m.Name}
 		}
 	}

@@ -46,16 +46,16 @@ func features(v kit.Translator) []feature {
 
 // setupPage shows what the co-op uses, and what it could add.
 type setupPage struct {
-	api.PartsA
+	api.PartsResponse
 	counts map[string]int // by path, the number of things of the features that are listed while they are empty
 }
 
-func showSetup(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	parts, err := api.PartsR.Answer(v, api.Nothing{})
+func showSetup(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	parts, err := api.PartsRoute.Answer(pr, api.Nothing{})
 	d := setupPage{parts, map[string]int{
-		books.BankPath: v.State.Bank.Accounts.Len(),
-		"/suppliers":   v.State.Orders.Suppliers.Len(),
-		"/shop":        v.State.Shop.Items.Len(),
+		books.BankPath: pr.State.Bank.Accounts.Len(),
+		"/suppliers":   pr.State.Orders.Suppliers.Len(),
+		"/shop":        pr.State.Shop.Items.Len(),
 	}}
 	return kit.Page{Template: "menu-parts", Title: "Set up the co-op", Data: d}, err
 }
@@ -108,27 +108,27 @@ func (f homeHelpers) Features(d setupPage) (rows featureRows) {
 const networkSetupPath = "/network/setup"
 
 // addFeature shows a hidden part in everyone's menus, and leads to the page of the feature that needs it.
-func addFeature(v *kit.Visit) (string, error) {
+func addFeature(v *kit.Request) (string, error) {
 	path := v.Typed("page")
 	if !slices.ContainsFunc(features(v.Translator), func(f feature) bool { return f.path == path }) {
 		return "", reason.New("request/field", "page")
 	}
 	part := kit.Frame{Site: v.Server.Site}.PartOf(path)
-	w := wish.ChooseParts{Show: []string{string(part)}}
-	return v.SignAndConfirm(w, v.Say("The menus are saved for everyone."), path)
+	cmd := wish.ChooseParts{Show: []string{string(part)}}
+	return v.SignAndConfirm(cmd, v.Say("The menus are saved for everyone."), path)
 }
 
 // saveParts hides the parts that are not ticked, except the main job.
-func saveParts(v *kit.Visit) (string, error) {
-	w := wish.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
-	parts, err := kit.Ask(v, api.PartsR, api.Nothing{})
+func saveParts(v *kit.Request) (string, error) {
+	cmd := wish.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
+	parts, err := kit.Call(v, api.PartsRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}
 	for _, p := range parts.Parts {
-		if name := p.Name; name != w.Main && !slices.Contains(w.Show, name) {
-			w.Hide = append(w.Hide, name)
+		if name := p.Name; name != cmd.Main && !slices.Contains(cmd.Show, name) {
+			cmd.Hide = append(cmd.Hide, name)
 		}
 	}
-	return v.SignAndConfirm(w, v.Say("The menus are saved for everyone."), "")
+	return v.SignAndConfirm(cmd, v.Say("The menus are saved for everyone."), "")
 }

@@ -24,7 +24,7 @@ type taskSection struct {
 // minFoldedTasks is the number of similar tasks from which Home shows them in one line.
 const minFoldedTasks = 3
 
-// taskIcons has the icons of tasks that are not about an [api.Thing], by their tab.
+// taskIcons has the icons of tasks that are not about an [api.Item], by their tab.
 var taskIcons = map[string]string{
 	kit.OffersMenu: "store", kit.DecisionsMenu: "vote", kit.MoneyMenu: "wallet", kit.PeopleMenu: "users",
 	kit.MessagesTab: "message-circle",
@@ -61,8 +61,8 @@ func (f homeHelpers) TaskCard(task api.Task) kit.TaskCard {
 	return c
 }
 
-func dismissTask(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.DismissTaskR, api.DismissQ{Key: v.Typed("key")})
+func dismissTask(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.DismissTaskRoute, api.DismissRequest{Key: v.Typed("key")})
 	return "", err
 }
 

@@ -21,7 +21,7 @@ func TestTasksAreDoneOrDismissedOnHome(t *testing.T) {
 	webtest.WantText(t, a.Post("/", "do", "propose-guests", "who", webtest.FieldValue(t, page, "who")), "Bo")
 	webtest.WantNoText(t, a.Get("/"), "New guests")
 
-	ana.Votes(nodetest.Ask(ana, func(d *desk.Desk) record.ID { return d.Open()[0].ID }), "yes")
+	ana.Votes(nodetest.Ask(ana, func(v *desk.View) record.ID { return v.Open()[0].ID }), "yes")
 	nodetest.AwaitSame(ana, others[0])
 	nodetest.Decide([]string{"budget:Bo,3 euro,Paint,0,0"}, ana, others[0])
 	page = a.Get("/")
@@ -99,7 +99,7 @@ func taskForms(t *testing.T, covered map[string]bool) {
 		t.Fatal(err)
 	}
 	a.Street.Meet(ana, nodetest.Join(t, a.Street, withApproval.Code, "Emre"))
-	ana.Await("Emre asks to join", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	ana.Await("Emre asks to join", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
 	a.Send("/", "admit", "member", "") // as a guest, who can then be proposed
 	a.Send("/", "propose-guests")
 

@@ -8,7 +8,7 @@ import (
 )
 
 // survivePanic shows an error page if the handler that deferred it panics outside the node's event loop.
-func (v *Visit) survivePanic() {
+func (v *Request) survivePanic() {
 	value := recover()
 	if value == nil {
 		return

@@ -29,7 +29,7 @@ func (u Uploads) All(yield func(*multipart.Part) bool) {
 // DownloadWriter writes a file as the response. It sends the headers only with the first byte, so that an earlier error
 // can still be shown as a page.
 type DownloadWriter struct {
-	*Visit
+	*Request
 	Name    string
 	started bool
 }

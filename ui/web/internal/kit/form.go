@@ -21,8 +21,8 @@ const NoID = ""
 // named idField is the {id} of the path instead. An empty number is 0, and fields of other types stay zero.
 //
 // Use it only if the form has exactly those fields. Otherwise a request could set one that the page never offered.
-func DecodeForm[W wish.Wish](v *Visit, idField string) (w W, err error) {
-	for field, value := range reflect.ValueOf(&w).Elem().Fields() {
+func DecodeForm[W wish.Command](v *Request, idField string) (cmd W, err error) {
+	for field, value := range reflect.ValueOf(&cmd).Elem().Fields() {
 		switch name, _, _ := strings.Cut(field.Tag.Get("json"), ","); {
 		case value.Kind() == reflect.String && name == idField:
 			value.SetString(v.PathValue("id"))
@@ -31,48 +31,48 @@ func DecodeForm[W wish.Wish](v *Visit, idField string) (w W, err error) {
 		case value.Kind() == reflect.Int, value.Kind() == reflect.Uint32:
 			n, err := v.OptionalNumber(name)
 			if err != nil {
-				return w, err
+				return cmd, err
 			}
 			value.Set(reflect.ValueOf(n).Convert(field.Type))
 		}
 	}
-	return w, nil
+	return cmd, nil
 }
 
 // SignForm returns the action of a form that [DecodeForm] can read. It stays on the same page.
-func SignForm[W wish.Wish](idField string) func(*Visit) (string, error) {
-	return func(v *Visit) (string, error) {
-		w, err := DecodeForm[W](v, idField)
+func SignForm[W wish.Command](idField string) func(*Request) (string, error) {
+	return func(v *Request) (string, error) {
+		cmd, err := DecodeForm[W](v, idField)
 		if err != nil {
 			return "", err
 		}
-		return v.Sign(w)
+		return v.Sign(cmd)
 	}
 }
 
 // Sign executes a command, and stays on the same page.
-func (v *Visit) Sign(w wish.Wish) (string, error) {
-	_, err := v.Do(w)
+func (v *Request) Sign(cmd wish.Command) (string, error) {
+	_, err := v.Do(cmd)
 	return "", err
 }
 
 // SignAndConfirm executes a command, and on success shows a confirmation on the page at next.
-func (v *Visit) SignAndConfirm(w wish.Wish, done template.HTML, next string) (string, error) {
-	_, err := v.Do(w)
+func (v *Request) SignAndConfirm(cmd wish.Command, done template.HTML, next string) (string, error) {
+	_, err := v.Do(cmd)
 	if err == nil {
 		v.SetConfirmation(done)
 	}
 	return next, err
 }
 
-// Ask calls an endpoint of the node's API.
-func Ask[Q, A any](v *Visit, r api.Route[Q, A], q Q) (A, error) {
-	return api.Ask(v.Context(), v.Backend.Client, r, q)
+// Call calls an endpoint of the node's API.
+func Call[Q, A any](v *Request, r api.Route[Q, A], q Q) (A, error) {
+	return api.Call(v.Context(), v.Backend.Client, r, q)
 }
 
-// AskAndConfirm is like [Visit.SignAndConfirm] for an endpoint that signs nothing.
-func AskAndConfirm[Q, A any](v *Visit, r api.Route[Q, A], q Q, done template.HTML, next string) (string, error) {
-	_, err := Ask(v, r, q)
+// CallAndConfirm is like [Request.SignAndConfirm] for an endpoint that signs nothing.
+func CallAndConfirm[Q, A any](v *Request, r api.Route[Q, A], q Q, done template.HTML, next string) (string, error) {
+	_, err := Call(v, r, q)
 	if err == nil {
 		v.SetConfirmation(done)
 	}
@@ -80,26 +80,26 @@ func AskAndConfirm[Q, A any](v *Visit, r api.Route[Q, A], q Q, done template.HTM
 }
 
 // SignAndOpen executes a command, and leads to what it made: the address is prefix followed by the record's ID.
-func (v *Visit) SignAndOpen(prefix string, w wish.Wish) (string, error) {
-	made, err := v.Do(w)
+func (v *Request) SignAndOpen(prefix string, cmd wish.Command) (string, error) {
+	made, err := v.Do(cmd)
 	return prefix + made.ID.String(), err
 }
 
 // Review shows the review of a command, or its form with an error if the command would be refused. It signs nothing.
 // err is the error from reading the form, if any.
-func (v *Visit) Review(w wish.Wish, err error) (string, error) {
+func (v *Request) Review(cmd wish.Command, err error) (string, error) {
 	if err == nil {
-		err = v.Backend.Client.Try(v.Context(), w)
+		err = v.Backend.Client.Try(v.Context(), cmd)
 	}
 	v.Reviewing = err == nil
 	return ShowAgain, err
 }
 
 // Redisplay is the action that only shows the page with the posted fields, for example to go back from a review.
-func Redisplay(*Visit) (string, error) { return ShowAgain, nil }
+func Redisplay(*Request) (string, error) { return ShowAgain, nil }
 
 // OptionalNumber returns the whole number in a posted field, or 0 if the field is empty.
-func (v *Visit) OptionalNumber(name string) (int, error) {
+func (v *Request) OptionalNumber(name string) (int, error) {
 	n, ok := parse.Int[int32](cmp.Or(v.Typed(name), "0"))
 	if !ok || n < 0 {
 		return 0, reason.New("request/number", name, v.Typed(name))
@@ -111,7 +111,7 @@ func (v *Visit) OptionalNumber(name string) (int, error) {
 type Field struct{ Name, Value string }
 
 // PostedVersion returns the version that the submitted form edits.
-func PostedVersion(v *Visit) (base []record.ID, err error) {
+func PostedVersion(v *Request) (base []record.ID, err error) {
 	for _, named := range strings.Fields(v.PostFormValue("base")) {
 		edit, err := record.ParseID(named)
 		if err != nil {
@@ -151,7 +151,7 @@ func (f Frame) WasIn(do, field, before string) string {
 func (f Frame) Reviews() bool { return f.Form.Get("do") == "look" }
 
 // FilledFields returns the posted fields whose names have a prefix and that are not empty, without that prefix.
-func (v *Visit) FilledFields(prefix string) (all []Field) {
+func (v *Request) FilledFields(prefix string) (all []Field) {
 	for _, f := range v.PostedFields() {
 		if name, ok := strings.CutPrefix(f.Name, prefix); ok && strings.TrimSpace(f.Value) != "" {
 			all = append(all, Field{name, strings.TrimSpace(f.Value)})
@@ -161,7 +161,7 @@ func (v *Visit) FilledFields(prefix string) (all []Field) {
 }
 
 // TypedLines returns the lines of a posted field that are not blank, without surrounding space.
-func (v *Visit) TypedLines(field string) (lines []string) {
+func (v *Request) TypedLines(field string) (lines []string) {
 	for line := range strings.Lines(v.Typed(field)) {
 		if line = strings.TrimSpace(line); line != "" {
 			lines = append(lines, line)
@@ -170,7 +170,7 @@ func (v *Visit) TypedLines(field string) (lines []string) {
 	return lines
 }
 
-// InputFields is like [Visit.PostedFields] without the action and the token, for a review that has its own.
-func (v *Visit) InputFields() []Field {
+// InputFields is like [Request.PostedFields] without the action and the token, for a review that has its own.
+func (v *Request) InputFields() []Field {
 	return slices.DeleteFunc(v.PostedFields(), func(f Field) bool { return f.Name == "do" || f.Name == TokenField })
 }

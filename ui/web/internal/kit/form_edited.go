@@ -12,7 +12,7 @@ const originalPrefix = "was-"
 
 // Edited returns a posted field if it differs from the value that its form started with. A form that was open for long
 // thus keeps what someone changed meanwhile. See [FormInput.Editing].
-func (v *Visit) Edited(field string) *string {
+func (v *Request) Edited(field string) *string {
 	original := originalPrefix + field
 	if !v.PostForm.Has(field) || (v.PostForm.Has(original) && v.Typed(field) == v.Typed(original)) {
 		return nil
@@ -20,11 +20,11 @@ func (v *Visit) Edited(field string) *string {
 	return new(v.Typed(field))
 }
 
-// EditedText is like [Visit.Edited], and returns "" for a field that was not edited.
-func (v *Visit) EditedText(field string) string { return *cmp.Or(v.Edited(field), new("")) }
+// EditedText is like [Request.Edited], and returns "" for a field that was not edited.
+func (v *Request) EditedText(field string) string { return *cmp.Or(v.Edited(field), new("")) }
 
-// EditedOptions is like [Visit.Edited] for checkboxes that share a name. It returns those that are checked.
-func (v *Visit) EditedOptions(field string) *[]string {
+// EditedOptions is like [Request.Edited] for checkboxes that share a name. It returns those that are checked.
+func (v *Request) EditedOptions(field string) *[]string {
 	original, known := v.PostForm[originalPrefix+field]
 	original = slices.DeleteFunc(slices.Clone(original), func(option string) bool { return option == "" })
 	if known && slices.Equal(v.PostForm[field], original) {
@@ -33,8 +33,8 @@ func (v *Visit) EditedOptions(field string) *[]string {
 	return new(append([]string{}, v.PostForm[field]...))
 }
 
-// EditedCheckbox is like [Visit.EditedOptions] for one checkbox.
-func (v *Visit) EditedCheckbox(field string) *bool {
+// EditedCheckbox is like [Request.EditedOptions] for one checkbox.
+func (v *Request) EditedCheckbox(field string) *bool {
 	if v.EditedOptions(field) == nil {
 		return nil
 	}
@@ -42,6 +42,6 @@ func (v *Visit) EditedCheckbox(field string) *bool {
 }
 
 // MarkEdited makes all fields count as edited, for a form that starts with suggestions instead of saved values.
-func (v *Visit) MarkEdited() {
+func (v *Request) MarkEdited() {
 	maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool { return strings.HasPrefix(name, originalPrefix) })
 }

@@ -29,7 +29,7 @@ type ErrorFields map[string][]string
 const NamedField = "{0}"
 
 // Mistakes returns the individual errors of a rejected form.
-func (f Frame) Mistakes() (all []api.Said) {
+func (f Frame) Mistakes() (all []api.Localized) {
 	if f.Err == nil {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (f Frame) Mistakes() (all []api.Said) {
 		_ = ConvertArg(f.Err.Args[0], &all) // on failure, the combined error is shown
 	}
 	if len(all) == 0 {
-		all = []api.Said{f.Err.Said}
+		all = []api.Localized{f.Err.Localized}
 	}
 	return all
 }
@@ -52,7 +52,7 @@ func ConvertArg(arg, into any) error {
 }
 
 // candidates returns the fields that can have caused an error, most likely first.
-func (e ErrorFields) candidates(why api.Said) (fields []string) {
+func (e ErrorFields) candidates(why api.Localized) (fields []string) {
 	family, _, _ := strings.Cut(why.Code, "/")
 	for _, name := range slices.Concat(e[why.Code], e[family]) {
 		if name != NamedField {
@@ -63,7 +63,7 @@ func (e ErrorFields) candidates(why api.Said) (fields []string) {
 		}
 	}
 	for _, arg := range why.Args {
-		var inner api.Said
+		var inner api.Localized
 		if ConvertArg(arg, &inner) == nil && inner.Code != "" {
 			fields = append(fields, e.candidates(inner)...)
 		}
@@ -74,7 +74,7 @@ func (e ErrorFields) candidates(why api.Said) (fields []string) {
 // chooseField returns the field of a form that caused an error, or nil. Of the fields that can have caused it, it
 // prefers one whose value is malformed or is quoted by the error. Otherwise it takes the most likely one. A prefix
 // stands for the fields that were filled in, and among several of those it does not guess.
-func (f Frame) chooseField(why api.Said, fields map[string]*html.Node) (likeliest *html.Node) {
+func (f Frame) chooseField(why api.Localized, fields map[string]*html.Node) (likeliest *html.Node) {
 	for _, candidate := range f.Site.SuspectFields(why) {
 		names := []string{candidate}
 		if prefix, ok := strings.CutSuffix(candidate, "*"); ok {
@@ -110,11 +110,11 @@ func isMalformed(field *html.Node, value string) bool {
 
 // quotes reports whether an error, or one within it, has a value as an argument. It may give a long one by its length
 // or its beginning.
-func quotes(why api.Said, value string) bool {
+func quotes(why api.Localized, value string) bool {
 	const long, quoted = 100, 30
 	length := utf8.RuneCountInString(value)
 	return slices.ContainsFunc(why.Args, func(arg any) bool {
-		var inner api.Said
+		var inner api.Localized
 		var number int
 		return arg == any(value) || arg == any(text.Begin(value, quoted)) ||
 			(length > long && ConvertArg(arg, &number) == nil && number == length) ||
@@ -211,12 +211,12 @@ func (f Frame) Why(err error) *api.Error { return f.LocalizeError(err) }
 
 // FindReason returns the first reason with the given code, searching said and the reasons among its arguments. It
 // returns nil if there is none.
-func FindReason(said *api.Said, code string) *api.Said {
+func FindReason(said *api.Localized, code string) *api.Localized {
 	if said == nil || said.Code == code {
 		return said
 	}
 	for _, arg := range said.Args {
-		if inner, ok := arg.(*api.Said); ok {
+		if inner, ok := arg.(*api.Localized); ok {
 			if found := FindReason(inner, code); found != nil {
 				return found
 			}
@@ -226,6 +226,6 @@ func FindReason(said *api.Said, code string) *api.Said {
 }
 
 // TopUpHelps reports whether a message advises a top-up.
-func (f Frame) TopUpHelps(said api.Said) bool {
+func (f Frame) TopUpHelps(said api.Localized) bool {
 	return said.Hint == f.LocalizeError(desk.TopUpRemedy()).Hint
 }

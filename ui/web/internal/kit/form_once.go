@@ -15,7 +15,7 @@ import (
 )
 
 // This file keeps Back, reload and a second tab from signing a form twice. It applies to every action that calls
-// [Visit.Do], and needs no JavaScript.
+// [Request.Do], and needs no JavaScript.
 //
 // Every form has a random token, which is also its idempotency key at the node. A page that answers a POST without
 // having signed, such as a review, repeats the posted token, so all steps of one form share it. Once a form is
@@ -114,7 +114,7 @@ func (s *sentForms) find(matches func(sentForm) bool) (sentForm, bool) {
 }
 
 // digest hashes the address and the fields of the posted form, except those that identify the form itself.
-func (v *Visit) digest(p Route) formDigest {
+func (v *Request) digest(p Route) formDigest {
 	content := maps.Clone(v.PostForm)
 	delete(content, TokenField)
 	delete(content, ReviewedField)
@@ -127,7 +127,7 @@ func (v *Visit) digest(p Route) formDigest {
 
 // runOnce runs an action unless the posted form was already sent, and returns the page to go to. Forms without a
 // token always run.
-func (v *Visit) runOnce(p Route, action func(*Visit) (string, error)) (next string, err error) {
+func (v *Request) runOnce(p Route, action func(*Request) (string, error)) (next string, err error) {
 	token, digest := v.PostFormValue(TokenField), v.digest(p)
 	if token == "" {
 		return action(v)
@@ -158,7 +158,7 @@ func (v *Visit) runOnce(p Route, action func(*Visit) (string, error)) (next stri
 }
 
 // lastReviewed returns when the posted form was last reviewed, in Unix nanoseconds, or 0 if it was not.
-func (v *Visit) lastReviewed() (latest int64) {
+func (v *Request) lastReviewed() (latest int64) {
 	for _, value := range v.PostForm[ReviewedField] {
 		at, _ := strconv.ParseInt(value, 10, 64) // anything else counts as no review
 		latest = max(latest, at)
@@ -175,14 +175,14 @@ type sentPage struct {
 
 // stopRepeat answers a form that was already sent, and returns the page to go to. An exact repeat, such as a double
 // click, leads to the result. Any other may be intended, so the user is asked.
-func (v *Visit) stopRepeat(earlier sentForm, exact bool) (next string) {
+func (v *Request) stopRepeat(earlier sentForm, exact bool) (next string) {
 	if exact {
 		v.SetConfirmation(v.Say("This form was already sent. It was not sent again."))
 		return earlier.result
 	}
 	fields := slices.DeleteFunc(v.PostedFields(), func(f Field) bool { return f.Name == TokenField })
 	v.Reviewing, v.usedToken = true, true
-	v.Show(Route{Path: v.URL.Path, Show: func(*api.View, *Visit) (Page, error) {
+	v.Show(Route{Path: v.URL.Path, Show: func(*api.Presenter, *Request) (Page, error) {
 		return Page{Template: "sent", Title: "Already sent", Data: sentPage{earlier.at, earlier.result, fields}}, nil
 	}})
 	return ResponseWritten
@@ -197,7 +197,7 @@ type formToken struct {
 }
 
 // formToken returns the token for the forms of the page that answers this request.
-func (v *Visit) formToken() (t formToken) {
+func (v *Request) formToken() (t formToken) {
 	t.account = v.account
 	spent := v.Signed || (v.usedToken && (v.Err == nil || v.Err.Code == "once/said-before"))
 	if posted := v.PostForm.Get(TokenField); !spent && len(posted) <= api.MaxOnceLen {

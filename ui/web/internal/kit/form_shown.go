@@ -15,16 +15,16 @@ import (
 const shownField = "shown"
 
 // Shown returns the value by which a form names a poll or a cost as the page shows it.
-func Shown(v *api.View, id record.ID) string {
-	return id.String() + ":" + v.State.Fingerprint(id).String()
+func Shown(pr *api.Presenter, id record.ID) string {
+	return id.String() + ":" + pr.State.Fingerprint(id).String()
 }
 
 // CheckShown returns the IDs in results of [Shown], or an error if any of those things has changed. A plain ID passes.
-func (v *Visit) CheckShown(values []string) (ids []string, err error) {
-	err = v.ReadView(func(view *api.View) error {
+func (v *Request) CheckShown(values []string) (ids []string, err error) {
+	err = v.ReadView(func(pr *api.Presenter) error {
 		for _, value := range values {
 			typed, _, checked := strings.Cut(value, ":")
-			if id, _ := record.ParseID(typed); checked && Shown(view, id) != value {
+			if id, _ := record.ParseID(typed); checked && Shown(pr, id) != value {
 				return reason.New("consent/outdated")
 			}
 			ids = append(ids, typed)
@@ -35,8 +35,8 @@ func (v *Visit) CheckShown(values []string) (ids []string, err error) {
 }
 
 // whileShown returns an action that runs only while [Page.Shown] of the posting page still holds.
-func whileShown(action func(*Visit) (string, error)) func(*Visit) (string, error) {
-	return func(v *Visit) (string, error) {
+func whileShown(action func(*Request) (string, error)) func(*Request) (string, error) {
+	return func(v *Request) (string, error) {
 		if _, err := v.CheckShown(v.PostForm[shownField]); err != nil {
 			clear(v.PostForm) // what was ticked may now mean something else
 			return "", err

@@ -44,7 +44,7 @@ func (f Frame) FolderNews() *folderNews {
 	return nil
 }
 
-func (f Frame) describeFolderFailure(folder *api.FolderA) template.HTML {
+func (f Frame) describeFolderFailure(folder *api.FolderResponse) template.HTML {
 	isFull := FindReason(folder.Problem, "letterbox/full") != nil
 	switch {
 	case isFull && folder.Drive:

@@ -208,16 +208,17 @@ func (s *Server) showUnauthorized(w http.ResponseWriter, r *http.Request) {
 // refuseForeignForm explains why a form from another origin was not accepted.
 func (s *Server) refuseForeignForm(w http.ResponseWriter, r *http.Request) {
 	v := s.TranslatorFor(r)
-	why := api.Said{
+	why := api.Localized{
 		Text: v.Language.Say("This form was not accepted"),
 		Hint: v.Language.Say("It did not come from a Coop page, so nothing was changed. If you sent it yourself, " +
 			"open Coop and try again. If that fails, update your browser or turn off its privacy extensions."),
 	}
-	s.WritePage(w, http.StatusForbidden, "refused", Frame{Title: "Coop", Translator: v, Err: &api.Error{Said: why}})
+	s.WritePage(w, http.StatusForbidden, "refused",
+		Frame{Title: "Coop", Translator: v, Err: &api.Error{Localized: why}})
 }
 
 // NotFound answers a request for an unknown path.
 func (s *Server) NotFound(w http.ResponseWriter, r *http.Request) {
-	v := s.NewVisit(w, r)
+	v := s.NewRequest(w, r)
 	v.ShowError(api.Status{}, v.LocalizeError(reason.New("request/route", r.Method, r.URL.Path)))
 }

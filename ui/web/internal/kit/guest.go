@@ -10,7 +10,7 @@ import (
 )
 
 // A guest's pages show only the accounts that they use. Every route is closed to guests unless it is listed in
-// [Site.OpenToGuests], and the others are built from a view that screens its answers; see [desk.Desk.ForPages].
+// [Site.OpenToGuests], and the others are built from a view that screens its answers; see [desk.View.ForPages].
 // The bylaw privacy limits the pages of most members in the same way; see [Site.OpenUnder].
 
 // OpenToGuests names the routes that guests and former members may open, and returns s.
@@ -39,10 +39,10 @@ func (s *Site) OpenUnder(routes map[string][]string) *Site {
 // viewLimits says what a page's view hides.
 type viewLimits struct {
 	guest      bool
-	discretion string // see [desk.Desk.Discretion]
+	discretion string // see [desk.View.Discretion]
 }
 
-func limitsOf(view *api.View) viewLimits { return viewLimits{!view.SeesAll(), view.Discretion()} }
+func limitsOf(pr *api.Presenter) viewLimits { return viewLimits{!pr.SeesAll(), pr.Discretion()} }
 
 func (s *Site) isClosed(path string, to viewLimits) bool {
 	hidden := to.discretion != "" && s.openUnder[path] != to.discretion && s.openUnder[path] != member.PrivacyBalances
@@ -50,30 +50,30 @@ func (s *Site) isClosed(path string, to viewLimits) bool {
 }
 
 // checkOpen fails if a route is closed to the user of a view.
-func (s *Site) checkOpen(view *api.View, p Route) error {
-	if s.isClosed(p.Path, limitsOf(view)) {
+func (s *Site) checkOpen(pr *api.Presenter, p Route) error {
+	if s.isClosed(p.Path, limitsOf(pr)) {
 		return reason.New(api.MembersOnly)
 	}
 	return nil
 }
 
 // pageView returns the view from which pages are built.
-func (v *Visit) pageView(d *desk.Desk) *api.View {
-	d.Sample = v.Server.Sample
-	return api.ViewOf(d.ForPages(), v.Speaker())
+func (visit *Request) pageView(v *desk.View) *api.Presenter {
+	v.Sample = visit.Server.Sample
+	return api.NewPresenter(v.ForPages(), visit.Speaker())
 }
 
 // checkOpenForm is [Site.checkOpen] for a posted form, since some of them download the books.
-func (v *Visit) checkOpenForm(p Route) error {
+func (v *Request) checkOpenForm(p Route) error {
 	if v.Backend == nil || !v.Server.Site.closed[p.Path] {
 		return nil
 	}
-	return v.ReadView(func(view *api.View) error { return v.Server.Site.checkOpen(view, p) })
+	return v.ReadView(func(pr *api.Presenter) error { return v.Server.Site.checkOpen(pr, p) })
 }
 
 // CheckShowsEveryone fails if the bylaw privacy limits a view. It guards the downloads that list everyone's money.
-func CheckShowsEveryone(view *api.View) error {
-	if view.Discretion() != "" {
+func CheckShowsEveryone(pr *api.Presenter) error {
+	if pr.Discretion() != "" {
 		return reason.New(api.MembersOnly)
 	}
 	return nil
@@ -103,8 +103,8 @@ func (f Frame) openLinks(all []MenuLink) []MenuLink {
 	return slices.DeleteFunc(all, func(l MenuLink) bool { return !f.MayOpen(l.Path) })
 }
 
-// MayOpenThing reports whether the user may open the pages of a kind of [api.Thing].
-func (v *Visit) MayOpenThing(kind string) bool {
+// MayOpenItem reports whether the user may open the pages of a kind of [api.Item].
+func (v *Request) MayOpenItem(kind string) bool {
 	site := v.Server.Site
-	return !site.isClosed(site.merged.Things[kind].Path+"{id}", v.limits)
+	return !site.isClosed(site.merged.Items[kind].Path+"{id}", v.limits)
 }

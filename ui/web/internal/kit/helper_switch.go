@@ -42,7 +42,7 @@ func (s accountSwitch) field() template.HTML {
 func (s *Server) actingCookie() string { return s.CookieName() + "-acting" }
 
 // switchAccount handles a request to switch, and reports whether it was one.
-func (v *Visit) switchAccount(p Route) bool {
+func (v *Request) switchAccount(p Route) bool {
 	q := v.URL.Query()
 	if v.Method != http.MethodGet || !q.Has(ActingField) || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
 		return false
@@ -57,7 +57,7 @@ func (v *Visit) switchAccount(p Route) bool {
 
 // bindFormAccount makes the commands of a posted form act on the account that it names, unless the form is for one of
 // the user's own duties.
-func (v *Visit) bindFormAccount(p Route) {
+func (v *Request) bindFormAccount(p Route) {
 	if only, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly ||
 		slices.Contains(only, v.PostFormValue("do")) {
 		v.Request = v.WithContext(api.OnBehalfOf(v.Context(), v.PostFormValue(ActingField)))
@@ -65,7 +65,7 @@ func (v *Visit) bindFormAccount(p Route) {
 }
 
 // chosenAccount returns the owner of the account to show. Until they choose, a partner uses that of their household.
-func (v *Visit) chosenAccount(own *api.View) string {
+func (v *Request) chosenAccount(own *api.Presenter) string {
 	if v.PostForm.Has(TokenField) {
 		return v.PostFormValue(ActingField)
 	}
@@ -81,7 +81,7 @@ func (v *Visit) chosenAccount(own *api.View) string {
 }
 
 // useAccount returns the view and the status with which to build a page, and prepares the switch.
-func (v *Visit) useAccount(p Route, own *api.View, status api.Status) (*api.View, api.Status) {
+func (v *Request) useAccount(p Route, own *api.Presenter, status api.Status) (*api.Presenter, api.Status) {
 	if !status.Joined || status.Me == nil || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
 		return own, status
 	}
@@ -90,20 +90,20 @@ func (v *Visit) useAccount(p Route, own *api.View, status api.Status) (*api.View
 	if !v.account.Many {
 		v.account.Accounts = SortedByName(own.People(owners))
 	}
-	view, ended := own.ViewFor(v.chosenAccount(own))
-	if ended != nil || view.Me.ID == own.Me.ID {
+	pr, ended := own.OnBehalfOfOwner(v.chosenAccount(own))
+	if ended != nil || pr.Me.ID == own.Me.ID {
 		return own, status
 	}
-	a, _ := own.State.People.AuthorizationOf(own.Me, view.Me.ID)
-	v.account.InUse, status = new(own.Authorization(view.Me.ID, a)), view.WithAccount(status)
+	a, _ := own.State.People.AuthorizationOf(own.Me, pr.Me.ID)
+	v.account.InUse, status = new(own.Authorization(pr.Me.ID, a)), pr.WithAccount(status)
 	if _, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly {
-		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, view.Me.Status.String(), nil
+		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, pr.Me.Status.String(), nil
 	}
-	return view, status
+	return pr, status
 }
 
 // OfferAccounts limits the switch to the accounts that a page concerns. It is hidden if the user helps none of them.
-func (v *Visit) OfferAccounts(concerns func(owner record.ID) bool) {
+func (v *Request) OfferAccounts(concerns func(owner record.ID) bool) {
 	if v.account.InUse == nil {
 		v.account.Accounts = slices.DeleteFunc(v.account.Accounts, func(who api.Who) bool { return !concerns(who.ID) })
 	}

@@ -33,14 +33,14 @@ func (s *Server) chooseLanguage(w http.ResponseWriter, r *http.Request) {
 }
 
 // WithLanguage adds the chosen language, if any, to the address of another server's [Server.Ticket].
-func (v *Visit) WithLanguage(address string) string {
+func (v *Request) WithLanguage(address string) string {
 	if _, err := v.Cookie(v.Server.languageCookie()); err != nil {
 		return address
 	}
 	return address + "&language=" + v.Language.Tag
 }
 
-// adoptLanguage stores the language that [Visit.WithLanguage] added to a ticket.
+// adoptLanguage stores the language that [Request.WithLanguage] added to a ticket.
 func (s *Server) adoptLanguage(w http.ResponseWriter, r *http.Request) {
 	if tag := r.URL.Query().Get("language"); tag != "" {
 		http.SetCookie(w, s.NewCookie(s.languageCookie(), tag))

@@ -25,7 +25,7 @@ const (
 // events streams an event whenever a page should fetch itself again and replace its live regions. The stream ends when
 // the node stops.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
-	in := s.NewVisit(w, r).Backend
+	in := s.NewRequest(w, r).Backend
 	if in == nil {
 		http.NotFound(w, r)
 		return
@@ -74,9 +74,9 @@ func sendRefresh(w http.ResponseWriter) error {
 // stopped.
 func (in *Backend) version(ctx context.Context) (string, error) {
 	records, committed := 0, 0
-	err := in.Node.Read(ctx, func(d *desk.Desk) {
-		if d.State != nil && d.Known {
-			records, committed = d.State.Records, d.State.Order
+	err := in.Node.Read(ctx, func(v *desk.View) {
+		if v.State != nil && v.Known {
+			records, committed = v.State.Records, v.State.Order
 		}
 	})
 	return fmt.Sprintf("%d-%d", records, committed), err

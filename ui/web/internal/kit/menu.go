@@ -43,15 +43,15 @@ func (f Frame) Uses(p menu.Part) bool {
 
 // ListWhen names the pages that their menu lists only while a condition holds, and returns s. The conditions run for
 // every page, so they must be cheap.
-func (s *Site) ListWhen(conditions map[string]func(*api.View) bool) *Site {
+func (s *Site) ListWhen(conditions map[string]func(*api.Presenter) bool) *Site {
 	s.listedWhen = conditions
 	return s
 }
 
 // unusedPages returns the paths whose conditions in [Site.ListWhen] do not hold.
-func (s *Site) unusedPages(v *api.View) (paths []string) {
+func (s *Site) unusedPages(pr *api.Presenter) (paths []string) {
 	for path, holds := range s.listedWhen {
-		if v.State == nil || !holds(v) {
+		if pr.State == nil || !holds(pr) {
 			paths = append(paths, path)
 		}
 	}

@@ -17,11 +17,11 @@ import (
 // say that they are not delivered yet. If the node refuses one in the end, Home says why, and its form is filled in
 // again.
 
-// DoOrKeep is like [Visit.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
+// DoOrKeep is like [Request.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
 // to the outbox instead. Its action must be in [Subject.SkipsStartCheck].
-func (v *Visit) DoOrKeep(w wish.Wish) (kept bool, err error) {
+func (v *Request) DoOrKeep(cmd wish.Command) (kept bool, err error) {
 	if !v.Server.OnPhone() {
-		_, err = v.Do(w)
+		_, err = v.Do(cmd)
 		return false, err
 	}
 	if err := v.checkSynced(); err != nil {
@@ -31,9 +31,9 @@ func (v *Visit) DoOrKeep(w wish.Wish) (kept bool, err error) {
 	delete(form, TokenField)
 	delete(form, shownField)
 	ctx := context.WithoutCancel(v.Context())
-	kept, err = v.Backend.Node.Outbox.Keep(ctx, node.Behalf(ctx), w, form.Encode())
+	kept, err = v.Backend.Node.Outbox.Keep(ctx, node.Behalf(ctx), cmd, form.Encode())
 	if err != nil {
-		return false, v.ReadView(func(*api.View) error { return err }) // adds the co-op's names and units
+		return false, v.ReadView(func(*api.Presenter) error { return err }) // adds the co-op's names and units
 	}
 	if kept {
 		v.Signed = true // it will be, so the same form must not be sent again
@@ -44,14 +44,14 @@ func (v *Visit) DoOrKeep(w wish.Wish) (kept bool, err error) {
 		clear(v.PostForm)
 		return false, err
 	}
-	if _, err := v.Do(w); err != nil {
+	if _, err := v.Do(cmd); err != nil {
 		return false, err
 	}
 	return false, v.DiscardRefused()
 }
 
 // DiscardRefused removes the basket or the vote of the posting page from the outbox, if the node has refused it.
-func (v *Visit) DiscardRefused() error {
+func (v *Request) DiscardRefused() error {
 	id, err := record.ParseID(v.PathValue("id"))
 	if err != nil || !v.Server.OnPhone() { // the links to an entry have its whole ID
 		return nil
@@ -60,7 +60,7 @@ func (v *Visit) DiscardRefused() error {
 }
 
 // DiscardUnsent is the action "discard" of a page whose form can go to the outbox.
-func DiscardUnsent(v *Visit) (string, error) {
+func DiscardUnsent(v *Request) (string, error) {
 	if v.Typed("back") == "/" {
 		return "/", v.DiscardRefused()
 	}
@@ -80,12 +80,12 @@ type outboxItem struct {
 }
 
 // ReadOutbox finds what the page must say about the outbox.
-func (v *Visit) ReadOutbox(view *api.View) {
-	if !v.Server.OnPhone() || view.State == nil {
+func (v *Request) ReadOutbox(pr *api.Presenter) {
+	if !v.Server.OnPhone() || pr.State == nil {
 		return
 	}
 	for _, e := range v.Backend.Node.Outbox.Entries() {
-		item := v.describeEntry(view, e)
+		item := v.describeEntry(pr, e)
 		v.outbox = append(v.outbox, item)
 		if !e.Waits() {
 			v.Server.sent.forget(item.Path) // so sending it again is no repeat
@@ -96,26 +96,26 @@ func (v *Visit) ReadOutbox(view *api.View) {
 	}
 }
 
-func (v *Visit) describeEntry(view *api.View, e node.OutboxEntry) outboxItem {
-	item := outboxItem{OutboxEntry: e, CanSend: !e.TooLate(view.Desk), Whose: view.People([]record.ID{e.Account})[0]}
+func (v *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxItem {
+	item := outboxItem{OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: pr.People([]record.ID{e.Account})[0]}
 	kind := "proposal"
 	if e.Basket != nil {
 		kind = "order"
-		o, _ := view.State.Orders.Orders.Get(e.About)
+		o, _ := pr.State.Orders.Orders.Get(e.About)
 		item.Title = o.Title
 	} else {
-		p, _ := view.State.Proposals.Proposals.Get(e.About)
-		item.Title = view.DisplayTitle(p)
+		p, _ := pr.State.Proposals.Proposals.Get(e.About)
+		item.Title = pr.DisplayTitle(p)
 	}
-	item.Path = v.Server.Site.merged.Things[kind].Path + e.About.String()
+	item.Path = v.Server.Site.merged.Items[kind].Path + e.About.String()
 	item.Link = item.Path
-	isShownAccount := e.Account == view.Me.ID
+	isShownAccount := e.Account == pr.Me.ID
 	if e.Basket != nil && !isShownAccount {
 		item.Link += "?" + ActingField + "=" + e.Account.String()
 	}
 	item.IsHere = isShownAccount && v.PathValue("id") != "" && strings.HasPrefix(item.Path, v.URL.Path)
 	if !e.Waits() {
-		item.Why = view.Error(e.Refusal)
+		item.Why = pr.Error(e.Refusal)
 	}
 	return item
 }

@@ -50,7 +50,7 @@ type FormInput struct {
 	Attributes  template.HTMLAttr // all others; a template can pass only a constant
 	Multiline   bool
 	Blank       bool // whether it has no value attribute
-	Editing     bool // whether Initial is a saved value, which the form sends along for [Visit.Edited]
+	Editing     bool // whether Initial is a saved value, which the form sends along for [Request.Edited]
 	Initial     any
 	posted      url.Values
 

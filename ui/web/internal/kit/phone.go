@@ -27,11 +27,11 @@ func (s *Server) forDevice(p Route) Route {
 	refusal := reason.New("phone/not-available")
 	adapted := Route{p.Path, p.Show, Actions{}, p.Consents}
 	if s.Site.needsComputer(p.Path) {
-		adapted.Show = func(*api.View, *Visit) (Page, error) { return Page{}, refusal }
+		adapted.Show = func(*api.Presenter, *Request) (Page, error) { return Page{}, refusal }
 	}
 	for name, action := range p.Actions {
 		if listsAction(s.Site.merged.NeedsComputer, p.Path, name) {
-			action = func(*Visit) (string, error) { return "", refusal }
+			action = func(*Request) (string, error) { return "", refusal }
 		} else if !listsAction(s.Site.merged.SkipsStartCheck, p.Path, name) {
 			if slices.Contains(p.Consents, name) {
 				action = whileShown(action) // the check may bring an amendment
@@ -51,8 +51,8 @@ const StartCheck = "home/unasked"
 const maxStartCheckWait = 20 * time.Second
 
 // afterStartCheck delays an action until the [StartCheck] is over, so that the user need not send the form again.
-func afterStartCheck(action func(*Visit) (string, error)) func(*Visit) (string, error) {
-	return func(v *Visit) (string, error) {
+func afterStartCheck(action func(*Request) (string, error)) func(*Request) (string, error) {
+	return func(v *Request) (string, error) {
 		if v.Backend != nil {
 			v.Backend.awaitStartCheck(v.Context())
 		}
@@ -76,7 +76,7 @@ func (in *Backend) awaitStartCheck(ctx context.Context) {
 
 func (in *Backend) checksStart(ctx context.Context) bool {
 	checks := false
-	err := in.Node.Read(ctx, func(d *desk.Desk) { checks = d.Broken != nil && d.Broken.Code == StartCheck })
+	err := in.Node.Read(ctx, func(v *desk.View) { checks = v.Broken != nil && v.Broken.Code == StartCheck })
 	return err == nil && checks
 }
 

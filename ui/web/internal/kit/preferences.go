@@ -17,7 +17,7 @@ var Themes = []string{"light", "dark"}
 func (s *Server) ThemeCookie() string { return s.CookieName() + "-theme" }
 
 // theme returns the chosen theme, or "" to follow the system.
-func (v *Visit) theme() string {
+func (v *Request) theme() string {
 	if c, err := v.Cookie(v.Server.ThemeCookie()); err == nil && slices.Contains(Themes, c.Value) {
 		return c.Value
 	}
@@ -29,7 +29,7 @@ func (v *Visit) theme() string {
 func (s *Server) problemsCookie() string { return s.CookieName() + "-trouble" }
 
 // SeenProblems returns the number of serious problems that this browser has shown.
-func (v *Visit) SeenProblems() int {
+func (v *Request) SeenProblems() int {
 	c, err := v.Cookie(v.Server.problemsCookie())
 	if err != nil {
 		return 0
@@ -39,6 +39,6 @@ func (v *Visit) SeenProblems() int {
 }
 
 // SetSeenProblems records that this browser has shown n serious problems.
-func (v *Visit) SetSeenProblems(n int) {
+func (v *Request) SetSeenProblems(n int) {
 	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.problemsCookie(), strconv.Itoa(n)))
 }

@@ -13,12 +13,12 @@ import (
 const AloneField = "alone"
 
 // decidesAlone reports whether the user is the only member with a vote.
-func decidesAlone(v *api.View) bool {
-	if v.State == nil {
+func decidesAlone(pr *api.Presenter) bool {
+	if pr.State == nil {
 		return false
 	}
-	people := v.State.People
-	return slices.Equal(people.Voters(), []record.ID{v.Me.ID}) && len(people.VotersWithoutDevice()) == 0
+	people := pr.State.People
+	return slices.Equal(people.Voters(), []record.ID{pr.Me.ID}) && len(people.VotersWithoutDevice()) == 0
 }
 
 // DecidesAlone reports whether the user is the only member with a vote.
@@ -26,8 +26,8 @@ func (f Frame) DecidesAlone() bool { return f.alone }
 
 // Propose opens a proposal, and leads to its page. If the form promised to decide at once and the user still can, it
 // also casts their yes. A proposal that has then passed leads to the page at result instead, unless that is empty.
-func (v *Visit) Propose(w wish.Wish, result string) (string, error) {
-	made, err := v.Do(w)
+func (v *Request) Propose(cmd wish.Command, result string) (string, error) {
+	made, err := v.Do(cmd)
 	id := made.ID.String()
 	page := "/decisions/" + id
 	if err != nil || v.Typed(AloneField) == "" {
@@ -35,9 +35,9 @@ func (v *Visit) Propose(w wish.Wish, result string) (string, error) {
 	}
 	// The proposal is open whatever fails from here on, and its page says what it still needs.
 	var alone bool
-	_ = v.ReadView(func(view *api.View) error {
-		opened, _ := view.State.Proposals.Proposals.Get(made.ID)
-		alone = slices.Equal(opened.Voters, []record.ID{view.Me.ID})
+	_ = v.ReadView(func(pr *api.Presenter) error {
+		opened, _ := pr.State.Proposals.Proposals.Get(made.ID)
+		alone = slices.Equal(opened.Voters, []record.ID{pr.Me.ID})
 		return nil
 	})
 	if !alone {
@@ -46,7 +46,7 @@ func (v *Visit) Propose(w wish.Wish, result string) (string, error) {
 	if _, err := v.Do(wish.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
 		return page, nil
 	}
-	p, err := Ask(v, api.ProposalR, api.IDQ{ID: id})
+	p, err := Call(v, api.ProposalRoute, api.IDRequest{ID: id})
 	if err != nil || result == "" || !tookEffect(p) {
 		return page, nil
 	}

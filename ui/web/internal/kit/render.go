@@ -67,7 +67,7 @@ func (f Frame) Has(field, value string, before any) bool {
 func (f Frame) When(at any) template.HTML { return f.when(f.Time, at) }
 
 // render writes a page.
-func (v *Visit) render(status api.Status, out Page) {
+func (v *Request) render(status api.Status, out Page) {
 	f := v.NewFrame(v.Language.Say(out.Title, out.TitleArg), status)
 	f.Live = strings.Fields(out.Live)
 	f.D = out.Data
@@ -91,7 +91,7 @@ func (v *Visit) render(status api.Status, out Page) {
 }
 
 // NewFrame returns the data that all pages of this request have in common.
-func (v *Visit) NewFrame(title string, status api.Status) Frame {
+func (v *Request) NewFrame(title string, status api.Status) Frame {
 	keys, _ := v.Cookie(v.Server.KeysCookie())
 	return Frame{
 		Title: title, Path: v.URL.Path, Self: v.URL.RequestURI(), Status: status, Err: v.Err,
@@ -110,7 +110,7 @@ var httpStatuses = map[words.Status]int{
 }
 
 // ShowError shows an error in place of the page.
-func (v *Visit) ShowError(status api.Status, err *api.Error) {
+func (v *Request) ShowError(status api.Status, err *api.Error) {
 	v.Err = err
 	f := v.NewFrame("Coop", status)
 	v.Server.WritePage(v.Writer, httpStatuses[err.Status], "refused", f)

@@ -15,8 +15,8 @@ import (
 // closedInSample lists the API routes that would let the sample reach other
 // people, or leave something outside its own folder.
 var closedInSample = []string{
-	api.InviteR.Path, api.RelayR.Path, api.SetFromHomeR.Path, api.SetFolderR.Path, api.BackupR.Path,
-	api.ProtectR.Path,
+	api.InviteRoute.Path, api.RelayRoute.Path, api.SetFromHomeRoute.Path, api.SetFolderRoute.Path, api.BackupRoute.Path,
+	api.ProtectRoute.Path,
 }
 
 // AttachSample is like [Server.Attach] for the node of the sample co-op, which
@@ -49,7 +49,7 @@ func policyFramedBy(source string) string {
 }
 
 // allowTour lets a sample's pages be framed from the origin of its tour. The other pages of that origin can frame
-// nothing, because only the tour calls [Visit.AllowFrames].
+// nothing, because only the tour calls [Request.AllowFrames].
 func (s *Server) allowTour(h http.Header) {
 	if !s.Sample || s.TourOrigin == "" {
 		return
@@ -59,7 +59,7 @@ func (s *Server) allowTour(h http.Header) {
 }
 
 // AllowFrames lets the page that is being built show frames from some origins. That page cannot be framed itself.
-func (v *Visit) AllowFrames(origins ...string) {
+func (v *Request) AllowFrames(origins ...string) {
 	h := v.Writer.Header()
 	h.Set(policyHeader, SecurityHeaders[policyHeader]+"; frame-src "+strings.Join(origins, " "))
 	h.Set("X-Frame-Options", SecurityHeaders["X-Frame-Options"])

@@ -25,11 +25,11 @@ type Route struct {
 }
 
 // PageBuilder builds a page. The view is nil while no node is attached.
-type PageBuilder func(*api.View, *Visit) (Page, error)
+type PageBuilder func(*api.Presenter, *Request) (Page, error)
 
 // Actions maps the "do" field of a form to its action. An action returns the address to go to next: "" or a fragment
 // for the same page, or one of [ShowAgain] and [ResponseWritten].
-type Actions map[string]func(*Visit) (next string, err error)
+type Actions map[string]func(*Request) (next string, err error)
 
 // Page says how to answer a request: with a template and its data, a redirect or a download.
 type Page struct {
@@ -88,7 +88,7 @@ type Backend struct {
 	Client   *api.Client
 	Relaying func() bool // whether the node acts as a relay; nil if it has no network
 
-	Letterbox api.Letterbox // nil if the process cannot sync through a folder
+	SharedFolder api.SharedFolder // nil if the process cannot sync through a folder
 }
 
 // NewServer returns a server for the data directory whose secret is key. It has no pages to show until
@@ -112,7 +112,7 @@ func NewSessionServer(pages *Site, log *slog.Logger, phone *bool) *Server {
 func (s *Server) Attach(n *node.Node, process api.Process) {
 	all := map[Translator]*Backend{}
 	for _, l := range s.deviceLanguages() {
-		all[Translator{l}] = &Backend{n, api.Direct(pageAPI(n, l, process)), process.Relaying, process.Letterbox}
+		all[Translator{l}] = &Backend{n, api.Direct(pageAPI(n, l, process)), process.Relaying, process.SharedFolder}
 	}
 	s.backends.Store(&all)
 }
@@ -123,9 +123,9 @@ func pageAPI(n *node.Node, l *words.Language, process api.Process) http.Handler 
 	return api.New(n, l, process)
 }
 
-// NewVisit starts handling a request.
-func (s *Server) NewVisit(w http.ResponseWriter, r *http.Request) *Visit {
-	v := &Visit{Request: r, Writer: w, Server: s, Translator: s.TranslatorFor(r), Now: s.Now()}
+// NewRequest starts handling a request.
+func (s *Server) NewRequest(w http.ResponseWriter, r *http.Request) *Request {
+	v := &Request{Request: r, Writer: w, Server: s, Translator: s.TranslatorFor(r), Now: s.Now()}
 	if all := s.backends.Load(); all != nil {
 		v.Backend = (*all)[v.Translator]
 	}
@@ -163,7 +163,7 @@ func (s *Server) routes() http.Handler {
 }
 
 // detour returns where to redirect a request for a page of a stage, or "" if the server is at that stage.
-func (s *Server) detour(v *Visit, when Stage) string {
+func (s *Server) detour(v *Request, when Stage) string {
 	switch attached := v.Backend != nil; {
 	case when == AnyStage, when == WithCoop && attached:
 		return ""
@@ -184,9 +184,9 @@ func (s *Server) serve(mux *http.ServeMux, p Route, when Stage) {
 	if pattern == "/" {
 		pattern = "/{$}"
 	}
-	handle := func(do func(*Visit, Route)) http.HandlerFunc {
+	handle := func(do func(*Request, Route)) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
-			v := s.NewVisit(w, r)
+			v := s.NewRequest(w, r)
 			if to := s.detour(v, when); to != "" {
 				http.Redirect(w, r, to, http.StatusSeeOther)
 				return
@@ -195,15 +195,15 @@ func (s *Server) serve(mux *http.ServeMux, p Route, when Stage) {
 			do(v, p)
 		}
 	}
-	mux.HandleFunc("GET "+pattern, handle((*Visit).Show))
+	mux.HandleFunc("GET "+pattern, handle((*Request).Show))
 	if p.Actions != nil {
-		mux.HandleFunc("POST "+pattern, handle((*Visit).handleForm))
+		mux.HandleFunc("POST "+pattern, handle((*Request).handleForm))
 	}
 }
 
 // Handle returns a handler for something that is not a page.
-func (s *Server) Handle(serve func(*Visit)) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(s.NewVisit(w, r)) })
+func (s *Server) Handle(serve func(*Request)) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(s.NewRequest(w, r)) })
 }
 
 // Beginner sets up an empty data folder by founding a co-op, asking to join one, or restoring a backup. Each method

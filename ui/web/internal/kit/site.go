@@ -33,9 +33,9 @@ type Site struct {
 	openUnder map[string]string // for those, the strictest value of the bylaw privacy that leaves them open
 	templates sync.Map          // a *templateSet for each language
 
-	listedWhen map[string]func(*api.View) bool // see [Site.ListWhen]
-	sidePages  map[string][]SidePage           // see [Site.ListBeside]
-	parents    map[string]string               // by the path of a side page, the page that lists it
+	listedWhen map[string]func(*api.Presenter) bool // see [Site.ListWhen]
+	sidePages  map[string][]SidePage                // see [Site.ListBeside]
+	parents    map[string]string                    // by the path of a side page, the page that lists it
 }
 
 // NewSite combines areas. order names subjects in the order of their menu entries, and any others follow those.
@@ -52,7 +52,7 @@ func NewSite(order []string, areas ...*Area) *Site {
 	}
 	slices.SortStableFunc(s.Subjects, func(a, b Subject) int { return rank(a) - rank(b) })
 	s.merged = Subject{
-		Things: map[string]ThingPages{}, ErrorFields: ErrorFields{}, StreamedFields: map[string]string{},
+		Items: map[string]ItemPages{}, ErrorFields: ErrorFields{}, StreamedFields: map[string]string{},
 		SecretForms: map[string]string{}, Parts: map[string]menu.Part{}, PartlyForHelpers: map[string][]string{},
 	}
 	for _, one := range s.Subjects {
@@ -72,7 +72,7 @@ func (s *Site) add(one Subject) {
 		all.ErrorFields[code] = append(all.ErrorFields[code], fields...)
 	}
 	maps.Copy(all.Parts, one.Parts)
-	maps.Copy(all.Things, one.Things)
+	maps.Copy(all.Items, one.Items)
 	maps.Copy(all.StreamedFields, one.StreamedFields)
 	maps.Copy(all.SecretForms, one.SecretForms)
 	maps.Copy(all.PartlyForHelpers, one.PartlyForHelpers)
@@ -88,4 +88,4 @@ func (s *Site) add(one Subject) {
 func (s *Site) TabOf(path string) string { return s.tabs[firstSegment(path)] }
 
 // SuspectFields returns the form fields that can have caused an error, most likely first.
-func (s *Site) SuspectFields(why api.Said) []string { return s.merged.ErrorFields.candidates(why) }
+func (s *Site) SuspectFields(why api.Localized) []string { return s.merged.ErrorFields.candidates(why) }

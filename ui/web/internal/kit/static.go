@@ -99,10 +99,10 @@ const manifestPath = "/manifest.webmanifest"
 
 // manifest serves the web app manifest, with which a browser can install the pages under the co-op's name.
 func (s *Server) manifest(w http.ResponseWriter, r *http.Request) {
-	v, name := s.NewVisit(w, r), "Coop"
+	v, name := s.NewRequest(w, r), "Coop"
 	if v.Backend != nil {
-		_ = v.ReadView(func(view *api.View) error { // if the node has stopped, the default name stays
-			if status, _ := api.StatusR.Answer(view, api.StatusQ{}); status.Coop.Name != "" {
+		_ = v.ReadView(func(pr *api.Presenter) error { // if the node has stopped, the default name stays
+			if status, _ := api.StatusRoute.Answer(pr, api.StatusRequest{}); status.Coop.Name != "" {
 				name = status.Coop.Name
 			}
 			return nil

@@ -25,8 +25,8 @@ type Subject struct {
 	Tab       string
 	OtherTabs map[string]string
 
-	// Things describes the things that have a page here, by the Kind of an [api.Thing].
-	Things map[string]ThingPages
+	// Items describes the things that have a page here, by the Kind of an [api.Item].
+	Items map[string]ItemPages
 
 	// ErrorFields says which field of a rejected form to mark. Its entries apply to the forms of all subjects.
 	ErrorFields ErrorFields
@@ -78,8 +78,8 @@ const (
 // NoTab is the tab of a page that belongs to none.
 const NoTab = "none"
 
-// ThingPages describes a kind of thing that tasks and notifications link to.
-type ThingPages struct {
+// ItemPages describes a kind of thing that tasks and notifications link to.
+type ItemPages struct {
 	Path string // the path below which each one has a page
 	Icon string // the icon of its notifications, or "" for a bell
 }
@@ -123,10 +123,10 @@ func (f Frame) TaskStyles() map[desk.TaskKind]TaskStyle {
 }
 
 // PathOf returns the path of a thing's page.
-func (f Frame) PathOf(t *api.Thing) string { return f.PageOf(t.Kind).Path + t.ID.String() }
+func (f Frame) PathOf(t *api.Item) string { return f.PageOf(t.Kind).Path + t.ID.String() }
 
-// PageOf describes the pages of a kind of [api.Thing].
-func (f Frame) PageOf(kind string) ThingPages { return f.Site.merged.Things[kind] }
+// PageOf describes the pages of a kind of [api.Item].
+func (f Frame) PageOf(kind string) ItemPages { return f.Site.merged.Items[kind] }
 
 // TaskCard is a task with its wording.
 type TaskCard struct {

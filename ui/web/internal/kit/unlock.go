@@ -14,18 +14,18 @@ func (Translator) Locked(err *api.Error) bool {
 }
 
 // unlock unlocks the keys if the form includes a passphrase. It deletes that field, so that no page can echo it.
-func (v *Visit) unlock() error {
+func (v *Request) unlock() error {
 	said, ok := v.PostForm[unlockField]
 	if !ok || v.Backend == nil {
 		return nil
 	}
 	delete(v.PostForm, unlockField)
-	_, err := Ask(v, api.UnlockR, api.UnlockQ{Passphrase: said[0]})
+	_, err := Call(v, api.UnlockRoute, api.UnlockRequest{Passphrase: said[0]})
 	return err
 }
 
 // showUnlock replaces a page that needs the locked keys. Its form posts the same fields again, with the passphrase.
-func showUnlock(_ *api.View, r *Visit) (Page, error) {
+func showUnlock(_ *api.Presenter, r *Request) (Page, error) {
 	typed := r.PostedFields()
 	if len(typed) == 0 {
 		typed = append(typed, Field{"do", "stay"})
@@ -34,4 +34,4 @@ func showUnlock(_ *api.View, r *Visit) (Page, error) {
 }
 
 // ReloadPage is the action that returns to the requested page after unlocking.
-func ReloadPage(v *Visit) (string, error) { return v.URL.RequestURI(), nil }
+func ReloadPage(v *Request) (string, error) { return v.URL.RequestURI(), nil }

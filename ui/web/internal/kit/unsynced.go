@@ -11,7 +11,7 @@ const (
 )
 
 // readUnsyncedAnswer passes the user's answer to the node, and deletes it from the form.
-func (v *Visit) readUnsyncedAnswer() {
+func (v *Request) readUnsyncedAnswer() {
 	if v.PostForm.Has(unsyncedField) && v.Backend != nil {
 		delete(v.PostForm, unsyncedField)
 		v.Backend.Node.AcceptUnsynced()
@@ -19,7 +19,7 @@ func (v *Visit) readUnsyncedAnswer() {
 }
 
 // checkSynced returns an error if the user must be asked first. The sample co-op has nobody to sync with.
-func (v *Visit) checkSynced() error {
+func (v *Request) checkSynced() error {
 	if v.Server.Sample {
 		return nil
 	}
@@ -27,6 +27,6 @@ func (v *Visit) checkSynced() error {
 }
 
 // showUnsynced asks whether to sign anyway. Its form posts the same fields again.
-func showUnsynced(_ *api.View, r *Visit) (Page, error) {
+func showUnsynced(_ *api.Presenter, r *Request) (Page, error) {
 	return Page{Template: "unsynced", Title: "Sync before you continue", Data: r.PostedFields()}, nil
 }

@@ -23,7 +23,7 @@ const maxPhotoFormBytes = MaxFormBytes + listing.MaxPhotos*(node.MaxPictureBytes
 //
 // If the Content-Length exceeds the limit, it skips the files. It does not close the connection, because a browser
 // that is still sending would show a network error and lose the user's text.
-func (v *Visit) readParts() error {
+func (v *Request) readParts() error {
 	long, takesLong := v.Server.Site.merged.StreamedFields[v.URL.Path]
 	body := &countedBody{v.Body, v.ContentLength}
 	v.Body = body
@@ -78,7 +78,7 @@ func (v *Visit) readParts() error {
 
 // addUpload stores an uploaded attachment or photo, and returns the value that stands for it in the form. The
 // request has unread bytes left.
-func (v *Visit) addUpload(part *multipart.Part, unread int64) (string, error) {
+func (v *Request) addUpload(part *multipart.Part, unread int64) (string, error) {
 	if part.FormName() != AttachmentField || v.Backend == nil {
 		return v.addPhoto(part, unread)
 	}
@@ -88,7 +88,7 @@ func (v *Visit) addUpload(part *multipart.Part, unread int64) (string, error) {
 
 // addPhoto stores an uploaded picture as a photo and returns its name. A QR code or a logo is not stored, but kept
 // in v.picture for the page that asked for it.
-func (v *Visit) addPhoto(part *multipart.Part, unread int64) (string, error) {
+func (v *Request) addPhoto(part *multipart.Part, unread int64) (string, error) {
 	file, raw := io.Reader(part), slices.Contains(v.Server.Site.merged.RawPictures, v.URL.Path)
 	if raw { // only text can follow it
 		file = node.SizedUpload(part, unread-MaxFormBytes)
@@ -114,7 +114,7 @@ func (v *Visit) addPhoto(part *multipart.Part, unread int64) (string, error) {
 // photo serves a photo that this computer encoded or validated. The address is a hash of the content, so browsers may
 // cache it indefinitely.
 func (s *Server) photo(w http.ResponseWriter, r *http.Request) {
-	in := s.NewVisit(w, r).Backend
+	in := s.NewRequest(w, r).Backend
 	id, err := record.ParseID(r.PathValue("id"))
 	if err != nil || in == nil {
 		http.NotFound(w, r)
@@ -130,7 +130,7 @@ func (s *Server) photo(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write(b) // fails only if the browser disconnected
 }
 
-// AttachmentField is the form field for files. [Visit.readParts] replaces each upload with its reference.
+// AttachmentField is the form field for files. [Request.readParts] replaces each upload with its reference.
 const AttachmentField = "attachment"
 
 // TableField is the form field for a table. It is a file in the first step, and base64 text in later ones,

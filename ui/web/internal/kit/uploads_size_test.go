@@ -12,7 +12,7 @@ import (
 )
 
 // postFile returns a visit that uploads a file and a note, with a Content-Length that is too high by extra.
-func postFile(field string, size int, extra int64) *Visit {
+func postFile(field string, size int, extra int64) *Request {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	file, _ := form.CreateFormFile(field, "file") // a buffer never fails
@@ -22,7 +22,7 @@ func postFile(field string, size int, extra int64) *Visit {
 	r := httptest.NewRequest(http.MethodPost, "/", &body)
 	r.Header.Set("Content-Type", form.FormDataContentType())
 	r.ContentLength += extra
-	return &Visit{Request: r, Writer: httptest.NewRecorder(), Server: &Server{Site: &Site{}}}
+	return &Request{Request: r, Writer: httptest.NewRecorder(), Server: &Server{Site: &Site{}}}
 }
 
 func TestOversizeFileIsRefusedByContentLength(t *testing.T) {

@@ -19,8 +19,8 @@ import (
 	"coop/ui/words"
 )
 
-// Visit is one request for a page.
-type Visit struct {
+// Request is one request for a page.
+type Request struct {
 	*http.Request
 	Translator
 	Writer  http.ResponseWriter
@@ -33,59 +33,59 @@ type Visit struct {
 	Now     time.Time  // the time by the node's clock
 
 	pending   bool // whether the record that the action signed awaited the tellers
-	Signed    bool // whether the action signed a record with [Visit.Do]
+	Signed    bool // whether the action signed a record with [Request.Do]
 	usedToken bool // whether the form's token was given to the node
 	continued bool // whether the form was no repeat, and its action succeeded without using the token
 	Reviewing bool // whether the page asks the user to confirm the posted form
 
 	Tasks   []api.Task    // the user's tasks, set before a page is built
-	account accountSwitch // see [Visit.useAccount]
+	account accountSwitch // see [Request.useAccount]
 	limits  viewLimits    // those of the page's view
 	unused  []string      // see [Site.ListWhen]
 	alone   bool          // see [Frame.DecidesAlone]
-	outbox  []outboxItem  // see [Visit.ReadOutbox]
+	outbox  []outboxItem  // see [Request.ReadOutbox]
 
-	building *api.View // set while a page is being built in the event loop of the node
+	building *api.Presenter // set while a page is being built in the event loop of the node
 }
 
 // Show renders a page. It answers a GET, or a POST that was rejected or needs review.
-func (v *Visit) Show(p Route) {
-	if v.switchAccount(p) {
+func (visit *Request) Show(p Route) {
+	if visit.switchAccount(p) {
 		return
 	}
 	var out Page
 	var status api.Status
 	var err error
-	if v.Backend == nil {
-		out, err = p.Show(nil, v)
+	if visit.Backend == nil {
+		out, err = p.Show(nil, visit)
 	} else {
-		if v.Header.Get("HX-Request") == "" { // a page that is left open must cause no traffic
-			v.Backend.Node.Probe()
+		if visit.Header.Get("HX-Request") == "" { // a page that is left open must cause no traffic
+			visit.Backend.Node.Probe()
 		}
-		asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
-			view := v.pageView(d)
-			v.limits = limitsOf(view)
-			v.Translator = v.Server.withNouns(v.Translator, view.Nouns)
-			v.Now = d.Now
-			v.alone = decidesAlone(view)
-			status, _ = api.StatusR.Answer(view, api.StatusQ{})
-			view, status = v.useAccount(p, view, status)
-			v.ReadOutbox(view)
-			v.Tasks, v.unused = status.Tasks, v.Server.Site.unusedPages(view)
-			if !v.Server.Site.mayOpen(status, p.Path) {
+		asked := visit.Backend.Node.Read(visit.Context(), func(v *desk.View) {
+			pr := visit.pageView(v)
+			visit.limits = limitsOf(pr)
+			visit.Translator = visit.Server.withNouns(visit.Translator, pr.Nouns)
+			visit.Now = v.Now
+			visit.alone = decidesAlone(pr)
+			status, _ = api.StatusRoute.Answer(pr, api.StatusRequest{})
+			pr, status = visit.useAccount(p, pr, status)
+			visit.ReadOutbox(pr)
+			visit.Tasks, visit.unused = status.Tasks, visit.Server.Site.unusedPages(pr)
+			if !visit.Server.Site.mayOpen(status, p.Path) {
 				out.Redirect = "/wait"
 				return
 			}
-			if err = v.Server.Site.checkOpen(view, p); err == nil {
-				v.building = view
-				defer func() { v.building = nil }()
-				out, err = p.Show(view, v)
+			if err = visit.Server.Site.checkOpen(pr, p); err == nil {
+				visit.building = pr
+				defer func() { visit.building = nil }()
+				out, err = p.Show(pr, visit)
 			}
 			if reason.Is(err, CodeLocked) {
-				out, err = showUnlock(view, v)
+				out, err = showUnlock(pr, visit)
 			}
 			if err != nil {
-				err = view.Error(err)
+				err = pr.Error(err)
 			}
 		})
 		if asked != nil {
@@ -94,19 +94,19 @@ func (v *Visit) Show(p Route) {
 	}
 	switch {
 	case err != nil && api.AsError(err).Code == api.MembersOnly:
-		v.Err = nil
-		v.render(status, v.limits.closedPage())
+		visit.Err = nil
+		visit.render(status, visit.limits.closedPage())
 	case err != nil:
-		v.ShowError(status, v.LocalizeError(err))
+		visit.ShowError(status, visit.LocalizeError(err))
 	case out.Redirect != "":
-		v.Redirect(out.Redirect)
+		visit.Redirect(out.Redirect)
 	case out.Download != nil:
-		v.SendAttachment(*out.Download)
+		visit.SendAttachment(*out.Download)
 	default:
-		if out.Opened != nil && v.Header.Get("HX-Request") == "" {
+		if out.Opened != nil && visit.Header.Get("HX-Request") == "" {
 			out.Opened()
 		}
-		v.render(status, out)
+		visit.render(status, out)
 	}
 }
 
@@ -118,30 +118,30 @@ func (s *Site) mayOpen(status api.Status, path string) bool {
 }
 
 // SendAttachment sends a file as a download.
-func (v *Visit) SendAttachment(f Download) {
+func (v *Request) SendAttachment(f Download) {
 	v.setDownloadHeaders(f.Name)
 	_, _ = v.Writer.Write(f.Body) // a client that went away is not our error
 }
 
 // setDownloadHeaders sets the headers of a download.
-func (v *Visit) setDownloadHeaders(name string) {
+func (v *Request) setDownloadHeaders(name string) {
 	v.Writer.Header().Set("Content-Type", "application/octet-stream")
 	v.Writer.Header().Set("Content-Disposition",
 		mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 }
 
 // ReadView calls at with a view of the node's state, for an action that must look something up first.
-func (v *Visit) ReadView(at func(*api.View) error) (err error) {
-	if v.building != nil { // the node would wait for itself
-		return at(v.building)
+func (visit *Request) ReadView(at func(*api.Presenter) error) (err error) {
+	if visit.building != nil { // the node would wait for itself
+		return at(visit.building)
 	}
-	asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
-		var view *api.View
-		if view, err = v.pageView(d).ViewFor(node.Behalf(v.Context())); err == nil {
-			err = at(view)
+	asked := visit.Backend.Node.Read(visit.Context(), func(v *desk.View) {
+		var pr *api.Presenter
+		if pr, err = visit.pageView(v).OnBehalfOfOwner(node.Behalf(visit.Context())); err == nil {
+			err = at(pr)
 		}
 		if err != nil {
-			err = view.Error(err)
+			err = pr.Error(err)
 		}
 	})
 	if asked != nil {
@@ -151,7 +151,7 @@ func (v *Visit) ReadView(at func(*api.View) error) (err error) {
 }
 
 // Redirect redirects the browser. A live update navigates the whole page.
-func (v *Visit) Redirect(to string) {
+func (v *Request) Redirect(to string) {
 	if v.Header.Get("HX-Request") != "" {
 		v.Writer.Header().Set("HX-Redirect", to)
 		return
@@ -170,7 +170,7 @@ const ResponseWritten = "-"
 const MaxFormBytes = 8 << 20
 
 // parseForm parses the posted form.
-func (v *Visit) parseForm() error {
+func (v *Request) parseForm() error {
 	if kind, _, _ := mime.ParseMediaType(v.Header.Get("Content-Type")); kind == "multipart/form-data" {
 		return v.readParts()
 	}
@@ -183,7 +183,7 @@ func (v *Visit) parseForm() error {
 
 // handleForm runs the action that a form names. If that fails, it shows the page again with the error and the user's
 // input.
-func (v *Visit) handleForm(p Route) {
+func (v *Request) handleForm(p Route) {
 	if err := cmp.Or(v.checkOpenForm(p), v.parseForm()); err != nil {
 		v.Err = v.LocalizeError(err)
 		v.Show(p)
@@ -212,7 +212,7 @@ func (v *Visit) handleForm(p Route) {
 		} else if v.Err.Code == codeUnsynced {
 			p.Show = showUnsynced
 		} else if v.Err.Code == api.MembersOnly {
-			p.Show = func(*api.View, *Visit) (Page, error) { return Page{}, err }
+			p.Show = func(*api.Presenter, *Request) (Page, error) { return Page{}, err }
 		}
 		v.Show(p)
 		return
@@ -228,7 +228,7 @@ func (v *Visit) handleForm(p Route) {
 }
 
 // resolve turns what an action returned into an address. An empty string or a fragment means the current page.
-func (v *Visit) resolve(next string) string {
+func (v *Request) resolve(next string) string {
 	if next == "" || strings.HasPrefix(next, "#") {
 		return v.URL.Path + next
 	}
@@ -236,15 +236,15 @@ func (v *Visit) resolve(next string) string {
 }
 
 // Typed returns a posted field without surrounding space, or "" if it is absent.
-func (v *Visit) Typed(field string) string {
+func (v *Request) Typed(field string) string {
 	return strings.TrimSpace(NormalizeNewlines(v.PostForm.Get(field)))
 }
 
 // Query returns a parameter of the request's address, or "" if it is absent.
-func (v *Visit) Query(name string) string { return v.URL.Query().Get(name) }
+func (v *Request) Query(name string) string { return v.URL.Query().Get(name) }
 
 // PostedFields returns all posted fields sorted by name, for a form that passes them on.
-func (v *Visit) PostedFields() (all []Field) {
+func (v *Request) PostedFields() (all []Field) {
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
 		for _, value := range v.PostForm[name] {
 			all = append(all, Field{name, value})
@@ -257,7 +257,7 @@ func (v *Visit) PostedFields() (all []Field) {
 func NormalizeNewlines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 
 // SetConfirmation shows a confirmation on the next page.
-func (v *Visit) SetConfirmation(what template.HTML) {
+func (v *Request) SetConfirmation(what template.HTML) {
 	v.Server.confirmation.Store(&confirmation{what, v.pending})
 }
 
@@ -269,17 +269,17 @@ type confirmation struct {
 
 // Do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
 // away, because the form must be remembered as sent if it was signed.
-func (v *Visit) Do(w wish.Wish) (api.Made, error) {
+func (v *Request) Do(cmd wish.Command) (api.CommandResult, error) {
 	if err := v.checkSynced(); err != nil {
-		return api.Made{}, err
+		return api.CommandResult{}, err
 	}
-	made, err := v.Backend.Client.Do(context.WithoutCancel(v.IdempotentContext()), w)
+	made, err := v.Backend.Client.Do(context.WithoutCancel(v.IdempotentContext()), cmd)
 	v.Signed, v.pending = v.Signed || err == nil, made.Waits != nil
 	return made, err
 }
 
 // IdempotentContext returns the request's context with the form's token as its idempotency key.
-func (v *Visit) IdempotentContext() context.Context {
+func (v *Request) IdempotentContext() context.Context {
 	if token := v.PostFormValue(TokenField); token != "" {
 		v.usedToken = true
 		return api.WithOnce(v.Context(), token)

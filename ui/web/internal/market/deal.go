@@ -22,7 +22,7 @@ const dealsPerPage = 30
 
 // dealsPage lists the user's deals.
 type dealsPage struct {
-	api.DealsA
+	api.DealsResponse
 	All bool // whether it includes finished deals
 }
 
@@ -35,10 +35,10 @@ func (p dealsPage) NextPath() string {
 	return "/deals?" + q.Encode()
 }
 
-func listDeals(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func listDeals(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	p := dealsPage{All: r.FormValue("which") == "all"}
 	page := api.Page{After: r.FormValue("after"), Limit: dealsPerPage}
-	p.DealsA, err = api.DealsR.Answer(v, api.DealsQ{Open: !p.All, Page: page})
+	p.DealsResponse, err = api.DealsRoute.Answer(pr, api.DealsRequest{Open: !p.All, Page: page})
 	return kit.Page{Template: "deals", Title: "My deals", Data: p, Live: "deals"}, err
 }
 
@@ -66,22 +66,22 @@ var dealActions = kit.Actions{
 	"show": shared.UnhideContent,
 }
 
-func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	q := api.IDQ{ID: r.PathValue("id")}
-	d, err := desk.FindDeal(v.State, q.ID)
+func showDeal(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	q := api.IDRequest{ID: r.PathValue("id")}
+	d, err := desk.FindDeal(pr.State, q.ID)
 	if err != nil {
-		if rejected, none := api.RecordR.Answer(v, q); none == nil && rejected.Problem != nil {
+		if rejected, none := api.RecordRoute.Answer(pr, q); none == nil && rejected.Problem != nil {
 			return kit.Page{Redirect: "/records/" + rejected.ID.String()}, nil // it says why the request failed
 		}
 		return out, err
 	}
 	r.OfferAccounts(d.HasParty)
 	p := dealPage{
-		Party: d.HasParty(v.Me.ID), Provides: d.Provider() == v.Me.ID, Listed: v.State.Listings.Has(d.Listing),
-		NeedMet: v.NeedMet(d), WorkDay: v.Now, Echo: shared.EchoHours(v, r.Typed("amount"), d.Unit),
-		Talk: shared.FindTradeTalk(v, r, d.ID),
+		Party: d.HasParty(pr.Me.ID), Provides: d.Provider() == pr.Me.ID, Listed: pr.State.Listings.Has(d.Listing),
+		NeedMet: pr.NeedMet(d), WorkDay: pr.Now, Echo: shared.EchoHours(pr, r.Typed("amount"), d.Unit),
+		Talk: shared.FindTradeTalk(pr, r, d.ID),
 	}
-	if p.Deal, err = api.DealR.Answer(v, q); err != nil {
+	if p.Deal, err = api.DealRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	p.Other = p.Provider
@@ -92,13 +92,13 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		p.WorkDay = day
 	}
 	_, p.CancelAsked = d.Step(deal.CancelAsked)
-	unit, _ := v.State.People.Unit(d.Unit)
+	unit, _ := pr.State.People.Unit(d.Unit)
 	if offer, ok := d.Offer(p.Other.ID); ok {
 		p.TheirOffer = ledger.FormatAmount(offer, unit)
 	}
 	if p.Allows("receive") && d.Amount > 0 {
-		cost := d.Amount + d.LeviesOn(v.State.People, v.State.Ledger, d.Amount).Total()
-		p.BalanceThen = ledger.FormatAmount(v.State.Ledger.Account(d.Account()).Balance-cost, unit)
+		cost := d.Amount + d.LeviesOn(pr.State.People, pr.State.Ledger, d.Amount).Total()
+		p.BalanceThen = ledger.FormatAmount(pr.State.Ledger.Account(d.Account()).Balance-cost, unit)
 	}
 	return kit.Page{Template: "deal", Title: "{0}", TitleArg: p.Title, Data: p,
 		Live: "head status next follow-up deal more reviews steps"}, nil
@@ -137,11 +137,11 @@ func (f dealHelpers) Status(d api.Deal) template.HTML {
 	return f.Say("Dispute settled")
 }
 
-func closeNeed(v *kit.Visit) (string, error) {
+func closeNeed(v *kit.Request) (string, error) {
 	return v.Sign(wish.CloseListing{ID: v.Typed("listing")})
 }
 
-func deliverDeal(v *kit.Visit) (string, error) {
+func deliverDeal(v *kit.Request) (string, error) {
 	if shared.NeedsHoursEcho(v) {
 		return kit.ShowAgain, nil
 	}
@@ -151,23 +151,23 @@ func deliverDeal(v *kit.Visit) (string, error) {
 }
 
 // receiveDeal pays the amount that the page showed. It fails if the provider has changed that since.
-func receiveDeal(v *kit.Visit) (string, error) {
+func receiveDeal(v *kit.Request) (string, error) {
 	return v.Sign(wish.ReceiveDeal{Deal: v.PathValue("id"), Amount: v.Typed("due")})
 }
 
 // settleDeal agrees to the other party's amount, or proposes the typed one.
-func settleDeal(v *kit.Visit) (string, error) {
-	w := wish.SettleDeal{Deal: v.PathValue("id"), Amount: v.Typed("due"), Note: v.Typed("note")}
-	if w.Amount == "" {
+func settleDeal(v *kit.Request) (string, error) {
+	cmd := wish.SettleDeal{Deal: v.PathValue("id"), Amount: v.Typed("due"), Note: v.Typed("note")}
+	if cmd.Amount == "" {
 		if shared.NeedsHoursEcho(v) {
 			return kit.ShowAgain, nil
 		}
-		w.Amount = v.Typed("amount")
+		cmd.Amount = v.Typed("amount")
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }
 
-func reviewDeal(v *kit.Visit) (string, error) {
+func reviewDeal(v *kit.Request) (string, error) {
 	choice := v.Typed("recommends")
 	if choice != "yes" && choice != "no" {
 		return "", reason.New("review/no-choice")
@@ -180,13 +180,13 @@ const reviewsPerPage = 20
 
 // reviewsPage lists the reviews of a person.
 type reviewsPage struct {
-	api.ReviewsA
+	api.ReviewsResponse
 	Skip int // the value of "skip" for the next page, or 0 if there is none
 }
 
-func listReviews(v *api.View, r *kit.Visit) (kit.Page, error) {
-	all, err := api.ReviewsR.Answer(v, api.WhoQ{Who: r.PathValue("id")})
-	p := reviewsPage{ReviewsA: all}
+func listReviews(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	all, err := api.ReviewsRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")})
+	p := reviewsPage{ReviewsResponse: all}
 	skip, _ := strconv.Atoi(r.FormValue("skip"))
 	skip = min(max(skip, 0), len(all.Reviews))
 	if p.Reviews = all.Reviews[skip:]; len(p.Reviews) > reviewsPerPage {

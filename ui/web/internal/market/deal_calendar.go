@@ -44,22 +44,22 @@ func (p calendarPage) PathOfDay(day calendarDay) string {
 	return p.PathTo(0) + "&day=" + day.Format(time.DateOnly) + "#bookings"
 }
 
-func showCalendar(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	q := api.CalendarQ{Listing: r.FormValue("listing"), Month: r.FormValue("month")}
-	month, err := api.CalendarR.Answer(v, q)
+func showCalendar(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	q := api.CalendarRequest{Listing: r.FormValue("listing"), Month: r.FormValue("month")}
+	month, err := api.CalendarRoute.Answer(pr, q)
 	if err != nil {
 		return out, err
 	}
 	p := calendarPage{Bookings: month.Bookings, Sales: month.Sales}
 	if q.Listing != "" {
-		l, err := api.ListingR.Answer(v, api.IDQ{ID: q.Listing})
+		l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: q.Listing})
 		if err != nil {
 			return out, err
 		}
 		p.Listing = &l
 	}
 	p.Month, _ = parse.Month(month.Month)
-	p.Weeks = weeksOf(p.Month, v.Now, month)
+	p.Weeks = weeksOf(p.Month, pr.Now, month)
 	if day, err := parse.Day(r.FormValue("day")); err == nil {
 		p.Chosen, p.Bookings, p.Sales = day, bookingsOn(day, month.Bookings), salesOn(day, month.Sales)
 	}
@@ -73,7 +73,7 @@ func showCalendar(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // weeksOf lays out the month that begins at first.
-func weeksOf(first, now time.Time, month api.CalendarA) (weeks [][]calendarDay) {
+func weeksOf(first, now time.Time, month api.CalendarResponse) (weeks [][]calendarDay) {
 	offset := -(int(first.Weekday()) + 6) % 7 // from the first of the month back to a Monday
 	for ; first.AddDate(0, 0, offset).Before(first.AddDate(0, 1, 0)); offset += 7 {
 		var week []calendarDay

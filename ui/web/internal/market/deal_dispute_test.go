@@ -15,9 +15,9 @@ import (
 func TestDisputeIsMediated(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
-	do := func(h *nodetest.House, w wish.Wish) string {
+	do := func(h *nodetest.House, cmd wish.Command) string {
 		defer nodetest.AwaitSame(ana, bo, chiara)
-		return h.Does(w).String()
+		return h.Does(cmd).String()
 	}
 	saw := do(ana, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Saw"), Price: new("1 euro")}})
 	id := do(bo, wish.RequestDeal{Listing: saw})

@@ -25,16 +25,16 @@ func TestDealsTitleGoesWithItsListing(t *testing.T) {
 	page := "/deals/" + id.String()
 	webtest.CheckPageTexts(t, a, page, "Lift to dialysis", "Lift to the dialysis unit")
 
-	ana.Does(wish.OpenProposal{Title: nodetest.Ask(ana, func(d *desk.Desk) string {
+	ana.Does(wish.OpenProposal{Title: nodetest.Ask(ana, func(v *desk.View) string {
 		settle := proposal.NewEffect(proposal.EffectSettle, proposal.SettleBody{Deal: id, Unit: "hour", Amount: 1})
-		return api.ViewOf(d, words.Speaker{Language: words.English}).AutomaticTitle([]proposal.Effect{settle})
+		return api.NewPresenter(v, words.Speaker{Language: words.English}).AutomaticTitle([]proposal.Effect{settle})
 	})})
 	ana.Does(wish.Erase{ID: lift})
-	ana.Await("the erasure", func(d *desk.Desk) bool { return d.State.Erased.Len() == 1 })
+	ana.Await("the erasure", func(v *desk.View) bool { return v.State.Erased.Len() == 1 })
 	webtest.CheckPageTexts(t, a, page, "Erased listing", "!dialysis")
-	kinds := nodetest.Ask(ana, func(d *desk.Desk) (kinds []string) {
-		for ref := range history.Ref(d.Coop.History().Len()) {
-			if r := d.Coop.Record(ref); bytes.Contains(r.Body, []byte("dialysis")) {
+	kinds := nodetest.Ask(ana, func(v *desk.View) (kinds []string) {
+		for ref := range history.Ref(v.Coop.History().Len()) {
+			if r := v.Coop.Record(ref); bytes.Contains(r.Body, []byte("dialysis")) {
 				kinds = append(kinds, r.Kind)
 			}
 		}

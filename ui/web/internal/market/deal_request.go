@@ -42,22 +42,22 @@ type requestPage struct {
 // Queues reports whether the reviewed request would have to wait for stock.
 func (p requestPage) Queues() bool { return p.Automatic && p.Stock.Count < p.Terms.Count }
 
-func showDealRequest(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	l, err := desk.FindListing(v.State, r.PathValue("id"))
+func showDealRequest(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	l, err := desk.FindListing(pr.State, r.PathValue("id"))
 	if err != nil {
 		return out, err
 	}
-	p := requestPage{Units: desk.Units(v.State), Unit: desk.UnitCalled(v.State, l.Price.Unit)}
-	_, p.Priced = desk.ItemPrice(v.State, l)
-	rate := desk.BookingRate(v.State, l)
+	p := requestPage{Units: desk.Units(pr.State), Unit: desk.UnitCalled(pr.State, l.Price.Unit)}
+	_, p.Priced = desk.ItemPrice(pr.State, l)
+	rate := desk.BookingRate(pr.State, l)
 	p.Priced = p.Priced && rate.Known()
-	if p.Listing, p.Stock, err = listingWithStock(v, l.ID.String()); err != nil {
+	if p.Listing, p.Stock, err = listingWithStock(pr, l.ID.String()); err != nil {
 		return out, err
 	}
 	p.IsHelp = shared.OwnerPays(&p.Listing)
-	p.Talk = shared.NewTradeTalk(v, r, p.Listing.Owner.ID)
+	p.Talk = shared.NewTradeTalk(pr, r, p.Listing.Owner.ID)
 	if r.Err == nil && r.PostFormValue("do") == "look" {
-		err = p.loadReview(v, r)
+		err = p.loadReview(pr, r)
 	}
 	if p.From != nil && r.Typed("amount") == "" {
 		p.Periods = rate.Periods(*p.From, *p.Until)
@@ -65,37 +65,37 @@ func showDealRequest(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "deal-request", Title: "{0}", TitleArg: l.Title, Data: p}, err
 }
 
-func listingWithStock(v *api.View, id string) (api.Listing, api.Stock, error) {
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: id})
+func listingWithStock(pr *api.Presenter, id string) (api.Listing, api.Stock, error) {
+	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: id})
 	if err != nil {
 		return l, api.Stock{}, err
 	}
-	stock, err := api.StockR.Answer(v, api.IDQ{ID: id})
+	stock, err := api.StockRoute.Answer(pr, api.IDRequest{ID: id})
 	return l, stock, err
 }
 
 // loadReview fills in what the posted request would sign.
-func (p *requestPage) loadReview(v *api.View, r *kit.Visit) error {
-	w, err := requestCommand(r)
+func (p *requestPage) loadReview(pr *api.Presenter, r *kit.Request) error {
+	cmd, err := requestCommand(r)
 	if err != nil {
 		return err
 	}
-	if p.Terms, err = w.Body(v.Desk); err != nil {
+	if p.Terms, err = cmd.Body(pr.View); err != nil {
 		return err
 	}
-	d := p.Terms.Deal(v.Me.ID)
-	unit, _ := v.State.People.Unit(d.Unit)
-	needed := v.StillNeeded(d)
-	p.Reviewing, p.Echo = true, shared.EchoHours(v, w.Amount, d.Unit)
+	d := p.Terms.Deal(pr.Me.ID)
+	unit, _ := pr.State.People.Unit(d.Unit)
+	needed := pr.StillNeeded(d)
+	p.Reviewing, p.Echo = true, shared.EchoHours(pr, cmd.Amount, d.Unit)
 	p.Total = api.Amount{Amount: ledger.FormatAmount(d.Amount, unit), Unit: d.Unit}
 	p.Levy = api.Amount{Amount: ledger.FormatAmount(needed-d.Amount, unit), Unit: d.Unit}
 	if d.From != 0 {
 		p.From, p.Until = new(time.UnixMilli(d.From)), new(time.UnixMilli(d.Until))
 	}
-	stock, _ := v.State.Deals.Stocks.Get(d.Listing)
+	stock, _ := pr.State.Deals.Stocks.Get(d.Listing)
 	p.Automatic = stock.Serves(d)
-	if short := v.Shortfall(d.Account(), needed); short != nil {
-		said := v.Error(short)
+	if short := pr.Shortfall(d.Account(), needed); short != nil {
+		said := pr.Error(short)
 		p.Short, p.ShortHint = said.Text, said.Hint
 	}
 	for _, name := range strings.Fields("count amount unit from from-time until until-time loan note message") {
@@ -105,7 +105,7 @@ func (p *requestPage) loadReview(v *api.View, r *kit.Visit) error {
 }
 
 // typedQuantity returns the posted field "count", or nil if it is empty.
-func typedQuantity(v *kit.Visit) (*int64, error) {
+func typedQuantity(v *kit.Request) (*int64, error) {
 	if v.Typed("count") == "" {
 		return nil, nil
 	}
@@ -117,31 +117,31 @@ func typedQuantity(v *kit.Visit) (*int64, error) {
 }
 
 // requestCommand returns the request that the posted form describes.
-func requestCommand(v *kit.Visit) (w wish.RequestDeal, err error) {
+func requestCommand(v *kit.Request) (cmd wish.RequestDeal, err error) {
 	lastDay := v.Typed("until")
 	if lastDay == "" && v.Typed("until-time") != "" {
 		lastDay = v.Typed("from")
 	}
-	w = wish.RequestDeal{
+	cmd = wish.RequestDeal{
 		Listing: v.PathValue("id"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), Loan: v.Typed("loan") != "",
 		From:  strings.TrimSpace(v.Typed("from") + " " + v.Typed("from-time")),
 		Until: strings.TrimSpace(lastDay + " " + v.Typed("until-time")), Note: v.Typed("note"),
 	}
-	w.Message = v.Typed("message")
-	w.Count, err = typedQuantity(v)
-	return w, err
+	cmd.Message = v.Typed("message")
+	cmd.Count, err = typedQuantity(v)
+	return cmd, err
 }
 
-func reviewRequest(v *kit.Visit) (string, error) { return v.Review(requestCommand(v)) }
+func reviewRequest(v *kit.Request) (string, error) { return v.Review(requestCommand(v)) }
 
 // sendRequest signs the request, unless its total is no longer the one that the user reviewed.
-func sendRequest(v *kit.Visit) (string, error) {
-	w, err := requestCommand(v)
+func sendRequest(v *kit.Request) (string, error) {
+	cmd, err := requestCommand(v)
 	if err != nil {
 		return "", err
 	}
-	w.Expect = v.Typed("total")
-	return v.SignAndOpen("/deals/", w)
+	cmd.Expect = v.Typed("total")
+	return v.SignAndOpen("/deals/", cmd)
 }
 
 // stockPage is the form with which an owner sets a listing's stock.
@@ -150,25 +150,25 @@ type stockPage struct {
 	Stock   api.Stock
 }
 
-func showStockForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showStockForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var p stockPage
-	if p.Listing, p.Stock, err = listingWithStock(v, r.PathValue("id")); err == nil && !p.Listing.Mine {
+	if p.Listing, p.Stock, err = listingWithStock(pr, r.PathValue("id")); err == nil && !p.Listing.Mine {
 		out.Redirect = "/offers/" + p.Listing.ID.String()
 		return out, nil
 	}
 	return kit.Page{Template: "deal-stock", Title: "Stock and bookings", Data: p}, err
 }
 
-func saveStock(v *kit.Visit) (string, error) {
+func saveStock(v *kit.Request) (string, error) {
 	count, err := typedQuantity(v)
 	if err != nil {
 		return "", err
 	}
-	w := wish.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode")}
-	w.Loan = new(v.Typed("loan") != "")
+	cmd := wish.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode")}
+	cmd.Loan = new(v.Typed("loan") != "")
 	if taken, ok := parse.Int[int64](v.Typed("taken")); ok {
-		w.Taken = &taken
+		cmd.Taken = &taken
 	}
-	_, err = v.Do(w)
-	return "/offers/" + w.Listing, err
+	_, err = v.Do(cmd)
+	return "/offers/" + cmd.Listing, err
 }

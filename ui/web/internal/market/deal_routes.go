@@ -22,7 +22,7 @@ var dealSubject = kit.Subject{
 	Tab:        kit.OffersMenu,
 	OtherTabs:  map[string]string{"/people": kit.PeopleMenu},
 	ForHelpers: []string{"/offers/{id}/request", "/deals", "/deals/{id}"},
-	Things:     map[string]kit.ThingPages{"deal": {Path: "/deals/", Icon: "handshake"}},
+	Items:      map[string]kit.ItemPages{"deal": {Path: "/deals/", Icon: "handshake"}},
 	ErrorFields: kit.ErrorFields{
 		"booking": {"from"}, "deal/count": {"count"}, "deal/day": {"day"},
 		"deal/moment": {"from", "from-time", "until", "until-time"}, "deal/no-price": {"amount"},

@@ -25,8 +25,8 @@ func newTraders(t *testing.T) traders {
 }
 
 // do executes a command and waits until both have its record.
-func (tr traders) do(h *nodetest.House, w wish.Wish) string {
-	id := h.Does(w)
+func (tr traders) do(h *nodetest.House, cmd wish.Command) string {
+	id := h.Does(cmd)
 	nodetest.AwaitSame(tr.ana, tr.bo)
 	return id.String()
 }
@@ -36,8 +36,8 @@ func (tr traders) postListing(h *nodetest.House, kind, title, price string) stri
 }
 
 // agreed returns an accepted deal on one of Ana's listings.
-func (tr traders) agreed(w wish.RequestDeal) string {
-	id := tr.do(tr.bo, w)
+func (tr traders) agreed(cmd wish.RequestDeal) string {
+	id := tr.do(tr.bo, cmd)
 	tr.do(tr.ana, wish.AcceptDeal{Deal: id})
 	return id
 }
@@ -52,11 +52,11 @@ func (tr traders) reviewed(id string) {
 
 func (tr traders) awaitReviews(id string) {
 	for _, h := range []*nodetest.House{tr.ana, tr.bo} {
-		h.Await("both reviews", func(seen *desk.Desk) bool {
+		h.Await("both reviews", func(seen *desk.View) bool {
 			x, _ := desk.FindDeal(seen.State, id)
-			return len(x.Reviews) == 2 && nodetest.Ask(h, func(d *desk.Desk) bool {
-				return d.ReviewOf(x, x.Reviews[0]).State == desk.ReviewPublished &&
-					d.ReviewOf(x, x.Reviews[1]).State == desk.ReviewPublished
+			return len(x.Reviews) == 2 && nodetest.Ask(h, func(v *desk.View) bool {
+				return v.ReviewOf(x, x.Reviews[0]).State == desk.ReviewPublished &&
+					v.ReviewOf(x, x.Reviews[1]).State == desk.ReviewPublished
 			})
 		})
 	}

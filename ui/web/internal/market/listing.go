@@ -59,27 +59,27 @@ func (p listingPage) IsUnpaid() bool {
 	return err == nil && (price.Kind == listing.PriceGift || price.Kind == listing.PriceBarter)
 }
 
-func showListing(v *api.View, r *kit.Visit) (kit.Page, error) {
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
 	if l.Address != "" {
 		return kit.Page{Redirect: "/shared/" + l.ID.String()}, nil
 	}
-	party, _ := v.State.People.Members.Get(l.Party().ID)
+	party, _ := pr.State.People.Members.Get(l.Party().ID)
 	d := listingPage{Listing: l, Orphaned: l.For != nil && party.Gone()}
-	if d.Activity, err = shared.FindListingActivity(v, l.ID, record.ID{}); err != nil {
+	if d.Activity, err = shared.FindListingActivity(pr, l.ID, record.ID{}); err != nil {
 		return kit.Page{}, err
 	}
 	if l.For == nil {
-		deals, err := findListingDeals(v, l)
+		deals, err := findListingDeals(pr, l)
 		if err != nil {
 			return kit.Page{}, err
 		}
 		d.Deals = &deals
 	}
-	listings, err := shared.FindPaymentListings(v, nil, d.Activity.ToPay...)
+	listings, err := shared.FindPaymentListings(pr, nil, d.Activity.ToPay...)
 	if n, _ := strconv.Atoi(r.Query("photo")); 1 < n && n <= len(l.Photos) {
 		d.Photo = n - 1
 	}
@@ -103,21 +103,22 @@ type listingForm struct {
 	Meanwhile []shared.Excerpt // the changes made since the version that was submitted
 }
 
-func showNewListing(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showNewListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := listingForm{
-		New: true, Photos: shared.PhotosForForm(v, r, nil), Examples: priceExamples(r.Translator, desk.Units(v.State)),
+		New: true, Photos: shared.PhotosForForm(pr, r, nil), Examples: priceExamples(r.Translator,
+			desk.Units(pr.State)),
 	}
-	for _, m := range v.HelpedWithoutDevice() {
-		d.Helped = append(d.Helped, api.Who{ID: m.ID, Name: desk.NameOf(v.State, m.ID)})
+	for _, m := range pr.HelpedWithoutDevice() {
+		d.Helped = append(d.Helped, api.Who{ID: m.ID, Name: desk.NameOf(pr.State, m.ID)})
 	}
 	return kit.Page{Template: "offer-edit", Title: "Post an offer or request", Data: d}, nil
 }
 
-func showEditListing(v *api.View, r *kit.Visit) (kit.Page, error) {
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showEditListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := listingForm{
-		Listing: l, Photos: shared.PhotosForForm(v, r, l.Photos),
-		Examples: priceExamples(r.Translator, desk.Units(v.State)),
+		Listing: l, Photos: shared.PhotosForForm(pr, r, l.Photos),
+		Examples: priceExamples(r.Translator, desk.Units(pr.State)),
 	}
 	if l.Expires != nil {
 		d.Expires = l.Expires.Local().Format(time.DateOnly)
@@ -125,7 +126,7 @@ func showEditListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	library := v.Coop.Library()
+	library := pr.Coop.Library()
 	d.Base = kit.FormatVersion(library.Version(l.ID))
 	if saw, err := kit.PostedVersion(r); err == nil && len(saw) > 0 && kit.FormatVersion(saw) != d.Base {
 		was, wrong := library.ValueAt(l.ID, saw)
@@ -140,7 +141,7 @@ func showEditListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // parseListingForm returns the listing that the submitted form describes.
-func parseListingForm(v *kit.Visit) (l wish.Listing, err error) {
+func parseListingForm(v *kit.Request) (l wish.Listing, err error) {
 	price := shared.StoredPrice(v.Server.WithLatestNouns(v.Translator), v.Typed("price"))
 	field := func(name string) *string { return new(v.Typed(name)) }
 	ends := int64(0)
@@ -157,14 +158,14 @@ func parseListingForm(v *kit.Visit) (l wish.Listing, err error) {
 }
 
 // changedSharing returns whether to share the listing with the network, or nil if the user left that as it was.
-func changedSharing(v *kit.Visit) *bool {
+func changedSharing(v *kit.Request) *bool {
 	if v.Typed("shared") == v.Typed("shared-before") {
 		return nil
 	}
 	return new(v.Typed("shared") != "")
 }
 
-func addListing(v *kit.Visit) (string, error) {
+func addListing(v *kit.Request) (string, error) {
 	l, err := parseListingForm(v)
 	if err != nil {
 		return "", err
@@ -172,7 +173,7 @@ func addListing(v *kit.Visit) (string, error) {
 	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l, For: v.Typed("who"), Shared: changedSharing(v)})
 }
 
-func saveListing(v *kit.Visit) (string, error) {
+func saveListing(v *kit.Request) (string, error) {
 	l, err := parseListingForm(v)
 	if err != nil {
 		return "", err
@@ -181,18 +182,18 @@ func saveListing(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	w := wish.EditListing{ID: v.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(v)}
-	next, err := signListingChange(v, w)
+	cmd := wish.EditListing{ID: v.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(v)}
+	next, err := signListingChange(v, cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
 
 // signListingChange signs a change to the page's listing, and leads to it, or to its copy if the user took it over.
-func signListingChange(v *kit.Visit, w wish.Wish) (string, error) {
+func signListingChange(v *kit.Request, cmd wish.Command) (string, error) {
 	id := v.PathValue("id")
-	made, err := v.Do(w)
+	made, err := v.Do(cmd)
 	if err == nil {
-		err = v.ReadView(func(view *api.View) error {
-			if view.State.Listings.Has(made.ID) {
+		err = v.ReadView(func(pr *api.Presenter) error {
+			if pr.State.Listings.Has(made.ID) {
 				id = made.ID.String()
 			}
 			return nil
@@ -204,7 +205,7 @@ func signListingChange(v *kit.Visit, w wish.Wish) (string, error) {
 // renewalPeriod is how long a listing stays up after it is renewed.
 const renewalPeriod = 30 * 24 * time.Hour
 
-func renewListing(v *kit.Visit) (string, error) {
+func renewListing(v *kit.Request) (string, error) {
 	ends := v.Server.Now().Add(renewalPeriod).UnixMilli()
 	return signListingChange(v, wish.EditListing{ID: v.PathValue("id"), Listing: wish.Listing{Expires: &ends}})
 }
@@ -213,7 +214,7 @@ func renewListing(v *kit.Visit) (string, error) {
 type listingHelpers struct{ kit.Frame }
 
 // showErasure shows what an erasure removes and what it leaves, and later its progress.
-func showErasure(v *api.View, r *kit.Visit) (kit.Page, error) {
-	e, err := api.ErasureR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showErasure(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	e, err := api.ErasureRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "erase", Title: "Erase permanently", Data: e, Live: "erasure"}, err
 }

@@ -35,7 +35,7 @@ type browsePage struct {
 	filters url.Values // the non-empty values of browseFilters
 }
 
-func browseListings(v *api.View, r *kit.Visit) (kit.Page, error) {
+func browseListings(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	p := browsePage{filters: url.Values{}}
 	for _, name := range browseFilters {
 		if value := strings.TrimSpace(r.Query(name)); value != "" {
@@ -44,9 +44,9 @@ func browseListings(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	q := p.query(r.Query("after"))
 	var err error
-	p.Corrected, err = shared.SearchOrCorrect(v, q.Search, false, func(words string) (found bool, err error) {
+	p.Corrected, err = shared.SearchOrCorrect(pr, q.Search, false, func(words string) (found bool, err error) {
 		q.Search = words
-		p.Storefront, err = v.Storefront(q)
+		p.Storefront, err = pr.Storefront(q)
 		return p.Total > 0, err
 	})
 	next := p.Posted.Next
@@ -63,8 +63,8 @@ func browseListings(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "offers", Title: "Offers", Data: p, Style: "offers", Live: live}, err
 }
 
-func (p browsePage) query(after string) api.StorefrontQ {
-	q := api.StorefrontQ{List: p.Filter("list"), OnlyImported: p.IsTable(), Sample: sampleRows}
+func (p browsePage) query(after string) api.StorefrontRequest {
+	q := api.StorefrontRequest{List: p.Filter("list"), OnlyImported: p.IsTable(), Sample: sampleRows}
 	q.Search, q.Category, q.Owner, q.Sort = p.Filter("q"), p.Filter("category"), p.Filter("owner"), p.Sort()
 	q.Page = api.Page{After: after, Limit: cardsPerPage}
 	if q.OnlyImported {

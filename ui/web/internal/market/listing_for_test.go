@@ -35,11 +35,11 @@ func TestListingForAMemberWithoutADevicePaysThem(t *testing.T) {
 			t.Error("the payment is not addressed to Edith")
 		}
 	}
-	for code, w := range map[string]wish.Wish{
+	for code, cmd := range map[string]wish.Command{
 		"deal/listed-for":    wish.RequestDeal{Listing: id},
 		"listing/not-helped": wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Darning")}, For: "Edith"},
 	} {
-		if _, err := tr.bo.Do(t.Context(), w); !reason.Is(err, code) {
+		if _, err := tr.bo.Do(t.Context(), cmd); !reason.Is(err, code) {
 			t.Errorf("got %v, want %s", err, code)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 // importPage is the preview of a listing import.
 type importPage struct {
 	Upload shared.PriceListUpload
-	Plan   *api.ImportA // what the import would do, or nil if the file has errors
-	Stale  bool         // whether the user pressed Import after changing a choice
+	Plan   *api.ImportResponse // what the import would do, or nil if the file has errors
+	Stale  bool                // whether the user pressed Import after changing a choice
 }
 
 // Changes returns the changes that the preview lists, large ones first.
@@ -31,12 +31,12 @@ func (p importPage) MoreChanges() int { return max(0, len(p.Plan.Changes)-api.Pa
 func (p importPage) Missing() []string { return p.Plan.Gone[:min(len(p.Plan.Gone), api.PageMost)] }
 
 // Warnings returns the first notes about reused codes and duplicate rows.
-func (p importPage) Warnings() []*api.Said {
+func (p importPage) Warnings() []*api.Localized {
 	all := slices.Concat(p.Plan.Reused, p.Plan.Twice)
 	return all[:min(len(all), shared.MaxPreviewRows)]
 }
 
-func showImport(_ *api.View, v *kit.Visit) (kit.Page, error) {
+func showImport(_ *api.Presenter, v *kit.Request) (kit.Page, error) {
 	if p, ok := v.Result.(importPage); ok {
 		v.Reviewing = true
 		return kit.Page{Template: "offers-import-preview", Title: "Review price list", Data: p, Style: "upload"}, nil
@@ -45,7 +45,7 @@ func showImport(_ *api.View, v *kit.Visit) (kit.Page, error) {
 }
 
 // importOf returns the command that imports an uploaded price list with the posted choices.
-func importOf(v *kit.Visit, u shared.PriceListUpload) wish.Import {
+func importOf(v *kit.Request, u shared.PriceListUpload) wish.Import {
 	o := u.Options
 	return wish.Import{
 		File: u.File, Unit: o.Unit, Decimals: o.Decimals, List: o.List, Encoding: o.Encoding, Sheet: o.Sheet,
@@ -54,7 +54,7 @@ func importOf(v *kit.Visit, u shared.PriceListUpload) wish.Import {
 	}
 }
 
-func previewImport(v *kit.Visit) (string, error) {
+func previewImport(v *kit.Request) (string, error) {
 	u, err := priceList(v)
 	if err != nil {
 		return "", err
@@ -63,13 +63,13 @@ func previewImport(v *kit.Visit) (string, error) {
 }
 
 // planImport adds to p what the import would do, and makes it the page to show.
-func planImport(v *kit.Visit, p importPage) error {
+func planImport(v *kit.Request, p importPage) error {
 	v.Result = p
 	if p.Upload.List.Err() != nil {
 		return nil
 	}
-	q := api.ImportQ{Import: importOf(v, p.Upload), Look: true}
-	plan, err := kit.Ask(v, api.ImportR, q)
+	q := api.ImportRequest{Import: importOf(v, p.Upload), Look: true}
+	plan, err := kit.Call(v, api.ImportRoute, q)
 	if err == nil {
 		p.Plan = &plan
 		v.Result = p
@@ -77,7 +77,7 @@ func planImport(v *kit.Visit, p importPage) error {
 	return err
 }
 
-func importListings(v *kit.Visit) (string, error) {
+func importListings(v *kit.Request) (string, error) {
 	u, err := priceList(v)
 	if err != nil {
 		return "", err
@@ -85,8 +85,8 @@ func importListings(v *kit.Visit) (string, error) {
 	if !u.Reviewed || v.Typed("trust") != v.Typed("shown-trust") {
 		return kit.ShowAgain, planImport(v, importPage{Upload: u, Stale: true})
 	}
-	q := api.ImportQ{Import: importOf(v, u)}
-	out, err := api.Ask(context.WithoutCancel(v.IdempotentContext()), v.Backend.Client, api.ImportR, q)
+	q := api.ImportRequest{Import: importOf(v, u)}
+	out, err := api.Call(context.WithoutCancel(v.IdempotentContext()), v.Backend.Client, api.ImportRoute, q)
 	if err != nil {
 		return "", cmp.Or(planImport(v, importPage{Upload: u}), err)
 	}

@@ -32,7 +32,7 @@ var listingSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/offers", Label: f.Say("Offers")}}
 	},
-	Things: map[string]kit.ThingPages{"listing": {Path: "/offers/", Icon: "store"}},
+	Items: map[string]kit.ItemPages{"listing": {Path: "/offers/", Icon: "store"}},
 	ErrorFields: kit.ErrorFields{
 		"comment": {"text", "new", "reply", "comment"}, "date": {"expires"}, "field/too-long": {kit.NamedField},
 		"field/wrong": {kit.NamedField, "new", "reply", "comment"}, "hide": {"why"}, "listing/ended": {"expires"},

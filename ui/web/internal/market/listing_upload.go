@@ -11,11 +11,11 @@ import (
 )
 
 // priceList reads the price list of the posted form. It returns an error if there is nothing to preview.
-func priceList(v *kit.Visit) (u shared.PriceListUpload, err error) {
+func priceList(v *kit.Request) (u shared.PriceListUpload, err error) {
 	if u.File, _, err = shared.CarryTable(v); err != nil {
 		return u, err
 	}
-	if err := v.ReadView(func(view *api.View) error { u.Units = desk.Units(view.State); return nil }); err != nil {
+	if err := v.ReadView(func(pr *api.Presenter) error { u.Units = desk.Units(pr.State); return nil }); err != nil {
 		return u, err
 	}
 	o := pricelist.Options{

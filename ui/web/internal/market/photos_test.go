@@ -89,7 +89,7 @@ func TestPhotosAreAddedReorderedAndRemoved(t *testing.T) {
 
 func awaitPhoto(p *webtest.User, name string) {
 	p.TB.Helper()
-	p.Await("the photo "+name, func(*desk.Desk) bool {
+	p.Await("the photo "+name, func(*desk.View) bool {
 		resp, err := p.Client.Get(p.BaseURL + "/photos/" + name)
 		if err != nil {
 			return false
@@ -124,13 +124,13 @@ func TestMissingPhotoGetsAPlaceholder(t *testing.T) {
 	nodetest.AwaitSame(ana, others[1])
 	others[1].AwaitPhotos(true, photos[0].Small)
 	others[1].Close()
-	if err := os.RemoveAll(others[1].Home.PhotosDir()); err != nil {
+	if err := os.RemoveAll(others[1].DataDir.PhotosDir()); err != nil {
 		t.Fatal(err)
 	}
 	ana.Close()
 	others[1].Reopen()
 	street.Meet(others...)
-	others[0].Await("the offer", func(d *desk.Desk) bool { return d.State.Listings.Has(id) })
+	others[0].Await("the offer", func(v *desk.View) bool { return v.State.Listings.Has(id) })
 	for _, at := range []string{"/offers", "/offers/" + id.String()} {
 		page := b.Get(at)
 		webtest.WantText(t, page, "This photo will appear when Ana is online.")
@@ -148,7 +148,7 @@ func photoPages(t *testing.T, ctx context.Context) {
 	street.Part(others[0])
 	eggs, _ := others[0].Offers("Eggs from six hens", nodetest.Picture(color.White))
 	others[0].Close()
-	if err := os.RemoveAll(others[0].Home.PhotosDir()); err != nil {
+	if err := os.RemoveAll(others[0].DataDir.PhotosDir()); err != nil {
 		t.Fatal(err)
 	}
 	others[0].Reopen()

@@ -47,7 +47,7 @@ var subject = kit.Subject{
 	ForHelpers:       []string{"/network", "/network/about/{id}", "/network/pay"},
 	PartlyForHelpers: map[string][]string{"/network": {}},
 	NeedsComputer:    []string{"/network pass", setupPath},
-	Things:           map[string]kit.ThingPages{"network": {Path: "/network/about/", Icon: "handshake"}},
+	Items:            map[string]kit.ItemPages{"network": {Path: "/network/about/", Icon: "handshake"}},
 	ErrorFields: kit.ErrorFields{
 		"outside/address": {"to"}, "outside/no-coop": {"to"}, "outside/own-coop": {"to"}, "outside/code": {"code"},
 		"outside/decimals": {"amount"}, "outside/limit": {"amount"}, "outside/no-limit": {"amount"},

@@ -28,7 +28,7 @@ type host interface {
 	JoinNetwork(context.Context, start.JoinAs) (*node.Node, error)
 }
 
-func hostOf(v *kit.Visit) (host, error) {
+func hostOf(v *kit.Request) (host, error) {
 	if machine, ok := v.Server.Host.(interface{ Computer() any }); ok {
 		if h, ok := machine.Computer().(host); ok {
 			return h, nil
@@ -43,9 +43,9 @@ type hubStatus struct {
 	node *node.Node // nil unless it runs
 
 	Name         string
-	Verification string    // the code of a join request that is unanswered, or ""
-	Refusal      *api.Said // why this computer is kept out, or nil
-	NoNetwork    bool      // whether the invitation was one to an ordinary co-op
+	Verification string         // the code of a join request that is unanswered, or ""
+	Refusal      *api.Localized // why this computer is kept out, or nil
+	NoNetwork    bool           // whether the invitation was one to an ordinary co-op
 
 	Seat       record.ID // zero unless the co-op has joined
 	Unit       string
@@ -77,8 +77,8 @@ func (h hubStatus) code() string {
 
 // readHub returns the status of the network that link names or, if it has none that is open, the one being joined. The
 // hub never waits for the co-op's node, so that may wait for it.
-func readHub(v *kit.Visit, link network.Link) (h hubStatus) {
-	machine, err := hostOf(v)
+func readHub(visit *kit.Request, link network.Link) (h hubStatus) {
+	machine, err := hostOf(visit)
 	if err != nil {
 		return h
 	}
@@ -92,9 +92,9 @@ func readHub(v *kit.Visit, link network.Link) (h hubStatus) {
 	}
 	h.Name = h.node.Knocks()
 	hasLeft := false
-	err = h.node.Read(v.Context(), func(d *desk.Desk) {
-		hasLeft = d.Known && d.Me.ID == record.ID{}
-		h.fill(api.ViewOf(d, v.Speaker()))
+	err = h.node.Read(visit.Context(), func(v *desk.View) {
+		hasLeft = v.Known && v.Me.ID == record.ID{}
+		h.fill(api.NewPresenter(v, visit.Speaker()))
 	})
 	if err != nil {
 		h.node = nil
@@ -105,10 +105,10 @@ func readHub(v *kit.Visit, link network.Link) (h hubStatus) {
 	return h
 }
 
-func (h *hubStatus) fill(hub *api.View) {
-	status, _ := api.StatusR.Answer(hub, api.StatusQ{})
+func (h *hubStatus) fill(hub *api.Presenter) {
+	status, _ := api.StatusRoute.Answer(hub, api.StatusRequest{})
 	if !status.Joined {
-		h.Verification = status.CardWords
+		h.Verification = status.VerificationCode
 		h.Refusal = status.ShutOut
 		return
 	}
@@ -142,9 +142,9 @@ func (h *hubStatus) fill(hub *api.View) {
 }
 
 // joinedHub is like [readHub] for an action. It fails unless the co-op has joined.
-func joinedHub(v *kit.Visit) (h hubStatus, err error) {
+func joinedHub(v *kit.Request) (h hubStatus, err error) {
 	var link network.Link
-	err = v.ReadView(func(home *api.View) error {
+	err = v.ReadView(func(home *api.Presenter) error {
 		link, _ = home.State.Network.Link()
 		return nil
 	})
@@ -154,13 +154,13 @@ func joinedHub(v *kit.Visit) (h hubStatus, err error) {
 	return h, err
 }
 
-func clientOf(v *kit.Visit, hub *node.Node) *api.Client {
+func clientOf(v *kit.Request, hub *node.Node) *api.Client {
 	return api.Direct(api.New(hub, v.Language, api.Process{}))
 }
 
-// signInHub is like [kit.Visit.Do] for a command in the network.
-func signInHub(v *kit.Visit, h hubStatus, w wish.Wish) (api.Made, error) {
-	made, err := clientOf(v, h.node).Do(context.WithoutCancel(v.IdempotentContext()), w)
+// signInHub is like [kit.Request.Do] for a command in the network.
+func signInHub(v *kit.Request, h hubStatus, cmd wish.Command) (api.CommandResult, error) {
+	made, err := clientOf(v, h.node).Do(context.WithoutCancel(v.IdempotentContext()), cmd)
 	v.Signed = v.Signed || err == nil
 	return made, err
 }

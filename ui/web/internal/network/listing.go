@@ -13,16 +13,17 @@ import (
 // listingPage shows a listing from another co-op.
 type listingPage struct {
 	api.Listing
-	Network api.NetworkA
+	Network api.NetworkResponse
 	PayLink string // empty unless it is an offer that costs something
 }
 
-func showListing(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+func showListing(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	var d listingPage
-	if d.Listing, err = api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil || d.Address == "" {
+	d.Listing, err = api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	if err != nil || d.Address == "" {
 		return kit.Page{Redirect: "/offers/" + d.ID.String()}, err
 	}
-	d.Network, err = api.NetworkR.Answer(v, api.WhoQ{})
+	d.Network, err = api.NetworkRoute.Answer(pr, api.WhoRequest{})
 	price, _ := listing.ParsePrice(d.Price, "")
 	q := url.Values{"to": {d.Address}}
 	switch typed := price.From + " " + price.Unit; {
@@ -38,7 +39,7 @@ func showListing(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	return kit.Page{Template: "network-listing", Title: "{0}", TitleArg: d.Title, Data: d}, err
 }
 
-func askAboutListing(v *kit.Visit) (string, error) {
+func askAboutListing(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.AskNetwork{Listing: v.PathValue("id"), Text: v.Typed("text")},
 		v.Say("Your delegates will pass your question on."), v.URL.Path)
 }

@@ -22,11 +22,11 @@ func TestListingsBeyondTheNetworksLimitAreAnnounced(t *testing.T) {
 		all.Listings = append(all.Listings, shared(n))
 	}
 	ana.Does(all)
-	if got := nodetest.Ask(ana, (*desk.Desk).NetworkWarnings); len(got) != 0 {
+	if got := nodetest.Ask(ana, (*desk.View).NetworkWarnings); len(got) != 0 {
 		t.Errorf("at the limit, Ana is told %v", got)
 	}
 	ana.Does(wish.AddListing{Listing: shared(outside.MaxShared)})
-	if got := nodetest.Ask(ana, (*desk.Desk).NetworkWarnings); len(got) != 1 || got[0].Code != "task/network-unshared" {
+	if got := nodetest.Ask(ana, (*desk.View).NetworkWarnings); len(got) != 1 || got[0].Code != "task/network-unshared" {
 		t.Errorf("beyond the limit, Ana is told %v", got)
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 type networkPage struct {
-	api.NetworkA
+	api.NetworkResponse
 	MayPay     bool
 	Oversees   bool
 	Correction string // the form that books the difference to the network's books, or ""
@@ -25,23 +25,23 @@ type networkPage struct {
 	AsksRate   bool        // whether a vote must settle that the currencies differ
 }
 
-func showNetwork(v *api.View, r *kit.Visit) (kit.Page, error) {
-	if !outside.InUse(&v.State.Acts) && v.Seat.Network != "" {
+func showNetwork(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	if !outside.InUse(&pr.State.Acts) && pr.Seat.Network != "" {
 		return kit.Page{Redirect: setupPath}, nil
 	}
-	a, err := api.NetworkR.Answer(v, api.WhoQ{})
-	d := networkPage{NetworkA: a, MayPay: !a.Closed && !v.State.Network.Homes.Has(v.Me.ID)}
-	d.Oversees = v.OverseesNetwork()
-	link, _ := v.State.Network.Link()
+	a, err := api.NetworkRoute.Answer(pr, api.WhoRequest{})
+	d := networkPage{NetworkResponse: a, MayPay: !a.Closed && !pr.State.Network.Homes.Has(pr.Me.ID)}
+	d.Oversees = pr.OverseesNetwork()
+	link, _ := pr.State.Network.Link()
 	if d.Oversees {
-		d.fillDuties(v, r, link)
+		d.fillDuties(pr, r, link)
 	}
-	for _, f := range outside.Findings(&v.State.Acts) {
+	for _, f := range outside.Findings(&pr.State.Acts) {
 		from, to := member.Treasury, link.Account.String()
 		if f.Unbooked < 0 {
 			from, to = to, from
 		}
-		unit, _ := v.State.People.Unit(a.Unit)
+		unit, _ := pr.State.People.Unit(a.Unit)
 		if f.Unbooked != 0 && d.Oversees {
 			amount := r.FormatInput(ledger.FormatAmount(max(f.Unbooked, -f.Unbooked), unit))
 			d.Correction = "/decisions/new?" + url.Values{
@@ -54,32 +54,32 @@ func showNetwork(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // fillDuties adds what a delegate or an officer can do through the network's node.
-func (d *networkPage) fillDuties(v *api.View, r *kit.Visit, link network.Link) {
+func (d *networkPage) fillDuties(pr *api.Presenter, r *kit.Request, link network.Link) {
 	d.HubDir = hubDir(r, link)
 	if link.Closed {
 		return
 	}
-	d.AsksRate = outside.UnagreedUnit(&v.State.Acts) != ""
-	setup := newSetupPage(v, r)
+	d.AsksRate = outside.UnagreedUnit(&pr.State.Acts) != ""
+	setup := newSetupPage(pr, r)
 	d.Admissions = setup.Hub.Admissions
 	d.Votes = slices.DeleteFunc(slices.Clone(d.Votes), func(title string) bool {
 		return slices.ContainsFunc(d.Admissions, func(a admission) bool { return a.Title == title })
 	})
 	_, noHost := hostOf(r)
-	lacksHub := noHost == nil && !setup.Hub.Joined() && link.IsDelegate(v.State.People, v.Me)
+	lacksHub := noHost == nil && !setup.Hub.Joined() && link.IsDelegate(pr.State.People, pr.Me)
 	d.Unfinished = lacksHub || len(setup.Hub.Applicants) > 0 || setup.Next == stepComputers || setup.Next == stepInvite
 }
 
 // redirectToNetwork serves the links in notifications and payments, which end in an ID.
-func redirectToNetwork(*api.View, *kit.Visit) (kit.Page, error) {
+func redirectToNetwork(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Redirect: "/network"}, nil
 }
 
-func passOn(v *kit.Visit) (string, error) {
+func passOn(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.PassOnQuestion{ID: v.Typed("id")}, v.Say("Question passed on."), "/network")
 }
 
-func answerNetworkRequest(v *kit.Visit) (string, error) {
+func answerNetworkRequest(v *kit.Request) (string, error) {
 	made, err := v.Do(wish.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
 	if refused := made.NotCredited(); refused != nil {
 		v.SetConfirmation("<b>" + kit.Isolated(v.Sentence(refused.Text)) + "</b>")
@@ -87,6 +87,6 @@ func answerNetworkRequest(v *kit.Visit) (string, error) {
 	return "", err
 }
 
-func finishPayment(v *kit.Visit) (string, error) {
+func finishPayment(v *kit.Request) (string, error) {
 	return v.Sign(wish.FinishNetworkPayment{Payment: v.Typed("id"), Return: v.Typed("do") == "return"})
 }

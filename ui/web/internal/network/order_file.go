@@ -10,19 +10,19 @@ import (
 	"coop/ui/web/internal/shared"
 )
 
-func showOrderFile(*api.View, *kit.Visit) (kit.Page, error) {
+func showOrderFile(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "order-file", Title: "Enter a co-op’s order file"}, nil
 }
 
-func importOrderFile(v *kit.Visit) (string, error) {
+func importOrderFile(v *kit.Request) (string, error) {
 	file, err := shared.PostedImportFile(v, func([]byte) (int64, error) {
 		return sheet.MaxBytes, reason.New("sale/not-an-order", sale.MaxLines)
 	})
 	if err != nil {
 		return "", err
 	}
-	w := wish.ImportSale{File: file, Amount: v.Typed("total"), Encoding: v.Typed("encoding")}
-	path, err := v.SignAndOpen("/sales/", w)
+	cmd := wish.ImportSale{File: file, Amount: v.Typed("total"), Encoding: v.Typed("encoding")}
+	path, err := v.SignAndOpen("/sales/", cmd)
 	if shared.AsksEncoding(v, err) {
 		v.PostForm.Set("packed", kit.PackFile(file))
 	}

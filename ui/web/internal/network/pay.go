@@ -16,21 +16,21 @@ import (
 // payPage is the form for a payment to an address, and its review.
 type payPage struct {
 	To, Amount, Unit string
-	Note, Day        string        // as typed
-	TakesNote        bool          // a payment in the network itself has none
-	Preview          *api.PreviewA // nil for the form
+	Note, Day        string               // as typed
+	TakesNote        bool                 // a payment in the network itself has none
+	Preview          *api.PreviewResponse // nil for the form
 	Echo             *shared.HoursEcho
 	Repeated         bool // whether the user has just paid the same amount to the same address
 }
 
-func showPayForm(v *api.View, r *kit.Visit) (kit.Page, error) {
-	a, err := api.NetworkR.Answer(v, api.WhoQ{})
+func showPayForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	a, err := api.NetworkRoute.Answer(pr, api.WhoRequest{})
 	d := payPage{
 		To: r.FormValue("to"), Amount: r.FormValue("amount"), Unit: a.Unit,
-		Note: r.FormValue("note"), Day: r.FormValue("day"), TakesNote: !v.State.People.IsNetwork(),
+		Note: r.FormValue("note"), Day: r.FormValue("day"), TakesNote: !pr.State.People.IsNetwork(),
 	}
 	if err == nil && r.Err == nil && r.PostFormValue("do") == "look" {
-		err = d.loadReview(v)
+		err = d.loadReview(pr)
 	}
 	return kit.Page{Template: "network-pay", Title: "Pay someone in another co-op", Data: d}, err
 }
@@ -41,37 +41,37 @@ func (d payPage) Date() time.Time {
 	return at
 }
 
-func (d *payPage) loadReview(v *api.View) error {
-	peers := outside.Peers(&v.State.Acts)
+func (d *payPage) loadReview(pr *api.Presenter) error {
+	peers := outside.Peers(&pr.State.Acts)
 	at, err := peers.Parse(d.To)
 	if err != nil {
 		return err
 	}
-	link, _ := v.State.Network.Link()
-	payee := cmp.Or(link.Account, v.State.People.Coop) // in the network itself, it bears no levy
-	p, err := api.PreviewR.Answer(v, api.PreviewQ{Who: payee.String(), Amount: d.Amount, Unit: d.Unit})
+	link, _ := pr.State.Network.Link()
+	payee := cmp.Or(link.Account, pr.State.People.Coop) // in the network itself, it bears no levy
+	p, err := api.PreviewRoute.Answer(pr, api.PreviewRequest{Who: payee.String(), Amount: d.Amount, Unit: d.Unit})
 	d.To = peers.Format(at)
 	d.Preview = &p
-	d.Echo = shared.EchoHours(v, d.Amount, d.Unit)
+	d.Echo = shared.EchoHours(pr, d.Amount, d.Unit)
 	d.Repeated = p.Duplicate != nil && p.Duplicate.For != nil && *p.Duplicate.For == record.ID(at)
 	return err
 }
 
 // addressedPayment returns the payment that the form describes. A member's name is no address.
-func addressedPayment(v *kit.Visit) (wish.Wish, error) {
-	w := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Note: v.Typed("note"), Day: v.Typed("day")}
-	return w, v.ReadView(func(view *api.View) error {
-		_, err := outside.Peers(&view.State.Acts).Parse(v.Typed("to"))
+func addressedPayment(v *kit.Request) (wish.Command, error) {
+	cmd := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Note: v.Typed("note"), Day: v.Typed("day")}
+	return cmd, v.ReadView(func(pr *api.Presenter) error {
+		_, err := outside.Peers(&pr.State.Acts).Parse(v.Typed("to"))
 		return err
 	})
 }
 
-func reviewAddress(v *kit.Visit) (string, error) { return v.Review(addressedPayment(v)) }
+func reviewAddress(v *kit.Request) (string, error) { return v.Review(addressedPayment(v)) }
 
-func payAddress(v *kit.Visit) (string, error) {
-	w, err := addressedPayment(v)
+func payAddress(v *kit.Request) (string, error) {
+	cmd, err := addressedPayment(v)
 	if err == nil {
-		_, err = v.Do(w)
+		_, err = v.Do(cmd)
 	}
 	return "/network", err
 }

@@ -53,41 +53,43 @@ type handedCode struct {
 	ForDevice bool
 }
 
-func showSetup(v *api.View, r *kit.Visit) (kit.Page, error) {
-	if v.State.People.IsNetwork() {
+func showSetup(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	if pr.State.People.IsNetwork() {
 		return kit.Page{Redirect: "/network"}, nil
 	}
-	d := newSetupPage(v, r)
+	d := newSetupPage(pr, r)
 	d.Code, _ = r.Result.(*handedCode)
 	return kit.Page{Template: "network-setup", Title: "Set up a network", Data: d, Live: "setup", Style: "network"}, nil
 }
 
-func newSetupPage(v *api.View, r *kit.Visit) setupPage {
-	link, linked := v.State.Network.Link()
-	d := setupPage{Hub: readHub(r, link), MayEnter: mayEnter(v), FromHome: v.FromHome != nil && v.FromHome().On}
-	for _, u := range v.State.People.Units {
+func newSetupPage(pr *api.Presenter, r *kit.Request) setupPage {
+	link, linked := pr.State.Network.Link()
+	d := setupPage{Hub: readHub(r, link), MayEnter: mayEnter(pr), FromHome: pr.FromHome != nil && pr.FromHome().On}
+	for _, u := range pr.State.People.Units {
 		d.Units = append(d.Units, u.Code)
 	}
 	if linked && !link.Closed {
 		d.Network = link.Terms.Name
-		d.Delegates = v.People(link.Terms.Delegates)
-		present := map[record.ID]bool{v.Me.ID: true}
-		for by := range outside.Reports(&v.State.Acts) {
+		d.Delegates = pr.People(link.Terms.Delegates)
+		present := map[record.ID]bool{pr.Me.ID: true}
+		for by := range outside.Reports(&pr.State.Acts) {
 			present[by] = true
 		}
 		d.Absent = slices.DeleteFunc(slices.Clone(d.Delegates), func(who api.Who) bool { return present[who.ID] })
 	} else if d.Hub.Joined() {
-		d.Terms = firstTerms(v, d.Hub)
-		d.Vote = openTermsVote(v)
+		d.Terms = firstTerms(pr, d.Hub)
+		d.Vote = openTermsVote(pr)
 	}
 	d.Next = d.nextStep()
 	return d
 }
 
-func mayEnter(v *api.View) bool { return v.State.People.IsOfficer(v.Me) || v.OverseesNetwork() }
+func mayEnter(pr *api.Presenter) bool {
+	return pr.State.People.IsOfficer(pr.Me) || pr.OverseesNetwork()
+}
 
-func openTermsVote(v *api.View) *record.ID {
-	for _, p := range v.Open() {
+func openTermsVote(pr *api.Presenter) *record.ID {
+	for _, p := range pr.Open() {
 		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectNetwork }) {
 			return &p.ID
 		}
@@ -122,8 +124,8 @@ func (d setupPage) Button(step string) string {
 }
 
 // enterAs returns the co-op's name. It fails if the user may not act in it, or if this computer has done so already.
-func enterAs(v *kit.Visit, asDevice bool) (name string, err error) {
-	err = v.ReadView(func(home *api.View) error {
+func enterAs(v *kit.Request, asDevice bool) (name string, err error) {
+	err = v.ReadView(func(home *api.Presenter) error {
 		link, linked := home.State.Network.Link()
 		trades := linked && !link.Closed
 		name = home.State.People.Name
@@ -145,7 +147,7 @@ func enterAs(v *kit.Visit, asDevice bool) (name string, err error) {
 // usualCredit is the credit limit of the template for networks, which sets it only for hours.
 const usualCredit = 100
 
-func foundNetwork(v *kit.Visit) (string, error) {
+func foundNetwork(v *kit.Request) (string, error) {
 	as, err := enterAs(v, false)
 	if err != nil {
 		return "", err
@@ -172,7 +174,7 @@ func foundNetwork(v *kit.Visit) (string, error) {
 	return "", applyFromHome(v, hub)
 }
 
-func joinNetwork(v *kit.Visit) (string, error) {
+func joinNetwork(v *kit.Request) (string, error) {
 	code := start.FindCode(v.Typed("code"))
 	invite, err := member.ParseInvite(code)
 	if err != nil {
@@ -182,7 +184,7 @@ func joinNetwork(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	err = v.ReadView(func(home *api.View) error {
+	err = v.ReadView(func(home *api.Presenter) error {
 		if invite.Coop == home.State.People.Coop || invite.ForRecovery() {
 			return reason.New("outside/other-code")
 		}
@@ -199,11 +201,11 @@ func joinNetwork(v *kit.Visit) (string, error) {
 	return "", applyFromHome(v, hub)
 }
 
-func applyFromHome(v *kit.Visit, hub *node.Node) error {
+func applyFromHome(v *kit.Request, hub *node.Node) error {
 	if v.Typed("from-home") == "" {
 		return nil
 	}
-	_, err := api.Ask(v.Context(), clientOf(v, hub), api.SetFromHomeR, api.SetFromHomeQ{On: true})
+	_, err := api.Call(v.Context(), clientOf(v, hub), api.SetFromHomeRoute, api.SetFromHomeRequest{On: true})
 	return err
 }
 
@@ -211,16 +213,16 @@ func applyFromHome(v *kit.Visit, hub *node.Node) error {
 const coopsPerInvitation = 10
 
 // createCode creates an invitation for other co-ops, or for a delegate's computer.
-func createCode(v *kit.Visit) (string, error) {
+func createCode(v *kit.Request) (string, error) {
 	hub, err := joinedHub(v)
 	if err != nil {
 		return "", err
 	}
-	q := api.InviteQ{Uses: coopsPerInvitation, Asks: true}
+	q := api.InviteRequest{Uses: coopsPerInvitation, Asks: true}
 	if v.Typed("do") == "device" {
-		q = api.InviteQ{Uses: 1, Device: true}
+		q = api.InviteRequest{Uses: 1, Device: true}
 	}
-	made, err := api.Ask(v.IdempotentContext(), clientOf(v, hub.node), api.InviteR, q)
+	made, err := api.Call(v.IdempotentContext(), clientOf(v, hub.node), api.InviteRoute, q)
 	if err == nil {
 		v.Result = &handedCode{Text: made.Code, ForDevice: q.Device}
 	}
@@ -228,39 +230,39 @@ func createCode(v *kit.Visit) (string, error) {
 }
 
 // admitCoop lets a co-op in as a guest, proposes its membership, and votes for that.
-func admitCoop(v *kit.Visit) (string, error) {
-	hub, err := joinedHub(v)
+func admitCoop(visit *kit.Request) (string, error) {
+	hub, err := joinedHub(visit)
 	if err != nil {
 		return "", err
 	}
-	made, err := signInHub(v, hub, wish.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""})
+	made, err := signInHub(visit, hub, wish.Admit{Who: visit.Typed("id"), Sure: visit.Typed("sure") != ""})
 	if err != nil || made.Admitted == nil {
 		return "", err
 	}
-	var w wish.OpenProposal
-	unread := hub.node.Read(v.Context(), func(d *desk.Desk) {
-		w, err = api.ViewOf(d, v.Speaker()).MembersProposal([]string{made.Admitted.ID.String()})
+	var cmd wish.OpenProposal
+	unread := hub.node.Read(visit.Context(), func(v *desk.View) {
+		cmd, err = api.NewPresenter(v, visit.Speaker()).MembersProposal([]string{made.Admitted.ID.String()})
 	})
 	if err := cmp.Or(unread, err); err != nil {
 		return "", err
 	}
-	v.PostForm.Del(kit.TokenField) // the node accepts it for one command only
-	if made, err = signInHub(v, hub, w); err == nil {
-		_, err = signInHub(v, hub, wish.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
+	visit.PostForm.Del(kit.TokenField) // the node accepts it for one command only
+	if made, err = signInHub(visit, hub, cmd); err == nil {
+		_, err = signInHub(visit, hub, wish.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
 	}
 	return "", err
 }
 
-func refuseCoop(v *kit.Visit) (string, error) {
+func refuseCoop(v *kit.Request) (string, error) {
 	hub, err := joinedHub(v)
 	if err == nil {
-		_, err = api.Ask(v.Context(), clientOf(v, hub.node), api.RefuseR, api.RefuseQ{Who: v.Typed("id")})
+		_, err = api.Call(v.Context(), clientOf(v, hub.node), api.RefuseRoute, api.RefuseRequest{Who: v.Typed("id")})
 	}
 	return "", err
 }
 
 // voteOnAdmission casts the co-op's vote in the network. The action's name ends in the option.
-func voteOnAdmission(v *kit.Visit) (string, error) {
+func voteOnAdmission(v *kit.Request) (string, error) {
 	hub, err := joinedHub(v)
 	if err != nil {
 		return "", err

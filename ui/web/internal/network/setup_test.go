@@ -80,7 +80,7 @@ func (o officer) invites(other officer) {
 	code := regexp.MustCompile(`name="code" value="(\w+)"`).FindStringSubmatch(o.send(setup, "invite"))
 	other.send(setup, "join", "code", code[1])
 	o.machine.street.Meet(o.machine.hub, other.machine.hub)
-	o.machine.hub.Await("asked", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
+	o.machine.hub.Await("asked", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
 }
 
 func (o officer) awaitJoined(others ...officer) {
@@ -186,7 +186,7 @@ func TestApproverIsToldThatARequestRestsOnTheDelegatesWord(t *testing.T) {
 func TestReceiptNamesThePayeesAddress(t *testing.T) {
 	v := newValley(t)
 	id := v.bo.Does(wish.Pay{Who: teacher, Amount: "1"})
-	if got := query(t, v.bo, api.PaymentR, api.IDQ{ID: id.String()}).Address; got != teacher {
+	if got := query(t, v.bo, api.PaymentRoute, api.IDRequest{ID: id.String()}).Address; got != teacher {
 		t.Errorf("the payee is %q", got)
 	}
 	webtest.WantNoText(t, webtest.OpenAsMember(t, v.bo).Get("/payments/"+id.String()), "Ring")

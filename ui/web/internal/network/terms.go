@@ -42,8 +42,8 @@ const maxDelegateFields = 10
 func delegateFieldName(i int) string { return fmt.Sprint("delegate-", i+1) }
 
 // newTermsForm returns a form with a field for each delegate, and a spare one. networkUnit may be "".
-func newTermsForm(v *api.View, unit, networkUnit string, delegates []record.ID) termsForm {
-	people := v.State.People
+func newTermsForm(pr *api.Presenter, unit, networkUnit string, delegates []record.ID) termsForm {
+	people := pr.State.People
 	f := termsForm{Unit: unit}
 	if networkUnit != "" && !amount.Same(unit, networkUnit) {
 		f.OtherUnit = networkUnit
@@ -54,7 +54,7 @@ func newTermsForm(v *api.View, unit, networkUnit string, delegates []record.ID) 
 			fit = append(fit, id)
 		}
 	}
-	f.People = v.People(fit)
+	f.People = pr.People(fit)
 	slices.SortFunc(f.People, func(a, b api.Who) int {
 		return cmp.Compare(desk.PlainName(a.Name), desk.PlainName(b.Name))
 	})
@@ -68,9 +68,9 @@ func newTermsForm(v *api.View, unit, networkUnit string, delegates []record.ID) 
 }
 
 // firstTerms suggests the network's own limit, and the user as a delegate.
-func firstTerms(v *api.View, hub hubStatus) termsForm {
-	unit := cmp.Or(desk.MatchingUnit(v.State, hub.Unit), v.State.People.Units[0].Code)
-	f := newTermsForm(v, unit, hub.Unit, []record.ID{v.Me.ID})
+func firstTerms(pr *api.Presenter, hub hubStatus) termsForm {
+	unit := cmp.Or(desk.MatchingUnit(pr.State, hub.Unit), pr.State.People.Units[0].Code)
+	f := newTermsForm(pr, unit, hub.Unit, []record.ID{pr.Me.ID})
 	f.Code = hub.code()
 	if hub.UsualLimit > 0 {
 		f.Limit = strconv.FormatInt(hub.UsualLimit, 10)
@@ -80,35 +80,35 @@ func firstTerms(v *api.View, hub hubStatus) termsForm {
 
 // changePage proposes other terms, or leaving.
 type changePage struct {
-	api.NetworkA
+	api.NetworkResponse
 	Terms   termsForm
-	Vote    *record.ID // an open vote on the terms, or nil
-	Warning *api.Said  // what closing the account would leave unsettled, or nil
-	HubDir  string     // the network's data folder on this computer, or ""
+	Vote    *record.ID     // an open vote on the terms, or nil
+	Warning *api.Localized // what closing the account would leave unsettled, or nil
+	HubDir  string         // the network's data folder on this computer, or ""
 }
 
-func newChangePage(v *api.View) (d changePage, link network.Link, err error) {
-	link, linked := v.State.Network.Link()
+func newChangePage(pr *api.Presenter) (d changePage, link network.Link, err error) {
+	link, linked := pr.State.Network.Link()
 	if !linked {
 		return d, link, reason.New("outside/none")
 	}
-	d.NetworkA, err = api.NetworkR.Answer(v, api.WhoQ{})
-	d.Vote = openTermsVote(v)
+	d.NetworkResponse, err = api.NetworkRoute.Answer(pr, api.WhoRequest{})
+	d.Vote = openTermsVote(pr)
 	return d, link, err
 }
 
-func showTerms(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, link, err := newChangePage(v)
+func showTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, link, err := newChangePage(pr)
 	if err != nil {
 		return kit.Page{}, err
 	}
 	unit := link.Terms.Unit
-	networkUnit := outside.UnagreedUnit(&v.State.Acts)
-	if v.State.Network.MayChangeUnit(v.State.People, v.State.Ledger) {
-		unit = cmp.Or(desk.MatchingUnit(v.State, networkUnit), unit)
+	networkUnit := outside.UnagreedUnit(&pr.State.Acts)
+	if pr.State.Network.MayChangeUnit(pr.State.People, pr.State.Ledger) {
+		unit = cmp.Or(desk.MatchingUnit(pr.State, networkUnit), unit)
 	}
-	d.Terms = newTermsForm(v, unit, networkUnit, link.Terms.Delegates)
-	present, _ := v.State.People.Unit(link.Terms.Unit)
+	d.Terms = newTermsForm(pr, unit, networkUnit, link.Terms.Delegates)
+	present, _ := pr.State.People.Unit(link.Terms.Unit)
 	d.Terms.Limit = r.FormatInput(ledger.FormatAmount(link.Terms.Limit, present))
 	if networkUnit != "" {
 		d.Terms.Code = outside.Membership{Network: link.Terms.Name, ID: link.Terms.ID, Unit: networkUnit}.String()
@@ -120,24 +120,24 @@ func showTerms(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return page, nil
 }
 
-func showLeaving(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, link, err := newChangePage(v)
-	if warning := v.LeavingWarning(); warning != nil {
-		d.Warning = &r.LocalizeError(v.Error(warning)).Said
+func showLeaving(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, link, err := newChangePage(pr)
+	if warning := pr.LeavingWarning(); warning != nil {
+		d.Warning = &r.LocalizeError(pr.Error(warning)).Localized
 	}
 	d.HubDir = hubDir(r, link)
 	return kit.Page{Template: "network-leave", Title: "Leave the network", Data: d, Live: "network"}, err
 }
 
 // hubDir returns the data folder of the network that link names, or "".
-func hubDir(v *kit.Visit, link network.Link) (dir string) {
+func hubDir(v *kit.Request, link network.Link) (dir string) {
 	if machine, err := hostOf(v); err == nil && link.Terms.Name != "" {
 		dir, _ = machine.Network(link.Terms.Name)
 	}
 	return dir
 }
 
-func proposeTerms(v *kit.Visit) (string, error) {
+func proposeTerms(v *kit.Request) (string, error) {
 	fields := wish.Values{"code": {v.Typed("membership")}, "amount": {v.Typed("amount")}}
 	for i := range maxDelegateFields {
 		if who := v.Typed(delegateFieldName(i)); who != "" && !slices.Contains(fields["who"], who) {
@@ -170,27 +170,27 @@ func checkChanged(link network.Link, t network.Terms) error {
 	return nil
 }
 
-func proposeLeaving(v *kit.Visit) (string, error) {
+func proposeLeaving(v *kit.Request) (string, error) {
 	anyTerms := func(network.Link, network.Terms) error { return nil }
 	return "", proposeAndSupport(v, wish.Values{"amount": {"0"}}, anyTerms)
 }
 
 // proposeAndSupport opens a vote on the terms under a title that says what it changes, and votes yes.
-func proposeAndSupport(v *kit.Visit, fields wish.Values, check func(network.Link, network.Terms) error) error {
-	w := wish.OpenProposal{Changes: []wish.Change{{Kind: proposal.EffectNetwork, Fields: fields}}}
-	err := v.ReadView(func(at *api.View) error {
-		terms, err := w.Terms(at.Desk)
+func proposeAndSupport(v *kit.Request, fields wish.Values, check func(network.Link, network.Terms) error) error {
+	cmd := wish.OpenProposal{Changes: []wish.Change{{Kind: proposal.EffectNetwork, Fields: fields}}}
+	err := v.ReadView(func(at *api.Presenter) error {
+		terms, err := cmd.Terms(at.View)
 		if err != nil {
 			return err
 		}
-		w.Title = at.AutomaticTitle(terms.Effects)
+		cmd.Title = at.AutomaticTitle(terms.Effects)
 		link, _ := at.State.Network.Link()
 		return check(link, proposal.BodyOf[network.Terms](terms.Effects[0]))
 	})
 	if err != nil {
 		return err
 	}
-	made, err := v.Do(w)
+	made, err := v.Do(cmd)
 	if err != nil {
 		return err
 	}

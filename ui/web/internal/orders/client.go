@@ -14,9 +14,9 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-// signAndWarn is like [kit.Visit.SignAndConfirm], and adds the command's warnings to the confirmation.
-func signAndWarn(v *kit.Visit, w wish.Wish, done template.HTML, next string) (string, error) {
-	made, err := v.Do(w)
+// signAndWarn is like [kit.Request.SignAndConfirm], and adds the command's warnings to the confirmation.
+func signAndWarn(v *kit.Request, cmd wish.Command, done template.HTML, next string) (string, error) {
+	made, err := v.Do(cmd)
 	for _, warning := range made.Warnings {
 		done += "<br><b>" + kit.Isolated(v.Sentence(warning.Text)) + "</b>"
 	}
@@ -27,8 +27,8 @@ func signAndWarn(v *kit.Visit, w wish.Wish, done template.HTML, next string) (st
 }
 
 // clientOptions returns the clients that a form offers. The chosen one, if any, may be archived.
-func clientOptions(v *api.View, chosen *api.Thing) (all []api.Who) {
-	for _, c := range v.Clients() {
+func clientOptions(pr *api.Presenter, chosen *api.Item) (all []api.Who) {
+	for _, c := range pr.Clients() {
 		if !c.Archived || (chosen != nil && c.ID == chosen.ID) {
 			all = append(all, api.Who{ID: c.ID, Name: c.Name})
 		}
@@ -37,8 +37,8 @@ func clientOptions(v *api.View, chosen *api.Thing) (all []api.Who) {
 }
 
 // checkPlanner keeps people from filling in a form that would be refused.
-func checkPlanner(v *api.View) error {
-	if client.MayPlan(v.State.People, v.Me) {
+func checkPlanner(pr *api.Presenter) error {
+	if client.MayPlan(pr.State.People, pr.Me) {
 		return nil
 	}
 	return reason.New("client/not-planner")
@@ -46,7 +46,7 @@ func checkPlanner(v *api.View) error {
 
 // clientsPage lists the clients, and the listings that are or can become the co-op's own offers.
 type clientsPage struct {
-	api.ClientsA
+	api.ClientsResponse
 	Offers []serviceOffer
 }
 
@@ -56,25 +56,25 @@ type serviceOffer struct {
 	OfCoop bool
 }
 
-func showClients(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+func showClients(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	var d clientsPage
-	d.ClientsA, err = api.ClientsR.Answer(v, api.ClientsQ{All: r.Query("all") != ""})
-	for id := range v.State.Sales.Public.All() {
-		l, listed := v.State.Listings.Get(id)
-		owner, _ := v.State.People.Person(l.Owner)
-		if ofCoop := v.State.Clients.Services.Has(id); listed && (ofCoop || owner.ID == v.Me.ID) {
+	d.ClientsResponse, err = api.ClientsRoute.Answer(pr, api.ClientsRequest{All: r.Query("all") != ""})
+	for id := range pr.State.Sales.Public.All() {
+		l, listed := pr.State.Listings.Get(id)
+		owner, _ := pr.State.People.Person(l.Owner)
+		if ofCoop := pr.State.Clients.Services.Has(id); listed && (ofCoop || owner.ID == pr.Me.ID) {
 			d.Offers = append(d.Offers, serviceOffer{id, l.Title, ofCoop})
 		}
 	}
 	return kit.Page{Template: "clients", Title: "Clients", Data: d, Style: "hours"}, err
 }
 
-func offerService(v *kit.Visit) (string, error) {
+func offerService(v *kit.Request) (string, error) {
 	return v.Sign(wish.OfferService{Listing: v.Typed("listing"), Off: v.Typed("do") == "own"})
 }
 
-func showClient(v *api.View, r *kit.Visit) (kit.Page, error) {
-	c, err := api.ClientR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showClient(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	c, err := api.ClientRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "client", Title: "{0}", TitleArg: c.Name, Data: c, Style: "hours"}, err
 }
 
@@ -85,15 +85,15 @@ type clientForm struct {
 	Note string // what a customer wrote with their booking
 }
 
-func showClientForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showClientForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if id := r.PathValue("id"); id != "" {
-		c, err := api.ClientR.Answer(v, api.IDQ{ID: id})
+		c, err := api.ClientRoute.Answer(pr, api.IDRequest{ID: id})
 		d := clientForm{ClientAccount: c.ClientAccount}
 		return kit.Page{Template: "client-form", Title: "Edit client", Data: d, Style: "hours"}, err
 	}
 	d := clientForm{New: true}
 	d.Days = wish.DefaultDaysToPay
-	if booked, err := wish.FindBooking(v.Desk, r.Query("booking")); err == nil {
+	if booked, err := wish.FindBooking(pr.View, r.Query("booking")); err == nil {
 		d.BillingName = booked.Customer.Name
 		d.Email = booked.Customer.Contact
 		d.Note = booked.Customer.Note
@@ -101,47 +101,47 @@ func showClientForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.Name += string([]rune(word)[:1]) + "."
 		}
 	}
-	return kit.Page{Template: "client-form", Title: "New client", Data: d, Style: "hours"}, checkPlanner(v)
+	return kit.Page{Template: "client-form", Title: "New client", Data: d, Style: "hours"}, checkPlanner(pr)
 }
 
-func saveClient(v *kit.Visit) (string, error) {
+func saveClient(v *kit.Request) (string, error) {
 	if v.PathValue("id") == "" {
 		v.MarkEdited()
 	}
-	w := wish.SaveClient{
+	cmd := wish.SaveClient{
 		Client: cmp.Or(v.PathValue("id"), v.Typed("name")), New: v.PathValue("id") == "", Rate: v.Typed("amount"),
 		Language: v.Edited("invoice-language"), BillingName: v.Edited("billing-name"), Address: v.Edited("address"),
 		TaxNumber: v.Edited("tax-number"), Email: v.Edited("email"), Reference: v.Edited("reference"),
 	}
 	days, err := v.OptionalNumber("days")
 	if v.EditedText("days") != "" {
-		w.Days = &days
+		cmd.Days = &days
 	}
 	if err == nil {
-		_, err = v.SignAndConfirm(w, v.Say("The client is saved."), "")
+		_, err = v.SignAndConfirm(cmd, v.Say("The client is saved."), "")
 	}
 	if err != nil {
 		return "", err
 	}
-	c, err := kit.Ask(v, api.ClientR, api.IDQ{ID: w.Client})
+	c, err := kit.Call(v, api.ClientRoute, api.IDRequest{ID: cmd.Client})
 	if booking := v.Query("booking"); booking != "" {
 		return "/jobs/new?" + url.Values{"booking": {booking}, "client": {c.ID.String()}}.Encode(), err
 	}
 	return "/clients/" + c.ID.String(), err
 }
 
-func setClientRate(v *kit.Visit) (string, error) {
+func setClientRate(v *kit.Request) (string, error) {
 	return signAndWarn(v, wish.SaveClient{
 		Client: v.PathValue("id"), Rate: v.Typed("amount"), From: v.Typed("from"), DropRate: v.Typed("drop"),
 	}, v.Say("The client is saved."), "")
 }
 
-func setClientNotes(v *kit.Visit) (string, error) {
-	w := wish.SetClientNotes{Client: v.PathValue("id"), Text: v.Typed("text")}
-	return v.SignAndConfirm(w, v.Say("The client is saved."), "")
+func setClientNotes(v *kit.Request) (string, error) {
+	cmd := wish.SetClientNotes{Client: v.PathValue("id"), Text: v.Typed("text")}
+	return v.SignAndConfirm(cmd, v.Say("The client is saved."), "")
 }
 
-func archiveClient(v *kit.Visit) (string, error) {
-	w := wish.SaveClient{Client: v.PathValue("id"), Archived: new(v.Typed("archived") == "true")}
-	return signAndWarn(v, w, v.Say("The client is saved."), "")
+func archiveClient(v *kit.Request) (string, error) {
+	cmd := wish.SaveClient{Client: v.PathValue("id"), Archived: new(v.Typed("archived") == "true")}
+	return signAndWarn(v, cmd, v.Say("The client is saved."), "")
 }

@@ -35,26 +35,26 @@ type workerOption struct {
 	Initial string // their ID if they are assigned
 }
 
-func workerOptions(v *api.View, assigned []api.Who) (all []workerOption) {
-	for _, who := range shared.TradingPeople(v, true) {
+func workerOptions(pr *api.Presenter, assigned []api.Who) (all []workerOption) {
+	for _, who := range shared.TradingPeople(pr, true) {
 		option := workerOption{Who: who}
 		if slices.ContainsFunc(assigned, func(a api.Who) bool { return a.ID == who.ID }) {
 			option.Initial = who.ID.String()
 		}
-		if m, _ := v.State.People.Members.Get(who.ID); m.Full() {
+		if m, _ := pr.State.People.Members.Get(who.ID); m.Full() {
 			all = append(all, option)
 		}
 	}
 	return all
 }
 
-func showWeek(v *api.View, r *kit.Visit) (kit.Page, error) {
-	week, err := api.WeekR.Answer(v, api.WeekQ{Day: r.Query("day"), Who: r.Query("who")})
+func showWeek(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	week, err := api.WeekRoute.Answer(pr, api.WeekRequest{Day: r.Query("day"), Who: r.Query("who")})
 	monday := kit.Frame{}.EntryDay(week.Monday)
 	after := func(days int) string { return monday.AddDate(0, 0, days).Format(time.DateOnly) }
 	d := weekPage{
-		Previous: after(-7), Next: after(7), Today: r.Today(), Who: r.Query("who"), Workers: workerOptions(v, nil),
-		MayPlan: client.MayPlan(v.State.People, v.Me),
+		Previous: after(-7), Next: after(7), Today: r.Today(), Who: r.Query("who"), Workers: workerOptions(pr, nil),
+		MayPlan: client.MayPlan(pr.State.People, pr.Me),
 	}
 	const workdays = 5
 	for i := range 7 {
@@ -69,7 +69,7 @@ func showWeek(v *api.View, r *kit.Visit) (kit.Page, error) {
 
 // jobPage is a job with the form that plans it.
 type jobPage struct {
-	api.JobA
+	api.JobResponse
 	New      bool
 	MayPlan  bool
 	Starting string // the day from which a change applies by default
@@ -103,12 +103,12 @@ func (f orderHelpers) Weekday(name string) template.HTML {
 	return kit.Isolated(f.Language.Sentence(name))
 }
 
-func showNewJob(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d := jobPage{New: true, Clients: clientOptions(v, nil), Options: workerOptions(v, nil), Sale: r.Query("booking")}
-	err := checkPlanner(v)
+func showNewJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d := jobPage{New: true, Clients: clientOptions(pr, nil), Options: workerOptions(pr, nil), Sale: r.Query("booking")}
+	err := checkPlanner(pr)
 	var booked wish.Booked
 	if err == nil && d.Sale != "" {
-		booked, err = wish.FindBooking(v.Desk, d.Sale)
+		booked, err = wish.FindBooking(pr.View, d.Sale)
 	}
 	d.ClientID, d.Customer = cmp.Or(r.Query("client"), booked.Job.Client), booked.Customer
 	d.First, d.Start, _ = strings.Cut(booked.Job.From, " ")
@@ -117,68 +117,68 @@ func showNewJob(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // showJob lists a job's first visits, and the later ones that need attention.
-func showJob(v *api.View, r *kit.Visit) (kit.Page, error) {
-	j, err := api.JobR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	j, err := api.JobRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	const alwaysShown = 10
 	later := j.Visits[min(len(j.Visits), alwaysShown):]
 	j.Visits = append(j.Visits[:len(j.Visits)-len(later)], slices.DeleteFunc(later, func(x api.Visit) bool {
 		return len(x.Workers) > 0 && len(x.Declined)+len(x.Clashes) == 0 && !x.Cancelled
 	})...)
 	d := jobPage{
-		JobA: j, MayPlan: client.MayPlan(v.State.People, v.Me), Starting: max(r.Today(), j.Since),
-		ClientID: j.Client.ID.String(), Clients: clientOptions(v, &j.Client), Options: workerOptions(v, j.Workers),
+		JobResponse: j, MayPlan: client.MayPlan(pr.State.People, pr.Me), Starting: max(r.Today(), j.Since),
+		ClientID: j.Client.ID.String(), Clients: clientOptions(pr, &j.Client), Options: workerOptions(pr, j.Workers),
 	}
 	return kit.Page{Template: "job", Title: "{0}", TitleArg: j.Client.Title, Data: d, Style: "hours"}, err
 }
 
 // editedTimes returns the edited date and times of a job or visit. A new start keeps the end that the form shows.
-func editedTimes(v *kit.Visit) (from, until string) {
+func editedTimes(v *kit.Request) (from, until string) {
 	if cmp.Or(v.Edited("start"), v.Edited("end")) != nil {
 		until = v.Typed("end")
 	}
 	return strings.TrimSpace(v.EditedText("day") + " " + v.EditedText("start")), until
 }
 
-func saveJob(v *kit.Visit) (string, error) {
+func saveJob(v *kit.Request) (string, error) {
 	if v.PathValue("id") == "" {
 		v.MarkEdited()
 	}
-	w := wish.PlanJob{
+	cmd := wish.PlanJob{
 		Job: v.PathValue("id"), Client: v.EditedText("client"), Title: v.EditedText("title"), Last: v.Edited("last"),
 		Booking: v.Query("booking"), Workers: v.EditedOptions("workers"), Since: v.EditedText("since"),
 	}
-	w.From, w.Until = editedTimes(v)
+	cmd.From, cmd.Until = editedTimes(v)
 	if cmp.Or(v.Edited("day"), v.Edited("every")) != nil || v.EditedOptions("on") != nil { // these form one pattern
-		if w.Weekdays, w.Monthly = v.PostForm["on"], v.Typed("every") == "monthly"; !w.Monthly {
+		if cmd.Weekdays, cmd.Monthly = v.PostForm["on"], v.Typed("every") == "monthly"; !cmd.Monthly {
 			every, err := v.OptionalNumber("every")
 			if err != nil {
 				return "", err
 			}
-			w.Every = &every
+			cmd.Every = &every
 		}
 	}
 	next := ""
-	if w.Job == "" {
+	if cmd.Job == "" {
 		next = weekPath + "?day=" + template.URLQueryEscaper(v.Typed("day"))
 	}
-	return signAndWarn(v, w, v.Say("The job is saved."), next)
+	return signAndWarn(v, cmd, v.Say("The job is saved."), next)
 }
 
 // visitPage is one visit, with what its workers need to know and the forms for them and for planners.
 type visitPage struct {
-	api.VisitA
-	Account         api.ClientA
+	api.VisitResponse
+	Account         api.ClientResponse
 	Options         []workerOption
 	Recordable      []api.Who // those for whom the user can record hours, the likeliest first
 	Mine, IDeclined bool
 }
 
-func showVisit(v *api.View, r *kit.Visit) (kit.Page, error) {
-	x, err := api.VisitR.Answer(v, api.VisitQ{Job: r.PathValue("id"), Date: r.PathValue("day")})
+func showVisit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	x, err := api.VisitRoute.Answer(pr, api.VisitRequest{Job: r.PathValue("id"), Date: r.PathValue("day")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	me := api.Who{ID: v.Me.ID, Name: v.Me.Name}
+	me := api.Who{ID: pr.Me.ID, Name: pr.Me.Name}
 	among := func(all []api.Who, who api.Who) bool {
 		return slices.ContainsFunc(all, func(o api.Who) bool { return o.ID == who.ID })
 	}
@@ -186,11 +186,11 @@ func showVisit(v *api.View, r *kit.Visit) (kit.Page, error) {
 		return slices.ContainsFunc(x.Entries, func(e api.HoursEntry) bool { return e.Who.ID == who.ID })
 	}
 	d := visitPage{
-		VisitA: x, Options: workerOptions(v, x.Workers), Mine: among(x.Workers, me) && !recorded(me),
+		VisitResponse: x, Options: workerOptions(pr, x.Workers), Mine: among(x.Workers, me) && !recorded(me),
 		IDeclined: among(x.Declined, me),
 	}
 	var others []api.Who
-	for _, who := range append([]api.Who{me}, confirmable(v)...) {
+	for _, who := range append([]api.Who{me}, confirmable(pr)...) {
 		switch {
 		case x.Day > r.Today() || recorded(who):
 		case among(x.Workers, who):
@@ -200,35 +200,37 @@ func showVisit(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 	}
 	d.Recordable = append(d.Recordable, others...)
-	d.Account, err = api.ClientR.Answer(v, api.IDQ{ID: x.Client.ID.String()})
+	d.Account, err = api.ClientRoute.Answer(pr, api.IDRequest{ID: x.Client.ID.String()})
 	return kit.Page{Template: "job-visit", Title: "{0}", TitleArg: x.Client.Title, Data: d, Style: "hours"}, err
 }
 
 // postedVisit returns the visit that the address or the form names.
-func postedVisit(v *kit.Visit) wish.JobVisit {
+func postedVisit(v *kit.Request) wish.JobVisit {
 	return wish.JobVisit{
 		Job: cmp.Or(v.PathValue("id"), v.Typed("job")), Date: cmp.Or(v.PathValue("day"), v.Typed("date")),
 	}
 }
 
-func recordVisit(v *kit.Visit) (string, error) {
-	w := wish.RecordVisit{JobVisit: postedVisit(v), Hours: v.Typed("hours"), Who: v.Typed("who"), Note: v.Typed("note")}
-	return signAndWarn(v, w, v.Say("The hours are saved."), "")
+func recordVisit(v *kit.Request) (string, error) {
+	cmd := wish.RecordVisit{
+		JobVisit: postedVisit(v), Hours: v.Typed("hours"), Who: v.Typed("who"), Note: v.Typed("note"),
+	}
+	return signAndWarn(v, cmd, v.Say("The hours are saved."), "")
 }
 
-func changeVisit(v *kit.Visit) (string, error) {
-	w := wish.ChangeVisit{JobVisit: postedVisit(v)}
-	if w.From, w.Until = editedTimes(v); w.From+w.Until == "" {
+func changeVisit(v *kit.Request) (string, error) {
+	cmd := wish.ChangeVisit{JobVisit: postedVisit(v)}
+	if cmd.From, cmd.Until = editedTimes(v); cmd.From+cmd.Until == "" {
 		v.MarkEdited() // saving the same workers answers a refusal
 	}
-	w.Workers = v.EditedOptions("workers")
-	return signAndWarn(v, w, v.Say("The visit is saved."), "")
+	cmd.Workers = v.EditedOptions("workers")
+	return signAndWarn(v, cmd, v.Say("The visit is saved."), "")
 }
 
-func cancelVisit(v *kit.Visit) (string, error) {
+func cancelVisit(v *kit.Request) (string, error) {
 	return v.Sign(wish.ChangeVisit{JobVisit: postedVisit(v), Cancelled: new(v.Typed("undo") == "")})
 }
 
-func declineVisit(v *kit.Visit) (string, error) {
+func declineVisit(v *kit.Request) (string, error) {
 	return v.Sign(wish.DeclineVisit{JobVisit: postedVisit(v), Undo: v.Typed("undo") != ""})
 }

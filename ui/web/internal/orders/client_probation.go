@@ -16,10 +16,10 @@ type probationPage struct {
 	Classes          []member.Class // those without a vote
 }
 
-func showProbation(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	people := v.State.People
-	d := probationPage{Classes: slices.DeleteFunc(v.Classes(), func(c member.Class) bool { return !c.NoVote })}
-	for _, who := range shared.TradingPeople(v, true) {
+func showProbation(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	people := pr.State.People
+	d := probationPage{Classes: slices.DeleteFunc(pr.Classes(), func(c member.Class) bool { return !c.NoVote })}
+	for _, who := range shared.TradingPeople(pr, true) {
 		if m, _ := people.Members.Get(who.ID); !m.Full() {
 			d.Guests = append(d.Guests, who)
 		} else if people.Voteless(who.ID) {
@@ -29,9 +29,9 @@ func showProbation(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "probation", Title: "Probation", Data: d, Style: "hours"}, nil
 }
 
-func proposeProbation(v *kit.Visit) (string, error) {
-	w := wish.ProposeProbation{
+func proposeProbation(v *kit.Request) (string, error) {
+	cmd := wish.ProposeProbation{
 		Who: v.Typed("who"), Title: v.Typed("title"), Class: v.Typed("class"), End: v.Typed("class") == "",
 	}
-	return v.Propose(w, "")
+	return v.Propose(cmd, "")
 }

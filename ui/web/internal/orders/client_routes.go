@@ -34,7 +34,7 @@ var clientSubject = kit.Subject{
 	},
 	Tab:       kit.OffersMenu,
 	OtherTabs: map[string]string{probationPath: kit.PeopleMenu},
-	Things: map[string]kit.ThingPages{
+	Items: map[string]kit.ItemPages{
 		"client": {Path: "/clients/", Icon: "users"}, "job": {Path: "/jobs/", Icon: "calendar"},
 	},
 	ErrorFields: kit.ErrorFields{

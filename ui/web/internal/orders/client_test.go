@@ -91,7 +91,7 @@ func TestVisitRecordedOfflineCountsOnce(t *testing.T) {
 
 	c.street.Part(c.Bo)
 	c.Ana.Does(wish.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
-	c.Ana.Await("the hours are committed", func(d *desk.Desk) bool { return d.State.Minuted.Hours.Entries.Len() == 1 })
+	c.Ana.Await("the hours are committed", func(v *desk.View) bool { return v.State.Committed.Hours.Entries.Len() == 1 })
 	tap, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "visit")
 	webtest.WantNoText(t, bo.Submit(tap), "Your visits without hours")
 	c.street.Meet(c.Ana, c.Bo)
@@ -157,12 +157,12 @@ func TestBookingBecomesAClientsJob(t *testing.T) {
 	send("/clients", "offer")
 	send(s.Request(t, "Zoë Lind"), "accept")
 	webtest.WantText(t, ana.Get("/"), "Plan a job for the booking")
-	d := s.Ana.See()
-	if n := len(d.UnplannedBookings()); n != 1 {
+	v := s.Ana.See()
+	if n := len(v.UnplannedBookings()); n != 1 {
 		t.Fatalf("%d bookings wait for a job", n)
 	}
-	sale, _ := d.State.Sales.Sales.Get(d.UnplannedBookings()[0].Sale)
-	if sale.Payee != d.State.People.Coop || sale.Due() != 0 {
+	sale, _ := v.State.Sales.Sales.Get(v.UnplannedBookings()[0].Sale)
+	if sale.Payee != v.State.People.Coop || sale.Due() != 0 {
 		t.Errorf("the booking is credited to someone: %+v", sale)
 	}
 	webtest.WantText(t, ana.Get("/sales?show=open"), "Invoiced after the work")

@@ -24,14 +24,14 @@ const (
 
 // hoursPage has the form for hours worked, the entries to confirm, a page of all entries, and the totals.
 type hoursPage struct {
-	api.HoursA
-	Query     api.HoursQ
+	api.HoursResponse
+	Query     api.HoursRequest
 	ToConfirm [][]api.HoursEntry // by worker
 	Many      bool               // whether they are too many to show at once
 	Visits    []api.Visit        // those that lack the user's hours
 	Clients   []api.Who
 	Prices    []invoice.Price // see [pricesForHours]
-	Totals    api.HoursTotalsA
+	Totals    api.HoursTotalsResponse
 	Today     string
 	Week      []workedDay // the user's, from Monday
 	WeekTotal string
@@ -47,12 +47,12 @@ type workedDay struct {
 	Minutes             int64
 }
 
-func (d *hoursPage) addWeek(v *api.View, r *kit.Visit) {
+func (d *hoursPage) addWeek(pr *api.Presenter, r *kit.Request) {
 	const week = 7
-	monday, total := v.Today()-bank.Day((v.Today().Time().Weekday()+week-time.Monday)%week), int64(0)
+	monday, total := pr.Today()-bank.Day((pr.Today().Time().Weekday()+week-time.Monday)%week), int64(0)
 	for day := monday; day < monday+week; day++ {
 		var minutes int64
-		for e := range v.State.Hours.Between(v.Me.ID, day, day) {
+		for e := range pr.State.Hours.Between(pr.Me.ID, day, day) {
 			if e.Status == hours.Waiting || e.Status == hours.Confirmed {
 				minutes += e.Minutes
 			}
@@ -70,26 +70,28 @@ type shiftHours struct {
 	Hours string
 }
 
-func showHours(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showHours(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	query := r.URL.Query()
-	d := hoursPage{Today: r.Today(), MayAdd: v.Me.Full(), Query: api.HoursQ{
+	d := hoursPage{Today: r.Today(), MayAdd: pr.Me.Full(), Query: api.HoursRequest{
 		Who: query.Get("who"), Search: query.Get("q"), Page: api.Page{After: query.Get("after"), Limit: hoursPerPage},
 	}}
-	if d.HoursA, err = api.HoursR.Answer(v, d.Query); err != nil {
+	if d.HoursResponse, err = api.HoursRoute.Answer(pr, d.Query); err != nil {
 		return out, err
 	}
-	d.addWeek(v, r)
+	d.addWeek(pr, r)
 	d.Filtered = slices.ContainsFunc([]string{"who", "q", "after", "from", "to"}, query.Has)
-	waiting, waitingErr := api.HoursR.Answer(v, api.HoursQ{ToConfirm: true, Page: api.Page{Limit: maxToConfirm}})
+	waiting, waitingErr := api.HoursRoute.Answer(pr,
+		api.HoursRequest{ToConfirm: true, Page: api.Page{Limit: maxToConfirm}})
 	d.ToConfirm, d.Many = byWorker(waiting.Entries), len(waiting.Entries) > hoursPerPage
-	if v.UsesClients() {
-		week, _ := api.WeekR.Answer(v, api.WeekQ{ToRecord: true}) // fails only for a bad filter
-		d.Visits, d.Clients = week.Visits, clientOptions(v, nil)
+	if pr.UsesClients() {
+		week, _ := api.WeekRoute.Answer(pr, api.WeekRequest{ToRecord: true}) // fails only for a bad filter
+		d.Visits, d.Clients = week.Visits, clientOptions(pr, nil)
 		slices.Reverse(d.Visits)
-		d.Prices = pricesForHours(v)
+		d.Prices = pricesForHours(pr)
 	}
-	d.Totals, err = api.HoursTotalsR.Answer(v, api.HoursTotalsQ{From: query.Get("from"), To: query.Get("to")})
-	err = cmp.Or(err, waitingErr, d.addPeople(v))
+	d.Totals, err = api.HoursTotalsRoute.Answer(pr,
+		api.HoursTotalsRequest{From: query.Get("from"), To: query.Get("to")})
+	err = cmp.Or(err, waitingErr, d.addPeople(pr))
 	return kit.Page{Template: "hours", Title: "Hours worked", Data: d, Style: "hours"}, err
 }
 
@@ -109,8 +111,8 @@ func byWorker(all []api.HoursEntry) (groups [][]api.HoursEntry) {
 }
 
 // confirmable returns the people whose hours the user may record. Those who have left come last.
-func confirmable(v *api.View) []api.Who {
-	people, all := v.State.People, shared.TradingPeople(v, true)
+func confirmable(pr *api.Presenter) []api.Who {
+	people, all := pr.State.People, shared.TradingPeople(pr, true)
 	for id, m := range people.Members.All() {
 		if m.Gone() {
 			all = append(all, api.Who{ID: id, Name: m.Name})
@@ -119,19 +121,19 @@ func confirmable(v *api.View) []api.Who {
 	confirmers := hours.ConfirmersOf(people)
 	return slices.DeleteFunc(all, func(who api.Who) bool {
 		m, _ := people.Members.Get(who.ID)
-		return !hours.MayHave(people, m) || !confirmers.May(v.Me.ID, who.ID)
+		return !hours.MayHave(people, m) || !confirmers.May(pr.Me.ID, who.ID)
 	})
 }
 
 // addPeople fills Others and Shifts.
-func (d *hoursPage) addPeople(v *api.View) error {
-	lines, err := v.ShiftHours("")
+func (d *hoursPage) addPeople(pr *api.Presenter) error {
+	lines, err := pr.ShiftHours("")
 	minutes := map[record.ID]int64{}
 	for _, l := range lines {
 		minutes[l.Worker] += l.Minutes
 	}
-	d.Others = confirmable(v)
-	for _, who := range shared.TradingPeople(v, true) {
+	d.Others = confirmable(pr)
+	for _, who := range shared.TradingPeople(pr, true) {
 		if n := minutes[who.ID]; n > 0 {
 			d.Shifts = append(d.Shifts, shiftHours{who, desk.FormatMinutes(n)})
 		}
@@ -141,29 +143,29 @@ func (d *hoursPage) addPeople(v *api.View) error {
 
 // hoursEntryPage is one entry, with the clients that a correction can choose from.
 type hoursEntryPage struct {
-	api.HoursEntryA
+	api.HoursEntryResponse
 	Clients []api.Who
 	Prices  []invoice.Price
 }
 
-func showHoursEntry(v *api.View, r *kit.Visit) (kit.Page, error) {
-	e, err := api.HoursEntryR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := hoursEntryPage{e, clientOptions(v, e.Client), pricesForHours(v)}
+func showHoursEntry(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	e, err := api.HoursEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d := hoursEntryPage{e, clientOptions(pr, e.Client), pricesForHours(pr)}
 	return kit.Page{Template: "hours-entry", Title: "Hours worked", Data: d, Style: "hours"}, err
 }
 
-func addHours(v *kit.Visit) (string, error) {
-	w := wish.AddHours{Hours: v.Typed("hours"), Day: v.Typed("day"), Who: v.Typed("who"), Note: v.Typed("note")}
-	w.Client, w.Kind, w.Until = v.Typed("client"), v.Typed("kind"), v.Typed("until")
-	w.BilledAs = v.Typed("billed_as")
-	return signAndWarn(v, w, v.Say("The hours are saved."), HoursPath)
+func addHours(v *kit.Request) (string, error) {
+	cmd := wish.AddHours{Hours: v.Typed("hours"), Day: v.Typed("day"), Who: v.Typed("who"), Note: v.Typed("note")}
+	cmd.Client, cmd.Kind, cmd.Until = v.Typed("client"), v.Typed("kind"), v.Typed("until")
+	cmd.BilledAs = v.Typed("billed_as")
+	return signAndWarn(v, cmd, v.Say("The hours are saved."), HoursPath)
 }
 
-func addShiftHours(v *kit.Visit) (string, error) {
+func addShiftHours(v *kit.Request) (string, error) {
 	return signAndWarn(v, wish.AddShiftHours{}, v.Say("The hours are saved."), HoursPath)
 }
 
-func correctHours(v *kit.Visit) (string, error) {
+func correctHours(v *kit.Request) (string, error) {
 	return signAndWarn(v, wish.CorrectHours{
 		Entry: v.Typed("entry"), Hours: v.Typed("hours"), Day: v.Typed("day"), Note: new(v.Typed("note")),
 		Client: v.Edited("client"), Kind: v.Typed("kind"), BilledAs: v.Edited("billed_as"),
@@ -171,15 +173,15 @@ func correctHours(v *kit.Visit) (string, error) {
 }
 
 // reviewHours confirms or declines the versions that the page showed.
-func reviewHours(v *kit.Visit) (string, error) {
+func reviewHours(v *kit.Request) (string, error) {
 	return v.Sign(wish.ReviewHours{
 		Entries: v.PostForm["entry"], Decline: v.Typed("do") == "decline", Note: v.Typed("reason"),
 	})
 }
 
 // pricesForHours returns the clients' prices that hours can name, each name once.
-func pricesForHours(v *api.View) (all []invoice.Price) {
-	for _, t := range v.State.Invoices.Terms.All() {
+func pricesForHours(pr *api.Presenter) (all []invoice.Price) {
+	for _, t := range pr.State.Invoices.Terms.All() {
 		for _, p := range t.Prices {
 			if !p.Monthly && !slices.ContainsFunc(all, func(o invoice.Price) bool { return o.Text == p.Text }) {
 				all = append(all, p)

@@ -11,19 +11,19 @@ import (
 
 // monthPage has a month's totals and, for one worker or client, its entries.
 type monthPage struct {
-	api.HoursMonthA
-	Query          api.HoursMonthQ
+	api.HoursMonthResponse
+	Query          api.HoursMonthRequest
 	Start          time.Time
 	Previous, Next string
 	Entries        []api.HoursEntry
 }
 
-func showMonth(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
-	q := api.HoursMonthQ{Month: r.Query("month"), Who: r.Query("who"), Client: r.Query("client")}
+func showMonth(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
+	q := api.HoursMonthRequest{Month: r.Query("month"), Who: r.Query("who"), Client: r.Query("client")}
 	d := monthPage{Query: q}
-	if d.HoursMonthA, err = api.HoursMonthR.Answer(v, q); err == nil && q.Who+q.Client != "" {
-		var list api.HoursA
-		list, err = api.HoursR.Whole(v, api.HoursQ{Month: d.Month, Who: q.Who, Client: q.Client})
+	if d.HoursMonthResponse, err = api.HoursMonthRoute.Answer(pr, q); err == nil && q.Who+q.Client != "" {
+		var list api.HoursResponse
+		list, err = api.HoursRoute.Whole(pr, api.HoursRequest{Month: d.Month, Who: q.Who, Client: q.Client})
 		d.Entries = list.Entries
 		slices.SortStableFunc(d.Entries, func(a, b api.HoursEntry) int { return cmp.Compare(a.Day, b.Day) })
 	}

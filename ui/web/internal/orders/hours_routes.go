@@ -21,8 +21,8 @@ var hoursSubject = kit.Subject{
 			"correct": correctHours, "confirm": reviewHours, "decline": reviewHours,
 		}},
 	},
-	Tab:    kit.MoneyMenu,
-	Things: map[string]kit.ThingPages{"hours": {Path: "/hours/", Icon: "calendar"}},
+	Tab:   kit.MoneyMenu,
+	Items: map[string]kit.ItemPages{"hours": {Path: "/hours/", Icon: "calendar"}},
 	ErrorFields: kit.ErrorFields{
 		"hours/day": {"day"}, "hours/full-day": {"hours"}, "hours/none-selected": {"entry"},
 		"hours/not-confirmer": {"who"}, "hours/not-member": {"who"}, "hours/range": {"hours"},

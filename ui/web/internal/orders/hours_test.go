@@ -62,7 +62,7 @@ func TestDividendFollowsConfirmedHours(t *testing.T) {
 	webtest.WantText(t, bo.Get("/news"), "Ana confirmed 11:30 hours of your work")
 
 	nodetest.Decide([]string{"office:Bo,auditor", "bylaw:period-first=" + month.Format("200601")}, anas, bos)
-	bos.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Minuted.Books.Closed() > 0 })
+	bos.Await("the period is closed", func(v *desk.View) bool { return v.State.Committed.Books.Closed() > 0 })
 	c.Do(bos, wish.SignPeriod{Period: "1"})
 	const link = "/decisions/new?what=dividend"
 	propose := func(surplus string) string {

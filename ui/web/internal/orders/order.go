@@ -31,23 +31,23 @@ type ordersPage struct {
 	HasDates     bool // whether a deadline or a pickup is coming
 }
 
-func listOrders(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	active, err := api.OrdersR.Answer(v, api.OrdersQ{Active: true, Page: api.Page{Limit: order.MaxActive}})
+func listOrders(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	active, err := api.OrdersRoute.Answer(pr, api.OrdersRequest{Active: true, Page: api.Page{Limit: order.MaxActive}})
 	if err != nil {
 		return out, err
 	}
 	page := api.Page{After: r.FormValue("after"), Limit: maxPastOrders + len(active.Orders)}
-	all, err := api.OrdersR.Answer(v, api.OrdersQ{Page: page})
-	d := ordersPage{Active: active.Orders, Next: all.Next, MayManage: v.State.People.MayBuy(v.Me)}
+	all, err := api.OrdersRoute.Answer(pr, api.OrdersRequest{Page: page})
+	d := ordersPage{Active: active.Orders, Next: all.Next, MayManage: pr.State.People.MayBuy(pr.Me)}
 	d.Past = slices.DeleteFunc(all.Orders, func(o api.Order) bool {
 		return slices.ContainsFunc(d.Active, func(a api.Order) bool { return a.ID == o.ID })
 	})
 	d.Unsaved = map[record.ID]bool{}
-	for o := range v.State.Orders.Active() {
-		d.Unsaved[o.ID] = hasUnsaved(v, r, o)
+	for o := range pr.State.Orders.Active() {
+		d.Unsaved[o.ID] = hasUnsaved(pr, r, o)
 	}
-	d.Repeating, d.HasDates = v.RepeatingOrders(), len(v.OrderDates()) > 0
-	d.HasPickups = v.SeesAll() && slices.ContainsFunc(slices.Concat(d.Active, d.Past),
+	d.Repeating, d.HasDates = pr.RepeatingOrders(), len(pr.OrderDates()) > 0
+	d.HasPickups = pr.SeesAll() && slices.ContainsFunc(slices.Concat(d.Active, d.Past),
 		func(o api.Order) bool { return o.Pickup != nil })
 	return kit.Page{Template: "orders", Title: "Orders", Data: d, Live: "orders", Style: orderStyle}, err
 }
@@ -69,20 +69,20 @@ type orderChoices struct {
 	AllSeries     []string // those with standing orders for the supplier
 }
 
-func choicesFor(v *api.View, supplier record.ID, unit string) (c orderChoices) {
+func choicesFor(pr *api.Presenter, supplier record.ID, unit string) (c orderChoices) {
 	categories, series := map[string]bool{}, map[string]bool{}
-	for a := range v.State.Orders.Catalogue(supplier) {
+	for a := range pr.State.Orders.Catalogue(supplier) {
 		categories[a.Category] = true
 	}
-	for key, standing := range v.State.Orders.Standing.All() {
-		if v.State.Orders.TermsOf(key).Supplier == supplier {
+	for key, standing := range pr.State.Orders.Standing.All() {
+		if pr.State.Orders.TermsOf(key).Supplier == supplier {
 			series[standing.Series] = true
 		}
 	}
 	delete(categories, "")
 	c.AllCategories = slices.SortedFunc(maps.Keys(categories), words.Order())
 	c.AllSeries = slices.SortedFunc(maps.Keys(series), words.Order())
-	for id, o := range v.State.Ledger.Owners.All() {
+	for id, o := range pr.State.Ledger.Owners.All() {
 		if o.Kind == ledger.OwnerFund && (o.Unit == "" || o.Unit == unit) {
 			c.Funds = append(c.Funds, api.Who{ID: id, Name: o.Name})
 		}
@@ -90,19 +90,19 @@ func choicesFor(v *api.View, supplier record.ID, unit string) (c orderChoices) {
 	return c
 }
 
-func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
 	if r.FormValue("supplier") == "" {
 		return kit.Page{Redirect: "/suppliers"}, nil
 	}
 	var d newOrderPage
-	if d.Supplier, err = desk.FindSupplier(v.State, r.FormValue("supplier")); err != nil {
+	if d.Supplier, err = desk.FindSupplier(pr.State, r.FormValue("supplier")); err != nil {
 		return out, err
 	}
-	d.orderChoices, d.Articles = choicesFor(v, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
-	recent, err := api.OrdersR.Answer(v, api.OrdersQ{})
+	d.orderChoices, d.Articles = choicesFor(pr, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
+	recent, err := api.OrdersRoute.Answer(pr, api.OrdersRequest{})
 	for _, o := range slices.Backward(recent.Orders) {
 		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {
 			d.Last, d.Markup, d.Minimum = o, r.FormatInputUnlessZero(o.Markup), r.FormatInputUnlessZero(o.Minimum)
@@ -111,17 +111,17 @@ func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "order-new", Title: "Open an order", Data: d, Style: orderStyle}, err
 }
 
-func openOrder(v *kit.Visit) (string, error) {
-	w := wish.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
+func openOrder(v *kit.Request) (string, error) {
+	cmd := wish.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
 		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
 		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != "", Series: v.Typed("series")}
-	if w.Repeat {
-		w.Every, w.ByPickup = v.Typed("every"), true
-	} else if w.Title != "" && v.Edited("title") == nil { // the supplier's name would not tell its orders apart
-		w.Title += ", " + v.FormatShortDay(v.Server.Now())
+	if cmd.Repeat {
+		cmd.Every, cmd.ByPickup = v.Typed("every"), true
+	} else if cmd.Title != "" && v.Edited("title") == nil { // the supplier's name would not tell its orders apart
+		cmd.Title += ", " + v.FormatShortDay(v.Server.Now())
 	}
-	w.Supplier = v.Typed("supplier")
-	made, err := v.Do(w)
+	cmd.Supplier = v.Typed("supplier")
+	made, err := v.Do(cmd)
 	if err != nil {
 		return "", err
 	}
@@ -130,15 +130,15 @@ func openOrder(v *kit.Visit) (string, error) {
 }
 
 // orderPath returns the page of the order that a request is about.
-func orderPath(v *kit.Visit) string { return "/orders/" + v.PathValue("id") }
+func orderPath(v *kit.Request) string { return "/orders/" + v.PathValue("id") }
 
 // changeOrder executes a command, confirms it, and leads to the order's page.
-func changeOrder(v *kit.Visit, w wish.Wish, done template.HTML) (string, error) {
-	return v.SignAndConfirm(w, done, orderPath(v))
+func changeOrder(v *kit.Request, cmd wish.Command, done template.HTML) (string, error) {
+	return v.SignAndConfirm(cmd, done, orderPath(v))
 }
 
-func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, err := api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id")})
+func showOrder(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, err := api.OrderRoute.Answer(pr, api.OrderRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return out, err
 	}
@@ -152,10 +152,10 @@ func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	out = kit.Page{Template: "order", Title: "Order {0}", TitleArg: o.Title, Data: o, Live: "order-state order-receipt",
 		Style: orderStyle}
 	if o.Status == order.Open.String() {
-		out.Template, out.Live, out.Data = "order-basket", "order-state basket-state", newBasketPage(v, r, o)
+		out.Template, out.Live, out.Data = "order-basket", "order-state basket-state", newBasketPage(pr, r, o)
 	} else {
 		r.OfferAccounts(func(owner record.ID) bool {
-			orders := &v.State.Orders
+			orders := &pr.State.Orders
 			return orders.Baskets.Has(order.Key{In: o.ID, Of: owner}) || orders.Receipt(o.ID, owner) != nil ||
 				orders.TabOf(o.ID, owner).Adjustments != nil
 		})
@@ -164,36 +164,38 @@ func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // dropSuspended keeps withdrawn articles from returning to the user's basket.
-func dropSuspended(v *kit.Visit) (string, error) {
-	w := wish.FillBasket{Order: v.PathValue("id"), Add: true}
+func dropSuspended(v *kit.Request) (string, error) {
+	cmd := wish.FillBasket{Order: v.PathValue("id"), Add: true}
 	for _, code := range v.PostForm["code"] {
-		w.Lines = append(w.Lines, wish.BasketLine{Code: code})
+		cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: code})
 	}
-	return changeOrder(v, w, v.Say("These articles will not return to your basket."))
+	return changeOrder(v, cmd, v.Say("These articles will not return to your basket."))
 }
 
 // orderListsPage shows one list of an order for printing.
 type orderListsPage struct {
-	api.OrderA
+	api.OrderResponse
 	List        string // one of [api.OrderLists]
 	Ticks       map[record.ID]*tick
 	ForSupplier string // see [supplierNote]
 }
 
-func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showOrderLists(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := orderListsPage{List: cmp.Or(r.FormValue("list"), "supplier")}
 	if format := r.FormValue("save"); format != "" {
-		file, err := api.OrderFileR.Answer(v, api.OrderFileQ{ID: r.PathValue("id"), List: d.List, Format: format,
-			DecimalComma: r.WritesDecimalComma()})
+		file, err := api.OrderFileRoute.Answer(pr,
+			api.OrderFileRequest{ID: r.PathValue("id"), List: d.List, Format: format,
+				DecimalComma: r.WritesDecimalComma()})
 		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, err
 	}
 	if !slices.Contains(api.OrderLists(), d.List) {
 		return out, reason.New("order/list", d.List, api.OrderLists())
 	}
-	d.OrderA, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: d.List != "supplier"})
-	d.ForSupplier = supplierNote(v, d.Order)
+	d.OrderResponse, err = api.OrderRoute.Answer(pr,
+		api.OrderRequest{ID: r.PathValue("id"), Members: d.List != "supplier"})
+	d.ForSupplier = supplierNote(pr, d.Order)
 	if d.List == "members" {
-		d.Ticks = ticksOf(v, d.ID)
+		d.Ticks = ticksOf(pr, d.ID)
 	}
 	return kit.Page{Template: "order-lists", Title: "Lists for {0}", TitleArg: d.Title, Data: d, Style: orderStyle}, err
 }

@@ -22,8 +22,8 @@ import (
 
 // basketPage is the ordering page. See order_basket_form.go for its fields.
 type basketPage struct {
-	api.OrderA
-	api.ArticlesQ
+	api.OrderResponse
+	api.ArticlesRequest
 	Debts      []api.OrderDebt // what the user has yet to accept or dispute
 	Categories []string
 	Rows       []basketRow // the articles on this page
@@ -53,34 +53,34 @@ type basketRow struct {
 // InCases reports whether the supplier sells the article in larger amounts than members order.
 func (r basketRow) InCases() bool { return r.Case != r.Step }
 
-func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
-	o, _ := v.State.Orders.Orders.Get(all.ID)
-	d.Debts = v.OpenDebts()
-	touched := unsavedLines(v, r, o)
-	waiting, hidden := readUnsentLines(v, r, o, touched)
-	saved, had := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID})
-	d.ArticlesQ = articleSelection(r, had || len(touched)+len(waiting) > 0)
-	stepped := applyStep(r, v, o, touched)
+func newBasketPage(pr *api.Presenter, r *kit.Request, all api.OrderResponse) (d basketPage) {
+	o, _ := pr.State.Orders.Orders.Get(all.ID)
+	d.Debts = pr.OpenDebts()
+	touched := unsavedLines(pr, r, o)
+	waiting, hidden := readUnsentLines(pr, r, o, touched)
+	saved, had := pr.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: pr.Me.ID})
+	d.ArticlesRequest = articleSelection(r, had || len(touched)+len(waiting) > 0)
+	stepped := applyStep(r, pr, o, touched)
 	if r.Err != nil && r.Err.Code == codePricesChanged {
-		d.ArticlesQ = api.ArticlesQ{Only: api.OnlyMine, Page: 1} // it shows the new prices
+		d.ArticlesRequest = api.ArticlesRequest{Only: api.OnlyMine, Page: 1} // it shows the new prices
 	}
-	if codes := touched.dropUnoffered(v, o); codes != nil {
-		r.Err = r.LocalizeError(v.Error(reason.New("order/no-longer-offered", codes)))
+	if codes := touched.dropUnoffered(pr, o); codes != nil {
+		r.Err = r.LocalizeError(pr.Error(reason.New("order/no-longer-offered", codes)))
 	}
-	keepUnsaved(v, r, o, touched)
+	keepUnsaved(pr, r, o, touched)
 	d.Doubted, _ = r.Result.(string)
 	unsigned := waiting.with(touched)
-	d.OrderA = all
+	d.OrderResponse = all
 	d.Also = strings.Join(slices.Sorted(maps.Keys(unsigned)), "\n")
-	_ = v.SelectArticles(&d.OrderA, d.ArticlesQ) // the selection is always valid
-	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(v, o)
+	_ = pr.SelectArticles(&d.OrderResponse, d.ArticlesRequest) // the selection is always valid
+	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(pr, o)
 
-	unit, _ := v.State.People.Unit(o.Unit)
+	unit, _ := pr.State.People.Unit(o.Unit)
 	d.Available = ledger.FormatAmount(
-		max(0, v.State.Ledger.Available(v.State.People, o.Account(v.Me.ID)))+saved.Reserved, unit)
-	draft, err := unsigned.command(o.ID.String(), d.Renew != "").Draft(v.Desk)
+		max(0, pr.State.Ledger.Available(pr.State.People, o.Account(pr.Me.ID)))+saved.Reserved, unit)
+	draft, err := unsigned.command(o.ID.String(), d.Renew != "").Draft(pr.View)
 	if err != nil {
-		d.Unsaved, d.Lines, r.Err = true, len(saved.Lines), cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
+		d.Unsaved, d.Lines, r.Err = true, len(saved.Lines), cmp.Or(r.Err, r.LocalizeError(pr.Error(err)))
 	} else {
 		d.Unsaved, d.Lines = draft.Changed, len(draft.Estimates)
 		d.Estimate, d.Maximum = ledger.FormatAmount(draft.Estimate, unit), ledger.FormatAmount(draft.Maximum, unit)
@@ -88,7 +88,7 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	if waiting != nil {
 		d.Unsaved = len(touched) > 0
 	}
-	d.MarginPercent = strconv.FormatInt(v.State.People.Bylaws.Number(member.OrderMargin), 10)
+	d.MarginPercent = strconv.FormatInt(pr.State.People.Bylaws.Number(member.OrderMargin), 10)
 
 	for i, a := range d.Articles {
 		row := basketRow{OrderArticle: a, lineFields: savedFields(r, a)}
@@ -120,7 +120,7 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 }
 
 // articleHeading returns the heading under which an article is listed.
-func articleHeading(v *kit.Visit, a api.OrderArticle, categories []string) template.HTML {
+func articleHeading(v *kit.Request, a api.OrderArticle, categories []string) template.HTML {
 	switch {
 	case a.Recent:
 		return v.Say("You ordered these last time")
@@ -134,21 +134,21 @@ func articleHeading(v *kit.Visit, a api.OrderArticle, categories []string) templ
 
 // articleSelection reads the selection from the button that was pressed. A search starts on its first page, and among
 // all articles. Without a button, the page shows the user's basket if they have one.
-func articleSelection(v *kit.Visit, hasBasket bool) api.ArticlesQ {
+func articleSelection(v *kit.Request, hasBasket bool) api.ArticlesRequest {
 	form := v.URL.Query()
 	if v.PostForm.Has("view") {
 		form = v.PostForm
 	}
-	q := api.ArticlesQ{Search: strings.TrimSpace(form.Get("q")), Category: form.Get("category")}
+	q := api.ArticlesRequest{Search: strings.TrimSpace(form.Get("q")), Category: form.Get("category")}
 	view, page, _ := strings.Cut(cmp.Or(form.Get("go"), form.Get("view")), ":")
 	if view == "" && hasBasket && q.Search+q.Category == "" {
 		view = api.OnlyMine
 	}
 	switch view {
 	case api.OnlyMine, api.OnlyAlmostFull:
-		q = api.ArticlesQ{Only: view}
+		q = api.ArticlesRequest{Only: view}
 	case "all":
-		q = api.ArticlesQ{}
+		q = api.ArticlesRequest{}
 	}
 	q.Page, _ = strconv.Atoi(page) // anything else is the first page
 	q.Page = max(q.Page, 1)
@@ -173,30 +173,30 @@ func offerDigest(price string, weighed bool, measure string) string {
 }
 
 // currentOffer returns the [offerDigest] of the article with a code, or "" if the order does not offer it.
-func currentOffer(v *api.View, o order.Order, code string) string {
-	a, ok := desk.OfferedArticle(v.State, o, code)
+func currentOffer(pr *api.Presenter, o order.Order, code string) string {
+	a, ok := desk.OfferedArticle(pr.State, o, code)
 	if !ok {
 		return ""
 	}
-	unit, _ := v.State.People.Unit(o.Unit)
+	unit, _ := pr.State.People.Unit(o.Unit)
 	return offerDigest(ledger.FormatAmount(a.Price(o.Markup), unit), a.Weighed(), a.Measure)
 }
 
 // renewalDigest identifies the prices of the user's basket if they have risen beyond what it allows, and is otherwise
 // empty. Saving then signs the whole basket at those prices.
-func renewalDigest(v *api.View, o order.Order) string {
-	if prices := v.OutgrownBasket(o); prices != nil {
+func renewalDigest(pr *api.Presenter, o order.Order) string {
+	if prices := pr.OutgrownBasket(o); prices != nil {
 		return digestOf(prices)
 	}
 	return ""
 }
 
-func saveBasket(v *kit.Visit) (string, error) {
+func saveBasket(v *kit.Request) (string, error) {
 	touched := postedTouchedLines(v)
-	w, unchanged := touched.command(v.PathValue("id"), v.Typed("renew") != ""), false
+	cmd, unchanged := touched.command(v.PathValue("id"), v.Typed("renew") != ""), false
 	var key string
-	err := v.ReadView(func(at *api.View) error {
-		o, err := desk.FindOrder(at.State, w.Order)
+	err := v.ReadView(func(at *api.Presenter) error {
+		o, err := desk.FindOrder(at.State, cmd.Order)
 		key = unsavedKey(at, o)
 		if err != nil || o.Status != order.Open {
 			return err
@@ -205,13 +205,13 @@ func saveBasket(v *kit.Visit) (string, error) {
 		if err != nil {
 			return err
 		}
-		if now := renewalDigest(at, o); (w.Renew && now != "" && now != v.Typed("renew")) ||
+		if now := renewalDigest(at, o); (cmd.Renew && now != "" && now != v.Typed("renew")) ||
 			touched.areOutdated(at, o) {
 			return reason.New(codePricesChanged)
 		} else if now == "" {
-			w.Renew = false
+			cmd.Renew = false
 		}
-		draft, err := w.Draft(at.Desk)
+		draft, err := cmd.Draft(at.View)
 		unchanged = err == nil && !waiting && !draft.Changed && len(draft.Estimates) > 0
 		if err != nil {
 			return err
@@ -225,7 +225,7 @@ func saveBasket(v *kit.Visit) (string, error) {
 	if unchanged {
 		err = v.DiscardRefused()
 	} else {
-		kept, err = v.DoOrKeep(w)
+		kept, err = v.DoOrKeep(cmd)
 	}
 	if err != nil {
 		return "", err
@@ -239,7 +239,7 @@ func saveBasket(v *kit.Visit) (string, error) {
 
 // confirmDoubts fails with the first doubt about a quantity, unless the form confirms exactly these. It leaves the
 // value for that confirmation as the action's result.
-func confirmDoubts(v *kit.Visit, doubts []*reason.Reason) error {
+func confirmDoubts(v *kit.Request, doubts []*reason.Reason) error {
 	digest := digestOf(doubts)
 	if len(doubts) == 0 || v.Typed("sure") == digest {
 		return nil
@@ -248,40 +248,40 @@ func confirmDoubts(v *kit.Visit, doubts []*reason.Reason) error {
 	return doubts[0]
 }
 
-func repeatBasket(v *kit.Visit) (string, error) {
-	w := wish.RepeatBasket{Order: v.PathValue("id"), Stop: v.Typed("stop") != ""}
-	if w.Stop {
-		return changeOrder(v, w, v.Say("Your standing order is stopped."))
+func repeatBasket(v *kit.Request) (string, error) {
+	cmd := wish.RepeatBasket{Order: v.PathValue("id"), Stop: v.Typed("stop") != ""}
+	if cmd.Stop {
+		return changeOrder(v, cmd, v.Say("Your standing order is stopped."))
 	}
 	orders, err := v.OptionalNumber("orders")
 	if err != nil {
 		return "", err
 	}
-	w.Orders, w.Max = uint32(orders), v.Typed("max")
+	cmd.Orders, cmd.Max = uint32(orders), v.Typed("max")
 	if orders == 0 && v.Typed("orders") != "" {
 		return "", reason.New("order/standing-orders", order.MaxStandingOrders)
 	}
-	return changeOrder(v, w,
+	return changeOrder(v, cmd,
 		v.Say("Your standing order is saved.")+" "+v.Say("It fills the orders that open from now on."))
 }
 
-func placeStanding(v *kit.Visit) (string, error) {
-	w := wish.RepeatBasket{Order: v.PathValue("id"), Now: true}
-	return changeOrder(v, w, v.Say("Your basket is saved. You can change it until the order closes."))
+func placeStanding(v *kit.Request) (string, error) {
+	cmd := wish.RepeatBasket{Order: v.PathValue("id"), Now: true}
+	return changeOrder(v, cmd, v.Say("Your basket is saved. You can change it until the order closes."))
 }
 
-func releaseBasket(v *kit.Visit) (string, error) {
+func releaseBasket(v *kit.Request) (string, error) {
 	return changeOrder(v, wish.ReleaseBasket{Order: v.PathValue("id")}, v.Say("Your reservation is released."))
 }
 
-func pauseStanding(v *kit.Visit) (string, error) {
+func pauseStanding(v *kit.Request) (string, error) {
 	if v.Typed("back") == "" {
 		return "", reason.New("order/pause-day", "")
 	}
-	w := wish.PauseStanding{Order: v.PathValue("id"), Until: v.Typed("back")}
-	return changeOrder(v, w, v.Say("Your standing order is paused."))
+	cmd := wish.PauseStanding{Order: v.PathValue("id"), Until: v.Typed("back")}
+	return changeOrder(v, cmd, v.Say("Your standing order is paused."))
 }
 
-func resumeStanding(v *kit.Visit) (string, error) {
+func resumeStanding(v *kit.Request) (string, error) {
 	return changeOrder(v, wish.PauseStanding{Order: v.PathValue("id")}, v.Say("Your standing order is saved."))
 }

@@ -37,7 +37,7 @@ func (l lineFields) was(offer string) string {
 }
 
 // savedFields returns the fields of an article as the user last saved them.
-func savedFields(v *kit.Visit, a api.OrderArticle) (l lineFields) {
+func savedFields(v *kit.Request, a api.OrderArticle) (l lineFields) {
 	if a.Mine == nil {
 		return l
 	}
@@ -57,14 +57,14 @@ type touchedLine struct {
 // touchedLines holds the touched lines by article code.
 type touchedLines map[string]touchedLine
 
-func postedLine(v *kit.Visit, code string) touchedLine {
+func postedLine(v *kit.Request, code string) touchedLine {
 	l := touchedLine{lineFields: lineFields{v.Typed(countField + code), v.Typed(toleranceField + code),
 		v.Typed(maxPriceField + code)}}
 	l.offer, l.saved, _ = strings.Cut(v.Typed(wasField+code), "|")
 	return l
 }
 
-func postedTouchedLines(v *kit.Visit) touchedLines {
+func postedTouchedLines(v *kit.Request) touchedLines {
 	touched := touchedLines{}
 	for name := range v.PostForm {
 		if code, ok := strings.CutPrefix(name, countField); ok {
@@ -77,7 +77,7 @@ func postedTouchedLines(v *kit.Visit) touchedLines {
 }
 
 // applyStep carries out a plus or minus button that was pressed without JavaScript, and returns its article's code.
-func applyStep(v *kit.Visit, at *api.View, o order.Order, touched touchedLines) string {
+func applyStep(v *kit.Request, at *api.Presenter, o order.Order, touched touchedLines) string {
 	code, steps := v.Typed("more"), int64(1)
 	if code == "" {
 		code, steps = v.Typed("less"), -1
@@ -106,18 +106,19 @@ func applyStep(v *kit.Visit, at *api.View, o order.Order, touched touchedLines) 
 
 // command returns the command that saves the lines.
 func (t touchedLines) command(id string, renew bool) wish.FillBasket {
-	w := wish.FillBasket{Order: id, Add: true, Renew: renew}
+	cmd := wish.FillBasket{Order: id, Add: true, Renew: renew}
 	for _, code := range slices.Sorted(maps.Keys(t)) {
 		l := t[code]
-		w.Lines = append(w.Lines, wish.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Highest})
+		cmd.Lines = append(cmd.Lines,
+			wish.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Highest})
 	}
-	return w
+	return cmd
 }
 
 // areOutdated reports whether a line asks for an article whose terms have changed since the user saw them.
-func (t touchedLines) areOutdated(v *api.View, o order.Order) bool {
+func (t touchedLines) areOutdated(pr *api.Presenter, o order.Order) bool {
 	for code, l := range t {
-		if now := currentOffer(v, o, code); l.Want+l.Extra != "" && l.offer != "" && now != "" && now != l.offer {
+		if now := currentOffer(pr, o, code); l.Want+l.Extra != "" && l.offer != "" && now != "" && now != l.offer {
 			return true
 		}
 	}
@@ -126,9 +127,9 @@ func (t touchedLines) areOutdated(v *api.View, o order.Order) bool {
 
 // dropUnoffered removes the lines that ask for articles which the order no longer offers, and returns their codes.
 // The page has no fields in which the user could correct them.
-func (t touchedLines) dropUnoffered(v *api.View, o order.Order) (codes []string) {
+func (t touchedLines) dropUnoffered(pr *api.Presenter, o order.Order) (codes []string) {
 	for _, code := range slices.Sorted(maps.Keys(t)) {
-		if l := t[code]; l.Want+l.Extra != "" && currentOffer(v, o, code) == "" {
+		if l := t[code]; l.Want+l.Extra != "" && currentOffer(pr, o, code) == "" {
 			codes = append(codes, code)
 			delete(t, code)
 		}

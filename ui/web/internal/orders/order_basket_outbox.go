@@ -16,23 +16,23 @@ import (
 const refusedField = "refused"
 
 // unsentBasket returns the basket of the account that v shows, if it is in the outbox.
-func unsentBasket(v *api.View, r *kit.Visit, o order.Order) (node.OutboxEntry, bool) {
-	return r.Backend.Node.Outbox.Find(o.ID, v.Me.ID)
+func unsentBasket(pr *api.Presenter, r *kit.Request, o order.Order) (node.OutboxEntry, bool) {
+	return r.Backend.Node.Outbox.Find(o.ID, pr.Me.ID)
 }
 
 // readUnsentLines returns the lines that wait in the outbox. It adds refused ones to touched instead, and then returns
 // a hidden field for the form.
 func readUnsentLines(
-	v *api.View, r *kit.Visit, o order.Order, touched touchedLines,
+	pr *api.Presenter, r *kit.Request, o order.Order, touched touchedLines,
 ) (waiting touchedLines, hidden []kit.Field) {
-	e, found := unsentBasket(v, r, o)
+	e, found := unsentBasket(pr, r, o)
 	if !found {
 		return nil, nil
 	}
 	lines := touchedLines{}
 	for _, l := range e.Basket.Lines {
 		// The saved part equals no fields, so a line that is carried to another page stays touched.
-		lines[l.Code] = touchedLine{lineFields{l.Count, l.Tolerance, l.MaxPrice}, currentOffer(v, o, l.Code), "unsent"}
+		lines[l.Code] = touchedLine{lineFields{l.Count, l.Tolerance, l.MaxPrice}, currentOffer(pr, o, l.Code), "unsent"}
 	}
 	if e.Waits() {
 		return lines, nil
@@ -45,8 +45,8 @@ func readUnsentLines(
 
 // checkUnsentLines reports whether lines wait in the outbox. It fails if they were refused after the posted form was
 // shown, because that form takes them for saved and would lose them.
-func checkUnsentLines(v *api.View, r *kit.Visit, o order.Order) (waiting bool, err error) {
-	e, found := unsentBasket(v, r, o)
+func checkUnsentLines(pr *api.Presenter, r *kit.Request, o order.Order) (waiting bool, err error) {
+	e, found := unsentBasket(pr, r, o)
 	if found && !e.Waits() && !r.PostForm.Has(refusedField) {
 		return false, e.Refusal
 	}

@@ -14,7 +14,7 @@ var basketSubject = kit.Subject{
 	},
 	Tab:        kit.OffersMenu,
 	ForHelpers: []string{"/orders/{id}"},
-	Things:     map[string]kit.ThingPages{"order": {Path: "/orders/", Icon: "shopping-basket"}},
+	Items:      map[string]kit.ItemPages{"order": {Path: "/orders/", Icon: "shopping-basket"}},
 	ErrorFields: kit.ErrorFields{
 		"amount": {"max", "m:*"}, "order/limit-low": {"m:*"}, "order/standing-orders": {"orders"},
 		"order/standing-max": {"max"},

@@ -27,10 +27,10 @@ func releaseForm(t *testing.T, covered map[string]bool) {
 		house.Sleep(3 * 24 * time.Hour) // a long time without records would look like a wrong clock
 		house.Does(wish.AddSupplier{Name: name, Unit: "euro"})
 	}
-	house.Await("the order is overdue", func(d *desk.Desk) bool { return d.State.Orders.Overdue(d.State.People, o) })
+	house.Await("the order is overdue", func(v *desk.View) bool { return v.State.Orders.Overdue(v.State.People, o) })
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, house), T: t, Covered: covered}
 	f.Send("/orders/"+id, "release")
-	if d := house.See(); d.State.Ledger.Account(o.Account(d.Me.ID)).Reserved != 0 {
+	if v := house.See(); v.State.Ledger.Account(o.Account(v.Me.ID)).Reserved != 0 {
 		t.Error("the reservation was not released")
 	}
 }

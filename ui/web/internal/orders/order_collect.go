@@ -26,8 +26,8 @@ type tick struct {
 }
 
 // ticksOf returns the ticks for those of the orders that are delivered, by member or sale.
-func ticksOf(v *api.View, ids ...record.ID) map[record.ID]*tick {
-	orders, all, buyer := &v.State.Orders, map[record.ID]*tick{}, v.State.People.MayBuy(v.Me)
+func ticksOf(pr *api.Presenter, ids ...record.ID) map[record.ID]*tick {
+	orders, all, buyer := &pr.State.Orders, map[record.ID]*tick{}, pr.State.People.MayBuy(pr.Me)
 	for _, id := range ids {
 		o, _ := orders.Orders.Get(id)
 		if o.Status != order.Delivered {
@@ -36,7 +36,7 @@ func ticksOf(v *api.View, ids ...record.ID) map[record.ID]*tick {
 		allocation := orders.Allocate(o)
 		for who := range order.Within(orders.Baskets, id) {
 			if all[who] == nil {
-				m, _ := v.State.People.Members.Get(who)
+				m, _ := pr.State.People.Members.Get(who)
 				all[who] = &tick{Who: api.Who{ID: who, Name: m.Name}, Collected: true,
 					Customer: orders.IsCustomer(id, who), MayChange: buyer}
 			}
@@ -57,30 +57,30 @@ func ticksOf(v *api.View, ids ...record.ID) map[record.ID]*tick {
 }
 
 // collectGoods sets or removes a tick, and returns to its place on the list.
-func collectGoods(v *kit.Visit) (string, error) {
+func collectGoods(v *kit.Request) (string, error) {
 	orders := v.PostForm["order"]
-	w := wish.CollectOrder{Order: v.Typed("order"), Also: slices.Clone(orders[min(1, len(orders)):]),
+	cmd := wish.CollectOrder{Order: v.Typed("order"), Also: slices.Clone(orders[min(1, len(orders)):]),
 		Who: []string{v.Typed("who")}, Undo: v.Typed("undo") != ""}
-	err := v.ReadView(func(at *api.View) error {
+	err := v.ReadView(func(at *api.Presenter) error {
 		ids := make([]record.ID, min(len(orders), order.MaxActive))
 		for i := range ids {
 			ids[i], _ = record.ParseID(orders[i]) // the command reports a wrong one
 		}
-		who, _ := record.ParseID(w.Who[0])
-		if t := ticksOf(at, ids...)[who]; t != nil && !w.Undo && t.Seen != v.Typed("seen") {
+		who, _ := record.ParseID(cmd.Who[0])
+		if t := ticksOf(at, ids...)[who]; t != nil && !cmd.Undo && t.Seen != v.Typed("seen") {
 			return reason.New("order/portions-changed", who)
 		}
 		return nil
 	})
-	if err == nil && w.Undo {
-		return undoTick(v, w, v.URL.RequestURI())
+	if err == nil && cmd.Undo {
+		return undoTick(v, cmd, v.URL.RequestURI())
 	} else if err == nil {
-		_, err = v.Do(w)
+		_, err = v.Do(cmd)
 	}
-	return v.URL.RequestURI() + "#for-" + url.QueryEscape(w.Who[0]), err
+	return v.URL.RequestURI() + "#for-" + url.QueryEscape(cmd.Who[0]), err
 }
 
 // undoTick removes a tick, and says which portions that has changed.
-func undoTick(v *kit.Visit, w wish.CollectOrder, next string) (string, error) {
-	return signAndWarn(v, w, v.Say("Their goods no longer count as collected."), next)
+func undoTick(v *kit.Request, cmd wish.CollectOrder, next string) (string, error) {
+	return signAndWarn(v, cmd, v.Say("Their goods no longer count as collected."), next)
 }

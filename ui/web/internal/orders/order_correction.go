@@ -15,12 +15,12 @@ import (
 
 // casesPage is the form for the number of cases.
 type casesPage struct {
-	api.OrderA
+	api.OrderResponse
 	Rows []api.OrderArticle // those that are wanted or ordered, the ones with an unfilled case first
 }
 
-func showCases(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := managedOrder(v, r, order.Closed)
+func showCases(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	o, to, err := managedOrder(pr, r, order.Closed)
 	var unfilled, others []api.OrderArticle
 	for _, a := range o.Articles {
 		if a.Filling != "" {
@@ -34,23 +34,23 @@ func showCases(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // setCases also posts the empty fields that had a number, which returns them to what the baskets fill.
-func setCases(v *kit.Visit) (string, error) {
-	w := wish.SetOrderCases{Order: v.PathValue("id")}
+func setCases(v *kit.Request) (string, error) {
+	cmd := wish.SetOrderCases{Order: v.PathValue("id")}
 	for _, f := range v.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && v.Typed(f.Name) != v.Typed("had:"+code) {
 			if v.Typed("loose:"+code) != "" && isBareWeight(f.Value) {
 				f.Value += " kg"
 			}
-			w.Cases = append(w.Cases, wish.ArticleCases{Code: code, Cases: f.Value})
+			cmd.Cases = append(cmd.Cases, wish.ArticleCases{Code: code, Cases: f.Value})
 		}
 	}
 	if v.Typed("article") == "" && v.Typed("cases") != "" {
 		return "", reason.New("order/quantity-alone", v.Typed("cases"))
 	}
 	if v.Typed("article") != "" {
-		w.Cases = append(w.Cases, wish.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
+		cmd.Cases = append(cmd.Cases, wish.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
 	}
-	return changeOrder(v, w, v.Say("The cases are saved. Send the supplier the new order."))
+	return changeOrder(v, cmd, v.Say("The cases are saved. Send the supplier the new order."))
 }
 
 // isBareWeight reports whether typed is a number of kilograms without its unit.
@@ -64,7 +64,7 @@ const newBasketRows = 4
 
 // enterPage is the choice of a member, and then the form for their basket.
 type enterPage struct {
-	api.OrderA
+	api.OrderResponse
 	People   []api.Who
 	Member   *api.OrderMember
 	Customer bool // whether Member is a customer, to whose basket no article can be added
@@ -72,13 +72,13 @@ type enterPage struct {
 	Doubted  string // see [confirmDoubts]
 }
 
-func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := managedOrder(v, r, order.Open, order.Closed)
-	d, chosen := enterPage{OrderA: o}, r.FormValue("who")
+func showEnteredBasket(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	o, to, err := managedOrder(pr, r, order.Open, order.Closed)
+	d, chosen := enterPage{OrderResponse: o}, r.FormValue("who")
 	d.Doubted, _ = r.Result.(string)
 	if o.Status == order.Closed.String() {
-		d.People, chosen = v.Customers(), basketOwner(v, o, chosen)
-	} else if o.Members = nil; to == "" && len(withCustomers(v, o).Members) == 0 { // members change their own
+		d.People, chosen = pr.Customers(), basketOwner(pr, o, chosen)
+	} else if o.Members = nil; to == "" && len(withCustomers(pr, o).Members) == 0 { // members change their own
 		to = orderPath(r)
 	}
 	for i := range newBasketRows {
@@ -89,7 +89,7 @@ func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.Member = &api.OrderMember{Who: who}
 		}
 	}
-	for i, m := range withCustomers(v, o).Members {
+	for i, m := range withCustomers(pr, o).Members {
 		customer := i >= len(o.Members)
 		if customer {
 			d.People = append(d.People, m.Who)
@@ -106,19 +106,19 @@ func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // basketOwner returns the ID under which an order has the goods of the person with an ID, such as their household's.
-func basketOwner(v *api.View, o api.OrderA, id string) string {
-	stored, _ := v.State.Orders.Orders.Get(o.ID)
-	if owner, err := v.FindBasketOwner(stored, id); err == nil {
+func basketOwner(pr *api.Presenter, o api.OrderResponse, id string) string {
+	stored, _ := pr.State.Orders.Orders.Get(o.ID)
+	if owner, err := pr.FindBasketOwner(stored, id); err == nil {
 		return owner.String()
 	}
 	return id
 }
 
 // enterBasket stays on the basket, which then shows whether the cases cover it.
-func enterBasket(v *kit.Visit) (string, error) {
-	w := wish.EnterBasket{Order: v.PathValue("id"), Who: v.FormValue("who")}
+func enterBasket(v *kit.Request) (string, error) {
+	cmd := wish.EnterBasket{Order: v.PathValue("id"), Who: v.FormValue("who")}
 	for _, f := range v.FilledFields("n:") {
-		w.Lines = append(w.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
+		cmd.Lines = append(cmd.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
 	}
 	for i := range newBasketRows {
 		l := wish.EnteredLine{Code: v.Typed("article-" + strconv.Itoa(i)), Count: v.Typed("count-" + strconv.Itoa(i))}
@@ -126,39 +126,39 @@ func enterBasket(v *kit.Visit) (string, error) {
 			return "", reason.New("order/quantity-alone", l.Count)
 		}
 		if l.Code != "" {
-			w.Lines = append(w.Lines, l)
+			cmd.Lines = append(cmd.Lines, l)
 		}
 	}
-	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("The basket is saved. Check whether you need to order more."),
-		orderPath(v)+"/baskets?who="+url.QueryEscape(w.Who))
+	return v.SignAndConfirm(cmd, v.Say("The basket is saved. Check whether you need to order more."),
+		orderPath(v)+"/baskets?who="+url.QueryEscape(cmd.Who))
 }
 
 // handOutPage is the choice of an article, and then the form for its portions.
 type handOutPage struct {
-	api.OrderA
+	api.OrderResponse
 	Packings []api.Packing
 	Packing  *api.Packing
 	People   []api.Who // those who have no share of Packing
 	Doubted  string    // see [confirmDoubts]
 }
 
-func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := managedOrder(v, r, order.Delivered)
-	packed, people := withCustomers(v, o), v.Customers()
+func showHandOut(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	o, to, err := managedOrder(pr, r, order.Delivered)
+	packed, people := withCustomers(pr, o), pr.Customers()
 	for _, m := range packed.Members {
-		if v.State.Orders.IsCustomer(o.ID, m.Who.ID) {
+		if pr.State.Orders.IsCustomer(o.ID, m.Who.ID) {
 			people = append(people, m.Who)
 		}
 	}
-	d := handOutPage{OrderA: o, Packings: packed.ByArticle()}
+	d := handOutPage{OrderResponse: o, Packings: packed.ByArticle()}
 	d.Doubted, _ = r.Result.(string)
 	for _, p := range d.Packings {
 		if p.Code == r.FormValue("article") {
 			d.Packing, d.People = &p, slices.DeleteFunc(people, func(who api.Who) bool {
-				owner := basketOwner(v, o, who.ID.String())
+				owner := basketOwner(pr, o, who.ID.String())
 				return slices.ContainsFunc(p.Shares, func(s api.Share) bool { return s.Who.ID.String() == owner })
 			})
 		}
@@ -167,21 +167,21 @@ func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
 		Style: orderStyle}, err
 }
 
-func handOut(v *kit.Visit) (string, error) {
-	w, code := wish.HandOut{Order: v.PathValue("id")}, v.FormValue("article")
+func handOut(v *kit.Request) (string, error) {
+	cmd, code := wish.HandOut{Order: v.PathValue("id")}, v.FormValue("article")
 	for _, f := range v.FilledFields("g:") {
-		w.Portions = append(w.Portions, wish.HandedPortion{Code: code, Who: f.Name, Quantity: f.Value})
+		cmd.Portions = append(cmd.Portions, wish.HandedPortion{Code: code, Who: f.Name, Quantity: f.Value})
 	}
 	switch who, count := v.Typed("who"), v.Typed("count"); {
 	case who != "" && count != "":
-		w.Portions = append(w.Portions, wish.HandedPortion{Code: code, Who: who, Quantity: count})
+		cmd.Portions = append(cmd.Portions, wish.HandedPortion{Code: code, Who: who, Quantity: count})
 	case who != "":
 		return "", reason.New("order/no-quantity", code)
 	case count != "":
 		return "", reason.New("order/whose-portion", count)
 	}
-	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("The portions are saved."), orderPath(v)+"/hand-out")
+	return v.SignAndConfirm(cmd, v.Say("The portions are saved."), orderPath(v)+"/hand-out")
 }

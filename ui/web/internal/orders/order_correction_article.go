@@ -14,7 +14,7 @@ const maxAmendRows = 30
 
 // amendPage is the choice of an article to correct with the form for a new one, or the form for the chosen article.
 type amendPage struct {
-	api.OrderA
+	api.OrderResponse
 	Search  string
 	Found   []api.CorrectableArticle
 	More    bool // whether more articles match
@@ -27,14 +27,14 @@ type articleInputs struct {
 	Name, Measure, Category, Note, Per, Net, WithTax, Deposit, Tax, Case, Step string
 }
 
-func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := managedOrder(v, r, order.Open, order.Closed, order.Delivered)
+func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, to, err := managedOrder(pr, r, order.Open, order.Closed, order.Delivered)
 	if err != nil || to != "" {
 		return kit.Page{Redirect: to}, err
 	}
-	d := amendPage{OrderA: o, Search: r.FormValue("q")}
+	d := amendPage{OrderResponse: o, Search: r.FormValue("q")}
 	if code := r.Query("article"); code != "" {
-		a, err := v.ArticleToCorrect(o.ID, code)
+		a, err := pr.ArticleToCorrect(o.ID, code)
 		if err != nil {
 			return out, err
 		}
@@ -48,24 +48,24 @@ func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.Fields.Per = "kg"
 		}
 	} else {
-		d.Found, d.More = v.ArticlesToCorrect(o.ID, d.Search, maxAmendRows)
+		d.Found, d.More = pr.ArticlesToCorrect(o.ID, d.Search, maxAmendRows)
 	}
 	return kit.Page{Template: "order-amend", Title: "Change the articles", Data: d, Style: orderStyle}, nil
 }
 
 // postedArticle reads the form for an article. Fields that the form does not have stay as they are.
-func postedArticle(v *kit.Visit) wish.ArticleCorrection {
+func postedArticle(v *kit.Request) wish.ArticleCorrection {
 	return wish.ArticleCorrection{Name: v.Edited("name"), Measure: v.Edited("measure"), Category: v.Edited("category"),
 		Note: v.Edited("note"), Net: v.Edited("net"), Deposit: v.Edited("deposit"), Tax: v.Edited("tax"),
 		Case: v.Edited("case"), Step: v.Edited("step"), Weighed: new(v.Typed("per") == "kg"),
 		WithTax: v.Typed("with-tax") != ""}
 }
 
-func amendmentOf(v *kit.Visit, c wish.ArticleCorrection) wish.AmendOrder {
+func amendmentOf(v *kit.Request, c wish.ArticleCorrection) wish.AmendOrder {
 	return wish.AmendOrder{Order: v.PathValue("id"), Articles: []wish.ArticleCorrection{c}}
 }
 
-func addOrderArticle(v *kit.Visit) (string, error) {
+func addOrderArticle(v *kit.Request) (string, error) {
 	c := postedArticle(v)
 	if c.Code, c.New, c.Arrived = v.Typed("code"), true, v.Typed("arrived"); c.Arrived != "" {
 		return addToDelivery(v, c)
@@ -74,23 +74,23 @@ func addOrderArticle(v *kit.Visit) (string, error) {
 		orderPath(v)+"/articles?q="+url.QueryEscape(v.Typed("name")))
 }
 
-func addSubstitute(v *kit.Visit) (string, error) {
+func addSubstitute(v *kit.Request) (string, error) {
 	return addToDelivery(v, wish.ArticleCorrection{Code: v.Typed("other"), Arrived: v.Typed("count")})
 }
 
-func addToDelivery(v *kit.Visit, c wish.ArticleCorrection) (string, error) {
+func addToDelivery(v *kit.Request, c wish.ArticleCorrection) (string, error) {
 	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is added to the delivery. Now hand it out."),
 		orderPath(v)+"/hand-out")
 }
 
-func correctOrderArticle(v *kit.Visit) (string, error) {
+func correctOrderArticle(v *kit.Request) (string, error) {
 	c := postedArticle(v)
 	c.Code = v.Query("article")
 	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is corrected in this order."),
 		orderPath(v)+"/articles")
 }
 
-func withdrawOrderArticle(v *kit.Visit) (string, error) {
-	w := wish.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.Query("article")}}
-	return v.SignAndConfirm(w, v.Say("The article is withdrawn."), orderPath(v)+"/articles")
+func withdrawOrderArticle(v *kit.Request) (string, error) {
+	cmd := wish.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.Query("article")}}
+	return v.SignAndConfirm(cmd, v.Say("The article is withdrawn."), orderPath(v)+"/articles")
 }

@@ -22,50 +22,51 @@ const (
 
 // adjustPage is the form for refunds and charges after a settlement, or its review.
 type adjustPage struct {
-	api.OrderA
-	Money   api.SettlementA
-	People  []api.Who               // those who have no tab
-	Filled  map[string]string       // the initial values of the fields, when they were worked out from an article
-	Article *api.OrderArticle       // the article that they were worked out from
-	Preview *api.AdjustmentPreviewA // set for the review
-	Posted  []kit.Field             // what the review passes on
+	api.OrderResponse
+	Money  api.SettlementResponse
+	People []api.Who // those who have no tab
+	// the initial values of the fields, when they were worked out from an article
+	Filled  map[string]string
+	Article *api.OrderArticle              // the article that they were worked out from
+	Preview *api.AdjustmentPreviewResponse // set for the review
+	Posted  []kit.Field                    // what the review passes on
 }
 
-func adjustmentOf(v *kit.Visit) (wish.AdjustOrder, error) {
+func adjustmentOf(v *kit.Request) (wish.AdjustOrder, error) {
 	seen, err := v.OptionalNumber("seen")
-	w := wish.AdjustOrder{Order: v.PathValue("id"), Reason: v.Typed("reason"), Seen: new(uint32(seen))}
+	cmd := wish.AdjustOrder{Order: v.PathValue("id"), Reason: v.Typed("reason"), Seen: new(uint32(seen))}
 	for _, f := range v.FilledFields(refundField) {
-		w.Refunds = append(w.Refunds, wish.MemberAmount{Who: f.Name, Amount: f.Value})
+		cmd.Refunds = append(cmd.Refunds, wish.MemberAmount{Who: f.Name, Amount: f.Value})
 	}
 	for _, f := range v.FilledFields(chargeField) {
-		w.Charges = append(w.Charges, wish.MemberAmount{Who: f.Name, Amount: f.Value})
+		cmd.Charges = append(cmd.Charges, wish.MemberAmount{Who: f.Name, Amount: f.Value})
 	}
 	if who, amount := v.Typed("who"), v.Typed("amount"); who != "" {
-		w.Charges = append(w.Charges, wish.MemberAmount{Who: who, Amount: amount})
+		cmd.Charges = append(cmd.Charges, wish.MemberAmount{Who: who, Amount: amount})
 	} else if amount != "" {
 		err = reason.New("order/whose-portion", amount)
 	}
-	if len(w.Refunds)+len(w.Charges) > 0 {
-		w.Article = v.Typed("article")
+	if len(cmd.Refunds)+len(cmd.Charges) > 0 {
+		cmd.Article = v.Typed("article")
 	}
-	return w, err
+	return cmd, err
 }
 
-func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := managedOrder(v, r, order.Settled)
+func showAdjustment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, to, err := managedOrder(pr, r, order.Settled)
 	if err != nil || to != "" {
 		return kit.Page{Redirect: to}, err
 	}
-	d := adjustPage{OrderA: o}
-	if d.Money, err = api.SettlementR.Answer(v, api.IDQ{ID: o.ID.String()}); err != nil {
+	d := adjustPage{OrderResponse: o}
+	if d.Money, err = api.SettlementRoute.Answer(pr, api.IDRequest{ID: o.ID.String()}); err != nil {
 		return out, err
 	}
-	d.People = slices.DeleteFunc(v.Customers(), func(who api.Who) bool {
+	d.People = slices.DeleteFunc(pr.Customers(), func(who api.Who) bool {
 		return slices.ContainsFunc(d.Money.Tabs, func(t api.OrderTab) bool { return t.Who.ID == who.ID })
 	})
 	if r.Reviewing {
-		w, _ := adjustmentOf(r) // the review has checked it
-		preview, err := api.AdjustmentPreviewR.Answer(v, w)
+		cmd, _ := adjustmentOf(r) // the review has checked it
+		preview, err := api.AdjustmentPreviewRoute.Answer(pr, cmd)
 		if err != nil {
 			return out, err
 		}
@@ -73,8 +74,8 @@ func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			return f.Value == ""
 		})
 	} else if r.Typed("do") == "fill" {
-		if d.Filled, err = amountsByArticle(v, r); err != nil {
-			r.Err = r.LocalizeError(v.Error(err))
+		if d.Filled, err = amountsByArticle(pr, r); err != nil {
+			r.Err = r.LocalizeError(pr.Error(err))
 		}
 	}
 	chosen := slices.IndexFunc(o.Articles, func(a api.OrderArticle) bool { return a.Code == r.Typed("article") })
@@ -85,16 +86,16 @@ func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // amountsByArticle returns the fields that refund or charge everyone who got the posted article, or any goods.
-func amountsByArticle(v *api.View, r *kit.Visit) (map[string]string, error) {
-	w := wish.AdjustOrder{Order: r.PathValue("id"), Article: r.Typed("article"), RefundEach: r.Typed("each"),
+func amountsByArticle(pr *api.Presenter, r *kit.Request) (map[string]string, error) {
+	cmd := wish.AdjustOrder{Order: r.PathValue("id"), Article: r.Typed("article"), RefundEach: r.Typed("each"),
 		RefundAll: r.Typed("refund-all"), ChargeAll: r.Typed("charge-all")}
 	prefix := refundField
-	if r.Typed("kind") == "charge" || w.ChargeAll != "" {
+	if r.Typed("kind") == "charge" || cmd.ChargeAll != "" {
 		prefix = chargeField
-		w.ChargeEach = w.RefundEach
-		w.RefundEach = ""
+		cmd.ChargeEach = cmd.RefundEach
+		cmd.RefundEach = ""
 	}
-	preview, err := api.AdjustmentPreviewR.Answer(v, w)
+	preview, err := api.AdjustmentPreviewRoute.Answer(pr, cmd)
 	filled := map[string]string{}
 	for _, l := range preview.Lines {
 		filled[prefix+l.Who.ID.String()] = r.FormatInput(strings.TrimPrefix(l.Amount, "-"))
@@ -102,14 +103,14 @@ func amountsByArticle(v *api.View, r *kit.Visit) (map[string]string, error) {
 	return filled, err
 }
 
-func reviewAdjustment(v *kit.Visit) (string, error) { return v.Review(adjustmentOf(v)) }
+func reviewAdjustment(v *kit.Request) (string, error) { return v.Review(adjustmentOf(v)) }
 
-func adjustOrder(v *kit.Visit) (string, error) {
-	w, err := adjustmentOf(v)
+func adjustOrder(v *kit.Request) (string, error) {
+	cmd, err := adjustmentOf(v)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("The amounts are recorded, and the members are told."), orderPath(v)+"/adjust")
+	return v.SignAndConfirm(cmd, v.Say("The amounts are recorded, and the members are told."), orderPath(v)+"/adjust")
 }
 
 // owedPage lists the user's debts and, for a buyer, everyone's.
@@ -120,11 +121,11 @@ type owedPage struct {
 	Next           string
 }
 
-func showOwed(v *api.View, r *kit.Visit) (kit.Page, error) {
-	buyer := v.State.People.MayBuy(v.Me)
-	unpaid, err := api.DebtsR.Whole(v, api.DebtsQ{Everyone: buyer || v.State.People.IsOfficer(v.Me)})
-	all, laterErr := api.DebtsR.Answer(v,
-		api.DebtsQ{Everyone: buyer, Ended: true, Page: api.Page{After: r.Query("after")}})
+func showOwed(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	buyer := pr.State.People.MayBuy(pr.Me)
+	unpaid, err := api.DebtsRoute.Whole(pr, api.DebtsRequest{Everyone: buyer || pr.State.People.IsOfficer(pr.Me)})
+	all, laterErr := api.DebtsRoute.Answer(pr,
+		api.DebtsRequest{Everyone: buyer, Ended: true, Page: api.Page{After: r.Query("after")}})
 	d := owedPage{Next: all.Next}
 	for _, debt := range slices.Backward(unpaid.Debts) {
 		if debt.MayAnswer {
@@ -143,27 +144,27 @@ func showOwed(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // answerDebt executes a command, and returns to the order's page if the form was on one.
-func answerDebt(v *kit.Visit, w wish.Wish, done template.HTML) (string, error) {
+func answerDebt(v *kit.Request, cmd wish.Command, done template.HTML) (string, error) {
 	if id, ok := strings.CutPrefix(v.Typed("from"), "/orders/"); ok {
-		return v.SignAndConfirm(w, done, "/orders/"+url.PathEscape(id))
+		return v.SignAndConfirm(cmd, done, "/orders/"+url.PathEscape(id))
 	}
-	return v.SignAndConfirm(w, done, owedPath)
+	return v.SignAndConfirm(cmd, done, owedPath)
 }
 
-func acceptDebt(v *kit.Visit) (string, error) {
+func acceptDebt(v *kit.Request) (string, error) {
 	return answerDebt(v, wish.AcceptDebt{Debt: v.Typed("debt")}, v.Say("The amount is paid."))
 }
 
-func disputeDebt(v *kit.Visit) (string, error) {
+func disputeDebt(v *kit.Request) (string, error) {
 	return answerDebt(v, wish.DisputeDebt{Debt: v.Typed("debt"), Note: v.Typed("note")},
 		v.Say("You disputed the amount. Nothing is charged, and the buyers are told."))
 }
 
-func waiveDebt(v *kit.Visit) (string, error) {
+func waiveDebt(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.WaiveDebt{Debt: v.Typed("debt")}, v.Say("The amount is waived."), owedPath)
 }
 
-func renewDebt(v *kit.Visit) (string, error) {
-	w := wish.RenewDebt{Debt: v.Typed("debt"), Reason: v.Typed("reason"), Amount: v.Typed("amount")}
-	return v.SignAndConfirm(w, v.Say("The member is asked again."), owedPath)
+func renewDebt(v *kit.Request) (string, error) {
+	cmd := wish.RenewDebt{Debt: v.Typed("debt"), Reason: v.Typed("reason"), Amount: v.Typed("amount")}
+	return v.SignAndConfirm(cmd, v.Say("The member is asked again."), owedPath)
 }

@@ -34,8 +34,8 @@ func correctionPages(t *testing.T, ctx context.Context) {
 
 // oldestDebt returns the ID of a member's oldest unpaid debt.
 func oldestDebt(h *nodetest.House) string {
-	d := h.See()
-	for debt := range d.State.Orders.UnpaidDebts(d.Me.ID) {
+	v := h.See()
+	for debt := range v.State.Orders.UnpaidDebts(v.Me.ID) {
 		return debt.ID.String()
 	}
 	return ""
@@ -141,8 +141,8 @@ func TestCorrectionsAddUpAtEveryStage(t *testing.T) {
 	for h, want := range map[*nodetest.House]int64{
 		house: -480 - 420 + 30, others[0]: -1740 - 80 + 70, others[1]: -320 + 20,
 	} {
-		d := h.See()
-		a, _ := d.State.Ledger.Accounts.Get(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID})
+		v := h.See()
+		a, _ := v.State.Ledger.Accounts.Get(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID})
 		if a.Balance != want || a.Reserved != 0 {
 			t.Errorf("%s is left with %+v, want a balance of %d", h.Name, a, want)
 		}

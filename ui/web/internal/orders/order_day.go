@@ -97,25 +97,25 @@ type comingDay struct {
 }
 
 // comingDays returns the pickup days that the user has yet to finish, earliest first.
-func comingDays(v *api.View) (days []comingDay) {
-	if !v.State.People.MayBuy(v.Me) {
+func comingDays(pr *api.Presenter) (days []comingDay) {
+	if !pr.State.People.MayBuy(pr.Me) {
 		return nil
 	}
-	orders, listed := &v.State.Orders, map[record.ID]bool{}
+	orders, listed := &pr.State.Orders, map[record.ID]bool{}
 	active := slices.SortedFunc(orders.Active(), func(a, b order.Order) int {
 		return cmp.Or(cmp.Compare(orders.CollectedAt(a), orders.CollectedAt(b)), cmp.Compare(a.Status, b.Status),
 			cmp.Compare(a.Number, b.Number))
 	})
 	for _, o := range active {
-		terms, _ := v.OrderTerms(o.ID.String()) // it exists
+		terms, _ := pr.OrderTerms(o.ID.String()) // it exists
 		if orders.SellsOwn(o) {
 			days = append(days, comingDay{terms, []string{o.Title}})
 		} else if hasDay(terms) && !listed[o.ID] {
 			day := comingDay{Order: terms}
-			for _, other := range v.SameDay(o) {
-				day.Names, listed[other.ID] = append(day.Names, supplierName(v, other)), true
+			for _, other := range pr.SameDay(o) {
+				day.Names, listed[other.ID] = append(day.Names, supplierName(pr, other)), true
 			}
-			if place := desk.PickupPlace(&v.State.Acts, o); place != "" {
+			if place := desk.PickupPlace(&pr.State.Acts, o); place != "" {
 				day.Names = append(day.Names, place)
 			}
 			days = append(days, day)
@@ -124,78 +124,78 @@ func comingDays(v *api.View) (days []comingDay) {
 	return days
 }
 
-func supplierName(v *api.View, o order.Order) string {
-	supplier, _ := v.State.Orders.Suppliers.Get(o.Supplier)
+func supplierName(pr *api.Presenter, o order.Order) string {
+	supplier, _ := pr.State.Orders.Suppliers.Get(o.Supplier)
 	return cmp.Or(supplier.Name, o.Title)
 }
 
-func showSupplyDay(v *api.View, r *kit.Visit, first order.Order) (out kit.Page, err error) {
-	if terms, err := v.OrderTerms(first.ID.String()); err != nil || !hasDay(terms) {
+func showSupplyDay(pr *api.Presenter, r *kit.Request, first order.Order) (out kit.Page, err error) {
+	if terms, err := pr.OrderTerms(first.ID.String()); err != nil || !hasDay(terms) {
 		return kit.Page{Redirect: orderPath(r)}, err
 	}
-	d := supplyDayPage{Place: desk.PickupPlace(&v.State.Acts, first), HasTax: v.State.Invoices.Tax().From != 0}
-	stored := v.SameDay(first)
-	all := make([]api.OrderA, len(stored))
+	d := supplyDayPage{Place: desk.PickupPlace(&pr.State.Acts, first), HasTax: pr.State.Invoices.Tax().From != 0}
+	stored := pr.SameDay(first)
+	all := make([]api.OrderResponse, len(stored))
 	for i, o := range stored {
-		if all[i], err = api.OrderR.Answer(v, api.OrderQ{ID: o.ID.String(), Members: true}); err != nil {
+		if all[i], err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: o.ID.String(), Members: true}); err != nil {
 			return out, err
 		}
-		part := dayOrder{deliveryPage: newDeliveryPage(v, all[i]), Name: supplierName(v, o)}
+		part := dayOrder{deliveryPage: newDeliveryPage(pr, all[i]), Name: supplierName(pr, o)}
 		part.Prefix = o.ID.String() + ":"
-		part.IsEmpty = desk.NobodyOrdered(o) && !v.State.Orders.SellsOwn(o)
+		part.IsEmpty = desk.NobodyOrdered(o) && !pr.State.Orders.SellsOwn(o)
 		if o.Status == order.Closed {
-			part.Email = orderEmail(v, r, all[i])
-			part.HasRecipient = supplierEmail(v, all[i].Order) != ""
+			part.Email = orderEmail(pr, r, all[i])
+			part.HasRecipient = supplierEmail(pr, all[i].Order) != ""
 		}
 		d.Orders = append(d.Orders, part)
 	}
-	d.dayPage = newDayPage(v, r, v.JoinOrders(all), stored...)
-	d.Whole, d.Due = true, d.Order.DeliverBy <= v.Today().String()
+	d.dayPage = newDayPage(pr, r, pr.JoinOrders(all), stored...)
+	d.Whole, d.Due = true, d.Order.DeliverBy <= pr.Today().String()
 	if d.Made {
-		d.addAmounts(v, all...)
-		d.addCharges(v)
-		d.addMargin(v, stored)
-		d.trySettling(v, stored)
+		d.addAmounts(pr, all...)
+		d.addCharges(pr)
+		d.addMargin(pr, stored)
+		d.trySettling(pr, stored)
 	}
 	return kit.Page{Template: "order-day", Title: "Pickup: {0}", TitleArg: r.FormatShortDay(*d.Order.Pickup), Data: d,
 		Live: "requests finish", Style: orderStyle}, nil
 }
 
-func (d *supplyDayPage) addCharges(v *api.View) {
-	unit, _ := v.State.People.Unit(d.Order.Unit)
+func (d *supplyDayPage) addCharges(pr *api.Presenter) {
+	unit, _ := pr.State.People.Unit(d.Order.Unit)
 	var sum int64
 	for _, o := range d.With(order.Delivered.String()) {
 		charged, _ := ledger.ParseAmount(o.Charged, unit) // the view formatted it
 		sum += charged
 	}
-	d.ToCharge = d.format(v, sum)
+	d.ToCharge = d.format(pr, sum)
 }
 
-func (d *supplyDayPage) format(v *api.View, n int64) string {
-	unit, _ := v.State.People.Unit(d.Order.Unit)
+func (d *supplyDayPage) format(pr *api.Presenter, n int64) string {
+	unit, _ := pr.State.People.Unit(d.Order.Unit)
 	return ledger.FormatAmount(n, unit)
 }
 
 // addMargin compares what members and customers are charged with what the suppliers get. It leaves out what customers
 // take from the shelf or from other days, because the cost of that is not among these orders.
-func (d *supplyDayPage) addMargin(v *api.View, orders []order.Order) {
+func (d *supplyDayPage) addMargin(pr *api.Presenter, orders []order.Order) {
 	var sales, cost int64
 	included := map[record.ID]bool{}
 	for i, o := range orders {
-		s := desk.SummarizeOrder(&v.State.Acts, o)
+		s := desk.SummarizeOrder(&pr.State.Acts, o)
 		sales, cost, included[o.ID] = sales+s.Members, cost+s.Supplier, true
-		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(v, s.Supplier),
+		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(pr, s.Supplier),
 			!s.Invoiced && s.Estimate > 0 && o.Supplier != record.ID{}
 		if d.HasTax && d.Orders[i].NeedsInvoice {
-			d.Orders[i].TaxRates = desk.DeliveryRates(v.State, o)
+			d.Orders[i].TaxRates = desk.DeliveryRates(pr.State, o)
 		}
 	}
 	for _, c := range d.Customers {
-		x, _ := v.State.Sales.Sales.Get(c.ID)
+		x, _ := pr.State.Sales.Sales.Get(c.ID)
 		if x.Status == sale.Cancelled {
 			continue
 		}
-		bill, _ := v.State.Sales.BillOf(x.ID)
+		bill, _ := pr.State.Sales.BillOf(x.ID)
 		sales += x.Amount - bill.Shelved
 		for i, l := range bill.Lines {
 			if !included[x.Lines[i].Goods.Order] {
@@ -203,13 +203,13 @@ func (d *supplyDayPage) addMargin(v *api.View, orders []order.Order) {
 			}
 		}
 	}
-	d.Sales, d.Cost, d.Margin = d.format(v, sales), d.format(v, cost), d.format(v, sales-cost)
+	d.Sales, d.Cost, d.Margin = d.format(pr, sales), d.format(pr, cost), d.format(pr, sales-cost)
 }
 
 // trySettling finds out whether settling now would be a cost of the buyer's, and which payments would lower that.
 // A customer's payment covers a supplier only if it is booked before the settlement.
-func (d *supplyDayPage) trySettling(v *api.View, orders []order.Order) {
-	trial, me := v.Coop.Trial(v.Device), ledger.AccountKey{Unit: d.Order.Unit, Owner: v.Me.ID}
+func (d *supplyDayPage) trySettling(pr *api.Presenter, orders []order.Order) {
+	trial, me := pr.Coop.Trial(pr.Device), ledger.AccountKey{Unit: d.Order.Unit, Owner: pr.Me.ID}
 	for _, o := range orders {
 		if o.Status == order.Delivered {
 			body := record.MarshalFields(trial.Acts().Orders.Allocate(o).Settlement(o))
@@ -218,18 +218,18 @@ func (d *supplyDayPage) trySettling(v *api.View, orders []order.Order) {
 			}
 		}
 		if held := desk.HeldFromSupplier(trial.Acts(), o); held != nil {
-			d.Held = append(d.Held, v.Error(held))
+			d.Held = append(d.Held, pr.Error(held))
 		}
 	}
-	if people := v.State.People; d.Held == nil &&
-		trial.Acts().Allowances.Left(people, me) == v.State.Allowances.Left(people, me) {
+	if people := pr.State.People; d.Held == nil &&
+		trial.Acts().Allowances.Left(people, me) == pr.State.Allowances.Left(people, me) {
 		return
 	}
 	var unconfirmed, unpaid int64
 	for _, c := range d.Customers {
-		x, _ := v.State.Sales.Sales.Get(c.ID)
-		due := desk.StillDue(v.State, x)
+		x, _ := pr.State.Sales.Sales.Get(c.ID)
+		due := desk.StillDue(pr.State, x)
 		unconfirmed, unpaid = unconfirmed+max(0, x.Due()-due), unpaid+max(0, due)
 	}
-	d.Unconfirmed, d.Unpaid = d.format(v, unconfirmed), d.format(v, unpaid)
+	d.Unconfirmed, d.Unpaid = d.format(pr, unconfirmed), d.format(pr, unpaid)
 }

@@ -9,54 +9,54 @@ import (
 )
 
 // postedOrders returns the orders that a form of a day was shown for. Of too many it keeps enough to be refused.
-func postedOrders(v *kit.Visit) []string {
+func postedOrders(v *kit.Request) []string {
 	all := v.PostForm["order"]
 	return all[:min(len(all), order.MaxActive+1)]
 }
 
-func closeOrders(v *kit.Visit) (string, error) {
-	var w wish.AdvanceOrders
+func closeOrders(v *kit.Request) (string, error) {
+	var cmd wish.AdvanceOrders
 	for _, id := range postedOrders(v) {
-		w.Close = append(w.Close, wish.CloseOrder{Order: id})
+		cmd.Close = append(cmd.Close, wish.CloseOrder{Order: id})
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }
 
 // receiveOrders records the deliveries of the suppliers that are ticked.
-func receiveOrders(v *kit.Visit) (string, error) {
-	var w wish.AdvanceOrders
+func receiveOrders(v *kit.Request) (string, error) {
+	var cmd wish.AdvanceOrders
 	for _, id := range postedOrders(v) {
-		w.Deliver = append(w.Deliver, postedDelivery(v, id, id+":"))
+		cmd.Deliver = append(cmd.Deliver, postedDelivery(v, id, id+":"))
 	}
-	err := v.ReadView(func(at *api.View) error {
+	err := v.ReadView(func(at *api.Presenter) error {
 		var doubts []*reason.Reason
-		for _, delivery := range w.Deliver {
-			doubts = append(doubts, delivery.Doubts(at.Desk)...)
+		for _, delivery := range cmd.Deliver {
+			doubts = append(doubts, delivery.Doubts(at.View)...)
 		}
 		return confirmDoubts(v, doubts)
 	})
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("Delivery saved."), v.URL.Path)
+	return v.SignAndConfirm(cmd, v.Say("Delivery saved."), v.URL.Path)
 }
 
 // reweighOrder records the weights that were filled in for a settled order.
-func reweighOrder(v *kit.Visit) (string, error) {
+func reweighOrder(v *kit.Request) (string, error) {
 	id := v.Typed("order")
-	w := wish.ReweighOrder{Order: id, Weights: postedDelivery(v, id, id+":").Weights}
-	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+	cmd := wish.ReweighOrder{Order: id, Weights: postedDelivery(v, id, id+":").Weights}
+	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("The amounts are recorded, and the members are told."), v.URL.Path)
+	return v.SignAndConfirm(cmd, v.Say("The amounts are recorded, and the members are told."), v.URL.Path)
 }
 
 // settleOrders settles a day. If invoices were typed it only enters those, because they can change the amounts.
-func settleOrders(v *kit.Visit) (string, error) {
+func settleOrders(v *kit.Request) (string, error) {
 	var invoices, settlements wish.AdvanceOrders
 	for _, id := range postedOrders(v) {
-		if w, typed := postedInvoice(v, id, ":"+id); typed {
-			invoices.Invoices = append(invoices.Invoices, w)
+		if cmd, typed := postedInvoice(v, id, ":"+id); typed {
+			invoices.Invoices = append(invoices.Invoices, cmd)
 		}
 		settlements.Settle = append(settlements.Settle, postedSettlement(v, id, ":"+id))
 	}

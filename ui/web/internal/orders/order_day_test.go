@@ -59,12 +59,12 @@ func newHub(t *testing.T) hub {
 func (c hub) request(name string) customer.Receipt {
 	r := desk.Request{Receipt: rand.Text(), Customer: desk.Customer{Name: name, Contact: "c@example.org"}}
 	var sealed []customer.Envelope
-	c.view(func(v *api.View) {
-		for _, p := range desk.PublicProducts(v.State, v.Now) {
+	c.view(func(pr *api.Presenter) {
+		for _, p := range desk.PublicProducts(pr.State, pr.Now) {
 			quantity := map[string]int64{"Veg box": 1, "Cheddar": 500, "Honey": 2}[p.Title]
 			r.Items = append(r.Items, desk.SaleItem{Product: p.CartKey, Quantity: quantity})
 		}
-		sealed, _ = customer.Seal(v.Desk, r)
+		sealed, _ = customer.Seal(pr.View, r)
 	})
 	c.check(c.mailbox.Add(sealed))
 	return c.mailbox.Receipts(r.Receipt)[0]
@@ -77,9 +77,9 @@ func (c hub) fill(h *nodetest.House, id, count string) {
 
 func (c hub) awaitPickup() {
 	c.wait(48 * time.Hour)
-	c.ana.Await("the deadline", func(d *desk.Desk) bool {
+	c.ana.Await("the deadline", func(v *desk.View) bool {
 		due := func(o order.Order) bool { return o.Status == order.Open && o.ClosesAt < c.ana.Now().UnixMilli() }
-		return !slices.ContainsFunc(slices.Collect(d.State.Orders.Active()), due)
+		return !slices.ContainsFunc(slices.Collect(v.State.Orders.Active()), due)
 	})
 	c.catchUp(c.bo)
 }
@@ -318,8 +318,8 @@ func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
 	dairy := order.SupplierID(c.bo.See().State.People.Coop, "Village Dairy")
 	b.Post("/suppliers/"+dairy.String(), "do", "note", "email", "orders@dairy.example")
 	c.bo.Does(wish.SetSupplierNote{Supplier: "Village Dairy", Note: "Back door"}) // the address stays
-	c.view(func(v *api.View) {
-		if got, _ := api.CatalogueR.Answer(v, api.CatalogueQ{Supplier: "Village Dairy"}); got.Supplier.Email != "orders@dairy.example" {
+	c.view(func(pr *api.Presenter) {
+		if got, _ := api.CatalogueRoute.Answer(pr, api.CatalogueRequest{Supplier: "Village Dairy"}); got.Supplier.Email != "orders@dairy.example" {
 			t.Errorf("the API gives the address %q", got.Supplier.Email)
 		}
 	})

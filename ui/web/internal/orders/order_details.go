@@ -19,45 +19,45 @@ type detailsPage struct {
 }
 
 // describedArticle returns the command for the article in the address. The shelf's page has no supplier in its path.
-func describedArticle(v *kit.Visit) (w wish.DescribeArticle, back string) {
-	w = wish.DescribeArticle{Supplier: v.PathValue("id"), Article: v.Query("article")}
-	if w.Supplier == "" {
-		return w, "/shop/stock?item=" + url.QueryEscape(w.Article)
+func describedArticle(v *kit.Request) (cmd wish.DescribeArticle, back string) {
+	cmd = wish.DescribeArticle{Supplier: v.PathValue("id"), Article: v.Query("article")}
+	if cmd.Supplier == "" {
+		return cmd, "/shop/stock?item=" + url.QueryEscape(cmd.Article)
 	}
-	return w, "/suppliers/" + url.PathEscape(w.Supplier) + "?q=" + url.QueryEscape(w.Article)
+	return cmd, "/suppliers/" + url.PathEscape(cmd.Supplier) + "?q=" + url.QueryEscape(cmd.Article)
 }
 
-func showDetails(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+func showDetails(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	w, back := describedArticle(r)
-	if w.Article == "" {
+	cmd, back := describedArticle(r)
+	if cmd.Article == "" {
 		return kit.Page{Redirect: back}, nil
 	}
-	supplier, article, err := w.Find(v.State)
-	d := detailsPage{Article: v.ArticleDetails(supplier, article), OnShelf: w.Supplier == "", Back: back}
+	supplier, article, err := cmd.Find(pr.State)
+	d := detailsPage{Article: pr.ArticleDetails(supplier, article), OnShelf: cmd.Supplier == "", Back: back}
 	if d.Photo != nil {
 		d.Photos = []api.Photo{*d.Photo}
 	}
-	d.Photos = shared.PhotosForForm(v, r, d.Photos)
+	d.Photos = shared.PhotosForForm(pr, r, d.Photos)
 	d.Photos = d.Photos[max(0, len(d.Photos)-1):] // a new one replaces the old
 	return kit.Page{Template: "article-details", Title: "Photo, description and limit", Data: d, Style: orderStyle}, err
 }
 
-func saveDetails(v *kit.Visit) (string, error) {
-	w, back := describedArticle(v)
-	w.Description, w.Limit = v.Edited("description"), v.Edited("limit")
+func saveDetails(v *kit.Request) (string, error) {
+	cmd, back := describedArticle(v)
+	cmd.Description, cmd.Limit = v.Edited("description"), v.Edited("limit")
 	if photos := shared.PhotosToKeep(v); photos != nil {
 		all := append([]string{""}, *photos...)
 		if newest := all[len(all)-1]; newest != v.Typed("was-photo") {
-			w.Photo = &newest
+			cmd.Photo = &newest
 		}
 	}
-	next, err := v.SignAndConfirm(w, v.Say("The article is saved."), back)
+	next, err := v.SignAndConfirm(cmd, v.Say("The article is saved."), back)
 	return next, kit.IgnoreUnchanged(err)
 }
 
-func setOwnGoods(v *kit.Visit) (string, error) {
+func setOwnGoods(v *kit.Request) (string, error) {
 	return v.Sign(wish.SetOwnGoods{Supplier: v.PathValue("id"), Own: v.Typed("own") != ""})
 }

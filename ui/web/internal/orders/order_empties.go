@@ -26,17 +26,17 @@ type emptiesRow struct {
 	Left int64
 }
 
-func showEmpties(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+func showEmpties(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	d := emptiesPage{People: v.Customers()}
+	d := emptiesPage{People: pr.Customers()}
 	if i := slices.IndexFunc(d.People, func(w api.Who) bool { return w.ID.String() == r.FormValue("who") }); i >= 0 {
 		d.Member = &d.People[i]
-		for _, e := range v.EmptiesOf(d.Member.ID) {
+		for _, e := range pr.EmptiesOf(d.Member.ID) {
 			d.add(e.Article.Name, e.Left())
 		}
-		for _, e := range v.ShelfEmptiesOf(d.Member.ID) {
+		for _, e := range pr.ShelfEmptiesOf(d.Member.ID) {
 			d.add(e.Article.Name, e.Refund.Empties)
 		}
 	}
@@ -54,10 +54,10 @@ func (d *emptiesPage) add(name string, count int64) {
 // Count formats the number of containers.
 func (r emptiesRow) Count() string { return strconv.FormatInt(r.Left, 10) }
 
-func returnEmpties(v *kit.Visit) (string, error) {
-	w := wish.ReturnEmpties{Who: v.FormValue("who")}
+func returnEmpties(v *kit.Request) (string, error) {
+	cmd := wish.ReturnEmpties{Who: v.FormValue("who")}
 	for _, f := range v.FilledFields(countField) {
-		w.Lines = append(w.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
+		cmd.Lines = append(cmd.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
 	}
-	return v.SignAndConfirm(w, v.Say("The refund is recorded."), emptiesPath)
+	return v.SignAndConfirm(cmd, v.Say("The refund is recorded."), emptiesPath)
 }

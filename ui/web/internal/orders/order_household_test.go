@@ -18,7 +18,7 @@ func TestPartnersGoodsGoToTheHousehold(t *testing.T) {
 	}
 	alex := nodetest.Join(t, street, invited.Code, "Alex")
 	street.Meet(bo, alex)
-	bo.Await("the request", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	bo.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
 	home := webtest.OpenAsMember(t, bo)
 	webtest.WantText(t, home.Get("/"), "forward to an admin")
 	bo.Does(wish.Admit{Who: "Alex"})

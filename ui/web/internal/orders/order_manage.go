@@ -15,11 +15,13 @@ import (
 )
 
 // managedOrder returns the order of a buyer's page, or an address to go to if it has none of the statuses.
-func managedOrder(v *api.View, r *kit.Visit, statuses ...order.Status) (o api.OrderA, to string, err error) {
-	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+func managedOrder(
+	pr *api.Presenter, r *kit.Request, statuses ...order.Status,
+) (o api.OrderResponse, to string, err error) {
+	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return o, "", err
 	}
-	o, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: true})
+	o, err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: r.PathValue("id"), Members: true})
 	if err != nil || slices.ContainsFunc(statuses, func(s order.Status) bool { return s.String() == o.Status }) {
 		return o, "", err
 	}
@@ -31,7 +33,7 @@ func managedOrder(v *api.View, r *kit.Visit, statuses ...order.Status) (o api.Or
 
 // orderReviewPage shows a buyer what closing or settling an order will do.
 type orderReviewPage struct {
-	api.OrderA
+	api.OrderResponse
 	Unfilled     []api.OrderArticle // the articles with a case that is too empty to be ordered
 	Leftovers    []api.OrderArticle // those of which nobody gets a part
 	BelowMinimum bool               // unlike the order's own field, also while it is open
@@ -41,17 +43,17 @@ type orderReviewPage struct {
 	TaxRates     string              // those of the delivery, with which its invoice starts
 }
 
-func showOrderReview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := managedOrder(v, r, order.Incomplete, order.Open, order.Closed, order.Delivered)
+func showOrderReview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, to, err := managedOrder(pr, r, order.Incomplete, order.Open, order.Closed, order.Delivered)
 	if err != nil {
 		return out, err
 	}
-	money, err := api.SettlementR.Answer(v, api.IDQ{ID: o.ID.String()})
+	money, err := api.SettlementRoute.Answer(pr, api.IDRequest{ID: o.ID.String()})
 	d := orderReviewPage{
-		OrderA: o, BelowMinimum: kit.ToFloat(o.Value) < kit.ToFloat(o.Minimum), Invoiced: money.Invoiced,
+		OrderResponse: o, BelowMinimum: kit.ToFloat(o.Value) < kit.ToFloat(o.Minimum), Invoiced: money.Invoiced,
 	}
 	if o.Status == order.Delivered.String() {
-		d.Summary = new(v.InvoiceSummary(o.ID))
+		d.Summary = new(pr.InvoiceSummary(o.ID))
 	}
 	for _, a := range o.Articles {
 		if a.Filling != "" {
@@ -61,59 +63,59 @@ func showOrderReview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.Leftovers = append(d.Leftovers, a)
 		}
 	}
-	d.HasTax = v.State.Invoices.Tax().From != 0
+	d.HasTax = pr.State.Invoices.Tax().From != 0
 	if d.HasTax && d.Summary != nil {
-		stored, _ := v.State.Orders.Orders.Get(o.ID)
-		d.TaxRates = desk.DeliveryRates(v.State, stored)
+		stored, _ := pr.State.Orders.Orders.Get(o.ID)
+		d.TaxRates = desk.DeliveryRates(pr.State, stored)
 	}
 	return kit.Page{Template: "order-review", Title: "Review {0}", TitleArg: o.Title, Data: d, Redirect: to,
 		Style: orderStyle}, err
 }
 
-func closeOrder(v *kit.Visit) (string, error) {
+func closeOrder(v *kit.Request) (string, error) {
 	return changeOrder(v, wish.CloseOrder{Order: v.PathValue("id")}, v.Say("The order is closed."))
 }
 
-func cancelOrder(v *kit.Visit) (string, error) {
+func cancelOrder(v *kit.Request) (string, error) {
 	return changeOrder(v, wish.CancelOrder{Order: v.PathValue("id"), Later: v.Typed("scope") == "all"},
 		v.Say("The order is cancelled. Nobody is charged."))
 }
 
-func changeOrderPrice(v *kit.Visit) (string, error) {
+func changeOrderPrice(v *kit.Request) (string, error) {
 	prices := []wish.ArticlePrice{{Code: v.Typed("article"), Net: v.Typed("amount")}}
 	return changeOrder(v, wish.ChangeOrderPrices{Order: v.PathValue("id"), Prices: prices},
 		v.Say("The price is changed."))
 }
 
 // postedInvoice returns an invoice that is only for an order's goods, from the fields whose names end with suffix.
-func postedInvoice(v *kit.Visit, id, suffix string) (w wish.EnterInvoice, typed bool) {
+func postedInvoice(v *kit.Request, id, suffix string) (cmd wish.EnterInvoice, typed bool) {
 	total, number := v.Typed("amount"+suffix), v.Typed("number"+suffix)
 	return wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: &total, Number: &number,
 		Tax: v.Edited("tax" + suffix)}, total+number != ""
 }
 
 // postedSettlement is like [postedInvoice], for the totals that the user has reviewed.
-func postedSettlement(v *kit.Visit, id, suffix string) wish.SettleOrder {
+func postedSettlement(v *kit.Request, id, suffix string) wish.SettleOrder {
 	return wish.SettleOrder{Order: id, Charged: v.Typed("charged" + suffix), Gross: v.Typed("gross" + suffix),
 		Owed: v.Typed("owed" + suffix), Invoiced: v.Typed("invoiced" + suffix)}
 }
 
 // enterPlainInvoice stays on the review, which shows any difference.
-func enterPlainInvoice(v *kit.Visit) (string, error) {
-	w, _ := postedInvoice(v, v.PathValue("id"), "")
-	return v.SignAndConfirm(w, v.Say("The invoice is saved."), v.URL.Path)
+func enterPlainInvoice(v *kit.Request) (string, error) {
+	cmd, _ := postedInvoice(v, v.PathValue("id"), "")
+	return v.SignAndConfirm(cmd, v.Say("The invoice is saved."), v.URL.Path)
 }
 
-func settleOrder(v *kit.Visit) (string, error) {
+func settleOrder(v *kit.Request) (string, error) {
 	if _, typed := postedInvoice(v, "", ""); typed { // an invoice can change the amounts, which need another review
 		return enterPlainInvoice(v)
 	}
-	w := postedSettlement(v, v.PathValue("id"), "")
+	cmd := postedSettlement(v, v.PathValue("id"), "")
 	if v.Typed("leftovers") != "" {
 		shelve := kit.Link("/shop/stock", v.Language.Say("Put the leftovers on the shelf"))
-		return changeOrder(v, w, v.Say("The order is settled, and the members have been charged.")+" "+shelve)
+		return changeOrder(v, cmd, v.Say("The order is settled, and the members have been charged.")+" "+shelve)
 	}
-	return changeOrder(v, w, v.Say("The order is settled, and the members have been charged."))
+	return changeOrder(v, cmd, v.Say("The order is settled, and the members have been charged."))
 }
 
 // The prefixes of the fields of a delivery. The first two are followed by an article's code, and the last by a member's
@@ -126,7 +128,7 @@ const (
 
 // deliveryPage is the form for a delivery, or for the weights of one article's portions.
 type deliveryPage struct {
-	api.OrderA
+	api.OrderResponse
 	Packings []api.Packing
 	Weighing *api.Packing // the article whose portions are weighed, or nil
 	Doubted  string       // see [confirmDoubts]
@@ -159,8 +161,8 @@ func (d deliveryPage) IsShort() bool {
 	return len(d.Packings)+d.portions <= maxRows
 }
 
-func newDeliveryPage(v *api.View, o api.OrderA) deliveryPage {
-	d := deliveryPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
+func newDeliveryPage(pr *api.Presenter, o api.OrderResponse) deliveryPage {
+	d := deliveryPage{OrderResponse: o, Packings: withCustomers(pr, o).ByArticle()}
 	for _, p := range d.Packings {
 		if p.Weighed {
 			d.portions += len(p.Shares)
@@ -172,16 +174,16 @@ func newDeliveryPage(v *api.View, o api.OrderA) deliveryPage {
 }
 
 // withCustomers adds the customers who have a basket to the members of an order.
-func withCustomers(v *api.View, o api.OrderA) api.OrderA {
+func withCustomers(pr *api.Presenter, o api.OrderResponse) api.OrderResponse {
 	o.Sales = slices.DeleteFunc(slices.Clone(o.Sales), func(x api.Sale) bool {
-		return !v.State.Orders.IsCustomer(o.ID, x.ID)
+		return !pr.State.Orders.IsCustomer(o.ID, x.ID)
 	})
 	return o.ForPacking()
 }
 
-func showDelivery(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := managedOrder(v, r, order.Closed, order.Delivered)
-	d := newDeliveryPage(v, o)
+func showDelivery(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, to, err := managedOrder(pr, r, order.Closed, order.Delivered)
+	d := newDeliveryPage(pr, o)
 	d.Doubted, _ = r.Result.(string)
 	d.FromDay = r.FormValue("from") == "day"
 	for _, p := range d.Packings {
@@ -194,55 +196,55 @@ func showDelivery(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // postedDelivery has the fields that were filled in, and leaves the others as they are. See [deliveryPage.Prefix].
-func postedDelivery(v *kit.Visit, id, prefix string) wish.DeliverOrder {
-	w := wish.DeliverOrder{Order: id, Add: true, Portioned: v.Typed(prefix+"portioned") != ""}
+func postedDelivery(v *kit.Request, id, prefix string) wish.DeliverOrder {
+	cmd := wish.DeliverOrder{Order: id, Add: true, Portioned: v.Typed(prefix+"portioned") != ""}
 	for _, f := range v.PostedFields() {
 		code, ok := strings.CutPrefix(f.Name, arrivedField+prefix)
 		arrival := wish.ArticleArrival{Code: code, Quantity: v.Typed(f.Name),
 			Net: v.Typed(invoicedField + prefix + code), WithTax: v.Typed("with-tax:"+prefix+code) != ""}
 		if ok && arrival.Quantity+arrival.Net != "" {
-			w.Arrivals = append(w.Arrivals, arrival)
+			cmd.Arrivals = append(cmd.Arrivals, arrival)
 		}
 	}
 	for _, f := range v.FilledFields(weightField + prefix) {
 		who, code, _ := strings.Cut(f.Name, ":")
-		w.Weights = append(w.Weights, wish.PortionWeight{Code: code, Who: who, Weight: f.Value})
+		cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: code, Who: who, Weight: f.Value})
 	}
-	return w
+	return cmd
 }
 
-func deliverOrder(v *kit.Visit) (string, error) {
-	w := postedDelivery(v, v.PathValue("id"), "")
-	return saveDelivery(v, w, v.Say("The delivery is recorded. You can correct it until you settle the order."))
+func deliverOrder(v *kit.Request) (string, error) {
+	cmd := postedDelivery(v, v.PathValue("id"), "")
+	return saveDelivery(v, cmd, v.Say("The delivery is recorded. You can correct it until you settle the order."))
 }
 
 // saveDelivery signs w once the user has confirmed any unusually large values in it.
-func saveDelivery(v *kit.Visit, w wish.DeliverOrder, done template.HTML) (string, error) {
-	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+func saveDelivery(v *kit.Request, cmd wish.DeliverOrder, done template.HTML) (string, error) {
+	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
 	if v.Typed("from") == "day" {
-		return v.SignAndConfirm(w, done, dayPath+w.Order)
+		return v.SignAndConfirm(cmd, done, dayPath+cmd.Order)
 	}
-	return changeOrder(v, w, done)
+	return changeOrder(v, cmd, done)
 }
 
 // weighPortions records the weights that the user changed, so that several people can weigh at once.
-func weighPortions(v *kit.Visit) (string, error) {
-	w := wish.DeliverOrder{Order: v.PathValue("id"), Add: true, Portioned: v.Typed("portioned") != ""}
+func weighPortions(v *kit.Request) (string, error) {
+	cmd := wish.DeliverOrder{Order: v.PathValue("id"), Add: true, Portioned: v.Typed("portioned") != ""}
 	for _, f := range v.PostedFields() {
 		if who, ok := strings.CutPrefix(f.Name, weightField); ok && v.Edited(f.Name) != nil {
-			w.Weights = append(w.Weights, wish.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
+			cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
 		}
 	}
-	next, err := saveDelivery(v, w, v.Say("The weights are saved."))
+	next, err := saveDelivery(v, cmd, v.Say("The weights are saved."))
 	if err != nil {
 		return next, err
 	}
-	err = v.ReadView(func(at *api.View) error {
-		o, err := desk.FindOrder(at.State, w.Order)
+	err = v.ReadView(func(at *api.Presenter) error {
+		o, err := desk.FindOrder(at.State, cmd.Order)
 		if err == nil && at.State.Orders.SellsOwn(o) {
-			next = dayPath + w.Order
+			next = dayPath + cmd.Order
 		}
 		return err
 	})
@@ -251,37 +253,38 @@ func weighPortions(v *kit.Visit) (string, error) {
 
 // orderRefundPage is the form for a refund: the choice of a member, then of their goods, and then the review.
 type orderRefundPage struct {
-	api.OrderA
+	api.OrderResponse
 	Member *api.OrderMember
 	Share  *api.Share // what is refunded; set for the review
 	Amount string
 	SetOff string // the part of Amount that lowers what the member owes, or empty
 }
 
-func refundOf(v *kit.Visit) wish.RefundOrder {
+func refundOf(v *kit.Request) wish.RefundOrder {
 	return wish.RefundOrder{Order: v.PathValue("id"), Who: v.FormValue("who"), Code: v.Typed("article"),
 		Count: v.Typed("count"), Empties: v.Typed("kind") == "empties"}
 }
 
-func showRefund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, to, err := managedOrder(v, r, order.Settled)
+func showRefund(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, to, err := managedOrder(pr, r, order.Settled)
 	o.Members = slices.DeleteFunc(o.Members, func(m api.OrderMember) bool {
 		return !slices.ContainsFunc(m.Shares, func(s api.Share) bool { return kit.IsNonzero(s.Charge) })
 	})
-	d, w := orderRefundPage{OrderA: o}, refundOf(r)
-	if at := slices.IndexFunc(o.Members, func(m api.OrderMember) bool { return m.Who.ID.String() == w.Who }); at >= 0 {
+	d, cmd := orderRefundPage{OrderResponse: o}, refundOf(r)
+	if at := slices.IndexFunc(o.Members,
+		func(m api.OrderMember) bool { return m.Who.ID.String() == cmd.Who }); at >= 0 {
 		d.Member = &o.Members[at]
 	}
 	if d.Member != nil && r.Err == nil && r.Typed("do") == "look" {
-		body, amount, err := w.Resolve(v.State)
-		unit, _ := v.State.People.Unit(o.Unit)
-		at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == w.Code })
+		body, amount, err := cmd.Resolve(pr.State)
+		unit, _ := pr.State.People.Unit(o.Unit)
+		at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == cmd.Code })
 		if err != nil {
-			r.Err = r.LocalizeError(v.Error(err))
+			r.Err = r.LocalizeError(pr.Error(err))
 		} else if at >= 0 {
 			d.Share, d.Amount = &d.Member.Shares[at], ledger.FormatAmount(amount, unit)
-			setOff := refundSetOff(v, body)
-			d.Held = v.WouldWait(o.Unit, amount-setOff)
+			setOff := refundSetOff(pr, body)
+			d.Held = pr.WouldWait(o.Unit, amount-setOff)
 			if setOff > 0 {
 				d.SetOff = ledger.FormatAmount(setOff, unit)
 			}
@@ -291,12 +294,12 @@ func showRefund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // refundSetOff returns by how much a refund would lower its member's debts.
-func refundSetOff(v *api.View, b order.CreditBody) (amount int64) {
-	trial := v.Coop.Trial(v.Device)
+func refundSetOff(pr *api.Presenter, b order.CreditBody) (amount int64) {
+	trial := pr.Coop.Trial(pr.Device)
 	if trial.Apply(trial.NextID(), order.KindCredit, record.MarshalFields(b)) != nil {
 		return 0 // signing it gives the reason
 	}
-	for d := range v.State.Orders.UnpaidDebts(b.Member) {
+	for d := range pr.State.Orders.UnpaidDebts(b.Member) {
 		amount += d.Amount
 	}
 	for d := range trial.Acts().Orders.UnpaidDebts(b.Member) {
@@ -305,13 +308,13 @@ func refundSetOff(v *api.View, b order.CreditBody) (amount int64) {
 	return amount
 }
 
-func undoRefunds(v *kit.Visit) (string, error) {
-	w := refundOf(v)
-	w.Undo = true
-	return changeOrder(v, w, v.Say("The refunds are taken back."))
+func undoRefunds(v *kit.Request) (string, error) {
+	cmd := refundOf(v)
+	cmd.Undo = true
+	return changeOrder(v, cmd, v.Say("The refunds are taken back."))
 }
 
-func refundOrder(v *kit.Visit) (string, error) {
+func refundOrder(v *kit.Request) (string, error) {
 	if v.Typed("held") != "" {
 		return changeOrder(v, refundOf(v), v.Say("The refund is recorded."))
 	}

@@ -78,7 +78,7 @@ func TestBalancesAddUpAfterABadWeek(t *testing.T) {
 	send(at, "save", "n:flour", "4", "n:waxy", "2")
 	street.Meet(all[1:]...)
 	for _, h := range all[1:] {
-		h.Await("all three saves", func(d *desk.Desk) bool { return len(d.State.Orders.Demand(o).Sold()) == 4 })
+		h.Await("all three saves", func(v *desk.View) bool { return len(v.State.Orders.Demand(o).Sold()) == 4 })
 	}
 	tab = webtest.OpenTab(t, ctx, bo)
 	tab.Open(at)
@@ -92,8 +92,8 @@ func TestBalancesAddUpAfterABadWeek(t *testing.T) {
 	}
 	ana.Reopen()
 	street.Meet(all...)
-	ana.Await("the order is closed with both baskets", func(d *desk.Desk) bool {
-		now, _ := d.State.Orders.Orders.Get(o.ID)
+	ana.Await("the order is closed with both baskets", func(v *desk.View) bool {
+		now, _ := v.State.Orders.Orders.Get(o.ID)
 		return now.Status == order.Closed && now.Baskets == 2
 	})
 

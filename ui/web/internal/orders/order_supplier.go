@@ -15,28 +15,28 @@ import (
 
 // suppliersPage lists the suppliers.
 type suppliersPage struct {
-	api.SuppliersA
+	api.SuppliersResponse
 	MayManage bool
 	Units     []string
 	Repeats   map[record.ID]bool // the suppliers whose orders open by themselves
 }
 
-func listSuppliers(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
-	d := suppliersPage{MayManage: v.State.People.MayBuy(v.Me), Units: desk.Units(v.State)}
+func listSuppliers(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
+	d := suppliersPage{MayManage: pr.State.People.MayBuy(pr.Me), Units: desk.Units(pr.State)}
 	d.Repeats = map[record.ID]bool{}
-	for o := range v.State.NextOrders(v.SeriesNow()) {
+	for o := range pr.State.NextOrders(pr.SeriesNow()) {
 		d.Repeats[o.Supplier] = true
 	}
-	d.SuppliersA, err = api.SuppliersR.Answer(v, api.Nothing{})
+	d.SuppliersResponse, err = api.SuppliersRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "suppliers", Title: "Suppliers", Data: d, Live: "suppliers", Style: orderStyle}, err
 }
 
 // Currency returns the unit that the form for a new supplier suggests.
 func (d suppliersPage) Currency() string { return shared.LikeliestCurrency(d.Units) }
 
-func addSupplier(v *kit.Visit) (string, error) {
-	w := wish.AddSupplier{Name: v.Typed("supplier"), Unit: v.Typed("unit")}
-	return v.SignAndConfirm(w, v.Say("The supplier is added."), "/suppliers")
+func addSupplier(v *kit.Request) (string, error) {
+	cmd := wish.AddSupplier{Name: v.Typed("supplier"), Unit: v.Typed("unit")}
+	return v.SignAndConfirm(cmd, v.Say("The supplier is added."), "/suppliers")
 }
 
 // catalogueRows is the number of articles on a supplier's page.
@@ -44,7 +44,7 @@ const catalogueRows = 40
 
 // supplierPage shows one page of a supplier's catalogue.
 type supplierPage struct {
-	api.CatalogueA
+	api.CatalogueResponse
 	Search, Category, Sort string
 	Page, Pages            int // counted from 1
 	MayManage              bool
@@ -52,20 +52,21 @@ type supplierPage struct {
 	AsksEmail              bool   // whether the user has come to enter that
 }
 
-func showSupplier(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := supplierPage{MayManage: v.State.People.MayBuy(v.Me), Search: r.FormValue("q"),
+func showSupplier(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d := supplierPage{MayManage: pr.State.People.MayBuy(pr.Me), Search: r.FormValue("q"),
 		Category: r.FormValue("category"), Sort: r.FormValue("sort")}
 	page, _ := strconv.Atoi(r.FormValue("page")) // anything else is the first page
 	for page = min(max(page, 1), order.MaxLargeCatalogue); page != d.Page; page = min(page, d.Pages) {
 		d.Page = page
-		d.CatalogueA, err = api.CatalogueR.Answer(v, api.CatalogueQ{Supplier: r.PathValue("id"), Search: d.Search,
-			Category: d.Category, Sort: d.Sort, Offset: (page - 1) * catalogueRows, Limit: catalogueRows})
+		d.CatalogueResponse, err = api.CatalogueRoute.Answer(pr,
+			api.CatalogueRequest{Supplier: r.PathValue("id"), Search: d.Search,
+				Category: d.Category, Sort: d.Sort, Offset: (page - 1) * catalogueRows, Limit: catalogueRows})
 		if err != nil {
 			return out, err
 		}
 		d.Pages = max(1, (d.Matching+catalogueRows-1)/catalogueRows)
 	}
-	_, d.Email = desk.SupplierEmail(v.State, d.Supplier.ID)
+	_, d.Email = desk.SupplierEmail(pr.State, d.Supplier.ID)
 	d.AsksEmail = r.FormValue("ask") == "email"
 	return kit.Page{Template: "supplier", Title: "Catalogue of {0}", TitleArg: d.Supplier.Name, Data: d,
 		Style: orderStyle}, nil

@@ -15,40 +15,41 @@ import (
 const maxEmailLink = 2000
 
 // supplierNote returns what an order tells its supplier besides the articles.
-func supplierNote(v *api.View, o api.Order) (note string) {
+func supplierNote(pr *api.Presenter, o api.Order) (note string) {
 	if o.Supplier != nil {
-		_, note = desk.SupplierNote(v.State, o.Supplier.ID)
+		_, note = desk.SupplierNote(pr.State, o.Supplier.ID)
 	}
 	return note
 }
 
 // supplierEmail returns the address to which an order is sent, or "" if no buyer has entered one.
-func supplierEmail(v *api.View, o api.Order) (address string) {
+func supplierEmail(pr *api.Presenter, o api.Order) (address string) {
 	if o.Supplier != nil {
-		_, address = desk.SupplierEmail(v.State, o.Supplier.ID)
+		_, address = desk.SupplierEmail(pr.State, o.Supplier.ID)
 	}
 	return address
 }
 
-func saveSupplierNote(v *kit.Visit) (string, error) {
-	w := wish.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note"), Email: v.Edited("email")}
-	next, err := v.Sign(w)
+func saveSupplierNote(v *kit.Request) (string, error) {
+	cmd := wish.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note"), Email: v.Edited("email")}
+	next, err := v.Sign(cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
 
 // orderEmail returns a link that writes an order with a pickup in the user's mail program, or "" if the order is empty
 // or too long for one.
-func orderEmail(v *api.View, r *kit.Visit, o api.OrderA) string {
+func orderEmail(pr *api.Presenter, r *kit.Request, o api.OrderResponse) string {
 	var lines []string
 	for _, a := range o.ToOrder() {
 		lines = append(lines, fmt.Sprintf("%s [%s]", describeOrdered(r, a), a.Code))
 	}
 	when := r.Language.Say("Please deliver before {0}.", r.FormatDate("Monday 2 January", *o.Pickup)+", "+
 		r.FormatDate("15:04", *o.Pickup))
-	body := strings.TrimSpace(strings.Join([]string{when, strings.Join(lines, "\n"), supplierNote(v, o.Order)}, "\n\n"))
-	query := url.Values{"subject": {v.State.People.Name + ": " + o.Title},
+	body := strings.TrimSpace(strings.Join([]string{when, strings.Join(lines, "\n"), supplierNote(pr, o.Order)},
+		"\n\n"))
+	query := url.Values{"subject": {pr.State.People.Name + ": " + o.Title},
 		"body": {strings.ReplaceAll(body, "\n", "\r\n")}}
-	link := "mailto:" + url.PathEscape(supplierEmail(v, o.Order)) + "?" +
+	link := "mailto:" + url.PathEscape(supplierEmail(pr, o.Order)) + "?" +
 		strings.ReplaceAll(query.Encode(), "+", "%20")
 	if lines == nil || len(link) > maxEmailLink {
 		return ""
@@ -57,7 +58,7 @@ func orderEmail(v *api.View, r *kit.Visit, o api.OrderA) string {
 }
 
 // describeOrdered says how much of an article is ordered, so that a supplier cannot mistake pieces for cases.
-func describeOrdered(r *kit.Visit, a api.OrderArticle) string {
+func describeOrdered(r *kit.Request, a api.OrderArticle) string {
 	goods := func(quantity string) string {
 		if a.Weighed {
 			return r.Language.Number(quantity) + " kg " + a.Name

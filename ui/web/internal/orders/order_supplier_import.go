@@ -17,34 +17,34 @@ const maxListedChanges = 200
 // catalogueImportPage uploads a supplier's price list, and then previews what it changes.
 type catalogueImportPage struct {
 	Supplier string
-	Upload   *catalogueUpload // nil before a readable file is uploaded
-	Plan     *api.StockedA    // nil while the file has errors or open questions
+	Upload   *catalogueUpload     // nil before a readable file is uploaded
+	Plan     *api.StockedResponse // nil while the file has errors or open questions
 
-	Notices, LeftOut []*api.Said // the plan's notes about the whole file, and about single rows
-	Unlisted         int         // the number of further notes about rows
+	Notices, LeftOut []*api.Localized // the plan's notes about the whole file, and about single rows
+	Unlisted         int              // the number of further notes about rows
 }
 
-func showCatalogueImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+func showCatalogueImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
 	d := catalogueImportPage{Supplier: cmp.Or(r.Typed("supplier"), r.Query("supplier"))}
-	if w, ok := r.Result.(wish.ImportCatalogue); ok {
-		plan, upload, err := reviewCatalogue(v, w)
+	if cmd, ok := r.Result.(wish.ImportCatalogue); ok {
+		plan, upload, err := reviewCatalogue(pr, cmd)
 		d.Upload = upload
 		if err == nil {
 			d.setPlan(plan)
 		} else if upload == nil || upload.List.Check() == nil { // otherwise the form lists the errors
-			r.Err = cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
+			r.Err = cmp.Or(r.Err, r.LocalizeError(pr.Error(err)))
 		}
 		if shared.AsksEncoding(r, err) {
-			r.PostForm.Set(kit.TableField, carryCatalogue(w.File))
+			r.PostForm.Set(kit.TableField, carryCatalogue(cmd.File))
 		}
 	}
 	return kit.Page{Template: "supplier-import", Title: "Import a catalogue", Data: d, Style: "upload"}, nil
 }
 
-func (d *catalogueImportPage) setPlan(plan api.StockedA) {
+func (d *catalogueImportPage) setPlan(plan api.StockedResponse) {
 	aboutRows := []string{"supplier/skipped", "supplier/skipped-row", "supplier/skipped-case", "supplier/bnn-factor",
 		"import/section", "import/sum", "import/header-again", "import/same-row"}
 	for _, note := range plan.Notes {
@@ -85,27 +85,27 @@ func firstChanges[T any](all []T) (first []T, more int) {
 	return all[:n], len(all) - n
 }
 
-func previewCatalogue(v *kit.Visit) (string, error) {
-	w, err := postedCatalogue(v)
+func previewCatalogue(v *kit.Request) (string, error) {
+	cmd, err := postedCatalogue(v)
 	if err == nil {
-		v.Result = w
+		v.Result = cmd
 	}
 	return kit.ShowAgain, err
 }
 
 // importCatalogue imports the file if the form still has the choices that were previewed.
-func importCatalogue(v *kit.Visit) (string, error) {
+func importCatalogue(v *kit.Request) (string, error) {
 	if _, err := previewCatalogue(v); err != nil {
 		return "", err
 	}
-	w, reviewed := v.Result.(wish.ImportCatalogue), false
-	err := v.ReadView(func(view *api.View) error {
-		_, upload, err := reviewCatalogue(view, w)
+	cmd, reviewed := v.Result.(wish.ImportCatalogue), false
+	err := v.ReadView(func(pr *api.Presenter) error {
+		_, upload, err := reviewCatalogue(pr, cmd)
 		reviewed = err == nil && upload.Choices() == v.Typed("shown")
 		return nil
 	})
 	if err != nil || !reviewed {
 		return kit.ShowAgain, err
 	}
-	return v.SignAndConfirm(w, v.Say("The price list is imported."), "/suppliers")
+	return v.SignAndConfirm(cmd, v.Say("The price list is imported."), "/suppliers")
 }

@@ -19,9 +19,9 @@ var supplierSubject = kit.Subject{
 		{Path: "/suppliers/{id}/article", Show: showCatalogueArticle,
 			Actions: kit.Actions{"save": saveCatalogueArticle, "remove": removeCatalogueArticle}},
 	},
-	Tab:    kit.ManageTab,
-	Things: map[string]kit.ThingPages{"supplier": {Path: "/suppliers/"}},
-	Parts:  map[string]menu.Part{"/suppliers": menu.Orders},
+	Tab:   kit.ManageTab,
+	Items: map[string]kit.ItemPages{"supplier": {Path: "/suppliers/"}},
+	Parts: map[string]menu.Part{"/suppliers": menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.ManageTab, Path: "/suppliers", Label: f.Say("Suppliers")}}
 	},

@@ -118,10 +118,10 @@ func BenchmarkTargetCatalogueImport(b *testing.B) {
 		b.Run(format, func(b *testing.B) {
 			for range b.N {
 				_, house, others := nodetest.Willow(b, true, "Bo")
-				w := wish.ImportCatalogue{SupplierFile: wish.SupplierFile{File: wholesalerList(format)}}
-				w.Supplier, w.Unit = "Mill Farm", "euro"
+				cmd := wish.ImportCatalogue{SupplierFile: wish.SupplierFile{File: wholesalerList(format)}}
+				cmd.Supplier, cmd.Unit = "Mill Farm", "euro"
 				target.AtMost(b, webtest.PeakMegabytes(func() {
-					webtest.WithinMilliseconds(b, "import", 5000, 1, func() { house.Does(w) })
+					webtest.WithinMilliseconds(b, "import", 5000, 1, func() { house.Does(cmd) })
 				}), "peak-MB", 200)
 				nodetest.AwaitSame(house, others[0])
 				mill, received := millCatalogue(others[0])

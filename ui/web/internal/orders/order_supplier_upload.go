@@ -37,60 +37,60 @@ type catalogueUpload struct {
 }
 
 // postedCatalogue returns the import that the form describes.
-func postedCatalogue(v *kit.Visit) (w wish.ImportCatalogue, err error) {
+func postedCatalogue(v *kit.Request) (cmd wish.ImportCatalogue, err error) {
 	carried, compressed := strings.CutPrefix(v.PostForm.Get(kit.TableField), compressedMark)
 	file := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(carried))
 	if compressed {
 		file = flate.NewReader(file)
 	}
-	if w.File, err = shared.UploadedTable(v, pricelist.MaxCatalogueBytes); err != nil {
-		return w, err
+	if cmd.File, err = shared.UploadedTable(v, pricelist.MaxCatalogueBytes); err != nil {
+		return cmd, err
 	}
-	if len(w.File) == 0 {
-		w.File, err = io.ReadAll(io.LimitReader(file, pricelist.MaxCatalogueBytes+1))
+	if len(cmd.File) == 0 {
+		cmd.File, err = io.ReadAll(io.LimitReader(file, pricelist.MaxCatalogueBytes+1))
 	}
 	if err != nil {
-		return w, reason.New("request/unreadable", err)
-	} else if len(w.File) == 0 {
-		return w, reason.New("table/empty")
+		return cmd, reason.New("request/unreadable", err)
+	} else if len(cmd.File) == 0 {
+		return cmd, reason.New("table/empty")
 	}
-	w.Supplier, w.Keep = v.Typed("supplier"), v.Typed("keep") != ""
+	cmd.Supplier, cmd.Keep = v.Typed("supplier"), v.Typed("keep") != ""
 	for _, f := range v.FilledFields("same:") {
 		if f.Value == "yes" {
-			w.Same = append(w.Same, f.Name)
+			cmd.Same = append(cmd.Same, f.Name)
 		}
 	}
-	w.SkipOrders = slices.DeleteFunc(slices.Clone(v.PostForm["listed-order"]),
+	cmd.SkipOrders = slices.DeleteFunc(slices.Clone(v.PostForm["listed-order"]),
 		func(id string) bool { return slices.Contains(v.PostForm["update-order"], id) })
-	w.Options = pricelist.Options{Encoding: v.Typed("encoding"), Sheet: v.Typed("sheet"),
+	cmd.Options = pricelist.Options{Encoding: v.Typed("encoding"), Sheet: v.Typed("sheet"),
 		Decimals: v.Typed("decimals"), Unit: v.Typed("unit")}
 	// A preview's form already has the remembered choices, and the user may have cleared some.
-	w.Pricing = pricelist.Pricing{Basis: v.Typed("basis"), Prices: v.Typed("prices"), TaxRate: v.Typed("tax_rate"),
+	cmd.Pricing = pricelist.Pricing{Basis: v.Typed("basis"), Prices: v.Typed("prices"), TaxRate: v.Typed("tax_rate"),
 		HiddenRows: v.Typed("hidden_rows") != "", Forget: v.Typed("shown") != "", TaxCodes: map[string]string{}}
 	for _, f := range v.FilledFields("rate:") {
-		w.TaxCodes[f.Name] = f.Value
+		cmd.TaxCodes[f.Name] = f.Value
 	}
-	if w.Sheet == v.Typed("shown-sheet") { // another sheet has another header, and another header other columns
-		w.HeaderRow, err = v.OptionalNumber("header")
+	if cmd.Sheet == v.Typed("shown-sheet") { // another sheet has another header, and another header other columns
+		cmd.HeaderRow, err = v.OptionalNumber("header")
 		if v.Typed("header") == v.Typed("shown-header") {
-			w.Roles = v.PostForm["role"]
+			cmd.Roles = v.PostForm["role"]
 		}
 	}
-	return w, cmp.Or(err, v.ReadView(func(view *api.View) error {
-		known, _ := desk.FindSupplier(view.State, w.Supplier)
-		w.Unit = cmp.Or(w.Unit, known.Unit, shared.LikeliestCurrency(desk.Units(view.State)))
+	return cmd, cmp.Or(err, v.ReadView(func(pr *api.Presenter) error {
+		known, _ := desk.FindSupplier(pr.State, cmd.Supplier)
+		cmd.Unit = cmp.Or(cmd.Unit, known.Unit, shared.LikeliestCurrency(desk.Units(pr.State)))
 		return nil
 	}))
 }
 
 // reviewCatalogue previews an import. The upload is nil if the file cannot be read, or needs its encoding named.
-func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalogueUpload, error) {
-	out, plan, err := v.ReviewCatalogue(w)
+func reviewCatalogue(pr *api.Presenter, cmd wish.ImportCatalogue) (api.StockedResponse, *catalogueUpload, error) {
+	out, plan, err := pr.ReviewCatalogue(cmd)
 	if reason.Is(err, "supplier/tax-rate") { // show the form, so that the rate can be corrected
-		valid := w
+		valid := cmd
 		valid.TaxRate, valid.TaxCodes = "", nil
-		_, plan, _ = v.ReviewCatalogue(valid)
-		plan.File.Pricing = w.Pricing
+		_, plan, _ = pr.ReviewCatalogue(valid)
+		plan.File.Pricing = cmd.Pricing
 	}
 	f := plan.File
 	if f.Format == "" || (f.Format == pricelist.BNN && f.Bad != nil) {
@@ -99,10 +99,10 @@ func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalo
 		}
 		return out, nil, err
 	}
-	u := &catalogueUpload{Supplier: w.Supplier, Keep: w.Keep, Pricing: f.Pricing, TaxCodes: f.TaxCodes,
-		carried: carryCatalogue(w.File),
+	u := &catalogueUpload{Supplier: cmd.Supplier, Keep: cmd.Keep, Pricing: f.Pricing, TaxCodes: f.TaxCodes,
+		carried: carryCatalogue(cmd.File),
 	}
-	u.List, u.Units = f.List, desk.Units(v.State)
+	u.List, u.Units = f.List, desk.Units(pr.State)
 	u.SetOptions(f.Options)
 	u.Fields = slices.DeleteFunc(slices.Clone(u.Fields), func(field string) bool {
 		chosen := func(c listing.Column) bool { return c.Field == field }

@@ -36,8 +36,8 @@ func TestTwoBuyersLoseNoWeights(t *testing.T) {
 	street.Part(bo.House)
 	bo.Does(weigh("Bo", "430 g"))
 	ana.Does(wish.SettleOrder{Order: id})
-	ana.Await("the settlement is committed", func(d *desk.Desk) bool {
-		o, _ := d.State.Minuted.Orders.Orders.Get(latest)
+	ana.Await("the settlement is committed", func(v *desk.View) bool {
+		o, _ := v.State.Committed.Orders.Orders.Get(latest)
 		return o.Status.Final()
 	})
 	street.Meet(ana, bo.House)
@@ -60,8 +60,8 @@ func TestPackingListTellsBrandsApartAndNamesAMissingDelivery(t *testing.T) {
 	}
 	ana.Does(wish.DeliverOrder{Order: id})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/orders/pickup"), "Butter, Monki", "Butter, Horizon", "leaves out “Late”")
-	webtest.OpenAsMember(t, ana).ShowWith("/orders/pickup", func(v *api.View) {
-		if day, err := api.PickupR.Answer(v, api.PickupQ{}); err != nil || day.Members[0].Lines[0].Name != "Butter" {
+	webtest.OpenAsMember(t, ana).ShowWith("/orders/pickup", func(pr *api.Presenter) {
+		if day, err := api.PickupRoute.Answer(pr, api.PickupRequest{}); err != nil || day.Members[0].Lines[0].Name != "Butter" {
 			t.Errorf("JSON must keep the article's name: %+v, %v", day.Members, err)
 		}
 	})

@@ -255,8 +255,8 @@ func TestOrderClosesByItself(t *testing.T) {
 	id := webtest.LatestOrder(ana).ID
 	ana.Does(wish.FillBasket{Order: id.String(), Lines: []wish.BasketLine{{Code: "juice", Count: "1"}}})
 	ana.Sleep(2 * time.Hour)
-	ana.Await("the order closes", func(d *desk.Desk) bool {
-		o, _ := d.State.Minuted.Orders.Orders.Get(id)
+	ana.Await("the order closes", func(v *desk.View) bool {
+		o, _ := v.State.Committed.Orders.Orders.Get(id)
 		return o.Status == order.Closed
 	})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/"), "Mill Farm", "is closed")

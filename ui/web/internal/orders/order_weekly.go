@@ -36,11 +36,11 @@ func timeInput(at *time.Time) string {
 	return at.Local().Format("2006-01-02T15:04")
 }
 
-func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+func showOrderEdit(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	o, err := v.OrderTerms(r.PathValue("id"))
+	o, err := pr.OrderTerms(r.PathValue("id"))
 	d := orderEditPage{Order: o, Shown: map[string]string{"title": o.Title, "note": o.Note},
 		MayRepeat: o.Supplier != nil && o.FollowedBy == nil}
 	switch o.Status {
@@ -54,8 +54,8 @@ func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Shown["pickup"] = timeInput(o.Pickup)
 		d.Shown["markup"] = r.FormatInputUnlessZero(o.Markup)
 	}
-	if stored, _ := v.State.Orders.Orders.Get(o.ID); v.State.Orders.KeepsSettled(stored) {
-		d.addChoices(v, stored)
+	if stored, _ := pr.State.Orders.Orders.Get(o.ID); pr.State.Orders.KeepsSettled(stored) {
+		d.addChoices(pr, stored)
 	}
 	if d.MayRepeat {
 		d.Shown["repeat"], d.Shown["every"] = "", o.Every
@@ -63,18 +63,18 @@ func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if o.Repeat != nil {
 		d.Shown["repeat"] = "1"
 	}
-	if o.Closes != nil && o.Closes.After(v.Now) {
+	if o.Closes != nil && o.Closes.After(pr.Now) {
 		d.Until = timeInput(o.Closes)
 	}
 	return kit.Page{Template: "order-edit", Title: "Edit {0}", TitleArg: o.Title, Data: d, Style: orderStyle}, err
 }
 
 // addChoices adds the fields for the fund, the series and the categories, where they still have an effect.
-func (d *orderEditPage) addChoices(v *api.View, o order.Order) {
-	all := choicesFor(v, o.Supplier, o.Unit)
+func (d *orderEditPage) addChoices(pr *api.Presenter, o order.Order) {
+	all := choicesFor(pr, o.Supplier, o.Unit)
 	if len(all.Funds) > 0 && !o.Status.Final() {
 		d.Funds, d.Shown["fund"] = all.Funds, ""
-		if o.Fund != v.State.People.Coop {
+		if o.Fund != pr.State.People.Coop {
 			d.Shown["fund"] = o.Fund.String()
 		}
 	}
@@ -87,7 +87,7 @@ func (d *orderEditPage) addChoices(v *api.View, o order.Order) {
 	var offered []string
 	for _, c := range d.AllCategories {
 		same := func(other string) bool { return text.Same(c, other) }
-		if d.Offered[c] = slices.ContainsFunc(v.State.Orders.PlanOf(o.ID).Categories, same); d.Offered[c] {
+		if d.Offered[c] = slices.ContainsFunc(pr.State.Orders.PlanOf(o.ID).Categories, same); d.Offered[c] {
 			offered = append(offered, c)
 		}
 	}
@@ -100,48 +100,49 @@ func (d orderEditPage) Shows(name string) bool {
 	return ok
 }
 
-func skipDates(v *kit.Visit) (string, error) {
-	w := wish.SkipOrderDates{Order: v.PathValue("id"), First: v.Typed("first"), Last: v.Typed("last"),
+func skipDates(v *kit.Request) (string, error) {
+	cmd := wish.SkipOrderDates{Order: v.PathValue("id"), First: v.Typed("first"), Last: v.Typed("last"),
 		Undo: v.Typed("do") == "unskip"}
-	return changeOrder(v, w, v.Say("The order is updated."))
+	return changeOrder(v, cmd, v.Say("The order is updated."))
 }
 
-func editOrder(v *kit.Visit) (string, error) {
+func editOrder(v *kit.Request) (string, error) {
 	changed := func(name string) *string {
 		if !v.PostForm.Has(shownField+name) || v.Typed(name) == v.Typed(shownField+name) {
 			return nil
 		}
 		return new(v.Typed(name))
 	}
-	w := wish.EditOrder{Order: v.PathValue("id"), Title: changed("title"), Note: changed("note"),
+	cmd := wish.EditOrder{Order: v.PathValue("id"), Title: changed("title"), Note: changed("note"),
 		Closes: changed("closes"), Pickup: changed("pickup"), Minimum: changed("minimum"),
 		Markup: changed("markup"), Fund: changed("fund"), Series: changed("series")}
 	if chosen := v.PostForm["category"]; strings.Join(chosen, "|") != v.Typed(shownField+"category") {
-		w.Categories = new(append([]string{}, chosen...))
+		cmd.Categories = new(append([]string{}, chosen...))
 	}
 	if repeat := changed("repeat"); repeat != nil {
-		w.Repeat = new(*repeat != "")
+		cmd.Repeat = new(*repeat != "")
 	}
 	if v.Typed("repeat") != "" {
-		w.Every = changed("every")
+		cmd.Every = changed("every")
 	}
-	w.Once = v.Typed("scope") == "once"
-	w.ByPickup = (!w.Once && (w.Title != nil || w.Repeat != nil || v.Typed("scope") == "all")) || w.Pickup != nil
-	if w.Once && w.Markup != nil {
-		return changeOrder(v, w, v.Say("The order is updated. Later orders keep the previous markup."))
+	cmd.Once = v.Typed("scope") == "once"
+	cmd.ByPickup = (!cmd.Once && (cmd.Title != nil || cmd.Repeat != nil || v.Typed("scope") == "all")) ||
+		cmd.Pickup != nil
+	if cmd.Once && cmd.Markup != nil {
+		return changeOrder(v, cmd, v.Say("The order is updated. Later orders keep the previous markup."))
 	}
 	if v.Typed("scope") == "all" && v.PostForm.Has("markup") {
-		w.Markup = new(v.Typed("markup"))
+		cmd.Markup = new(v.Typed("markup"))
 	}
-	return changeOrder(v, w, v.Say("The order is updated."))
+	return changeOrder(v, cmd, v.Say("The order is updated."))
 }
 
-func reopenOrder(v *kit.Visit) (string, error) {
+func reopenOrder(v *kit.Request) (string, error) {
 	return changeOrder(v, wish.ReopenOrder{Order: v.PathValue("id"), Closes: v.Typed("until")},
 		v.Say("The order is open again. Members can change their baskets."))
 }
 
-func openNextOrder(v *kit.Visit) (string, error) {
+func openNextOrder(v *kit.Request) (string, error) {
 	next, err := v.SignAndOpen("/orders/", wish.OpenNextOrder{Order: v.PathValue("id")})
 	if err == nil {
 		v.SetConfirmation(v.Say("The order is open. Members can now fill their baskets."))
@@ -149,33 +150,33 @@ func openNextOrder(v *kit.Visit) (string, error) {
 	return next, err
 }
 
-func stopRepeating(v *kit.Visit) (string, error) {
+func stopRepeating(v *kit.Request) (string, error) {
 	return changeOrder(v, wish.EditOrder{Order: v.PathValue("id"), Repeat: new(false)},
 		v.Say("The order no longer repeats."))
 }
 
 // pickupPage is the packing list of a pickup day.
 type pickupPage struct {
-	api.PickupA
+	api.PickupResponse
 	Ticks map[record.ID]*tick
 	Open  bool // whether one of the orders is still open
 }
 
-func showPickup(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	q := api.PickupQ{Day: r.FormValue("day")}
+func showPickup(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	q := api.PickupRequest{Day: r.FormValue("day")}
 	if format := r.FormValue("save"); format != "" {
-		file, err := api.PickupFileR.Answer(v, api.PickupFileQ{PickupQ: q, Format: format,
+		file, err := api.PickupFileRoute.Answer(pr, api.PickupFileRequest{PickupRequest: q, Format: format,
 			DecimalComma: r.WritesDecimalComma()})
 		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, err
 	}
 	var d pickupPage
-	d.PickupA, err = api.PickupR.Answer(v, q)
+	d.PickupResponse, err = api.PickupRoute.Answer(pr, q)
 	var ids []record.ID
 	for _, o := range d.Orders {
 		d.Open = d.Open || o.Status == order.Open.String()
 		ids = append(ids, o.ID)
 	}
-	d.Ticks = ticksOf(v, ids...)
+	d.Ticks = ticksOf(pr, ids...)
 	return kit.Page{Template: "order-pickup", Title: "Packing list for the day", Data: d, Style: orderStyle}, err
 }
 

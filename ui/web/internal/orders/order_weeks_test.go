@@ -113,9 +113,9 @@ func (c *foodWeeks) wait(d time.Duration) {
 func (c *foodWeeks) confirmEntries(signers ...*nodetest.House) {
 	for _, h := range signers {
 		c.sync(h)
-		entries := nodetest.Ask(h, func(d *desk.Desk) (ids []string) {
-			for _, account := range desk.BankAccounts(d.State) {
-				for s := range d.BankSignatures(account.Account) {
+		entries := nodetest.Ask(h, func(v *desk.View) (ids []string) {
+			for _, account := range desk.BankAccounts(v.State) {
+				for s := range v.BankSignatures(account.Account) {
 					ids = append(ids, s.ID.String())
 				}
 			}
@@ -129,8 +129,8 @@ func (c *foodWeeks) confirmEntries(signers ...*nodetest.House) {
 }
 
 func (c *foodWeeks) awaitOrders(status order.Status) (all []order.Order) {
-	c.ana.Await("four orders that are "+status.String(), func(d *desk.Desk) bool {
-		all = slices.DeleteFunc(slices.Collect(d.State.Minuted.Orders.Active()), func(o order.Order) bool { return o.Status != status })
+	c.ana.Await("four orders that are "+status.String(), func(v *desk.View) bool {
+		all = slices.DeleteFunc(slices.Collect(v.State.Committed.Orders.Active()), func(o order.Order) bool { return o.Status != status })
 		return len(all) == 4
 	})
 	c.bakes = slices.DeleteFunc(slices.Clone(all), func(o order.Order) bool { return c.supplierOf(o) != "Bakery" })
@@ -181,14 +181,14 @@ func (c *foodWeeks) fillBaskets(week int64, orders []order.Order) {
 		}
 		c.sync(h)
 		for _, o := range orders {
-			w := wish.FillBasket{Order: o.ID.String()}
+			cmd := wish.FillBasket{Order: o.ID.String()}
 			for _, g := range weeklyGoods {
 				if g.supplier == c.supplierOf(o) {
-					w.Lines = append(w.Lines, wish.BasketLine{Code: g.code, Count: fmt.Sprint(float64(g.quantity) / float64(g.per))})
+					cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: g.code, Count: fmt.Sprint(float64(g.quantity) / float64(g.per))})
 				}
 			}
-			if h.Does(w); h == c.bo || i >= 20 {
-				h.Does(wish.RepeatBasket{Order: w.Order})
+			if h.Does(cmd); h == c.bo || i >= 20 {
+				h.Does(wish.RepeatBasket{Order: cmd.Order})
 			}
 		}
 		c.sync(h)
@@ -197,13 +197,13 @@ func (c *foodWeeks) fillBaskets(week int64, orders []order.Order) {
 
 func (c *foodWeeks) takeRequests() {
 	for i := range 20 {
-		err := nodetest.Ask(c.ana, func(d *desk.Desk) error {
+		err := nodetest.Ask(c.ana, func(v *desk.View) error {
 			r := desk.Request{Customer: desk.Customer{Name: fmt.Sprint("Customer ", i), Contact: "c@example.org"}}
 			for _, g := range weeklyGoods {
-				p, _ := desk.FindProduct(desk.PublicProducts(d.State, d.Now), g.code, d.Sells)
+				p, _ := desk.FindProduct(desk.PublicProducts(v.State, v.Now), g.code, v.Sells)
 				r.Items = append(r.Items, desk.SaleItem{Product: p.Key, Quantity: g.quantity})
 			}
-			sealed, err := customer.Seal(d, r)
+			sealed, err := customer.Seal(v, r)
 			if err != nil {
 				return err
 			}
@@ -217,7 +217,7 @@ func (c *foodWeeks) takeRequests() {
 
 // acceptRequests returns the sales that the buyer's one click makes.
 func (c *foodWeeks) acceptRequests() (sales []string) {
-	device := c.bo.Home.Device()
+	device := c.bo.DataDir.Device()
 	for range 5 { // they come in batches
 		_, err := c.bo.Customers.Exchange(c.bo.See().State, device, c.bo.Now(), func(b []byte) ([]byte, error) {
 			return c.mailbox.Answer(device.Public(), b)
@@ -284,17 +284,17 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 		c.handOutBread(bread)
 		var bill, customersBill int64
 		for _, o := range orders {
-			w := wish.DeliverOrder{Order: o.ID.String()}
+			cmd := wish.DeliverOrder{Order: o.ID.String()}
 			for _, g := range weeklyGoods {
 				if g.supplier != c.supplierOf(o) {
 					continue
 				}
 				bill, customersBill = bill+g.cost(g.price(week+1)), customersBill+g.cost(min(g.price(week), g.price(week+1)))
 				for i := 0; i < len(sales) && g.per > 1; i++ {
-					w.Weights = append(w.Weights, wish.PortionWeight{Code: g.code, Who: sales[i], Weight: fmt.Sprint(g.quantity, " g")})
+					cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: g.code, Who: sales[i], Weight: fmt.Sprint(g.quantity, " g")})
 				}
 			}
-			c.bo.Does(w)
+			c.bo.Does(cmd)
 		}
 		c.bo.Does(wish.PaySales{Sales: sales})
 		c.sync(c.bo)

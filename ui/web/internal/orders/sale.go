@@ -13,7 +13,7 @@ import (
 
 // salesPage has the requests that wait for the user, and a page of all sales.
 type salesPage struct {
-	api.SalesA
+	api.SalesResponse
 	Show    string // open, unpaid, or "" for all
 	Waiting requestList
 	Days    []comingDay
@@ -21,24 +21,24 @@ type salesPage struct {
 	Names   map[record.ID]string // by sale, the customers that this device knows
 }
 
-func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showSales(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := salesPage{Show: r.Query("show")}
-	d.SalesA, err = api.SalesR.Answer(v, api.SalesQ{
+	d.SalesResponse, err = api.SalesRoute.Answer(pr, api.SalesRequest{
 		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.Query("after")},
 	})
 	if err != nil {
 		return out, err
 	}
-	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
-	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(v)
-	d.Days = comingDays(v)
-	d.MayPay = v.Me.Holds(member.Treasurer) || v.State.People.MayBuy(v.Me)
+	waiting, err := api.RequestsRoute.Answer(pr, api.Nothing{})
+	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(pr)
+	d.Days = comingDays(pr)
+	d.MayPay = pr.Me.Holds(member.Treasurer) || pr.State.People.MayBuy(pr.Me)
 	return kit.Page{Template: "sales", Title: "Customer orders", Data: d, Live: "requests sales"}, err
 }
 
 // salePage shows a sale, and its customer if this device knows them.
 type salePage struct {
-	api.SaleA
+	api.SaleResponse
 	Request  *api.CustomerRequest
 	Customer api.Customer // zero without a request
 	Accounts []api.Who    // the bank and cash accounts in its currency that the user can choose
@@ -52,14 +52,14 @@ type salePage struct {
 // correctedPart is an article or a tax rate that a correction can be for.
 type correctedPart struct{ ID, Name string }
 
-func correctedParts(v *api.View, r *kit.Visit, x api.Sale) (all []correctedPart) {
+func correctedParts(pr *api.Presenter, r *kit.Request, x api.Sale) (all []correctedPart) {
 	for _, l := range x.Lines {
 		if l.Code != "" {
 			all = append(all, correctedPart{l.Code, l.Name()})
 		}
 	}
 	delivery := r.Language.Say("Delivery charge")
-	if tax := v.State.Invoices.Tax(); len(all) > 0 && len(tax.Rates) > 0 {
+	if tax := pr.State.Invoices.Tax(); len(all) > 0 && len(tax.Rates) > 0 {
 		for _, rate := range append([]int64{0}, tax.Rates...) {
 			percent := category.Percent(rate) + "%"
 			all = append(all, correctedPart{percent, delivery + ", " + tax.Name + " " + percent})
@@ -70,14 +70,14 @@ func correctedParts(v *api.View, r *kit.Visit, x api.Sale) (all []correctedPart)
 	return all
 }
 
-func showSale(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showSale(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := salePage{Today: r.Today()}
-	if d.SaleA, err = api.SaleR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil {
+	if d.SaleResponse, err = api.SaleRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")}); err != nil {
 		return out, err
 	}
-	d.Corrected = correctedParts(v, r, d.Sale)
+	d.Corrected = correctedParts(pr, r, d.Sale)
 	d.Printed = d.Receipt != nil && (r.Query("show") == "receipt" || r.Typed("do") == "address")
-	for _, a := range desk.BankAccounts(v.State) {
+	for _, a := range desk.BankAccounts(pr.State) {
 		if a.Unit != d.Unit || (!d.MayPay && a.Kind != ledger.OwnerCash) {
 			continue
 		}
@@ -86,21 +86,21 @@ func showSale(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.CashBox = a.ID.String()
 		}
 	}
-	if d.Request, err = customerOf(v, d.Sale); d.Request != nil {
+	if d.Request, err = customerOf(pr, d.Sale); d.Request != nil {
 		d.Customer = d.Request.Customer
 	}
 	return kit.Page{Template: "sale", Title: "Sale", Data: d, Live: "sale customer", Style: "sales"}, err
 }
 
-func closeSale(v *kit.Visit) (string, error) {
+func closeSale(v *kit.Request) (string, error) {
 	return v.Sign(wish.CloseSale{Sale: v.PathValue("id"), Cancel: v.Typed("do") == "cancel", Date: v.Typed("date")})
 }
 
-func repriceSale(v *kit.Visit) (string, error) {
+func repriceSale(v *kit.Request) (string, error) {
 	return v.Sign(wish.RepriceSale{Sale: v.PathValue("id"), Amount: v.Typed("total"), For: v.Typed("for")})
 }
 
-func paySale(v *kit.Visit) (string, error) {
+func paySale(v *kit.Request) (string, error) {
 	return v.Sign(wish.PaySale{
 		Sale: v.PathValue("id"), Account: v.Typed("account"), Amount: v.Typed("amount"), Date: v.Typed("day"),
 		Refund: v.Typed("do") == "refund",

@@ -33,8 +33,8 @@ func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 		if c.receipt(part).Place == "Depot" {
 			c.catchUp(c.bo)
 			webtest.OpenAsMember(t, c.bo).Post("/requests/"+part.ID.String(), "do", "accept")
-			reply := nodetest.Ask(c.bo, func(d *desk.Desk) string {
-				r, _ := api.RequestR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: part.ID.String()})
+			reply := nodetest.Ask(c.bo, func(v *desk.View) string {
+				r, _ := api.RequestRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: part.ID.String()})
 				return r.Message
 			})
 			if !strings.Contains(reply, "UTC · Depot") {
@@ -45,8 +45,8 @@ func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 	if got := fmt.Sprint(places); got != "map[Depot:2 Early bake:2 Late bake:2]" {
 		t.Errorf("the items by place are %s", got)
 	}
-	c.view(func(v *api.View) {
-		site, _ := api.PublicSiteR.Answer(v, api.Nothing{})
+	c.view(func(pr *api.Presenter) {
+		site, _ := api.PublicSiteRoute.Answer(pr, api.Nothing{})
 		for _, p := range site.Products {
 			want := map[string]string{"500 g": "7.60", "900 g": "7.22"}[p.Measure]
 			if !strings.Contains(p.BasePrice, want) || p.Tax != map[string]string{"500 g": "VAT"}[p.Measure] {
@@ -64,8 +64,8 @@ func TestInvoiceKeepsItsDayAndStoresNoAddress(t *testing.T) {
 	handOver := func(date string) string {
 		c.bo.Does(wish.CloseSale{Sale: id, Date: date})
 		c.sync(c.bo, c.chi)
-		var x api.SaleA
-		c.view(func(v *api.View) { x, _ = api.SaleR.Answer(v, api.IDQ{ID: id}) })
+		var x api.SaleResponse
+		c.view(func(pr *api.Presenter) { x, _ = api.SaleRoute.Answer(pr, api.IDRequest{ID: id}) })
 		return x.Receipt.Day
 	}
 	first := handOver("")

@@ -30,16 +30,16 @@ type cashDay struct {
 	due int64
 }
 
-func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	unpaid, err := api.SalesR.Whole(v, api.SalesQ{Unpaid: true})
-	d := cashPage{Names: customerNames(v)}
+func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	unpaid, err := api.SalesRoute.Whole(pr, api.SalesRequest{Unpaid: true})
+	d := cashPage{Names: customerNames(pr)}
 	for _, x := range slices.Backward(unpaid.Sales) {
-		sold, _ := v.State.Sales.Sales.Get(x.ID)
-		due := desk.StillDue(v.State, sold)
+		sold, _ := pr.State.Sales.Sales.Get(x.ID)
+		due := desk.StillDue(pr.State, sold)
 		if due <= 0 {
 			continue
 		}
-		at := v.FirstPickup(sold)
+		at := pr.FirstPickup(sold)
 		i := slices.IndexFunc(d.Days, func(c cashDay) bool {
 			return c.Day.Local().Format(time.DateOnly) == at.Local().Format(time.DateOnly) && c.Unit == x.Unit
 		})
@@ -47,7 +47,7 @@ func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
 			i, d.Days = len(d.Days), append(d.Days, cashDay{Day: at, Unit: x.Unit})
 		}
 		c := &d.Days[i]
-		unit, _ := v.State.People.Unit(x.Unit)
+		unit, _ := pr.State.People.Unit(x.Unit)
 		x.Due = ledger.FormatAmount(due, unit)
 		c.Sales = append(c.Sales, x)
 		c.due = c.due + due
@@ -63,7 +63,7 @@ func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "sale-cash", Title: "Cash at pickup", Data: d, Style: "sales"}, err
 }
 
-func payInCash(v *kit.Visit) (string, error) {
+func payInCash(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.PaySales{Sales: v.PostForm["sale"]},
 		v.Say("The payments are recorded. They are booked once a second person confirms them."), cashPath)
 }

@@ -18,7 +18,7 @@ const dayPath = "/sales/day/"
 
 // dayPage leads through a pickup day of the co-op's own goods: accept, make, hand over and count the cash.
 type dayPage struct {
-	api.SaleDayA
+	api.SaleDayResponse
 	Waiting   requestList
 	Made      bool // whether the goods are ready
 	ToTick    int  // how many have not collected theirs
@@ -32,8 +32,8 @@ type dayPage struct {
 }
 
 // addAmounts sums what each member is charged for the orders that are delivered or settled.
-func (d *dayPage) addAmounts(v *api.View, orders ...api.OrderA) {
-	unit, _ := v.State.People.Unit(d.Order.Unit)
+func (d *dayPage) addAmounts(pr *api.Presenter, orders ...api.OrderResponse) {
+	unit, _ := pr.State.People.Unit(d.Order.Unit)
 	sums := map[record.ID]int64{}
 	for _, o := range orders {
 		if o.Status != order.Delivered.String() && o.Status != order.Settled.String() {
@@ -51,10 +51,10 @@ func (d *dayPage) addAmounts(v *api.View, orders ...api.OrderA) {
 }
 
 // usedCoin returns the smallest coin to which cash for an order was rounded, or "".
-func usedCoin(v *api.View, o order.Order) string {
-	unit, _ := v.State.People.Unit(o.Unit)
-	for x := range v.State.Sales.Of(o.ID) {
-		h, _ := v.State.Sales.HistoryOf(x.ID)
+func usedCoin(pr *api.Presenter, o order.Order) string {
+	unit, _ := pr.State.People.Unit(o.Unit)
+	for x := range pr.State.Sales.Of(o.ID) {
+		h, _ := pr.State.Sales.HistoryOf(x.ID)
 		if n := len(h.Corrections); n > 0 && h.Corrections[n-1].Coin > 0 && x.Status == sale.Completed {
 			return ledger.FormatAmount(h.Corrections[n-1].Coin, unit)
 		}
@@ -62,31 +62,33 @@ func usedCoin(v *api.View, o order.Order) string {
 	return ""
 }
 
-func showDay(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	o, err := desk.FindOrder(v.State, r.PathValue("id"))
-	if err := cmp.Or(order.CheckBuyer(v.State.People, v.Me), err); err != nil {
+func showDay(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	o, err := desk.FindOrder(pr.State, r.PathValue("id"))
+	if err := cmp.Or(order.CheckBuyer(pr.State.People, pr.Me), err); err != nil {
 		return out, err
-	} else if !v.State.Orders.SellsOwn(o) {
-		return showSupplyDay(v, r, o)
+	} else if !pr.State.Orders.SellsOwn(o) {
+		return showSupplyDay(pr, r, o)
 	}
-	day, err := api.SaleDayR.Answer(v, api.SaleDayQ{ID: o.ID.String()})
-	d := newDayPage(v, r, day, o)
+	day, err := api.SaleDayRoute.Answer(pr, api.SaleDayRequest{ID: o.ID.String()})
+	d := newDayPage(pr, r, day, o)
 	if err == nil && d.Made && len(d.Members) > 0 {
-		var whole api.OrderA
-		whole, err = api.OrderR.Answer(v, api.OrderQ{ID: o.ID.String(), Members: true})
-		d.addAmounts(v, whole)
+		var whole api.OrderResponse
+		whole, err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: o.ID.String(), Members: true})
+		d.addAmounts(pr, whole)
 	}
 	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests",
 		Style: orderStyle}, err
 }
 
-func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order) dayPage {
-	d := dayPage{SaleDayA: day, Waiting: newRequestList(day.Requests, day.Unreadable), Ticks: map[record.ID]bool{}}
+func newDayPage(pr *api.Presenter, r *kit.Request, day api.SaleDayResponse, all ...order.Order) dayPage {
+	d := dayPage{
+		SaleDayResponse: day, Waiting: newRequestList(day.Requests, day.Unreadable), Ticks: map[record.ID]bool{},
+	}
 	d.Doubted, _ = r.Result.(string)
-	orders := &v.State.Orders
+	orders := &pr.State.Orders
 	for _, o := range all {
 		d.Made = d.Made || o.Status == order.Delivered || o.Status == order.Settled
-		d.Coin = cmp.Or(d.Coin, usedCoin(v, o))
+		d.Coin = cmp.Or(d.Coin, usedCoin(pr, o))
 		if o.Status != order.Delivered {
 			continue
 		}
@@ -103,55 +105,57 @@ func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order)
 			d.ToTick++
 		}
 	}
-	for _, box := range desk.CashBoxes(v.State, day.Order.Unit) {
+	for _, box := range desk.CashBoxes(pr.State, day.Order.Unit) {
 		d.CashBoxes = append(d.CashBoxes, api.Who{ID: box.ID, Name: box.Name})
 	}
 	return d
 }
 
-func closeDay(v *kit.Visit) (string, error) { return v.Sign(wish.CloseOrder{Order: v.PathValue("id")}) }
-
-// recordMade records the quantities that were filled in. The others stay as they are.
-func recordMade(v *kit.Visit) (string, error) {
-	w := postedDelivery(v, v.PathValue("id"), "")
-	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
-		return "", err
-	}
-	return v.Sign(w)
+func closeDay(v *kit.Request) (string, error) {
+	return v.Sign(wish.CloseOrder{Order: v.PathValue("id")})
 }
 
-func handOver(v *kit.Visit) (string, error) {
-	w := wish.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
+// recordMade records the quantities that were filled in. The others stay as they are.
+func recordMade(v *kit.Request) (string, error) {
+	cmd := postedDelivery(v, v.PathValue("id"), "")
+	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
+		return "", err
+	}
+	return v.Sign(cmd)
+}
+
+func handOver(v *kit.Request) (string, error) {
+	cmd := wish.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
 		Cash: v.Typed("do") == "cash", Account: v.Typed("account"), Coin: v.Typed("coin"),
 		WholeDay: v.Typed("whole") != ""}
 	if v.Typed("everyone") != "" { // of those whom the page showed
-		w.Sales, w.Members = slices.Concat(w.Sales, v.PostForm["open-sale"]), v.PostForm["open-member"]
+		cmd.Sales, cmd.Members = slices.Concat(cmd.Sales, v.PostForm["open-sale"]), v.PostForm["open-member"]
 	}
-	for _, id := range w.Sales {
-		w.Seen = append(w.Seen, v.Typed("due:"+id))
+	for _, id := range cmd.Sales {
+		cmd.Seen = append(cmd.Seen, v.Typed("due:"+id))
 	}
-	return v.Sign(w)
+	return v.Sign(cmd)
 }
 
 // undoHandOver takes back the tick of the member or the sale that the form names, or else of the page's sale.
-func undoHandOver(v *kit.Visit) (string, error) {
+func undoHandOver(v *kit.Request) (string, error) {
 	if who := v.Typed("member"); who != "" {
-		w := wish.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}
+		cmd := wish.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}
 		if from := v.PostForm["from:"+who]; len(from) > 0 {
-			w.Order, w.Also = from[0], from[1:]
+			cmd.Order, cmd.Also = from[0], from[1:]
 		}
-		return undoTick(v, w, "")
+		return undoTick(v, cmd, "")
 	}
 	made, err := v.Do(wish.ReopenSale{Sale: cmp.Or(v.Typed("sale"), v.PathValue("id"))})
-	if slices.ContainsFunc(made.Warnings, func(w *api.Said) bool { return w.Code == "sale/payment-stays" }) {
+	if slices.ContainsFunc(made.Warnings, func(w *api.Localized) bool { return w.Code == "sale/payment-stays" }) {
 		v.SetConfirmation(v.Say("The order is open again, and its payment stays. A treasurer can correct that."))
 	}
 	return "", err
 }
 
-func finishDay(v *kit.Visit) (string, error) {
-	w := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged")}
-	return v.SignAndConfirm(w, v.Say("The day is finished."), dayPath+w.Order)
+func finishDay(v *kit.Request) (string, error) {
+	cmd := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged")}
+	return v.SignAndConfirm(cmd, v.Say("The day is finished."), dayPath+cmd.Order)
 }
 
 // ownGoodsPage lists what the co-op makes itself, and the steps that remain before customers can order it.
@@ -168,19 +172,19 @@ type ownGoods struct {
 	Public   bool
 }
 
-func showOwnGoods(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d := ownGoodsPage{Units: desk.Units(v.State), Currency: desk.CustomersUnit(v.State)}
-	d.HasTill = len(desk.CashBoxes(v.State, d.Currency)) > 0
-	front, open := v.State.Sales.Storefront()
-	for id, s := range v.State.Orders.Suppliers.All() {
-		if v.State.Orders.IsOwn(id) {
+func showOwnGoods(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d := ownGoodsPage{Units: desk.Units(pr.State), Currency: desk.CustomersUnit(pr.State)}
+	d.HasTill = len(desk.CashBoxes(pr.State, d.Currency)) > 0
+	front, open := pr.State.Sales.Storefront()
+	for id, s := range pr.State.Orders.Suppliers.All() {
+		if pr.State.Orders.IsOwn(id) {
 			public := open && slices.Contains(front.Suppliers, id)
 			d.Lists = append(d.Lists, ownGoods{api.Who{ID: id, Name: s.Name}, int(s.Articles), public})
 		}
 	}
-	return kit.Page{Template: "sale-goods", Title: "What we make", Data: d}, order.CheckBuyer(v.State.People, v.Me)
+	return kit.Page{Template: "sale-goods", Title: "What we make", Data: d}, order.CheckBuyer(pr.State.People, pr.Me)
 }
 
-func addOwnGoods(v *kit.Visit) (string, error) {
+func addOwnGoods(v *kit.Request) (string, error) {
 	return v.Sign(wish.AddOwnGoods{Name: v.Typed("supplier"), Unit: v.Typed("unit")})
 }

@@ -78,11 +78,11 @@ func newBakery(t *testing.T) *bakeryWeeks {
 		return true
 	})
 	c.mailbox.FindSellersWith(func(seller record.ID) (devices []record.Key) {
-		c.view(func(v *api.View) { devices = v.SellersDevices(seller) })
+		c.view(func(pr *api.Presenter) { devices = pr.SellersDevices(seller) })
 		return devices
 	})
 	c.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		c.view(func(v *api.View) { l, current = v.UpdateLetter(u) })
+		c.view(func(pr *api.Presenter) { l, current = pr.UpdateLetter(u) })
 		return l, current
 	})
 	return c
@@ -95,14 +95,14 @@ func (c *bakeryWeeks) check(err error) {
 	}
 }
 
-func (c *bakeryWeeks) view(read func(*api.View)) {
-	c.check(c.ana.Read(c.Context(), func(d *desk.Desk) { read(api.ViewOf(d, words.Speaker{Language: words.English})) }))
+func (c *bakeryWeeks) view(read func(*api.Presenter)) {
+	c.check(c.ana.Read(c.Context(), func(v *desk.View) { read(api.NewPresenter(v, words.Speaker{Language: words.English})) }))
 }
 
 // days returns the week's two orders once they are open.
 func (c *bakeryWeeks) days() (all []order.Order) {
-	c.ana.Await("two baking days", func(d *desk.Desk) bool {
-		all = d.SaleDays()
+	c.ana.Await("two baking days", func(v *desk.View) bool {
+		all = v.SaleDays()
 		return len(all) == 2
 	})
 	c.sync(c.chi)
@@ -111,9 +111,9 @@ func (c *bakeryWeeks) days() (all []order.Order) {
 
 // order sends the shop's form twice, with the same loaves for both days. It returns the requests, earliest day first.
 func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt {
-	var site api.PublicSiteA
+	var site api.PublicSiteResponse
 	var key string
-	c.view(func(v *api.View) { site, _ = api.PublicSiteR.Answer(v, api.Nothing{}) })
+	c.view(func(pr *api.Presenter) { site, _ = api.PublicSiteRoute.Answer(pr, api.Nothing{}) })
 	site.Hosted = true
 	form := url.Values{"name": {name}, "contact": {"c@example.org"}, "token": {rand.Text()}}
 	for _, p := range site.Products {
@@ -123,8 +123,8 @@ func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt 
 		Receipts: func(*http.Request, string) []api.PublicReceipt { return nil }, // as if both arrived at once
 		Take: func(_ *http.Request, r storefront.Request) error {
 			var sealed []customer.Envelope
-			c.view(func(v *api.View) {
-				sealed, _ = customer.Seal(v.Desk, desk.Request{Items: r.Items, Receipt: r.Receipt,
+			c.view(func(pr *api.Presenter) {
+				sealed, _ = customer.Seal(pr.View, desk.Request{Items: r.Items, Receipt: r.Receipt,
 					Customer: desk.Customer{Name: r.Name, Contact: r.Contact}})
 			})
 			key = r.Receipt
@@ -143,7 +143,7 @@ func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt 
 }
 
 func (c *bakeryWeeks) receipt(part customer.Receipt) (r api.PublicReceipt) {
-	c.view(func(v *api.View) { r = v.Receipt(part) })
+	c.view(func(pr *api.Presenter) { r = pr.Receipt(part) })
 	return r
 }
 
@@ -156,7 +156,7 @@ func (c *bakeryWeeks) sale(part customer.Receipt) sale.Sale {
 func (c *bakeryWeeks) catchUp(h *nodetest.House) {
 	c.sync(h)
 	h.ShareCustomers()
-	device := h.Home.Device()
+	device := h.DataDir.Device()
 	for range 100 {
 		changed, err := h.Customers.Exchange(h.See().State, device, h.Now(), func(b []byte) ([]byte, error) {
 			return c.mailbox.Answer(device.Public(), b)
@@ -253,8 +253,8 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 
 		for day, o := range days {
 			c.wait(time.Duration(30+42*day) * time.Hour)
-			c.ana.Await("the deadline", func(d *desk.Desk) bool {
-				now, _ := d.State.Minuted.Orders.Orders.Get(o.ID)
+			c.ana.Await("the deadline", func(v *desk.View) bool {
+				now, _ := v.State.Committed.Orders.Orders.Get(o.ID)
 				return now.Status == order.Closed
 			})
 			c.catchUp(seller)
@@ -428,8 +428,8 @@ func TestCashCountsOnTheDayItMoved(t *testing.T) {
 	pay(0, "10", false)
 	pay(1, "1", true)
 	for i, want := range []string{"7.00 13.00", "9.00 3.00"} {
-		c.view(func(v *api.View) {
-			d, err := api.SaleDayR.Answer(v, api.SaleDayQ{ID: days[i].ID.String()})
+		c.view(func(pr *api.Presenter) {
+			d, err := api.SaleDayRoute.Answer(pr, api.SaleDayRequest{ID: days[i].ID.String()})
 			if got := d.Takings.Till + " " + d.Takings.Cash; err != nil || got != want {
 				t.Errorf("day %d: the till and the orders' cash are %s, want %s: %v", i, got, want, err)
 			}

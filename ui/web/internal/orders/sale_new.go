@@ -33,21 +33,21 @@ type productRow struct {
 }
 
 // sellable returns the storefront's products, and then those of orders that have closed.
-func sellable(v *api.View) []desk.Product {
-	return append(desk.PublicProducts(v.State, v.Now), desk.LateProducts(&v.State.Acts, v.Now)...)
+func sellable(pr *api.Presenter) []desk.Product {
+	return append(desk.PublicProducts(pr.State, pr.Now), desk.LateProducts(&pr.State.Acts, pr.Now)...)
 }
 
-func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
+func showNewSale(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := newSalePage{Customer: postedCustomer(r), Day: r.FormValue("day")}
 	day, _ := record.ParseID(d.Day)
-	o, _ := v.State.Orders.Orders.Get(day)
-	orders := v.SameDay(o)
+	o, _ := pr.State.Orders.Orders.Get(day)
+	orders := pr.SameDay(o)
 	search := listing.NewQuery(r.Typed("words"), "")
-	for _, p := range sellable(v) {
+	for _, p := range sellable(pr) {
 		thatDay := slices.ContainsFunc(orders, func(o order.Order) bool { return p.IsFrom(o.ID) })
-		switch found := v.Sells(p) && search.Finds(p.Title) && (d.Day == "" || p.Kind == "shelf" || thatDay); {
+		switch found := pr.Sells(p) && search.Finds(p.Title) && (d.Day == "" || p.Kind == "shelf" || thatDay); {
 		case choseItem(r, p), found && len(d.Products) < maxProductRows:
-			unit, _ := v.State.People.Unit(p.Price.Unit)
+			unit, _ := pr.State.People.Unit(p.Price.Unit)
 			d.Products = append(d.Products, productRow{Product: p, Amount: ledger.FormatAmount(p.Price.N, unit)})
 		case found:
 			d.More = true
@@ -55,17 +55,17 @@ func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	for _, o := range orders {
 		if o.Status == order.Delivered {
-			d.showLeftovers(v, o.ID)
+			d.showLeftovers(pr, o.ID)
 		}
 	}
 	return kit.Page{Template: "sale-new", Title: "Enter an order", Data: d, Style: "sales"}, nil
 }
 
 // showLeftovers sorts the products by name, and says how much of each a delivered order has left.
-func (d *newSalePage) showLeftovers(v *api.View, day record.ID) {
+func (d *newSalePage) showLeftovers(pr *api.Presenter, day record.ID) {
 	byName := words.Order()
 	slices.SortStableFunc(d.Products, func(a, b productRow) int { return byName(a.Title, b.Title) })
-	list, _ := api.SaleDayR.Answer(v, api.SaleDayQ{ID: day.String()}) // the form also works without it
+	list, _ := api.SaleDayRoute.Answer(pr, api.SaleDayRequest{ID: day.String()}) // the form also works without it
 	for i, p := range d.Products {
 		for _, made := range list.Make {
 			if p.IsFrom(day) && made.Code == p.Code {
@@ -76,13 +76,13 @@ func (d *newSalePage) showLeftovers(v *api.View, day record.ID) {
 }
 
 // choseItem reports whether the posted form has a quantity or a time for a product.
-func choseItem(v *kit.Visit, p desk.Product) bool {
+func choseItem(v *kit.Request, p desk.Product) bool {
 	quantity := v.Typed("n:" + p.Key)
 	return quantity != "0" && quantity+v.Typed("from:"+p.Key)+v.Typed("until:"+p.Key) != ""
 }
 
-func chosenItems(v *kit.Visit) (items []desk.SaleItem, err error) {
-	err = v.ReadView(func(at *api.View) error {
+func chosenItems(v *kit.Request) (items []desk.SaleItem, err error) {
+	err = v.ReadView(func(at *api.Presenter) error {
 		for _, p := range sellable(at) {
 			if !choseItem(v, p) {
 				continue
@@ -102,7 +102,7 @@ func chosenItems(v *kit.Visit) (items []desk.SaleItem, err error) {
 	return items, err
 }
 
-func addSale(v *kit.Visit) (string, error) {
+func addSale(v *kit.Request) (string, error) {
 	items, err := chosenItems(v)
 	named := postedCustomer(v) != api.Customer{}
 	if err == nil && named {

@@ -18,10 +18,10 @@ const maxRequestCards = 5
 type requestList struct {
 	Requests   []api.CustomerRequest
 	Plain      []record.ID // those that need no closer look
-	Unreadable *api.Said
+	Unreadable *api.Localized
 }
 
-func newRequestList(all []api.CustomerRequest, unreadable *api.Said) requestList {
+func newRequestList(all []api.CustomerRequest, unreadable *api.Localized) requestList {
 	list := requestList{Requests: all, Unreadable: unreadable}
 	for _, r := range all {
 		if r.Total != "" && r.Problem == nil && r.Notes == nil && r.Cancels == nil {
@@ -32,12 +32,12 @@ func newRequestList(all []api.CustomerRequest, unreadable *api.Said) requestList
 }
 
 // FirstRequests returns the oldest requests that the user can answer, for Home. It prices only those.
-func FirstRequests(v *api.View) (first []api.CustomerRequest) {
-	for _, r := range v.Requests {
-		if len(first) == maxRequestCards || !v.Awaits(r) {
+func FirstRequests(pr *api.Presenter) (first []api.CustomerRequest) {
+	for _, r := range pr.Requests {
+		if len(first) == maxRequestCards || !pr.Awaits(r) {
 			continue
 		}
-		if priced, err := api.RequestR.Answer(v, api.IDQ{ID: r.ID.String()}); err == nil {
+		if priced, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: r.ID.String()}); err == nil {
 			first = append(first, priced)
 		}
 	}
@@ -45,10 +45,10 @@ func FirstRequests(v *api.View) (first []api.CustomerRequest) {
 }
 
 // customerNames returns the names of the customers that this device knows, by the ID of their sale.
-func customerNames(v *api.View) map[record.ID]string {
+func customerNames(pr *api.Presenter) map[record.ID]string {
 	names := map[record.ID]string{}
-	for _, r := range v.Requests {
-		if x, sold := v.State.Sales.BySource(r.ID); sold {
+	for _, r := range pr.Requests {
+		if x, sold := pr.State.Sales.BySource(r.ID); sold {
 			names[x.ID] = r.Customer.Name
 		}
 	}
@@ -56,16 +56,16 @@ func customerNames(v *api.View) map[record.ID]string {
 }
 
 // customerOf returns the request behind a sale, or nil if this device does not have it.
-func customerOf(v *api.View, x api.Sale) (*api.CustomerRequest, error) {
-	r, err := api.RequestR.Answer(v, api.IDQ{ID: x.Source.String()})
+func customerOf(pr *api.Presenter, x api.Sale) (*api.CustomerRequest, error) {
+	r, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: x.Source.String()})
 	if reason.Is(err, "request/none") {
 		return nil, nil
 	}
 	return &r, err
 }
 
-func showCustomerRequest(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := api.RequestR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showCustomerRequest(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if d.Cancels != nil && d.Status == "accepted" && len(d.Lines) > 0 {
 		d.Sale = d.Cancels
 	}
@@ -78,44 +78,44 @@ func showCustomerRequest(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // acceptCustomer needs no token against repeats, because the rules allow one sale for each request.
-func acceptCustomer(v *kit.Visit) (string, error) {
-	_, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestR,
-		api.AcceptRequestQ{ID: v.PathValue("id"), Amount: v.Typed("total")})
+func acceptCustomer(v *kit.Request) (string, error) {
+	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestRoute,
+		api.AcceptRequestRequest{ID: v.PathValue("id"), Amount: v.Typed("total")})
 	if day, other := record.ParseID(strings.TrimPrefix(v.Typed("page"), dayPath)); other == nil {
 		return dayPath + day.String(), err
 	}
 	return "", err
 }
 
-func declineCustomer(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.DeclineRequestR, api.IDQ{ID: v.PathValue("id")})
+func declineCustomer(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.DeclineRequestRoute, api.IDRequest{ID: v.PathValue("id")})
 	return "", err
 }
 
-func postedCustomer(v *kit.Visit) api.Customer {
+func postedCustomer(v *kit.Request) api.Customer {
 	return api.Customer{Name: v.Typed("name"), Contact: v.Typed("contact"), Note: v.Typed("note")}
 }
 
-func setCustomer(v *kit.Visit, sale string) error {
-	_, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.SetCustomerR,
-		api.SetCustomerQ{Sale: sale, Customer: postedCustomer(v)})
+func setCustomer(v *kit.Request, sale string) error {
+	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.SetCustomerRoute,
+		api.SetCustomerRequest{Sale: sale, Customer: postedCustomer(v)})
 	return err
 }
 
-func saveCustomer(v *kit.Visit) (string, error) { return "", setCustomer(v, v.PathValue("id")) }
+func saveCustomer(v *kit.Request) (string, error) { return "", setCustomer(v, v.PathValue("id")) }
 
-func forgetCustomer(v *kit.Visit) (string, error) {
-	return kit.AskAndConfirm(v, api.PurgeCustomerR, api.IDQ{ID: v.Typed("request")},
+func forgetCustomer(v *kit.Request) (string, error) {
+	return kit.CallAndConfirm(v, api.PurgeCustomerRoute, api.IDRequest{ID: v.Typed("request")},
 		v.Say("The customer’s details are deleted."), salesPath)
 }
 
 // acceptCustomers accepts the requests that the page listed. Any that fails stays there, with its reason.
-func acceptCustomers(v *kit.Visit) (string, error) {
+func acceptCustomers(v *kit.Request) (string, error) {
 	if v.PostForm["request"] == nil {
 		return "", reason.New("sale/none-chosen")
 	}
-	out, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestsR,
-		api.AcceptRequestsQ{IDs: v.PostForm["request"], NoNotes: true})
+	out, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestsRoute,
+		api.AcceptRequestsRequest{IDs: v.PostForm["request"], NoNotes: true})
 	if err == nil && slices.ContainsFunc(out.Requests, func(r api.CustomerRequest) bool { return r.Sale == nil }) {
 		v.SetConfirmation(v.Say("Some requests were not accepted. Check their notes below."))
 	}

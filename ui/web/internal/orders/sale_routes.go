@@ -45,7 +45,7 @@ var saleSubject = kit.Subject{
 	Tab:         kit.OffersMenu,
 	OtherTabs:   map[string]string{storefrontPath: kit.ManageTab},
 	RawPictures: []string{storefrontEditPath},
-	Things: map[string]kit.ThingPages{
+	Items: map[string]kit.ItemPages{
 		"sale": {Path: "/sales/", Icon: "store"}, "request": {Path: "/requests/", Icon: "store"},
 	},
 	ErrorFields: kit.ErrorFields{

@@ -31,7 +31,7 @@ Mill Farm,carrots,Carrots,Vegetables,2.40,kg,Unwashed.
 `
 
 // marketSite returns the public site of a co-op with two pickup days.
-func marketSite(t *testing.T) api.PublicSiteA {
+func marketSite(t *testing.T) api.PublicSiteResponse {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	in := func(days int) string { return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) }
 	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(marketList), Closes: in(2) + "T19:00:00Z", Pickup: in(4) + "T15:00:00Z"})
@@ -40,8 +40,8 @@ func marketSite(t *testing.T) api.PublicSiteA {
 	nodetest.Decide([]string{"bylaw:time-zone=Europe/Berlin", "storefront:supplier=Linden Bakery,supplier=Mill Farm"}, ana)
 	ana.Does(wish.EditStorefront{Name: new("Linden Food Co-op"), Tagline: new("Good food from our neighbours, every week"),
 		Pickup: new("At the old mill"), Contact: new("shop@example.org")})
-	content := nodetest.Ask(ana, func(d *desk.Desk) api.PublicSiteA {
-		site, _ := api.PublicSiteR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.Nothing{})
+	content := nodetest.Ask(ana, func(v *desk.View) api.PublicSiteResponse {
+		site, _ := api.PublicSiteRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.Nothing{})
 		return site
 	})
 	content.Hosted = true

@@ -11,18 +11,18 @@ import (
 
 // storefrontPage shows what the public sees, and which of the user's offers are part of it.
 type storefrontPage struct {
-	api.StorefrontA
+	api.StorefrontResponse
 	Public, Private []api.Listing // a page of the user's offers
 	MayBuy          bool
 	Next            string
 }
 
-func showStorefront(v *api.View, r *kit.Visit) (kit.Page, error) {
-	front, err := api.StorefrontR.Answer(v, api.Nothing{})
-	mine, listErr := api.ListingsR.Answer(v, api.ListingsQ{
+func showStorefront(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	front, err := api.StorefrontRoute.Answer(pr, api.Nothing{})
+	mine, listErr := api.ListingsRoute.Answer(pr, api.ListingsRequest{
 		Mine: true, Kind: "offer", Page: api.Page{Limit: sale.MaxPublished, After: r.Query("after")},
 	})
-	d := storefrontPage{StorefrontA: front, Next: mine.Next, MayBuy: v.State.People.MayBuy(v.Me)}
+	d := storefrontPage{StorefrontResponse: front, Next: mine.Next, MayBuy: pr.State.People.MayBuy(pr.Me)}
 	for _, l := range mine.Listings {
 		if l.Public {
 			d.Public = append(d.Public, l)
@@ -33,25 +33,25 @@ func showStorefront(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "storefront", Title: "Storefront", Data: d, Style: "sales"}, cmp.Or(err, listErr)
 }
 
-func showStorefrontForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	front, err := api.StorefrontR.Answer(v, api.Nothing{})
+func showStorefrontForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	front, err := api.StorefrontRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "storefront-edit", Title: "Edit texts and logo", Data: front, Style: "sales"}, err
 }
 
-func editStorefront(v *kit.Visit) (string, error) {
-	w := wish.EditStorefront{
+func editStorefront(v *kit.Request) (string, error) {
+	cmd := wish.EditStorefront{
 		Name: v.Edited("name"), Tagline: v.Edited("tagline"), Colour: v.Edited("colour"),
 		Language: v.Edited("language"), Contact: v.Edited("contact"), Pickup: v.Edited("pickup"),
 		Legal: v.Edited("legal"), Privacy: v.Edited("privacy"),
 	}
 	if len(v.Picture) > 0 || v.Typed("no-logo") != "" {
-		w.Logo = new(append([]byte{}, v.Picture...)) // nil would be sent as no change
+		cmd.Logo = new(append([]byte{}, v.Picture...)) // nil would be sent as no change
 	}
-	next, err := v.SignAndConfirm(w, v.Say("Saved. The storefront changes once this is confirmed."), storefrontPath)
+	next, err := v.SignAndConfirm(cmd, v.Say("Saved. The storefront changes once this is confirmed."), storefrontPath)
 	return next, kit.IgnoreUnchanged(err)
 }
 
-func setPrepay(v *kit.Visit) (string, error) {
+func setPrepay(v *kit.Request) (string, error) {
 	next, err := v.Sign(wish.EditStorefront{Prepay: new(v.Typed("prepay") != "")})
 	return next, kit.IgnoreUnchanged(err)
 }

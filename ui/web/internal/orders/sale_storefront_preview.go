@@ -19,13 +19,13 @@ const storefrontPreviewPath = "/storefront/preview"
 func servePreview(s *kit.Server, mux *http.ServeMux) {
 	var latest atomic.Pointer[storefront.Site]
 	mux.HandleFunc("GET "+storefrontPreviewPath+"/", func(w http.ResponseWriter, r *http.Request) {
-		v := s.NewVisit(w, r)
+		v := s.NewRequest(w, r)
 		if v.Backend == nil {
 			s.NotFound(w, r)
 			return
 		}
 		if kind := path.Ext(r.URL.Path); kind == "" || kind == ".html" || latest.Load() == nil {
-			content, err := api.Ask(r.Context(), v.Backend.Client, api.PublicSiteR, api.Nothing{})
+			content, err := api.Call(r.Context(), v.Backend.Client, api.PublicSiteRoute, api.Nothing{})
 			if err != nil {
 				v.ShowError(api.Status{}, v.LocalizeError(err))
 				return

@@ -21,7 +21,7 @@ const quantityPrefix = "take:"
 
 // shopPage is the data of the shelf's pages.
 type shopPage struct {
-	api.ShelfA
+	api.ShelfResponse
 	Search   string
 	More     bool // whether items are left out
 	Bookings []api.ShelfBooking
@@ -35,15 +35,15 @@ type shopPage struct {
 }
 
 // loadShelf is like searchShelf, but returns no more items than fit a page.
-func loadShelf(v *api.View, r *kit.Visit) (shopPage, error) {
-	d, err := searchShelf(v, r)
+func loadShelf(pr *api.Presenter, r *kit.Request) (shopPage, error) {
+	d, err := searchShelf(pr, r)
 	d.Items, d.More = d.Items[:min(len(d.Items), maxShelfRows)], len(d.Items) > maxShelfRows
 	return d, err
 }
 
 // searchShelf returns the items that match the search in the address, or the one that it names.
-func searchShelf(v *api.View, r *kit.Visit) (d shopPage, err error) {
-	d.ShelfA, err = api.ShelfR.Answer(v, api.Nothing{})
+func searchShelf(pr *api.Presenter, r *kit.Request) (d shopPage, err error) {
+	d.ShelfResponse, err = api.ShelfRoute.Answer(pr, api.Nothing{})
 	code := r.Query("item")
 	if i := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == code }); i >= 0 {
 		d.Item, d.Items = &d.Items[i], d.Items[i:i+1]
@@ -56,58 +56,58 @@ func searchShelf(v *api.View, r *kit.Visit) (d shopPage, err error) {
 	return d, err
 }
 
-func showShop(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := loadShelf(v, r)
+func showShop(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := loadShelf(pr, r)
 	if r.Reviewing {
-		b, err := takenGoods(r).Booking(v.State)
-		d.Review = new(v.ShelfBooking(b))
+		b, err := takenGoods(r).Booking(pr.State)
+		d.Review = new(pr.ShelfBooking(b))
 		for _, item := range takenGoods(r).Items {
 			d.Typed = append(d.Typed, kit.Field{Name: quantityPrefix + item.Code, Value: item.Quantity})
 		}
 		return kit.Page{Template: "shop-review", Title: "Shop", Data: d}, err
 	}
-	mine, bookingsErr := api.BookingsR.Answer(v, api.BookingsQ{})
+	mine, bookingsErr := api.BookingsRoute.Answer(pr, api.BookingsRequest{})
 	d.Bookings = mine.Bookings[:min(len(mine.Bookings), 5)]
 	return kit.Page{Template: "shop", Title: "Shop", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr)
 }
 
-func takenGoods(v *kit.Visit) (w wish.TakeFromShelf) {
+func takenGoods(v *kit.Request) (cmd wish.TakeFromShelf) {
 	for _, f := range v.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, quantityPrefix); ok && strings.TrimSpace(f.Value) != "" {
-			w.Items = append(w.Items, wish.TakenItem{Code: code, Quantity: f.Value})
+			cmd.Items = append(cmd.Items, wish.TakenItem{Code: code, Quantity: f.Value})
 		}
 	}
-	return w
+	return cmd
 }
 
-func reviewBooking(v *kit.Visit) (string, error) { return v.Review(takenGoods(v), nil) }
+func reviewBooking(v *kit.Request) (string, error) { return v.Review(takenGoods(v), nil) }
 
-func bookGoods(v *kit.Visit) (string, error) {
-	w := takenGoods(v)
-	w.Total, w.Unit = v.Typed("total"), v.Typed("unit")
-	return v.SignAndOpen("/shop/bookings/", w)
+func bookGoods(v *kit.Request) (string, error) {
+	cmd := takenGoods(v)
+	cmd.Total, cmd.Unit = v.Typed("total"), v.Typed("unit")
+	return v.SignAndOpen("/shop/bookings/", cmd)
 }
 
-func showBooking(v *api.View, r *kit.Visit) (kit.Page, error) {
-	b, err := api.BookingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := shopPage{Review: &b, ShelfA: api.ShelfA{Buyer: v.State.People.MayBuy(v.Me)}}
+func showBooking(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	b, err := api.BookingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d := shopPage{Review: &b, ShelfResponse: api.ShelfResponse{Buyer: pr.State.People.MayBuy(pr.Me)}}
 	return kit.Page{Template: "shop-booking", Title: "Shop purchase", Data: d, Live: "booking"}, err
 }
 
-func showShelfStock(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := loadShelf(v, r)
-	all, bookingsErr := api.BookingsR.Answer(v, api.BookingsQ{All: true})
-	laws, lawsErr := api.BylawsR.Answer(v, api.Nothing{})
+func showShelfStock(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := loadShelf(pr, r)
+	all, bookingsErr := api.BookingsRoute.Answer(pr, api.BookingsRequest{All: true})
+	laws, lawsErr := api.BylawsRoute.Answer(pr, api.Nothing{})
 	d.Bookings, d.Units = all.Bookings, laws.Units
 	if d.Item != nil && err == nil {
-		var funds api.FundsA
-		funds, err = api.FundsR.Answer(v, api.Nothing{})
+		var funds api.FundsResponse
+		funds, err = api.FundsRoute.Answer(pr, api.Nothing{})
 		d.Funds = funds.Funds
 	}
 	return kit.Page{Template: "shop-stock", Title: "Stock", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr, lawsErr)
 }
 
-func saveShelfItem(v *kit.Visit) (string, error) {
+func saveShelfItem(v *kit.Request) (string, error) {
 	item := wish.ShelfItem{
 		Code: v.Typed("code"), Name: v.EditedText("name"), Weighed: v.Typed("weighed") != "",
 		Price: v.EditedText("price"), Add: v.Typed("add"), Counted: v.Typed("counted"),
@@ -119,20 +119,20 @@ func saveShelfItem(v *kit.Visit) (string, error) {
 	return stockShelf(v, item)
 }
 
-func removeShelfItem(v *kit.Visit) (string, error) {
+func removeShelfItem(v *kit.Request) (string, error) {
 	return stockShelf(v, wish.ShelfItem{Code: v.Typed("code"), Remove: true})
 }
 
-func stockShelf(v *kit.Visit, item wish.ShelfItem) (string, error) {
-	w := wish.StockShelf{Items: []wish.ShelfItem{item}, Unit: v.Typed("unit"), Fund: v.EditedText("fund")}
-	return v.SignAndConfirm(w, v.Say("Stock updated."), "/shop/stock")
+func stockShelf(v *kit.Request, item wish.ShelfItem) (string, error) {
+	cmd := wish.StockShelf{Items: []wish.ShelfItem{item}, Unit: v.Typed("unit"), Fund: v.EditedText("fund")}
+	return v.SignAndConfirm(cmd, v.Say("Stock updated."), "/shop/stock")
 }
 
 // maxLabels is the number of labels on one page.
 const maxLabels = 12
 
-func showShelfLabels(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := searchShelf(v, r)
+func showShelfLabels(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := searchShelf(pr, r)
 	after := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == r.Query("after") })
 	d.Items = d.Items[after+1:]
 	d.Items, d.More = d.Items[:min(len(d.Items), maxLabels)], len(d.Items) > maxLabels

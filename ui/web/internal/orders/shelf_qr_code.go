@@ -20,26 +20,26 @@ type qrCodePage struct {
 	Units   []api.Unit
 }
 
-func showQRCode(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showQRCode(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d qrCodePage
 	q := r.URL.Query()
-	wanted := api.MakeCodeQ{Amount: q.Get("amount"), Unit: q.Get("unit"), For: q.Get("for")}
-	if d.Code, err = api.MakeCodeR.Answer(v, wanted); err != nil {
+	wanted := api.MakeCodeRequest{Amount: q.Get("amount"), Unit: q.Get("unit"), For: q.Get("for")}
+	if d.Code, err = api.MakeCodeRoute.Answer(pr, wanted); err != nil {
 		return out, err
 	}
-	laws, lawsErr := api.BylawsR.Answer(v, api.Nothing{})
+	laws, lawsErr := api.BylawsRoute.Answer(pr, api.Nothing{})
 	d.Units = laws.Units
 	d.Picture, err = shared.DrawCode(d.Text, r.Say("QR code"))
 	return kit.Page{Template: "qr-code", Title: "QR code", Data: d}, cmp.Or(err, lawsErr)
 }
 
 // scanPaymentCode opens the form that the code in the posted image prepares.
-func scanPaymentCode(v *kit.Visit) (string, error) {
+func scanPaymentCode(v *kit.Request) (string, error) {
 	text, err := shared.ScannedText(v)
 	if err != nil {
 		return "", err
 	}
-	c, err := kit.Ask(v, api.ReadCodeR, api.ReadCodeQ{Text: text})
+	c, err := kit.Call(v, api.ReadCodeRoute, api.ReadCodeRequest{Text: text})
 	switch {
 	case err != nil:
 		return "", err

@@ -29,7 +29,7 @@ var shelfSubject = kit.Subject{
 	ForHelpers:      []string{"/shop", "/shop/bookings/{id}", qrCodePath},
 	RawPictures:     []string{qrCodePath},
 	SkipsStartCheck: []string{qrCodePath + " scan"},
-	Things:          map[string]kit.ThingPages{"booking": {Path: "/shop/bookings/"}},
+	Items:           map[string]kit.ItemPages{"booking": {Path: "/shop/bookings/"}},
 	ErrorFields: kit.ErrorFields{
 		"amount": {"price", "add", "counted", "take:*"}, "order/pieces": {"add", "counted", "take:*"},
 		"order/weight": {"add", "counted", "take:*"}, "shelf/add-or-count": {"counted"}, "shelf/name": {"name"},

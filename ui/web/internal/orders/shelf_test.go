@@ -63,13 +63,13 @@ func TestScannedCodeOpensAFormAndSignsNothing(t *testing.T) {
 	webtest.StockShelf(ana)
 	request := ana.Does(wish.Request{Who: "Bo", Amount: "3", Unit: "euro"})
 	nodetest.AwaitSame(ana, others[0])
-	bo, d := webtest.OpenAsMember(t, others[0]), ana.See()
+	bo, v := webtest.OpenAsMember(t, others[0]), ana.See()
 	for code, want := range map[desk.Code]string{
 		{Item: "oil"}: `name="take:oil"`,
-		{Payee: d.Me.ID, Unit: "euro", Amount: 1250}: `value="12.50"`,
-		{Payee: d.Me.ID, Unit: "euro", For: request}: "requested",
+		{Payee: v.Me.ID, Unit: "euro", Amount: 1250}: `value="12.50"`,
+		{Payee: v.Me.ID, Unit: "euro", For: request}: "requested",
 	} {
-		qr, err := go_qr.EncodeText(strings.ToUpper(code.Text(d.State)), go_qr.Low)
+		qr, err := go_qr.EncodeText(strings.ToUpper(code.Text(v.State)), go_qr.Low)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -18,12 +18,12 @@ type shiftEditPage struct {
 	Date           *api.ShiftDate // the date that the address selects
 }
 
-func showShiftEdit(v *api.View, r *kit.Visit) (kit.Page, error) {
-	s, err := desk.FindShift(v.State, r.PathValue("id"))
+func showShiftEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	s, err := desk.FindShift(pr.State, r.PathValue("id"))
 	if err != nil {
 		return kit.Page{}, err
 	}
-	all, err := api.ShiftR.Answer(v, api.IDQ{ID: s.ID.String()})
+	all, err := api.ShiftRoute.Answer(pr, api.IDRequest{ID: s.ID.String()})
 	d := shiftEditPage{Shift: all.Dates[0], Places: strconv.Itoa(int(s.Places)), Points: strconv.Itoa(int(s.Points))}
 	if typed := r.Query("date"); typed != "" {
 		n, _ := parse.Int[int](typed)
@@ -35,8 +35,8 @@ func showShiftEdit(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "shift-edit", Title: "Edit shift", Data: d}, err
 }
 
-func editShift(v *kit.Visit) (string, error) {
-	w := wish.EditShift{Title: v.Edited("title"), Note: v.Edited("note")}
+func editShift(v *kit.Request) (string, error) {
+	cmd := wish.EditShift{Title: v.Edited("title"), Note: v.Edited("note")}
 	numbers := map[string]*uint32{}
 	for _, field := range []string{"places", "points", "add", "every"} {
 		n, err := v.OptionalNumber(field)
@@ -46,16 +46,16 @@ func editShift(v *kit.Visit) (string, error) {
 		numbers[field] = new(uint32(n))
 	}
 	if v.Edited("places") != nil {
-		w.Places = numbers["places"]
+		cmd.Places = numbers["places"]
 	}
 	if v.Edited("points") != nil {
-		w.Points = numbers["points"]
+		cmd.Points = numbers["points"]
 	}
-	w.Add, w.Every = *numbers["add"], *numbers["every"]
-	return signShiftEdit(v, w)
+	cmd.Add, cmd.Every = *numbers["add"], *numbers["every"]
+	return signShiftEdit(v, cmd)
 }
 
-func moveShiftDate(v *kit.Visit) (string, error) {
+func moveShiftDate(v *kit.Request) (string, error) {
 	date, err := v.OptionalNumber("date")
 	if err != nil {
 		return "", err
@@ -66,8 +66,8 @@ func moveShiftDate(v *kit.Visit) (string, error) {
 	})
 }
 
-func signShiftEdit(v *kit.Visit, w wish.EditShift) (string, error) {
-	w.Shift = v.PathValue("id")
-	next, err := v.SignAndConfirm(w, v.Say("Shift saved. Everyone who signed up is notified."), "/shifts/"+w.Shift)
+func signShiftEdit(v *kit.Request, cmd wish.EditShift) (string, error) {
+	cmd.Shift = v.PathValue("id")
+	next, err := v.SignAndConfirm(cmd, v.Say("Shift saved. Everyone who signed up is notified."), "/shifts/"+cmd.Shift)
 	return next, kit.IgnoreUnchanged(err)
 }

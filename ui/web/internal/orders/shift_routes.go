@@ -20,7 +20,7 @@ var shiftSubject = kit.Subject{
 	},
 	Tab:        kit.OffersMenu,
 	ForHelpers: []string{"/shifts", "/shifts/{id}"},
-	Things:     map[string]kit.ThingPages{"shift": {Path: "/shifts/", Icon: "calendar"}},
+	Items:      map[string]kit.ItemPages{"shift": {Path: "/shifts/", Icon: "calendar"}},
 	ErrorFields: kit.ErrorFields{
 		"shift/attendees": {"who"}, "shift/end": {"end"}, "shift/own-attendance": {"who"}, "shift/places": {"places"},
 		"shift/points": {"points"}, "shift/slots": {"dates", "add"}, "shift/start": {"day", "start"},

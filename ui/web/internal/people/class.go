@@ -22,8 +22,8 @@ var classSubject = kit.Subject{
 		}},
 		{Path: "/classes/{id}", Show: showClasses},
 	},
-	Tab:    kit.PeopleMenu,
-	Things: map[string]kit.ThingPages{"class": {Path: "/classes/"}},
+	Tab:   kit.PeopleMenu,
+	Items: map[string]kit.ItemPages{"class": {Path: "/classes/"}},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: "/classes", Label: f.Say("Classes")}}
 	},
@@ -36,9 +36,9 @@ type classesPage struct {
 }
 
 // showClasses shows all classes, or the one that the path names.
-func showClasses(v *api.View, r *kit.Visit) (kit.Page, error) {
-	all, err := api.ClassesR.Answer(v, api.Nothing{})
-	d := classesPage{all.Classes, shared.MayPropose(v)}
+func showClasses(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	all, err := api.ClassesRoute.Answer(pr, api.Nothing{})
+	d := classesPage{all.Classes, shared.MayPropose(pr)}
 	if only := r.PathValue("id"); only != "" {
 		d.Classes = slices.DeleteFunc(d.Classes, func(c api.MemberClass) bool { return c.ID.String() != only })
 		if len(d.Classes) == 0 {

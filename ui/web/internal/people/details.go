@@ -9,17 +9,17 @@ import (
 
 // privateDetailsPage shows one person's private details.
 type privateDetailsPage struct {
-	api.PersonDetailsA
+	api.PersonDetailsResponse
 	MayEdit bool // a helper can only read them
 }
 
-func showPrivateDetails(v *api.View, r *kit.Visit) (kit.Page, error) {
-	details, err := api.PrivateDetailsR.Answer(v, api.WhoQ{Who: r.PathValue("id")})
-	d := privateDetailsPage{details, coop.CheckSetsDetails(v.Me, details.Who.ID) == nil}
+func showPrivateDetails(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	details, err := api.PrivateDetailsRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")})
+	d := privateDetailsPage{details, coop.CheckSetsDetails(pr.Me, details.Who.ID) == nil}
 	return kit.Page{Template: "private-details", Title: "Private details", Data: d, Style: "messages"}, err
 }
 
-func savePrivateDetails(v *kit.Visit) (string, error) {
+func savePrivateDetails(v *kit.Request) (string, error) {
 	next, err := v.SignAndConfirm(wish.SavePrivateDetails{
 		Who: v.PathValue("id"), LegalName: v.Edited("legal-name"), Address: v.Edited("address"),
 		Phone: v.Edited("phone"), Email: v.Edited("email"), Notes: v.Edited("notes"),
@@ -27,14 +27,14 @@ func savePrivateDetails(v *kit.Visit) (string, error) {
 	return next, kit.IgnoreUnchanged(err)
 }
 
-func listPrivateDetails(v *api.View, r *kit.Visit) (kit.Page, error) {
+func listPrivateDetails(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const perPage = 50
 	if r.Query("save") != "" {
-		all, err := api.PrivateRegisterR.Whole(v, api.PrivateRegisterQ{})
+		all, err := api.PrivateRegisterRoute.Whole(pr, api.PrivateRegisterRequest{})
 		return kit.Page{Download: &kit.Download{Name: "register-private.csv", Body: all.CSV()}}, err
 	}
 	page := api.Page{After: r.Query("after"), Limit: perPage}
-	d, err := api.PrivateRegisterR.Answer(v, api.PrivateRegisterQ{Page: page})
+	d, err := api.PrivateRegisterRoute.Answer(pr, api.PrivateRegisterRequest{Page: page})
 	return kit.Page{Template: "private-register", Title: "Private details", Data: d, Style: "messages",
 		Live: "details"}, err
 }

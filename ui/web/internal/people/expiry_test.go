@@ -25,7 +25,7 @@ func leaverInDebt(t *testing.T, fields ...string) (ana *nodetest.House, bosPage 
 }
 
 func awaitErased(h *nodetest.House) {
-	h.Await("an erasure", func(d *desk.Desk) bool { return d.State.Erased.Len() == 1 })
+	h.Await("an erasure", func(v *desk.View) bool { return v.State.Erased.Len() == 1 })
 }
 
 func forgetForms(t *testing.T, covered map[string]bool) {

@@ -35,9 +35,9 @@ func (c helperChoices) Second() helperChoices {
 const householdPrefix = "household-"
 
 // findHelperChoices returns who can be a helper, apart from the person but.
-func findHelperChoices(v *api.View, withoutDevice bool, but record.ID) (c helperChoices) {
+func findHelperChoices(pr *api.Presenter, withoutDevice bool, but record.ID) (c helperChoices) {
 	var ids []record.ID
-	for id, m := range v.State.People.Members.All() {
+	for id, m := range pr.State.People.Members.All() {
 		if id != but && !m.Gone() && !m.WithoutDevice() && m.Status != member.StatusArchive {
 			ids = append(ids, id)
 			if withoutDevice {
@@ -46,10 +46,10 @@ func findHelperChoices(v *api.View, withoutDevice bool, but record.ID) (c helper
 		}
 	}
 	slices.Sort(c.Roles)
-	c.People, c.Roles = kit.SortedByName(v.People(ids)), slices.Compact(c.Roles)
-	for _, total := range wish.UsualTotals(v.State.People) {
+	c.People, c.Roles = kit.SortedByName(pr.People(ids)), slices.Compact(c.Roles)
+	for _, total := range wish.UsualTotals(pr.State.People) {
 		limit := api.Amount{Unit: total.Unit}
-		u, _ := v.State.People.Unit(total.Unit)
+		u, _ := pr.State.People.Unit(total.Unit)
 		if withoutDevice {
 			limit.Amount = ledger.FormatAmount(total.Amount, u)
 		}
@@ -59,15 +59,15 @@ func findHelperChoices(v *api.View, withoutDevice bool, but record.ID) (c helper
 }
 
 // newMemberChoices is [findHelperChoices] for people who are yet to be admitted, and suggests the user.
-func newMemberChoices(v *api.View) helperChoices {
-	c := findHelperChoices(v, true, record.ID{})
-	c.Chosen = v.Me.ID.String()
+func newMemberChoices(pr *api.Presenter) helperChoices {
+	c := findHelperChoices(pr, true, record.ID{})
+	c.Chosen = pr.Me.ID.String()
 	return c
 }
 
 // helpersPage shows who acts for a person, and for whom they act.
 type helpersPage struct {
-	api.HelpersA
+	api.HelpersResponse
 	Mine, Left bool
 	Oversees   bool // whether the user is an officer and the person has no device
 	MayAdd     bool
@@ -79,19 +79,19 @@ type helpersPage struct {
 	Searches   bool // whether there are too many accounts to list
 }
 
-func showHelpers(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showHelpers(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := helpersPage{Search: r.Query("name")}
-	if d.HelpersA, err = api.HelpersR.Answer(v, api.WhoQ{Who: r.PathValue("id")}); err != nil {
+	if d.HelpersResponse, err = api.HelpersRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")}); err != nil {
 		return out, err
 	}
-	people := v.State.People
+	people := pr.State.People
 	m, _ := people.Members.Get(d.Who.ID)
-	d.Mine = m.ID == v.Me.ID
+	d.Mine = m.ID == pr.Me.ID
 	d.Left = m.Gone()
-	d.Oversees = d.WithoutDevice && people.IsOfficer(v.Me)
+	d.Oversees = d.WithoutDevice && people.IsOfficer(pr.Me)
 	d.MayAdd = (d.Mine || d.Oversees) && !d.Left
-	d.Prints = d.Mine && len(v.HelpedWithoutDevice()) > 0
-	d.Choices, d.Searches = findHelperChoices(v, d.WithoutDevice, v.Me.ID), len(d.Accounts) > kit.MaxSwitchAccounts
+	d.Prints = d.Mine && len(pr.HelpedWithoutDevice()) > 0
+	d.Choices, d.Searches = findHelperChoices(pr, d.WithoutDevice, pr.Me.ID), len(d.Accounts) > kit.MaxSwitchAccounts
 	for _, who := range d.Choices.People {
 		if guest, _ := people.Members.Get(who.ID); people.CheckLinkable(guest) == nil {
 			d.Guests = append(d.Guests, who)
@@ -127,14 +127,14 @@ func (f peopleHelpers) ScopeLabel(scope string) template.HTML {
 }
 
 // postedLimits reads the totals whose fields' names start with prefix.
-func postedLimits(v *kit.Visit, prefix string) (limits []string, err error) {
-	err = v.ReadView(func(view *api.View) error {
-		for _, code := range desk.Units(view.State) {
+func postedLimits(v *kit.Request, prefix string) (limits []string, err error) {
+	err = v.ReadView(func(pr *api.Presenter) error {
+		for _, code := range desk.Units(pr.State) {
 			name := prefix + "limit-" + code
 			if v.Typed(name) == "" {
 				continue
 			}
-			u, n, err := wish.ReadAmount(view.State, v.Typed(name), code)
+			u, n, err := wish.ReadAmount(pr.State, v.Typed(name), code)
 			if err != nil {
 				return reason.New("helper/limit", name, err)
 			}
@@ -145,7 +145,7 @@ func postedLimits(v *kit.Visit, prefix string) (limits []string, err error) {
 	return limits, err
 }
 
-func postedPowers(v *kit.Visit) (p wish.Powers, err error) {
+func postedPowers(v *kit.Request) (p wish.Powers, err error) {
 	if p.May = v.PostForm["may"]; len(p.May) == 0 {
 		return p, reason.New("helper/no-scope")
 	}
@@ -153,69 +153,70 @@ func postedPowers(v *kit.Visit) (p wish.Powers, err error) {
 	return p, err
 }
 
-func addHelper(v *kit.Visit) (string, error) {
+func addHelper(v *kit.Request) (string, error) {
 	p, err := postedPowers(v)
 	if err != nil {
 		return "", err
 	}
-	w := wish.AddHelper{Helper: v.Typed("helper"), Of: v.PathValue("id"), Powers: p}
-	return v.SignAndConfirm(w, v.Say("The helper can now use this account."), "")
+	cmd := wish.AddHelper{Helper: v.Typed("helper"), Of: v.PathValue("id"), Powers: p}
+	return v.SignAndConfirm(cmd, v.Say("The helper can now use this account."), "")
 }
 
-func renewHelper(v *kit.Visit) (string, error) {
-	w := wish.RenewHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
-	return v.SignAndConfirm(w, v.Say("The whole total is available again."), "")
+func renewHelper(v *kit.Request) (string, error) {
+	cmd := wish.RenewHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
+	return v.SignAndConfirm(cmd, v.Say("The whole total is available again."), "")
 }
 
-func removeHelper(v *kit.Visit) (string, error) {
-	w := wish.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
+func removeHelper(v *kit.Request) (string, error) {
+	cmd := wish.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
 	done := v.Say("The helper was removed. Their baskets, standing orders and deals remain.")
-	_ = v.ReadView(func(view *api.View) error { // the command reports the same errors
-		owner, _ := view.FindPerson(w.Of)
-		if people := view.State.People; people.WithoutDevice(owner.ID) && people.Has(member.TurnoverOfHelpers) {
+	_ = v.ReadView(func(pr *api.Presenter) error { // the command reports the same errors
+		owner, _ := pr.FindPerson(cmd.Of)
+		if people := pr.State.People; people.WithoutDevice(owner.ID) && people.Has(member.TurnoverOfHelpers) {
 			done = v.Say("The helper was removed. Their baskets and deals remain, " +
 				"but another helper must save their standing orders again.")
 		}
 		return nil
 	})
-	return v.SignAndConfirm(w, done, "")
+	return v.SignAndConfirm(cmd, done, "")
 }
 
-func countersign(v *kit.Visit) (string, error) {
+func countersign(v *kit.Request) (string, error) {
 	return v.SignAndOpen("/payments/", wish.Accept{Payment: v.Typed("id")})
 }
 
-func changeMember(v *kit.Visit) (string, error) {
-	w, err := kit.DecodeForm[wish.ChangeMember](v, "who")
+func changeMember(v *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[wish.ChangeMember](v, "who")
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(w, v.Say("You have signed the change."), "")
+	return v.SignAndConfirm(cmd, v.Say("You have signed the change."), "")
 }
 
-func objectToLink(v *kit.Visit) (string, error) {
+func objectToLink(v *kit.Request) (string, error) {
 	return v.Sign(wish.ObjectToLink{Who: v.PathValue("id"), Withdraw: v.Typed("withdraw") != ""})
 }
 
 // inviteHousehold creates the invitation, which the page for invitations then shows.
-func inviteHousehold(v *kit.Visit) (string, error) {
+func inviteHousehold(v *kit.Request) (string, error) {
 	limits, err := postedLimits(v, householdPrefix)
 	if err != nil {
 		return "", err
 	}
-	made, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.InviteHouseholdR, wish.Powers{Limits: limits})
+	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.InviteHouseholdRoute,
+		wish.Powers{Limits: limits})
 	v.PostForm.Set("code", made.Code)
 	return kit.ShowAgain, err
 }
 
-func showDevicelessForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	return kit.Page{Template: "helper-propose", Title: "Add members without a device", Data: newMemberChoices(v)}, nil
+func showDevicelessForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	return kit.Page{Template: "helper-propose", Title: "Add members without a device", Data: newMemberChoices(pr)}, nil
 }
 
-func proposeDeviceless(v *kit.Visit) (_ string, err error) {
-	w := wish.ProposeWithoutDevice{Names: v.TypedLines("names"), Helpers: []string{v.Typed("helper")}}
-	if w.Powers, err = postedPowers(v); err != nil {
+func proposeDeviceless(v *kit.Request) (_ string, err error) {
+	cmd := wish.ProposeWithoutDevice{Names: v.TypedLines("names"), Helpers: []string{v.Typed("helper")}}
+	if cmd.Powers, err = postedPowers(v); err != nil {
 		return "", err
 	}
-	return v.Propose(w.Titled(v.Language.Say("New members without a device")), "/helpers")
+	return v.Propose(cmd.Titled(v.Language.Say("New members without a device")), "/helpers")
 }

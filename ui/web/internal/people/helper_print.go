@@ -43,9 +43,9 @@ type printedNotice struct {
 }
 
 // recipients returns the people on the requested page, and sets d.More.
-func (d *printPage) recipients(v *api.View, q url.Values) []api.Who {
+func (d *printPage) recipients(pr *api.Presenter, q url.Values) []api.Who {
 	var ids []record.ID
-	for _, m := range v.HelpedWithoutDevice() {
+	for _, m := range pr.HelpedWithoutDevice() {
 		ids = append(ids, m.ID)
 	}
 	skip, _ := strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
@@ -55,56 +55,56 @@ func (d *printPage) recipients(v *api.View, q url.Values) []api.Who {
 	if end < len(ids) {
 		d.More = "?" + q.Encode()
 	}
-	return kit.SortedByName(v.People(ids))[skip:end]
+	return kit.SortedByName(pr.People(ids))[skip:end]
 }
 
-func showHelperStatements(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := printPage{Month: shared.StartOfMonth(v.Now.Local()), Discreet: v.State.People.Bylaws.Discreet()}
+func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d := printPage{Month: shared.StartOfMonth(pr.Now.Local()), Discreet: pr.State.People.Bylaws.Discreet()}
 	var movements []api.Movement
 	if month, ok := parse.Month(r.FormValue("month")); ok {
 		d.Month = month
 	}
-	for _, who := range d.recipients(v, r.URL.Query()) {
-		for i, unit := range desk.Units(v.State) {
-			if i > 0 && v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: who.ID}).Entries == 0 {
+	for _, who := range d.recipients(pr, r.URL.Query()) {
+		for i, unit := range desk.Units(pr.State) {
+			if i > 0 && pr.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: who.ID}).Entries == 0 {
 				continue
 			}
 			s := shared.StatementPage{Since: d.Month, Until: d.Month.AddDate(0, 1, -1)}
-			s.StatementA, err = shared.WholeStatement(v, api.StatementQ{
+			s.StatementResponse, err = shared.WholeStatement(pr, api.StatementRequest{
 				Who: who.ID.String(), Unit: unit,
 				From: s.Since.Format(time.DateOnly), To: s.Until.Format(time.DateOnly),
 			})
 			if err != nil {
 				return out, err
 			}
-			s.Arrange(v)
+			s.Arrange(pr)
 			d.Statements, movements = append(d.Statements, s), append(movements, s.Movements...)
 		}
 	}
-	listings, err := shared.FindPaymentListings(v, movements)
+	listings, err := shared.FindPaymentListings(pr, movements)
 	return kit.Page{Template: "helper-print", Title: "Print statements", Data: d, Related: listings}, err
 }
 
-func showHelperNotices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d printPage
 	var meetings []printedNotice
-	for _, m := range v.ComingMeetings() {
-		agenda, _ := v.MeetingText(m.Doc, m.Agenda) // the notice is still needed if that cannot be read
+	for _, m := range pr.ComingMeetings() {
+		agenda, _ := pr.MeetingText(m.Doc, m.Agenda) // the notice is still needed if that cannot be read
 		n := printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)}
-		for _, p := range v.Open() {
-			if v.State.Proposals.PollOf(p.ID).Meeting == m.ID {
-				n.Items = append(n.Items, v.DisplayTitle(*p))
+		for _, p := range pr.Open() {
+			if pr.State.Proposals.PollOf(p.ID).Meeting == m.ID {
+				n.Items = append(n.Items, pr.DisplayTitle(*p))
 			}
 		}
 		meetings = append(meetings, n)
 	}
-	for _, who := range d.recipients(v, r.URL.Query()) {
+	for _, who := range d.recipients(pr, r.URL.Query()) {
 		for _, n := range meetings {
 			n.To = who
 			d.Notices = append(d.Notices, n)
 		}
-		for _, open := range v.OpenAbout(who.ID) {
-			p, err := api.ProposalR.Answer(v, api.IDQ{ID: open.ID.String()})
+		for _, open := range pr.OpenAbout(who.ID) {
+			p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: open.ID.String()})
 			if err != nil {
 				return out, err
 			}

@@ -106,7 +106,7 @@ func TestHouseholdsGetNoAdviceForGuests(t *testing.T) {
 
 	lind := nodetest.Join(t, street, ana.Code(0), "Mrs Lind")
 	street.Meet(ana, lind)
-	ana.Await("the request", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
 	webtest.WantText(t, a.Post("/people", "do", "admit", "id", lind.See().Device.String(), "sure", "1"), "link their account")
 	lind.Await("joined", nodetest.Joined)
 	nodetest.AwaitSame(ana, lind)

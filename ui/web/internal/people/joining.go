@@ -6,27 +6,27 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-func showJoining(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := api.JoiningR.Answer(v, api.Nothing{})
+func showJoining(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	d, err := api.JoiningRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "agreement", Title: "Becoming a member", Data: d}, err
 }
 
 // answerQuestions keeps the promise of the form that was shown, even if the bylaws have changed since.
-func answerQuestions(v *kit.Visit) (string, error) {
+func answerQuestions(v *kit.Request) (string, error) {
 	return v.Sign(wish.AnswerQuestions{Text: v.Typed("text"), Private: v.Typed("private") != ""})
 }
 
 // profilesPage is a page of the profiles that match a search.
 type profilesPage struct {
-	api.ProfilesA
+	api.ProfilesResponse
 	Search string
 }
 
-func listProfiles(v *api.View, r *kit.Visit) (kit.Page, error) {
+func listProfiles(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const perPage = 50
 	asked := r.URL.Query()
-	q := api.ProfilesQ{Search: asked.Get("q"), Page: api.Page{Limit: perPage, After: asked.Get("after")}}
-	all, err := api.ProfilesR.Answer(v, q)
+	q := api.ProfilesRequest{Search: asked.Get("q"), Page: api.Page{Limit: perPage, After: asked.Get("after")}}
+	all, err := api.ProfilesRoute.Answer(pr, q)
 	d := profilesPage{all, q.Search}
 	return kit.Page{Template: "profiles", Title: "Skills and contacts", Data: d, Live: "profiles"}, err
 }
@@ -37,8 +37,8 @@ type profileForm struct {
 	Erasable bool // whether the user has a profile or answers to erase
 }
 
-func editProfile(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	me, err := api.MemberR.Answer(v, api.WhoQ{Who: v.Me.ID.String()})
+func editProfile(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
+	me, err := api.MemberRoute.Answer(pr, api.WhoRequest{Who: pr.Me.ID.String()})
 	d := profileForm{Erasable: me.Profile != nil || me.Application != nil}
 	if me.Profile != nil {
 		d.Profile = *me.Profile
@@ -46,7 +46,7 @@ func editProfile(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "profile", Title: "Your profile", Data: d}, err
 }
 
-func saveProfile(v *kit.Visit) (string, error) {
+func saveProfile(v *kit.Request) (string, error) {
 	_, err := v.Do(wish.SaveProfile{
 		Bio: v.Edited("bio"), Skills: v.Edited("skills"), Contact: v.Edited("contact"),
 	})

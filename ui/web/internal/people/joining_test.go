@@ -76,10 +76,10 @@ func TestGuestAnswersQuestionsAndBecomesAMember(t *testing.T) {
 	pageSays(t, b, "/news", "endorsed you", true)
 	current, _ := bo.See().State.People.CurrentAgreement()
 	b.Post("/agreement", "do", "accept", "agreement", current.Decision.String())
-	bo.Await("a member", func(d *desk.Desk) bool { return d.Me.Status == member.StatusMember })
+	bo.Await("a member", func(v *desk.View) bool { return v.Me.Status == member.StatusMember })
 
 	b.Post("/people/profile", "do", "erase")
-	ana.Await("two profiles and the answers erased", func(d *desk.Desk) bool { return d.State.Erased.Len() == 3 })
+	ana.Await("two profiles and the answers erased", func(v *desk.View) bool { return v.State.Erased.Len() == 3 })
 	pageSays(t, a, bosPage, "Flat", false)
 }
 
@@ -100,7 +100,7 @@ func TestSuspensionIsShownToThoseConcerned(t *testing.T) {
 		for _, h := range all {
 			h.Sleep(days * 24 * time.Hour)
 		}
-		dee.Await(status.String(), func(d *desk.Desk) bool { return d.Me.Status == status })
+		dee.Await(status.String(), func(v *desk.View) bool { return v.Me.Status == status })
 		nodetest.AwaitSame(all...)
 	}
 	pass(15, member.StatusResting)

@@ -55,7 +55,7 @@ func TestLinkedMemberHasOneBalance(t *testing.T) {
 	t.Parallel()
 	chi, _, _ := linkedCoop(t)
 	client := api.Direct(api.New(chi.Node, words.English, api.Process{}))
-	accounts, err := api.Ask(t.Context(), client, api.AccountsR, api.AccountQ{})
+	accounts, err := api.Call(t.Context(), client, api.AccountsRoute, api.AccountRequest{})
 	rows := map[string]int{} // one for each unit
 	for _, b := range accounts.Balances {
 		rows[b.Who.Name]++

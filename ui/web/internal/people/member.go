@@ -51,7 +51,7 @@ var standingsByFilter = map[string][]string{
 	"gone": {"left", "expelled"},
 }
 
-func showPeople(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showPeople(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := r.URL.Query()
 	d := peoplePage{Filter: q.Get("which")}
 	standings, several := standingsByFilter[d.Filter]
@@ -60,28 +60,28 @@ func showPeople(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		standings, page = []string{d.Filter}, api.Page{After: q.Get("after"), Limit: maxPeoplePerPage}
 	}
 	for _, standing := range standings {
-		a, err := api.MembersR.Answer(v, api.MembersQ{Standing: standing, Page: page})
+		a, err := api.MembersRoute.Answer(pr, api.MembersRequest{Standing: standing, Page: page})
 		if err != nil {
 			return out, err
 		}
 		d.Counts = a.Of
-		g := peopleGroup{Standing: standing, Count: a.Of[standing], People: a.Members, MemberCredit: memberCredit(v)}
+		g := peopleGroup{Standing: standing, Count: a.Of[standing], People: a.Members, MemberCredit: memberCredit(pr)}
 		if a.Next != "" {
 			g.More = "/people?" + url.Values{"which": {standing}, "after": {a.Next}}.Encode()
 		}
-		d.Groups = append(d.Groups, g.separateSuspended(v)...)
+		d.Groups = append(d.Groups, g.separateSuspended(pr)...)
 	}
 	if d.Filter == "" {
-		err = d.fillOverview(v)
+		err = d.fillOverview(pr)
 	}
 	return kit.Page{Template: "people", Title: "People", Data: d, Live: "door people"}, err
 }
 
 // separateSuspended gives the suspended members of g a group of their own, and leaves out groups without people.
-func (g peopleGroup) separateSuspended(v *api.View) []peopleGroup {
+func (g peopleGroup) separateSuspended(pr *api.Presenter) []peopleGroup {
 	suspended, all := peopleGroup{Standing: api.Suspended}, g.People
-	for id := range v.State.People.Suspensions.All() {
-		if m, _ := v.State.People.Members.Get(id); m.Full() && m.Status.String() == g.Standing {
+	for id := range pr.State.People.Suspensions.All() {
+		if m, _ := pr.State.People.Members.Get(id); m.Full() && m.Status.String() == g.Standing {
 			suspended.Count++
 		}
 	}
@@ -100,18 +100,18 @@ func (g peopleGroup) separateSuspended(v *api.View) []peopleGroup {
 }
 
 // fillOverview adds the join requests, the roles and the tellers.
-func (d *peoplePage) fillOverview(v *api.View) (err error) {
-	if d.requestList, err = joinRequests(v); err != nil {
+func (d *peoplePage) fillOverview(pr *api.Presenter) (err error) {
+	if d.requestList, err = joinRequests(pr); err != nil {
 		return err
 	}
 	for _, office := range member.Offices() {
-		a, err := api.MembersR.Answer(v, api.MembersQ{Office: office})
+		a, err := api.MembersRoute.Answer(pr, api.MembersRequest{Office: office})
 		if err != nil {
 			return err
 		}
 		d.Roles = append(d.Roles, roleHolders{office, displayNames(a.Members)})
 	}
-	tellers, err := api.TellersR.Answer(v, api.Nothing{})
+	tellers, err := api.TellersRoute.Answer(pr, api.Nothing{})
 	d.Quorum = tellers.Needs
 	for _, t := range tellers.Tellers {
 		d.Tellers = append(d.Tellers, t.Member)
@@ -128,9 +128,9 @@ func (d peoplePage) OnlyFounder() bool {
 }
 
 // memberCredit returns the credit limit that the bylaws give a member in each unit, leaving out those that are zero.
-func memberCredit(v *api.View) (limits []api.Amount) {
-	for _, unit := range v.State.People.Units {
-		if limit := v.State.People.CreditLimit(unit.Code); limit > 0 {
+func memberCredit(pr *api.Presenter) (limits []api.Amount) {
+	for _, unit := range pr.State.People.Units {
+		if limit := pr.State.People.CreditLimit(unit.Code); limit > 0 {
 			limits = append(limits, api.Amount{Amount: ledger.FormatAmount(limit, unit), Unit: unit.Code})
 		}
 	}

@@ -44,12 +44,12 @@ func refuseJoinRequest(t *testing.T, ctx context.Context) {
 	for _, page := range []string{"/people", "/invites", "/", "/sync/stick"} {
 		applicant = nodetest.Join(t, street, code, "Bo")
 		street.Meet(ana, applicant)
-		ana.Await("the request", func(d *desk.Desk) bool { return len(d.Cards) == 1 })
+		ana.Await("the request", func(v *desk.View) bool { return len(v.Joins) == 1 })
 		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+page))
 		webtest.PressLabelled(t, ctx, "They don’t match: refuse")
 		webtest.AwaitMainText(t, ctx, "You refused the request from Bo.")
 		webtest.WantNoText(t, a.Get(page), "Bo wants to join")
-		applicant.Await("the refusal", func(d *desk.Desk) bool { return d.ShutOut != nil })
+		applicant.Await("the refusal", func(v *desk.View) bool { return v.ShutOut != nil })
 	}
 	if n := ana.See().State.People.Members.Len(); n != 1 {
 		t.Errorf("the co-op has %d people, want 1", n)
@@ -62,7 +62,7 @@ func recoveryOffersRemoval(t *testing.T, ctx context.Context) {
 	for _, way := range []string{"invitation", "backup"} {
 		street, ana, others := nodetest.Willow(t, true, "Bo")
 		lost := others[0]
-		phrase, lostKey, backup := lost.Home.Secrets().Words, lost.See().Device, filepath.Join(t.TempDir(), "backup")
+		phrase, lostKey, backup := lost.DataDir.Secrets().Words, lost.See().Device, filepath.Join(t.TempDir(), "backup")
 		if err := os.WriteFile(backup, lost.Backup(), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -197,5 +197,5 @@ func TestJoinWithPastedMessage(t *testing.T) {
 		t.Errorf("the form carries %q, want %q", got, code)
 	}
 	jo.Post("/join", "code", message, "as", "Jo")
-	ana.Await("Jo's admission", func(d *desk.Desk) bool { return d.State.People.Members.Len() == 2 })
+	ana.Await("Jo's admission", func(v *desk.View) bool { return v.State.People.Members.Len() == 2 })
 }

@@ -42,7 +42,7 @@ func findPrograms() (handout.Programs, error) {
 }
 
 // programsToHandOn is like findPrograms, but refuses in the sample, which must leave no trace.
-func programsToHandOn(v *kit.Visit) (handout.Programs, error) {
+func programsToHandOn(v *kit.Request) (handout.Programs, error) {
 	if v.Server.Sample {
 		return nil, reason.New("sample/unavailable")
 	}
@@ -50,7 +50,7 @@ func programsToHandOn(v *kit.Visit) (handout.Programs, error) {
 }
 
 // writeDrive puts the programs and instructions on a drive, and the posted invitation if there is one.
-func writeDrive(v *kit.Visit) (string, error) {
+func writeDrive(v *kit.Request) (string, error) {
 	programs, err := programsToHandOn(v)
 	if err != nil {
 		return "", err
@@ -74,7 +74,7 @@ func writeDrive(v *kit.Visit) (string, error) {
 }
 
 // instructions returns the three steps for whoever gets the drive: to join if they are invited, or else to update.
-func instructions(v *kit.Visit, programs handout.Programs, invited bool) string {
+func instructions(v *kit.Request, programs handout.Programs, invited bool) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "1. %s\n\n", v.Language.Say(
 		"Copy the folder {0} to your home folder. In the copy, unpack the file for your computer:", handout.Folder))
@@ -97,7 +97,7 @@ func instructions(v *kit.Visit, programs handout.Programs, invited bool) string 
 }
 
 // openDownloads offers the programs on the local network.
-func openDownloads(v *kit.Visit) (string, error) {
+func openDownloads(v *kit.Request) (string, error) {
 	if runtime.GOOS == "js" { // keeps the HTTP server out of the phone app
 		return "", reason.New("phone/not-available")
 	}
@@ -115,7 +115,7 @@ func openDownloads(v *kit.Visit) (string, error) {
 	return "", downloads.Start(kit.WithHeaders(kit.SecurityHeaders, programs.Handler(page)), downloadLifetime)
 }
 
-func closeDownloads(*kit.Visit) (string, error) {
+func closeDownloads(*kit.Request) (string, error) {
 	downloads.Stop()
 	return "", nil
 }

@@ -62,15 +62,15 @@ func (c invitationCode) Grouped() string {
 	return strings.TrimSpace(b.String())
 }
 
-func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showInvitations(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if r.Typed("do") == "household" && r.Err != nil {
-		return showHelpers(v, r) // which has that form
+		return showHelpers(pr, r) // which has that form
 	}
-	days := v.State.People.Bylaws.Number(member.InviteDays)
-	d := invitationsPage{DefaultDays: int(days), MemberCredit: memberCredit(v)}
-	d.AppAddress = v.State.People.Bylaws.Text(member.AppAddress)
+	days := pr.State.People.Bylaws.Number(member.InviteDays)
+	d := invitationsPage{DefaultDays: int(days), MemberCredit: memberCredit(pr)}
+	d.AppAddress = pr.State.People.Bylaws.Text(member.AppAddress)
 	if text := r.Typed("code"); text != "" {
-		code, err := readInvitation(r.Translator, v, text)
+		code, err := readInvitation(r.Translator, pr, text)
 		if err != nil {
 			return out, err
 		}
@@ -86,22 +86,22 @@ func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.Code = code
 		}
 	}
-	if d.requestList, err = joinRequests(v); err != nil {
+	if d.requestList, err = joinRequests(pr); err != nil {
 		return out, err
 	}
-	open, err := api.InvitesR.Whole(v, api.InvitesQ{State: "open"})
+	open, err := api.InvitesRoute.Whole(pr, api.InvitesRequest{State: "open"})
 	if err != nil {
 		return out, err
 	}
 	d.Open = open.Invites
-	admins, err := api.MembersR.Answer(v, api.MembersQ{Office: member.Sponsor})
+	admins, err := api.MembersRoute.Answer(pr, api.MembersRequest{Office: member.Sponsor})
 	if err != nil {
 		return out, err
 	}
 	d.Admins = displayNames(admins.Members)
-	everyone, err := api.MembersR.Whole(v, api.MembersQ{})
+	everyone, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
 	for _, m := range everyone.Members {
-		if m.ID != v.Me.ID && m.Standing != "awaited" && !isFormer(m) && !m.WithoutDevice {
+		if m.ID != pr.Me.ID && m.Standing != "awaited" && !isFormer(m) && !m.WithoutDevice {
 			d.Others = append(d.Others, shared.DisplayName(m))
 		}
 	}
@@ -109,25 +109,25 @@ func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // readInvitation parses a code that this node created and prepares it for display.
-func readInvitation(v kit.Translator, view *api.View, code string) (*invitationCode, error) {
+func readInvitation(v kit.Translator, pr *api.Presenter, code string) (*invitationCode, error) {
 	i, err := member.ParseInvite(code)
 	if err != nil {
 		return nil, err
 	}
-	d := &invitationCode{Invite: i, Text: i.String(), Mine: i.Member == view.Me.ID}
-	if known, ok := view.State.People.Invites.Get(i.Key().Public()); ok {
-		d.UsesLeft, d.Household = int(known.Uses-known.Used), view.State.People.ForHousehold(known)
+	d := &invitationCode{Invite: i, Text: i.String(), Mine: i.Member == pr.Me.ID}
+	if known, ok := pr.State.People.Invites.Get(i.Key().Public()); ok {
+		d.UsesLeft, d.Household = int(known.Uses-known.Used), pr.State.People.ForHousehold(known)
 	}
 	if i.Member != (record.ID{}) {
-		who, err := api.MemberR.Answer(view, api.WhoQ{Who: i.Member.String()})
+		who, err := api.MemberRoute.Answer(pr, api.WhoRequest{Who: i.Member.String()})
 		if err != nil {
 			return nil, err
 		}
 		d.For = new(shared.DisplayName(who))
 	}
-	d.FromAfar = view.InvitationFromAfar(i)
-	d.ForPhones = view.InvitationForPhones(i)
-	laws, label := view.State.People.Bylaws, v.Say("QR code of the invitation")
+	d.FromAfar = pr.InvitationFromAfar(i)
+	d.ForPhones = pr.InvitationForPhones(i)
+	laws, label := pr.State.People.Bylaws, v.Say("QR code of the invitation")
 	d.Hosted = laws.Text(member.HostName) != ""
 	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {
 		d.Picture, err = shared.DrawLink(laws.AppLink(strings.ToUpper(d.Text)), label)
@@ -138,8 +138,8 @@ func readInvitation(v kit.Translator, view *api.View, code string) (*invitationC
 }
 
 // createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
-func createInvitation(v *kit.Visit) (string, error) {
-	q := api.InviteQ{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
+func createInvitation(v *kit.Request) (string, error) {
+	q := api.InviteRequest{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
 	q.WithPhrase = v.Typed("with-phrase") != ""
 	if !q.Device && q.Of == "" {
 		var err error
@@ -152,7 +152,7 @@ func createInvitation(v *kit.Visit) (string, error) {
 		}
 		q.Hours, q.Asks = days*24, true // someone must compare the verification code
 	}
-	made, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.InviteR, q)
+	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.InviteRoute, q)
 	if err != nil {
 		return "", err
 	}
@@ -167,7 +167,7 @@ func createInvitation(v *kit.Visit) (string, error) {
 const maxTypedCount = 3650
 
 // typedCount parses a field as a positive integer. It returns fallback if the field is empty.
-func typedCount(v *kit.Visit, field string, fallback int) (int, error) {
+func typedCount(v *kit.Request, field string, fallback int) (int, error) {
 	typed := v.Typed(field)
 	if typed == "" {
 		return fallback, nil
@@ -180,8 +180,8 @@ func typedCount(v *kit.Visit, field string, fallback int) (int, error) {
 }
 
 // keepingCode wraps an action so that a code posted with it stays on screen. A redirect would lose the code.
-func keepingCode(action func(*kit.Visit) (string, error)) func(*kit.Visit) (string, error) {
-	return func(v *kit.Visit) (string, error) {
+func keepingCode(action func(*kit.Request) (string, error)) func(*kit.Request) (string, error) {
+	return func(v *kit.Request) (string, error) {
 		next, err := action(v)
 		if v.Typed("code") != "" {
 			next = kit.ShowAgain
@@ -191,7 +191,7 @@ func keepingCode(action func(*kit.Visit) (string, error)) func(*kit.Visit) (stri
 }
 
 // RevokeInvitation revokes an invitation.
-func RevokeInvitation(v *kit.Visit) (string, error) {
+func RevokeInvitation(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.TakeBackInvite{Invite: v.Typed("invite")},
 		v.Say("Invitation revoked. It can no longer be used."), "")
 }

@@ -6,15 +6,15 @@ import (
 )
 
 // turnOnFromHome lets the invitation on screen be used from another network.
-func turnOnFromHome(v *kit.Visit) (string, error) {
-	_, err := kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: true})
+func turnOnFromHome(v *kit.Request) (string, error) {
+	_, err := kit.Call(v, api.SetFromHomeRoute, api.SetFromHomeRequest{On: true})
 	return "", err
 }
 
 // addPhoneAddress puts this computer's internet address into the invitation on screen.
-func addPhoneAddress(v *kit.Visit) (string, error) {
-	return kit.ShowAgain, v.ReadView(func(view *api.View) error {
-		addr, err := view.PhoneAddr()
+func addPhoneAddress(v *kit.Request) (string, error) {
+	return kit.ShowAgain, v.ReadView(func(pr *api.Presenter) error {
+		addr, err := pr.PhoneAddr()
 		if err != nil {
 			return err
 		}
@@ -27,6 +27,6 @@ func addPhoneAddress(v *kit.Visit) (string, error) {
 }
 
 // makePoster shows the posted code as a poster. Anyone can photograph that, so it must not lead to the user's home.
-func makePoster(v *kit.Visit) (string, error) {
+func makePoster(v *kit.Request) (string, error) {
 	return kit.ShowAgain, v.Backend.Node.KeepInvitationLocal(v.Context(), v.Typed("code"))
 }

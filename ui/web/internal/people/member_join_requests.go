@@ -22,29 +22,29 @@ type requestList struct {
 	Hidden   int            // number of recovery requests that are left out
 }
 
-func joinRequests(v *api.View) (requestList, error) {
-	a, err := api.NewcomersR.Answer(v, api.Nothing{})
+func joinRequests(pr *api.Presenter) (requestList, error) {
+	a, err := api.NewcomersRoute.Answer(pr, api.Nothing{})
 	return requestList{append(a.Newcomers, a.Carried...), a.Hidden}, err
 }
 
 // ApproveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
 // With the field "member", it also takes the step towards membership that the card announced.
-func ApproveRequest(v *kit.Visit) (string, error) {
-	w := wish.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
+func ApproveRequest(v *kit.Request) (string, error) {
+	cmd := wish.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
 	var approved api.Newcomer
 	var isAdmin bool
-	err := v.ReadView(func(view *api.View) error {
-		pending, err := joinRequests(view)
+	err := v.ReadView(func(pr *api.Presenter) error {
+		pending, err := joinRequests(pr)
 		for _, request := range pending.Requests {
-			if request.ID.String() == w.Who {
-				approved, isAdmin = request, view.Me.Holds(member.Sponsor)
+			if request.ID.String() == cmd.Who {
+				approved, isAdmin = request, pr.Me.Holds(member.Sponsor)
 			}
 		}
 		return err
 	})
-	var made api.Made
+	var made api.CommandResult
 	if err == nil {
-		made, err = v.Do(w)
+		made, err = v.Do(cmd)
 	}
 	switch {
 	case err != nil || approved.Name == "": // without a pending request, the form was sent twice
@@ -61,13 +61,13 @@ func ApproveRequest(v *kit.Visit) (string, error) {
 
 // advanceMembership supports a new guest's membership, and says how far that has got. A failure is no error of the
 // form, because the admission stands.
-func advanceMembership(v *kit.Visit, guest api.Who) template.HTML {
+func advanceMembership(v *kit.Request, guest api.Who) template.HTML {
 	name := kit.Isolated(guest.Name)
 	var endorses, isMember, confirmed bool
-	read := func(view *api.View) error {
-		now, _ := view.State.People.Members.Get(guest.ID)
-		committed, _ := view.State.Minuted.People.Members.Get(guest.ID)
-		endorses = view.AdmitsByEndorsement()
+	read := func(pr *api.Presenter) error {
+		now, _ := pr.State.People.Members.Get(guest.ID)
+		committed, _ := pr.State.Committed.People.Members.Get(guest.ID)
+		endorses = pr.AdmitsByEndorsement()
 		isMember, confirmed = now.Status == member.StatusMember, committed.Status == member.StatusMember
 		return nil
 	}
@@ -90,7 +90,7 @@ func advanceMembership(v *kit.Visit, guest api.Who) template.HTML {
 }
 
 // supportGuest endorses a guest, or else proposes them as a member and votes yes.
-func supportGuest(v *kit.Visit, guest string, endorse bool) error {
+func supportGuest(v *kit.Request, guest string, endorse bool) error {
 	if endorse {
 		_, err := v.Do(wish.Endorse{Who: guest})
 		return err
@@ -103,10 +103,10 @@ func supportGuest(v *kit.Visit, guest string, endorse bool) error {
 }
 
 // describeApproval says what an approved request has made of the applicant.
-func describeApproval(v *kit.Visit, request api.Newcomer) template.HTML {
+func describeApproval(v *kit.Request, request api.Newcomer) template.HTML {
 	var partner, awaitsLink bool
-	_ = v.ReadView(func(view *api.View) error { // without a view, the general sentence will do
-		people := view.State.People
+	_ = v.ReadView(func(pr *api.Presenter) error { // without a view, the general sentence will do
+		people := pr.State.People
 		device, _ := people.Devices.Get(request.ID)
 		guest, _ := people.Members.Get(device.Member)
 		_, partner = desk.HouseholdOf(people, guest)
@@ -125,8 +125,8 @@ func describeApproval(v *kit.Visit, request api.Newcomer) template.HTML {
 }
 
 // RefuseRequest refuses a join or recovery request on this computer.
-func RefuseRequest(v *kit.Visit) (string, error) {
-	refused, err := kit.Ask(v, api.RefuseR, api.RefuseQ{Who: v.Typed("id")})
+func RefuseRequest(v *kit.Request) (string, error) {
+	refused, err := kit.Call(v, api.RefuseRoute, api.RefuseRequest{Who: v.Typed("id")})
 	if err == nil {
 		v.SetConfirmation(v.Say("You refused the request from {0}.", kit.Isolated(refused.Name)) + " " +
 			v.Say("If an invitation has reached the wrong person, it can be revoked under People › Invitations."))

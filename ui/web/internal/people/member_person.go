@@ -48,7 +48,7 @@ var changesStanding = map[string]bool{
 }
 
 // setDecisions keeps the effects that concern this person, except those that the status history already shows.
-func (d *personPage) setDecisions(about api.ProposalsA) {
+func (d *personPage) setDecisions(about api.ProposalsResponse) {
 	d.HasOlderDecisions = about.Next != ""
 	for _, p := range about.Proposals {
 		inHistory := slices.ContainsFunc(d.Became, func(b api.Became) bool {
@@ -64,42 +64,43 @@ func (d *personPage) setDecisions(about api.ProposalsA) {
 	}
 }
 
-func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	id, err := record.ParseID(r.PathValue("id"))
 	if err != nil {
 		return out, reason.New("member/none", r.PathValue("id"))
 	}
-	if id == v.State.People.Coop {
+	if id == pr.State.People.Coop {
 		return kit.Page{Redirect: "/treasury"}, nil
 	}
-	if v.State.Ledger.KindOf(id) == ledger.OwnerNetwork {
+	if pr.State.Ledger.KindOf(id) == ledger.OwnerNetwork {
 		return kit.Page{Redirect: "/network"}, nil
 	}
-	if o, ok := v.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
+	if o, ok := pr.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
 		return kit.Page{Redirect: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
 	}
-	d := personPage{Mine: id == v.Me.ID, ShowsAccount: v.SeesBalance(id), ReadsDetails: v.ReadsDetailsOf(id)}
-	d.Address = outside.AddressOf(&v.State.Acts, id)
-	if d.Member, err = api.MemberR.Answer(v, api.WhoQ{Who: id.String()}); err != nil {
+	d := personPage{Mine: id == pr.Me.ID, ShowsAccount: pr.SeesBalance(id), ReadsDetails: pr.ReadsDetailsOf(id)}
+	d.Address = outside.AddressOf(&pr.State.Acts, id)
+	if d.Member, err = api.MemberRoute.Answer(pr, api.WhoRequest{Who: id.String()}); err != nil {
 		return out, err
 	}
 	d.Who = shared.DisplayName(d.Member)
-	if m, _ := v.State.People.Members.Get(id); m.Gone() && v.State.People.Has(member.ExpiringData) {
-		hasTexts := d.Profile != nil || v.State.People.Has(member.SealedTexts)
-		d.MayForget = hasTexts && v.Me.Holds(member.Sponsor) && v.State.KeepsProfile(m)
+	if m, _ := pr.State.People.Members.Get(id); m.Gone() && pr.State.People.Has(member.ExpiringData) {
+		hasTexts := d.Profile != nil || pr.State.People.Has(member.SealedTexts)
+		d.MayForget = hasTexts && pr.Me.Holds(member.Sponsor) && pr.State.KeepsProfile(m)
 	}
-	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: id.String()})
+	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: id.String()})
 	if err != nil {
 		return out, err
 	}
 	d.Balances = accounts.Balances
 	page := api.Page{Limit: maxPersonItems}
-	listings, err := api.ListingsR.Answer(v, api.ListingsQ{Owner: id.String(), Sort: api.SortNewest, Page: page})
+	listings, err := api.ListingsRoute.Answer(pr,
+		api.ListingsRequest{Owner: id.String(), Sort: api.SortNewest, Page: page})
 	if err != nil {
 		return out, err
 	}
 	d.Listings = listings.Listings
-	about, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "passed", About: id.String(), Page: page})
+	about, err := api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Status: "passed", About: id.String(), Page: page})
 	if err != nil {
 		return out, err
 	}
@@ -112,7 +113,8 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		live += " membership"
 	}
 	if !d.Mine {
-		payments, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: id.String(), With: v.Me.ID.String(), Page: page})
+		payments, err := api.PaymentsRoute.Answer(pr,
+			api.PaymentsRequest{Who: id.String(), With: pr.Me.ID.String(), Page: page})
 		if err != nil {
 			return out, err
 		}
@@ -123,7 +125,7 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 // forgetProfile records that a former member has asked for their profile to be erased.
-func forgetProfile(v *kit.Visit) (string, error) {
+func forgetProfile(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.ForgetProfile{Who: v.PathValue("id")},
 		v.Say("The profile will be erased once the tellers have synced."), "")
 }

@@ -17,12 +17,12 @@ type problemsPage struct {
 	Peers    []api.Event   // what this node has rejected from peers since it started
 }
 
-func showProblems(v *api.View, r *kit.Visit) (kit.Page, error) {
-	reports, err := api.TroubleL.Answer(v, api.Nothing{})
+func showProblems(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	reports, err := api.TroublesRoute.Answer(pr, api.Nothing{})
 	r.SetSeenProblems(reports.Attention)
 	d := problemsPage{Peers: reports.Peers}
 	for _, report := range reports.Troubles {
-		if onlyAddedVotes(v, report) {
+		if onlyAddedVotes(pr, report) {
 			continue
 		}
 		if report.Harmless {
@@ -35,24 +35,24 @@ func showProblems(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // onlyAddedVotes reports whether a report has nothing but late votes that their polls' pages add to the totals.
-func onlyAddedVotes(v *api.View, report api.Trouble) bool {
+func onlyAddedVotes(pr *api.Presenter, report api.Trouble) bool {
 	if report.Kind != string(coop.TroubleLate) {
 		return false
 	}
-	t, err := v.FindTrouble(report.ID.String())
+	t, err := pr.FindTrouble(report.ID.String())
 	if err != nil || t.More > len(t.Others) {
 		return false
 	}
-	for _, vote := range v.Signed(append([]record.ID{t.ID}, t.Others...)) {
-		if added, _ := v.AddedVotes(proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
+	for _, vote := range pr.Signed(append([]record.ID{t.ID}, t.Others...)) {
+		if added, _ := pr.AddedVotes(proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
 			return false
 		}
 	}
 	return true
 }
 
-func showProblem(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := api.TroubleR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+func showProblem(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
+	d, err := api.TroubleRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "trouble", Title: "Problems", Data: d, Live: "trouble"}, err
 }
 

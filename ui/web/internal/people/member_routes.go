@@ -26,7 +26,7 @@ var peopleSubject = kit.Subject{
 	},
 	Tab:       kit.PeopleMenu,
 	OtherTabs: map[string]string{"/trouble": kit.NoTab},
-	Things:    map[string]kit.ThingPages{"member": {Path: "/people/", Icon: "users"}},
+	Items:     map[string]kit.ItemPages{"member": {Path: "/people/", Icon: "users"}},
 	ErrorFields: kit.ErrorFields{
 		"card": {"card"}, "invite/uses": {"uses"}, "member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
 		"member/several": {"to", "who", "with"}, "handout": {"drive"},

@@ -39,26 +39,26 @@ func wordNewGuestsTask(f kit.Frame, c *kit.TaskCard) {
 }
 
 // ProposeGuests opens one proposal to make members of the guests whom the task named.
-func ProposeGuests(v *kit.Visit) (string, error) {
-	w, err := membersProposal(v, v.PostForm["who"])
+func ProposeGuests(v *kit.Request) (string, error) {
+	cmd, err := membersProposal(v, v.PostForm["who"])
 	if err != nil {
 		return "", err
 	}
-	return v.Propose(w, kit.PeopleMenu)
+	return v.Propose(cmd, kit.PeopleMenu)
 }
 
-func membersProposal(v *kit.Visit, guests []string) (w wish.OpenProposal, err error) {
-	err = v.ReadView(func(at *api.View) (err error) {
-		w, err = at.MembersProposal(guests)
+func membersProposal(v *kit.Request, guests []string) (cmd wish.OpenProposal, err error) {
+	err = v.ReadView(func(at *api.Presenter) (err error) {
+		cmd, err = at.MembersProposal(guests)
 		return err
 	})
-	return w, err
+	return cmd, err
 }
 
-func proposeAsMembers(v *kit.Visit, guests []string) (api.Made, error) {
-	w, err := membersProposal(v, guests)
+func proposeAsMembers(v *kit.Request, guests []string) (api.CommandResult, error) {
+	cmd, err := membersProposal(v, guests)
 	if err != nil {
-		return api.Made{}, err
+		return api.CommandResult{}, err
 	}
-	return v.Do(w)
+	return v.Do(cmd)
 }

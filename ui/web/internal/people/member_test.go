@@ -81,12 +81,12 @@ func TestInvitationIsUsedApprovedAndRevoked(t *testing.T) {
 
 	bo := nodetest.Join(t, street, code, "Bo")
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.Joins) > 0 })
 	b := webtest.OpenAsMember(t, bo)
 	door := a.Get("/people")
-	_, card, _ := strings.Cut(b.Get("/"), `class="fingerprint">`)
-	card, _, _ = strings.Cut(card, "<")
-	webtest.WantText(t, door, card, "Bo wants to join")
+	_, request, _ := strings.Cut(b.Get("/"), `class="fingerprint">`)
+	request, _, _ = strings.Cut(request, "<")
+	webtest.WantText(t, door, request, "Bo wants to join")
 	if id := webtest.FieldValue(t, door, "id"); id != bo.See().Device.String() {
 		t.Errorf("the button lets in %s, as somebody else can be called", id)
 	}
@@ -108,12 +108,12 @@ func TestNamesakeNeedsExplicitApproval(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	second := nodetest.Join(t, street, ana.Code(0), "Во") // in Cyrillic
 	street.Meet(ana, second)
-	ana.Await("the other Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+	ana.Await("the other Bo at the door", func(v *desk.View) bool { return len(v.Joins) > 0 })
 	page := a.Get("/people")
 	webtest.WantText(t, page, "Bo", "Approve anyway", "Refuse request")
-	card := webtest.FieldValue(t, page, "id")
-	webtest.WantText(t, a.PostExpecting("/people", http.StatusConflict, "do", "admit", "id", card), "anyway", "wants to join")
-	a.Post("/people", "do", "admit", "id", card, "sure", "1")
+	request := webtest.FieldValue(t, page, "id")
+	webtest.WantText(t, a.PostExpecting("/people", http.StatusConflict, "do", "admit", "id", request), "anyway", "wants to join")
+	a.Post("/people", "do", "admit", "id", request, "sure", "1")
 	second.Await("joined", nodetest.Joined)
 	street.Meet(ana, others[0], second)
 	nodetest.AwaitSame(ana, others[0], second)
@@ -149,13 +149,13 @@ func TestRequestsUnderOneNameCarryAWarning(t *testing.T) {
 	}
 	first := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, first)
-	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) == 1 })
+	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.Joins) == 1 })
 	a := webtest.OpenAsMember(t, ana)
 	const namesake = "Another request also uses the name Bo"
 	webtest.WantNoText(t, a.Get("/people"), namesake)
 	second := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, first, second)
-	ana.Await("the other Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) == 2 })
+	ana.Await("the other Bo at the door", func(v *desk.View) bool { return len(v.Joins) == 2 })
 	for _, page := range []string{a.Get("/people"), a.Get("/")} {
 		if n := strings.Count(webtest.MainText(page), namesake); n != 2 {
 			t.Errorf("%d of two are told apart:\n%s", n, webtest.MainText(page))
@@ -170,7 +170,7 @@ func TestForwardedJoinRequestIsApproved(t *testing.T) {
 	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")
 	street.Part(ana)
 	street.Meet(bo, chiara)
-	bo.Await("Chiara at the door", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+	bo.Await("Chiara at the door", func(v *desk.View) bool { return len(v.Joins) > 0 })
 	b := webtest.OpenAsMember(t, bo)
 	page := b.Get("/people")
 	webtest.WantText(t, page, "Chiara wants to join", "They match: forward to an admin")
@@ -220,9 +220,9 @@ func TestPersonPageShowsStatusAndActivity(t *testing.T) {
 func TestRegisterIsShownAsOfADecision(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	nodetest.Decide([]string{"members:Bo"}, ana)
-	first := nodetest.Ask(ana, func(d *desk.Desk) (id record.ID) {
-		for _, p := range d.State.Proposals.Proposals.All() {
-			if !desk.PartOfFounding(d.State, p) {
+	first := nodetest.Ask(ana, func(v *desk.View) (id record.ID) {
+		for _, p := range v.State.Proposals.Proposals.All() {
+			if !desk.PartOfFounding(v.State, p) {
 				id = p.ID
 			}
 		}
@@ -329,7 +329,7 @@ func TestPagesRenderRandomRecords(t *testing.T) {
 		checkIDs(t, p.Get(path))
 	}
 	for _, id := range signed {
-		held := nodetest.Ask(h, func(d *desk.Desk) bool { _, held := d.Coop.History().Find(id); return held })
+		held := nodetest.Ask(h, func(v *desk.View) bool { _, held := v.Coop.History().Find(id); return held })
 		if held { // the other IDs are people
 			p.Get("/records/" + id.String())
 		}
@@ -363,12 +363,12 @@ func problemPages(t *testing.T, ctx context.Context) {
 	others[3].Close()
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Hà Nguyễn"), "new desk")
 	street.Meet(ana, second, lost)
-	ana.Await("two at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 2 })
+	ana.Await("two at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 2 })
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"door": "/people", "late": "/trouble/" + late, "record": "/records/" + late,
 		"troubles": "/trouble", "home-door": "/", "recover": "/decisions/new?what=recover"})
 	street.Part(ana)
-	ana.Await("alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	ana.Await("alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
 	ana.Does(wish.Pay{Who: webtest.IDOf(bo), Amount: "2", Unit: "hour", Note: "Fence"})
 	webtest.CheckPages(t, ctx, a, map[string]string{"alone": "/sync"})
 	webtest.CheckPages(t, ctx, a, map[string]string{"reseat": "/sync/others"})
@@ -390,8 +390,8 @@ func TestOnlyWorkingInvitationForms(t *testing.T) {
 	webtest.WantNoText(t, b.Get("/people"), "Invite people")
 	webtest.WantNoText(t, b.Post("/invites", "device", "1"), "Create invitation")
 
-	if _, err := api.Ask(t.Context(), api.Direct(api.New(bo.Node, words.English, api.Process{})), api.ForgetWordsR,
-		api.ForgetWordsQ{}); err != nil {
+	if _, err := api.Call(t.Context(), api.Direct(api.New(bo.Node, words.English, api.Process{})), api.ForgetWordsRoute,
+		api.ForgetWordsRequest{}); err != nil {
 		t.Fatal(err)
 	}
 	page = b.Get("/invites")
@@ -409,7 +409,7 @@ func TestForwardedAndRecoveryRequestsCanBeRefused(t *testing.T) {
 	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")
 	street.Part(ana)
 	street.Meet(bo, chiara)
-	bo.Await("Chiara's request", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+	bo.Await("Chiara's request", func(v *desk.View) bool { return len(v.Joins) > 0 })
 	forwarded := chiara.See().Device.String()
 	webtest.OpenAsMember(t, bo).Post("/people", "do", "admit", "id", forwarded)
 	street.Part(chiara)
@@ -417,7 +417,7 @@ func TestForwardedAndRecoveryRequestsCanBeRefused(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	impostor := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo")
 	street.Meet(ana, impostor)
-	ana.Await("the recovery request", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+	ana.Await("the recovery request", func(v *desk.View) bool { return len(v.Joins) > 0 })
 
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/people"), "Chiara wants to join", "Refuse request", "Bo asks to restore access")
@@ -438,8 +438,8 @@ func TestFormsOfferEveryone(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	shift := webtest.DailyShift(ana)
 	ana.Votes(ana.Does(wish.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), proposal.Yes)
-	ana.Await("the new members", func(d *desk.Desk) bool {
-		return d.State.People.Members.Has(member.DevicelessID(d.State.People.Coop, last))
+	ana.Await("the new members", func(v *desk.View) bool {
+		return v.State.People.Members.Has(member.DevicelessID(v.State.People.Coop, last))
 	})
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/decisions/ask?for=elect"), last)
@@ -457,7 +457,7 @@ func invitationForms(t *testing.T, covered map[string]bool) {
 		t.Fatal(err)
 	}
 	a.Street.Meet(ana, nodetest.Join(t, a.Street, withApproval.Code, "Emre"))
-	ana.Await("Emre asks to join", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	ana.Await("Emre asks to join", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
 	a.Send("/people", "admit")
 	a.Send("/invites", "back")
 }

@@ -15,11 +15,11 @@ func TestHelpersReplyStaysInTheMembersConversation(t *testing.T) {
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, false, "Bo", "Chi", "Dee")
 	bo, chi, dee, all := others[0], others[1], others[2], append(others, ana)
-	do := func(h *nodetest.House, w wish.Wish) string {
+	do := func(h *nodetest.House, cmd wish.Command) string {
 		t.Helper()
 		nodetest.AwaitSame(all...)
 		defer nodetest.AwaitSame(all...)
-		return h.Does(w).String()
+		return h.Does(cmd).String()
 	}
 	admission := do(ana, wish.ProposeWithoutDevice{Names: []string{"Paz"}, Helpers: []string{"role:treasurer"}})
 	do(ana, wish.Vote{Proposal: admission, Option: "yes"})

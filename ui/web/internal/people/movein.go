@@ -17,25 +17,25 @@ import (
 // moveInPage is the form for uploading another program's export, and then its preview.
 type moveInPage struct {
 	Sources, Units []string
-	Names          []string     // the accounts to suggest
-	Packed         string       // the file, compressed for a hidden field
-	Preview        *api.MoveInA // nil before a readable file is uploaded
+	Names          []string            // the accounts to suggest
+	Packed         string              // the file, compressed for a hidden field
+	Preview        *api.MoveInResponse // nil before a readable file is uploaded
 	Helpers        helperChoices
 }
 
-func showMoveIn(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(v.State)}
-	if w, ok := r.Result.(wish.MoveIn); ok {
-		d.Helpers = newMemberChoices(v)
-		preview, err := v.PreviewMoveIn(w)
+func showMoveIn(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
+	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(pr.State)}
+	if cmd, ok := r.Result.(wish.MoveIn); ok {
+		d.Helpers = newMemberChoices(pr)
+		preview, err := pr.PreviewMoveIn(cmd)
 		if err != nil {
-			r.Err = cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
-			r.PostForm.Set("packed", kit.PackFile(w.File)) // for a question about it
+			r.Err = cmp.Or(r.Err, r.LocalizeError(pr.Error(err)))
+			r.PostForm.Set("packed", kit.PackFile(cmd.File)) // for a question about it
 		}
 		if err == nil || len(preview.Rows) > 0 {
-			d.Preview, d.Packed, d.Names = &preview, kit.PackFile(w.File), []string{member.Treasury}
+			d.Preview, d.Packed, d.Names = &preview, kit.PackFile(cmd.File), []string{member.Treasury}
 		}
-		for _, m := range v.State.People.Members.All() {
+		for _, m := range pr.State.People.Members.All() {
 			if !m.Gone() {
 				d.Names = append(d.Names, m.Name)
 			}
@@ -46,7 +46,7 @@ func showMoveIn(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 // previewMove keeps the import that the form describes for the page. An account whose field is empty is left for
 // later, or becomes that of a member without a device.
-func previewMove(v *kit.Visit) (string, error) {
+func previewMove(v *kit.Request) (string, error) {
 	file, err := shared.PostedImportFile(v, func([]byte) (int64, error) {
 		source, _ := movein.ParseSource(v.Typed("from")) // the preview refuses an unknown one
 		maxBytes, tooLarge := source.Limit()
@@ -55,36 +55,36 @@ func previewMove(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	w := wish.MoveIn{
+	cmd := wish.MoveIn{
 		From: v.Typed("from"), File: file, Layout: shared.PostedLayout(v), Unit: v.Typed("unit"),
 		Supplier: v.Typed("supplier"), Assign: map[string]string{}, Details: v.Typed("details") != "",
 		Day: v.Typed("day"),
 	}
 	nobody := "-"
-	if w.WithoutDevice = v.Typed("without-device") != ""; w.WithoutDevice {
+	if cmd.WithoutDevice = v.Typed("without-device") != ""; cmd.WithoutDevice {
 		nobody = "+"
 	}
-	if w.WithoutDevice && v.Typed("helper") != "" {
-		w.Helpers = []string{v.Typed("helper")}
-		w.Powers, err = postedPowers(v)
+	if cmd.WithoutDevice && v.Typed("helper") != "" {
+		cmd.Helpers = []string{v.Typed("helper")}
+		cmd.Powers, err = postedPowers(v)
 	}
 	for _, f := range v.PostedFields() {
 		key, ok := strings.CutPrefix(f.Name, "whose-")
-		if who := strings.TrimSpace(f.Value); ok && (who != "" || w.Assign[key] == "") {
-			w.Assign[key] = cmp.Or(who, nobody)
+		if who := strings.TrimSpace(f.Value); ok && (who != "" || cmd.Assign[key] == "") {
+			cmd.Assign[key] = cmp.Or(who, nobody)
 		}
 	}
-	v.Result = w
+	v.Result = cmd
 	return kit.ShowAgain, err
 }
 
 // importMove signs the import. Repeating it signs nothing, because the rows are then known.
-func importMove(v *kit.Visit) (string, error) {
+func importMove(v *kit.Request) (string, error) {
 	if _, err := previewMove(v); err != nil {
 		return "", err
 	}
-	q := api.MoveInQ{MoveIn: v.Result.(wish.MoveIn)}
-	done, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.MoveInR, q)
+	q := api.MoveInRequest{MoveIn: v.Result.(wish.MoveIn)}
+	done, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.MoveInRoute, q)
 	switch {
 	case err != nil:
 		return "", err

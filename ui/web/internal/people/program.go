@@ -24,6 +24,6 @@ type programPage struct {
 	Code *invitationCode // always nil; the forms are shared with the page of an invitation
 }
 
-func showProgram(*api.View, *kit.Visit) (kit.Page, error) {
+func showProgram(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "program", Title: "Update Coop", Data: programPage{}, Style: "invites"}, nil
 }

@@ -29,7 +29,7 @@ func TestHomeSaysOnceThatOthersHaveNewerRules(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantNoText(t, a.Get("/"), "newer version")
-	bo := others[0].Home.Device()
+	bo := others[0].DataDir.Device()
 	others[0].Close()
 	ana.HearsRules(bo, member.Rules+1)
 	a = webtest.OpenAsMember(t, ana)
@@ -48,12 +48,12 @@ func TestUpgradeProposalNamesWhoWouldBeLockedOut(t *testing.T) {
 	for _, name := range []string{"Bo", "Chi"} {
 		last = nodetest.Join(t, street, ana.Code(0), name)
 		street.Meet(ana, last)
-		device := last.Home.Device().Public()
-		ana.Await("the announcement", func(*desk.Desk) bool {
-			return nodetest.Ask(ana, func(d *desk.Desk) int64 { return d.Coop.AnnouncedRules(device) }) == member.Rules
+		device := last.DataDir.Device().Public()
+		ana.Await("the announcement", func(*desk.View) bool {
+			return nodetest.Ask(ana, func(v *desk.View) int64 { return v.Coop.AnnouncedRules(device) }) == member.Rules
 		})
 	}
-	chi := last.Home.Device()
+	chi := last.DataDir.Device()
 	last.Close()
 	ana.HearsRules(chi, member.Rules-1)
 	id := ana.Does(wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:" + strconv.Itoa(member.Rules)}})

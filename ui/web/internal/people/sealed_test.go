@@ -16,9 +16,9 @@ import (
 func sealedPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
-	do := func(h *nodetest.House, w wish.Wish) string {
+	do := func(h *nodetest.House, cmd wish.Command) string {
 		defer nodetest.AwaitSame(append(others, ana)...)
-		return h.Does(w).String()
+		return h.Does(cmd).String()
 	}
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, ana, bo)
 	repair := do(bo, wish.AddListing{Listing: webtest.ListingCalled("Bike repair")})
@@ -54,8 +54,8 @@ func TestMessagesAreAnnouncedOncePerSender(t *testing.T) {
 		if got := strings.Count(webtest.MainText(a.Get("/")), "has written to you"); got != want {
 			t.Errorf("%s, Home has %d rows, want %d", when, got, want)
 		}
-		reminders := nodetest.Ask(others[1], func(d *desk.Desk) (n int) { // as the always-on node finds them
-			theirs := d.OfDevice(ana.Home.Device().Public(), ana.See().Ignored())
+		reminders := nodetest.Ask(others[1], func(v *desk.View) (n int) { // as the always-on node finds them
+			theirs := v.OfDevice(ana.DataDir.Device().Public(), ana.See().Ignored())
 			for _, item := range theirs.Reminders(func(r reason.Reason) string { return r.Error() }) {
 				if item.Text == reason.New("task/message").Error() {
 					n++
@@ -104,7 +104,7 @@ func TestOpenFormKeepsPersonalFieldsThatWereSavedMeanwhile(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	for _, c := range []struct {
 		page, do, field string
-		meanwhile       wish.Wish
+		meanwhile       wish.Command
 	}{
 		{webtest.PageOfPerson(ana) + "/details", "save", "phone", wish.SavePrivateDetails{Email: new("ana@alder")}},
 		{"/people/profile", "", "skills", wish.SaveProfile{Contact: new("ana@alder")}},

@@ -18,32 +18,32 @@ func WithComments(own kit.Actions) kit.Actions {
 }
 
 // postComment posts a comment on the subject of the page.
-func postComment(v *kit.Visit) (string, error) {
+func postComment(v *kit.Request) (string, error) {
 	return v.SignAndOpen("#c-", wish.Comment{About: v.PathValue("id"), Text: v.Typed("text")})
 }
 
-func editComment(v *kit.Visit) (string, error) {
+func editComment(v *kit.Request) (string, error) {
 	id := v.Typed("id")
 	_, err := v.Do(wish.EditComment{ID: id, Text: v.Typed("new")})
 	return "#c-" + id, err
 }
 
-func withdrawComment(v *kit.Visit) (string, error) {
+func withdrawComment(v *kit.Request) (string, error) {
 	return v.Sign(wish.WithdrawComment{ID: v.Typed("id")})
 }
 
 // HideContent is the action with which a moderator hides something for everyone.
-func HideContent(v *kit.Visit) (string, error) {
+func HideContent(v *kit.Request) (string, error) {
 	return v.Sign(wish.Hide{ID: v.Typed("id"), Why: v.Typed("why")})
 }
 
 // UnhideContent undoes [HideContent].
-func UnhideContent(v *kit.Visit) (string, error) {
+func UnhideContent(v *kit.Request) (string, error) {
 	return v.Sign(wish.Show{ID: v.Typed("id"), Why: v.Typed("why")})
 }
 
-func hideLocally(v *kit.Visit) (string, error) {
-	q := api.HideQ{ID: v.Typed("id"), Show: v.Typed("do") == "show-here"}
-	_, err := kit.Ask(v, api.HideR, q)
+func hideLocally(v *kit.Request) (string, error) {
+	q := api.HideRequest{ID: v.Typed("id"), Show: v.Typed("do") == "show-here"}
+	_, err := kit.Call(v, api.HideRoute, q)
 	return "", err
 }

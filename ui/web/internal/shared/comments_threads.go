@@ -55,11 +55,11 @@ func (f discussionHelpers) EmojiLabel(name string) template.HTML {
 	}[name]
 }
 
-func replyToComment(v *kit.Visit) (string, error) {
+func replyToComment(v *kit.Request) (string, error) {
 	return v.SignAndOpen("#c-", wish.Reply{Comment: v.Typed("to"), Text: v.Typed("reply")})
 }
 
-func reactToComment(v *kit.Visit) (string, error) {
+func reactToComment(v *kit.Request) (string, error) {
 	_, err := v.Do(wish.React{Comment: v.Typed("to"), Emoji: v.Typed("emoji")})
 	return "#c-" + v.Typed("to"), kit.IgnoreUnchanged(err)
 }

@@ -66,7 +66,7 @@ func (f goodsHelpers) FieldLabel(field string) template.HTML {
 }
 
 // PublishListings is the action that puts listings on the public site, or takes them off.
-func PublishListings(v *kit.Visit) (string, error) {
-	w := wish.PublishListings{Listings: v.PostForm["listing"], Private: v.Typed("do") == "unpublish"}
-	return v.SignAndConfirm(w, v.Say("Saved. The storefront changes once this is confirmed."), "")
+func PublishListings(v *kit.Request) (string, error) {
+	cmd := wish.PublishListings{Listings: v.PostForm["listing"], Private: v.Typed("do") == "unpublish"}
+	return v.SignAndConfirm(cmd, v.Say("Saved. The storefront changes once this is confirmed."), "")
 }

@@ -24,17 +24,17 @@ type EditedDocument struct {
 	Mine  bool // whether the user may edit it
 }
 
-func findEditedDocument(v *api.View, r *kit.Visit) (EditedDocument, error) {
-	id := api.IDQ{ID: r.PathValue("id")}
+func findEditedDocument(pr *api.Presenter, r *kit.Request) (EditedDocument, error) {
+	id := api.IDRequest{ID: r.PathValue("id")}
 	if isListingPath(r) {
-		l, err := api.ListingR.Answer(v, id)
+		l, err := api.ListingRoute.Answer(pr, id)
 		return EditedDocument{l.ID, "/offers/" + l.ID.String(), l.Title, true, l.Mine}, err
 	}
-	d, err := api.DraftR.Answer(v, id)
+	d, err := api.DraftRoute.Answer(pr, id)
 	return EditedDocument{d.ID, "/drafts/" + d.ID.String(), d.Title, false, true}, err
 }
 
-func isListingPath(r *kit.Visit) bool { return strings.HasPrefix(r.URL.Path, "/offers/") }
+func isListingPath(r *kit.Request) bool { return strings.HasPrefix(r.URL.Path, "/offers/") }
 
 // historyPage lists the edits of a document.
 type historyPage struct {
@@ -50,14 +50,14 @@ type historyPage struct {
 const versionsPerPage = 30
 
 // ShowHistory lists the edits of a listing or a draft.
-func ShowHistory(v *api.View, r *kit.Visit) (kit.Page, error) {
+func ShowHistory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	q := r.URL.Query()
 	d := historyPage{With: q.Get("with")}
 	var err error
-	if d.EditedDocument, err = findEditedDocument(v, r); err != nil {
+	if d.EditedDocument, err = findEditedDocument(pr, r); err != nil {
 		return kit.Page{}, err
 	}
-	log := newEditLog(v, d.EditedDocument, !d.Offer && !q.Has("each"))
+	log := newEditLog(pr, d.EditedDocument, !d.Offer && !q.Has("each"))
 	var next string
 	if d.Versions, next, err = log.rows(q.Get("after"), d.With); err != nil {
 		return kit.Page{}, err
@@ -67,7 +67,7 @@ func ShowHistory(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.Earlier = "?" + q.Encode()
 	}
 	if d.With == "" && r.Query("after") == "" {
-		now, err := api.TextR.Answer(v, api.TextQ{ID: r.PathValue("id")})
+		now, err := api.TextRoute.Answer(pr, api.TextRequest{ID: r.PathValue("id")})
 		if err != nil {
 			return kit.Page{}, err
 		}
@@ -94,13 +94,13 @@ const maxChangesShown = 3
 
 // Revisions prepares edits for a history. Each links to a comparison with the version with, or with the current
 // version if that is empty.
-func Revisions(v *api.View, doc EditedDocument, all []api.Revision, with string) (out []Revision) {
+func Revisions(pr *api.Presenter, doc EditedDocument, all []api.Revision, with string) (out []Revision) {
 	for _, e := range all {
 		r := Revision{Edit: e.Edit, To: doc.Page + "/history/" + e.ID.String()}
 		if with != "" {
 			r.To += "?with=" + url.QueryEscape(with)
 		}
-		r.describe(e.Changes, textAfter(v, doc.ID, e))
+		r.describe(e.Changes, textAfter(pr, doc.ID, e))
 		out = append(out, r)
 	}
 	return out
@@ -126,11 +126,11 @@ func (r *Revision) describe(changes []api.Change, result string) {
 
 // textAfter returns the text that an edit produced. It returns "" if no change of the edit has any context, because
 // rebuilding a version is expensive.
-func textAfter(v *api.View, doc record.ID, e api.Revision) string {
+func textAfter(pr *api.Presenter, doc record.ID, e api.Revision) string {
 	if !slices.ContainsFunc(e.Changes, func(c api.Change) bool { return c.Before+c.After != "" }) {
 		return ""
 	}
-	value, err := v.Coop.Library().ValueAt(doc, []record.ID{e.ID})
+	value, err := pr.Coop.Library().ValueAt(doc, []record.ID{e.ID})
 	if err != nil {
 		return "" // the excerpts then use the context that the changes carry
 	}
@@ -187,35 +187,35 @@ type versionPage struct {
 }
 
 // ShowVersion shows a listing or a draft as it was after one edit.
-func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+func ShowVersion(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	id := r.PathValue("id")
 	edit := r.PathValue("edit")
 	with := r.Query("with")
 	var d versionPage
-	if d.EditedDocument, err = findEditedDocument(v, r); err != nil {
+	if d.EditedDocument, err = findEditedDocument(pr, r); err != nil {
 		return out, err
 	}
-	was, err := api.TextR.Answer(v, api.TextQ{ID: id, At: edit})
+	was, err := api.TextRoute.Answer(pr, api.TextRequest{ID: id, At: edit})
 	if err != nil {
 		return out, err
 	}
-	by, err := api.RecordR.Answer(v, api.IDQ{ID: edit})
+	by, err := api.RecordRoute.Answer(pr, api.IDRequest{ID: edit})
 	if err != nil {
 		return out, err
 	}
-	now, err := api.TextR.Answer(v, api.TextQ{ID: id, Since: edit})
+	now, err := api.TextRoute.Answer(pr, api.TextRequest{ID: id, Since: edit})
 	if err != nil {
 		return out, err
 	}
 	d.By = by.Signed
 	d.Text = was.Text
 	d.Said = was.Fields
-	if d.Choices, err = findWordingChoices(v, d.ID, was.Version); err != nil {
+	if d.Choices, err = findWordingChoices(pr, d.ID, was.Version); err != nil {
 		return out, err
 	}
 	d.Base, d.Latest = kit.FormatVersion(now.Version), slices.Equal(now.Version, was.Version)
 	if r.PostForm != nil && r.Err == nil {
-		restored, err := postedRestoredText(v, r, d.ID)
+		restored, err := postedRestoredText(pr, r, d.ID)
 		if err != nil {
 			return out, err
 		}
@@ -223,12 +223,12 @@ func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	other := now
 	if with != "" {
-		by, err := api.RecordR.Answer(v, api.IDQ{ID: with})
+		by, err := api.RecordRoute.Answer(pr, api.IDRequest{ID: with})
 		if err != nil {
 			return out, err
 		}
 		d.With = &by.Signed
-		if other, err = api.TextR.Answer(v, api.TextQ{ID: id, At: with, Since: edit}); err != nil {
+		if other, err = api.TextRoute.Answer(pr, api.TextRequest{ID: id, At: with, Since: edit}); err != nil {
 			return out, err
 		}
 	}
@@ -241,7 +241,7 @@ func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 // RestoreVersion restores a version. In a draft, edits made since the page was loaded are kept and shown. For a
 // listing that changed in the meantime, it fails.
-func RestoreVersion(v *kit.Visit) (string, error) {
+func RestoreVersion(v *kit.Request) (string, error) {
 	id, edit := v.PathValue("id"), v.PathValue("edit")
 	base, err := kit.PostedVersion(v)
 	if err != nil {
@@ -260,12 +260,12 @@ func RestoreVersion(v *kit.Visit) (string, error) {
 		return "", err
 	}
 	hasOtherEdits := false
-	err = v.ReadView(func(view *api.View) error {
-		now, err := api.DraftR.Answer(view, api.IDQ{ID: id})
+	err = v.ReadView(func(pr *api.Presenter) error {
+		now, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: id})
 		if err != nil {
 			return err
 		}
-		restored, err := postedRestoredText(view, v, now.ID)
+		restored, err := postedRestoredText(pr, v, now.ID)
 		hasOtherEdits = restored != now.Text
 		return err
 	})

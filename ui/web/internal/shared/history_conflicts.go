@@ -26,19 +26,19 @@ type wording struct {
 func wordingField(conflictIndex int) string { return fmt.Sprint("keep-", conflictIndex+1) }
 
 // findWordingChoices returns a choice for each conflict in the text of a version.
-func findWordingChoices(v *api.View, doc record.ID, version []record.ID) (all []wordingChoice, err error) {
-	text, err := v.Coop.Library().Passages(doc, version, "text")
+func findWordingChoices(pr *api.Presenter, doc record.ID, version []record.ID) (all []wordingChoice, err error) {
+	text, err := pr.Coop.Library().Passages(doc, version, "text")
 	for i, c := range conflict.In(text) {
 		choice := wordingChoice{Field: wordingField(i)}
 		for n, side := range c.Wordings() {
 			var authors []record.ID
 			for _, edit := range side.Edits {
-				author, _ := v.State.People.Person(v.Coop.History().At(edit).Owner)
+				author, _ := pr.State.People.Person(pr.Coop.History().At(edit).Owner)
 				if !slices.Contains(authors, author.ID) {
 					authors = append(authors, author.ID)
 				}
 			}
-			choice.Wordings = append(choice.Wordings, wording{Number: n + 1, Text: side.Text, By: v.People(authors)})
+			choice.Wordings = append(choice.Wordings, wording{Number: n + 1, Text: side.Text, By: pr.People(authors)})
 		}
 		all = append(all, choice)
 	}
@@ -46,7 +46,7 @@ func findWordingChoices(v *api.View, doc record.ID, version []record.ID) (all []
 }
 
 // postedWordings returns the numbers of the wordings that the form has chosen.
-func postedWordings(v *kit.Visit) (keep []int, err error) {
+func postedWordings(v *kit.Request) (keep []int, err error) {
 	for v.PostForm.Has(wordingField(len(keep))) {
 		n, err := v.OptionalNumber(wordingField(len(keep)))
 		if err != nil {
@@ -58,16 +58,16 @@ func postedWordings(v *kit.Visit) (keep []int, err error) {
 }
 
 // postedRestoredText returns the text of the version in the path, with the wordings that the form has chosen.
-func postedRestoredText(v *api.View, r *kit.Visit, doc record.ID) (string, error) {
+func postedRestoredText(pr *api.Presenter, r *kit.Request, doc record.ID) (string, error) {
 	keep, err := postedWordings(r)
 	if err != nil {
 		return "", err
 	}
-	edit, err := v.FindRecord(r.PathValue("edit"))
+	edit, err := pr.FindRecord(r.PathValue("edit"))
 	if err != nil {
 		return "", err
 	}
-	text, err := v.Coop.Library().Passages(doc, []record.ID{edit}, "text")
+	text, err := pr.Coop.Library().Passages(doc, []record.ID{edit}, "text")
 	if err != nil {
 		return "", err
 	}

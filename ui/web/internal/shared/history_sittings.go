@@ -28,17 +28,17 @@ type Sitting struct {
 
 // editLog is all edits of a document, oldest first, divided into the rows of its history.
 type editLog struct {
-	view   *api.View
+	pr     *api.Presenter
 	doc    EditedDocument
 	edits  []history.Vertex
 	starts []int // for each edit, the index of the first edit of its row
 }
 
 // newEditLog reads the edits of a document. Unless grouped is set, each has its own row.
-func newEditLog(v *api.View, doc EditedDocument, grouped bool) editLog {
-	l := editLog{view: v, doc: doc}
-	for i, ref := range v.Coop.Library().History(doc.ID) {
-		l.edits = append(l.edits, v.Coop.History().At(ref))
+func newEditLog(pr *api.Presenter, doc EditedDocument, grouped bool) editLog {
+	l := editLog{pr: pr, doc: doc}
+	for i, ref := range pr.Coop.Library().History(doc.ID) {
+		l.edits = append(l.edits, pr.Coop.History().At(ref))
 		l.starts = append(l.starts, i)
 	}
 	for start := 1; grouped && start < len(l.edits); { // the creation always has its own row
@@ -66,14 +66,14 @@ func (l editLog) indexOf(id record.ID) int {
 // after which the next page starts, if there is one. See [Revisions] for with.
 func (l editLog) rows(after, with string) (all []Revision, next string, err error) {
 	for {
-		q := api.HistoryQ{ID: l.doc.ID.String(), Newest: true}
+		q := api.HistoryRequest{ID: l.doc.ID.String(), Newest: true}
 		q.Page = api.Page{After: after, Limit: versionsPerPage - len(all)}
-		page, err := api.HistoryR.Answer(l.view, q)
+		page, err := api.HistoryRoute.Answer(l.pr, q)
 		if err != nil {
 			return nil, "", err
 		}
 		for _, e := range page.Edits {
-			row := Revisions(l.view, l.doc, []api.Revision{e}, with)[0]
+			row := Revisions(l.pr, l.doc, []api.Revision{e}, with)[0]
 			last := l.indexOf(e.ID)
 			first := l.starts[last]
 			if first < last {
@@ -110,7 +110,7 @@ func (l editLog) describeSitting(row *Revision, first, last int, with string) er
 	}
 	row.Sitting = &Sitting{Edits: last - first + 1, Each: l.doc.Page + "/history?" + each.Encode()}
 	for _, id := range latestOfEachDevice(l.edits[first : last+1]) {
-		edit, err := api.RecordR.Answer(l.view, api.IDQ{ID: id.String()})
+		edit, err := api.RecordRoute.Answer(l.pr, api.IDRequest{ID: id.String()})
 		if err != nil {
 			return err
 		}
@@ -120,7 +120,7 @@ func (l editLog) describeSitting(row *Revision, first, last int, with string) er
 	}
 	slices.SortFunc(row.Sitting.Authors, func(a, b api.Who) int { return cmp.Compare(a.Name, b.Name) })
 
-	library := l.view.Coop.Library()
+	library := l.pr.Coop.Library()
 	before, errBefore := library.ValueAt(l.doc.ID, latestOfEachDevice(l.edits[:first]))
 	after, errAfter := library.ValueAt(l.doc.ID, latestOfEachDevice(l.edits[:last+1]))
 	if err := cmp.Or(errBefore, errAfter); err != nil {

@@ -40,9 +40,9 @@ type HoursEcho struct {
 }
 
 // EchoHours returns how typed is read in unit. It returns nil if unit does not count hours or typed is invalid.
-func EchoHours(v *api.View, typed, unit string) *HoursEcho {
+func EchoHours(pr *api.Presenter, typed, unit string) *HoursEcho {
 	typed = strings.TrimSpace(typed)
-	u, n, err := wish.ReadPaymentAmount(v.State, typed, unit)
+	u, n, err := wish.ReadPaymentAmount(pr.State, typed, unit)
 	if err != nil || !amount.IsHour(u.Code) {
 		return nil
 	}
@@ -54,14 +54,14 @@ func EchoHours(v *api.View, typed, unit string) *HoursEcho {
 // NeedsHoursEcho reports whether a form without a review page must be shown again before it signs: its amount could be
 // hours and minutes or must be rounded, and the user has not yet seen how it is read. The partial "confirm-hours"
 // supplies the field "echoed".
-func NeedsHoursEcho(v *kit.Visit) bool {
+func NeedsHoursEcho(v *kit.Request) bool {
 	typed := v.Typed("amount")
 	if typed == v.Typed("echoed") || !amount.IsHour(v.Typed("unit")) {
 		return false
 	}
 	var echo *HoursEcho // nil for an invalid amount, for which the command's error is more useful
-	_ = v.ReadView(func(view *api.View) error {
-		echo = EchoHours(view, typed, v.Typed("unit"))
+	_ = v.ReadView(func(pr *api.Presenter) error {
+		echo = EchoHours(pr, typed, v.Typed("unit"))
 		return nil
 	})
 	return echo != nil && (echo.Clock != "" || echo.Rounded)

@@ -14,7 +14,7 @@ import (
 
 // PostedImportFile returns the file of an import in several steps: a new upload, or the one from the last step.
 // The limit is that of [kit.Uploads.ReadOne].
-func PostedImportFile(v *kit.Visit, limit func(head []byte) (int64, error)) ([]byte, error) {
+func PostedImportFile(v *kit.Request, limit func(head []byte) (int64, error)) ([]byte, error) {
 	packed := v.Typed("packed")
 	if data, err := v.Files.ReadOne(limit); len(data) > 0 || err != nil || packed == "" {
 		return data, err

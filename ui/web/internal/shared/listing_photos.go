@@ -9,13 +9,13 @@ import (
 )
 
 // submittedPhotos returns the names of the form's existing and newly uploaded photos.
-func submittedPhotos(v *kit.Visit) (names []string) {
+func submittedPhotos(v *kit.Request) (names []string) {
 	return slices.DeleteFunc(slices.Clone(v.PostForm["photo"]), func(name string) bool { return name == "" })
 }
 
 // PhotosToKeep returns the submitted photos that were not removed, the main one first. It returns nil if the form has
 // no photo field.
-func PhotosToKeep(v *kit.Visit) *[]string {
+func PhotosToKeep(v *kit.Request) *[]string {
 	if v.PostForm["photo"] == nil {
 		return nil
 	}
@@ -28,13 +28,13 @@ func PhotosToKeep(v *kit.Visit) *[]string {
 }
 
 // PhotosForForm returns the photos to show in a listing's form: the submitted ones, or else has.
-func PhotosForForm(view *api.View, v *kit.Visit, has []api.Photo) (all []api.Photo) {
+func PhotosForForm(pr *api.Presenter, v *kit.Request, has []api.Photo) (all []api.Photo) {
 	if v.PostForm["photo"] == nil {
 		return has
 	}
 	for _, name := range submittedPhotos(v) {
 		if p, err := listing.ParsePhoto(name); err == nil {
-			all = append(all, view.Photo(p))
+			all = append(all, pr.Photo(p))
 		}
 	}
 	return all

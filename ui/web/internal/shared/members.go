@@ -10,10 +10,10 @@ import (
 )
 
 // TradingPeople returns the members and guests who can pay and be paid, by name.
-func TradingPeople(v *api.View, withUser bool) (all []api.Who) {
-	people, _ := api.MembersR.Whole(v, api.MembersQ{}) // fails only for a bad filter
+func TradingPeople(pr *api.Presenter, withUser bool) (all []api.Who) {
+	people, _ := api.MembersRoute.Whole(pr, api.MembersRequest{}) // fails only for a bad filter
 	for _, m := range people.Members {
-		if ledger.CheckPerson(v.State.People, m.ID) == nil && (withUser || m.ID != v.Me.ID) {
+		if ledger.CheckPerson(pr.State.People, m.ID) == nil && (withUser || m.ID != pr.Me.ID) {
 			all = append(all, DisplayName(m))
 		}
 	}
@@ -37,8 +37,8 @@ func DisplayName(m api.Member) api.Who {
 }
 
 // FullMembers returns the people who can vote and stand for election, sorted by name.
-func FullMembers(v *api.View) (all []api.Who, err error) {
-	people, err := api.MembersR.Whole(v, api.MembersQ{})
+func FullMembers(pr *api.Presenter) (all []api.Who, err error) {
+	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
 	for _, m := range people.Members {
 		if m.Standing == member.StatusMember.String() {
 			all = append(all, api.Who{ID: m.ID, Name: m.Name})
@@ -48,6 +48,6 @@ func FullMembers(v *api.View) (all []api.Who, err error) {
 }
 
 // MayPropose reports whether the user may open a proposal.
-func MayPropose(v *api.View) bool {
-	return v.State.People.InGoodStanding(v.Me) && !v.State.People.Voteless(v.Me.ID)
+func MayPropose(pr *api.Presenter) bool {
+	return pr.State.People.InGoodStanding(pr.Me) && !pr.State.People.Voteless(pr.Me.ID)
 }

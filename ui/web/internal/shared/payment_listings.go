@@ -50,9 +50,9 @@ func (f paymentHelpers) ListingOf(payment record.ID) paymentListing {
 
 // ownPaymentsWithSubject returns the user's open requests and payments that are for a listing or a proposal, newest
 // first. It leaves out refunds, and payments that were declined, cancelled or refunded in full.
-func ownPaymentsWithSubject(v *api.View) []ledger.Payment {
-	found, scanned := v.State.Ledger.Pending(v.Me.ID), 0
-	for p := range v.State.Ledger.LatestOf(v.Me.ID, math.MaxUint64) {
+func ownPaymentsWithSubject(pr *api.Presenter) []ledger.Payment {
+	found, scanned := pr.State.Ledger.Pending(pr.Me.ID), 0
+	for p := range pr.State.Ledger.LatestOf(pr.Me.ID, math.MaxUint64) {
 		scanned++
 		if scanned > maxListingScan {
 			break
@@ -62,7 +62,7 @@ func ownPaymentsWithSubject(v *api.View) []ledger.Payment {
 		}
 	}
 	found = slices.DeleteFunc(found, func(p ledger.Payment) bool {
-		refunded, _ := v.State.Ledger.Returned.Get(p.ID)
+		refunded, _ := pr.State.Ledger.Returned.Get(p.ID)
 		return p.For == record.ID{} || p.Reverses != record.ID{} || refunded >= p.Amount
 	})
 	slices.SortFunc(found, func(a, b ledger.Payment) int { return cmp.Compare(b.Number, a.Number) })
@@ -70,19 +70,19 @@ func ownPaymentsWithSubject(v *api.View) []ledger.Payment {
 }
 
 // FindListingActivity returns the user's dealings for a listing with one other party, or with anyone if other is zero.
-func FindListingActivity(v *api.View, listing, other record.ID) (found ListingActivity, err error) {
-	for _, p := range ownPaymentsWithSubject(v) {
+func FindListingActivity(pr *api.Presenter, listing, other record.ID) (found ListingActivity, err error) {
+	for _, p := range ownPaymentsWithSubject(pr) {
 		if p.For != listing || (other != (record.ID{}) && p.From != other && p.To != other) {
 			continue
 		}
 		list := &found.Others
-		if p.Asked && p.From == v.Me.ID {
+		if p.Asked && p.From == pr.Me.ID {
 			list = &found.ToPay
 		}
 		if len(*list) == maxListingPayments {
 			continue
 		}
-		described, err := api.PaymentR.Answer(v, api.IDQ{ID: p.ID.String()})
+		described, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
 		if err != nil {
 			return found, err
 		}
@@ -92,34 +92,36 @@ func FindListingActivity(v *api.View, listing, other record.ID) (found ListingAc
 }
 
 // FindPaymentListings looks up the listings of a page's transactions, and of its other payments and requests.
-func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.Payment) (PaymentListings, error) {
+func FindPaymentListings(
+	pr *api.Presenter, movements []api.Movement, payments ...api.Payment,
+) (PaymentListings, error) {
 	found := PaymentListings{}
 	for _, m := range movements {
-		p, _ := v.State.Ledger.Payments.Get(m.ID)
-		l := paymentListing{Faceless: !isPerson(v, m.Other.ID)}
+		p, _ := pr.State.Ledger.Payments.Get(m.ID)
+		l := paymentListing{Faceless: !isPerson(pr, m.Other.ID)}
 		own := p.To
 		if kit.IsNegative(m.Change) {
 			own = p.From
 		}
-		l.WithCoop = l.Faceless && hasOwnCause(m.Cause) && isPerson(v, own)
+		l.WithCoop = l.Faceless && hasOwnCause(m.Cause) && isPerson(pr, own)
 		if p.For != (record.ID{}) {
-			l.Title = visibleTitle(v, p.For)
+			l.Title = visibleTitle(pr, p.For)
 		}
 		found[m.ID] = l
 	}
-	latest := sync.OnceValue(func() map[paymentRoute]record.ID { return latestPayments(v) })
+	latest := sync.OnceValue(func() map[paymentRoute]record.ID { return latestPayments(pr) })
 	for _, p := range payments {
-		isMine := p.From.ID == v.Me.ID || p.To.ID == v.Me.ID
-		if isMine && hasOwnCause(p.Cause) && isPerson(v, p.From.ID) != isPerson(v, p.To.ID) {
+		isMine := p.From.ID == pr.Me.ID || p.To.ID == pr.Me.ID
+		if isMine && hasOwnCause(p.Cause) && isPerson(pr, p.From.ID) != isPerson(pr, p.To.ID) {
 			found[p.ID] = paymentListing{WithCoop: true}
 		}
-		if p.For == nil || !v.State.Listings.Has(*p.For) {
+		if p.For == nil || !pr.State.Listings.Has(*p.For) {
 			continue
 		}
-		l := paymentListing{Title: visibleTitle(v, *p.For)}
+		l := paymentListing{Title: visibleTitle(pr, *p.For)}
 		if p.Asked && p.Status == "pending" {
 			if id, ok := latest()[paymentRoute{*p.For, p.From.ID, p.To.ID}]; ok {
-				earlier, err := api.PaymentR.Answer(v, api.IDQ{ID: id.String()})
+				earlier, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: id.String()})
 				if err != nil {
 					return nil, err
 				}
@@ -129,16 +131,16 @@ func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.
 		found[p.ID] = l
 	}
 	for _, m := range movements {
-		found.addNotes(v, m.ID)
+		found.addNotes(pr, m.ID)
 	}
 	for _, p := range payments {
-		found.addNotes(v, p.ID)
+		found.addNotes(pr, p.ID)
 	}
 	return found, nil
 }
 
-func isPerson(v *api.View, id record.ID) bool {
-	_, ok := v.State.People.Person(id)
+func isPerson(pr *api.Presenter, id record.ID) bool {
+	_, ok := pr.State.People.Person(id)
 	return ok
 }
 
@@ -148,9 +150,9 @@ func hasOwnCause(c *api.Cause) bool {
 	return c != nil && c.What != nil && strings.Contains(c.Label, "/")
 }
 
-func (all PaymentListings) addNotes(v *api.View, payment record.ID) {
+func (all PaymentListings) addNotes(pr *api.Presenter, payment record.ID) {
 	l := all[payment]
-	if l.Notes = v.PrivateNotes(payment); len(l.Notes) > 0 {
+	if l.Notes = pr.PrivateNotes(payment); len(l.Notes) > 0 {
 		all[payment] = l
 	}
 }
@@ -159,9 +161,9 @@ func (all PaymentListings) addNotes(v *api.View, payment record.ID) {
 type paymentRoute struct{ listing, payer, payee record.ID }
 
 // latestPayments returns the latest payment of each route to which the user is a party.
-func latestPayments(v *api.View) map[paymentRoute]record.ID {
+func latestPayments(pr *api.Presenter) map[paymentRoute]record.ID {
 	latest := map[paymentRoute]record.ID{}
-	for _, p := range slices.Backward(ownPaymentsWithSubject(v)) {
+	for _, p := range slices.Backward(ownPaymentsWithSubject(pr)) {
 		if !p.Asked {
 			latest[paymentRoute{p.For, p.From, p.To}] = p.ID
 		}
@@ -170,10 +172,10 @@ func latestPayments(v *api.View) map[paymentRoute]record.ID {
 }
 
 // visibleTitle returns the title of a listing, or "" if it is unknown or hidden.
-func visibleTitle(v *api.View, id record.ID) string {
-	if v.State.Hidden.Has(id) || slices.Contains(v.Hidden, id) {
+func visibleTitle(pr *api.Presenter, id record.ID) string {
+	if pr.State.Hidden.Has(id) || slices.Contains(pr.Hidden, id) {
 		return ""
 	}
-	l, _ := v.State.Listings.Get(id)
+	l, _ := pr.State.Listings.Get(id)
 	return l.Title
 }

@@ -14,7 +14,7 @@ import (
 
 // StatementPage is the printable statement of one account for a period.
 type StatementPage struct {
-	api.StatementA
+	api.StatementResponse
 	Confirmed, Unconfirmed []api.Movement
 	Since, Until           time.Time     // the first and the last day
 	Accounts               []api.Balance // the owner's accounts in all currencies
@@ -29,25 +29,25 @@ type StatementPage struct {
 
 // ApplyDefaults loads the owner's accounts and completes q. The default period is the current month. A former member's
 // statement instead covers the account's whole history, in the first currency that is not settled.
-func (d *StatementPage) ApplyDefaults(v *api.View, q *api.StatementQ) error {
-	earliest, err := api.StatementR.Answer(v, api.StatementQ{Who: q.Who, Unit: q.Unit, Limit: 1})
+func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *api.StatementRequest) error {
+	earliest, err := api.StatementRoute.Answer(pr, api.StatementRequest{Who: q.Who, Unit: q.Unit, Limit: 1})
 	if err != nil {
 		return err
 	}
-	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: earliest.Who.ID.String()})
+	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: earliest.Who.ID.String()})
 	if err != nil {
 		return err
 	}
 	d.Accounts = accounts.Balances
-	now := v.Now.Local()
+	now := pr.Now.Local()
 	first := StartOfMonth(now)
 	last := first.AddDate(0, 1, -1)
-	owner, known := v.State.People.Members.Get(earliest.Who.ID)
+	owner, known := pr.State.People.Members.Get(earliest.Who.ID)
 	if d.IsFinal = known && owner.Gone(); d.IsFinal {
 		unsettled := slices.IndexFunc(d.Accounts, func(b api.Balance) bool { return kit.IsNonzero(b.Balance) })
 		if q.Unit == "" && unsettled >= 0 {
 			q.Unit = d.Accounts[unsettled].Unit
-			return d.ApplyDefaults(v, q)
+			return d.ApplyDefaults(pr, q)
 		}
 		first, last = now, now
 		if len(earliest.Movements) > 0 && earliest.Movements[0].Date().Before(now) {
@@ -59,13 +59,13 @@ func (d *StatementPage) ApplyDefaults(v *api.View, q *api.StatementQ) error {
 }
 
 // WholeStatement joins all pages of a statement.
-func WholeStatement(v *api.View, q api.StatementQ) (api.StatementA, error) {
+func WholeStatement(pr *api.Presenter, q api.StatementRequest) (api.StatementResponse, error) {
 	q.Limit, q.ByDay = api.PageMost, true
-	all, err := api.StatementR.Answer(v, q)
+	all, err := api.StatementRoute.Answer(pr, q)
 	for next := all.Next; err == nil && next != 0; {
 		q.After = next
-		var more api.StatementA
-		more, err = api.StatementR.Answer(v, q)
+		var more api.StatementResponse
+		more, err = api.StatementRoute.Answer(pr, q)
 		all.Movements, next = append(all.Movements, more.Movements...), more.Next
 	}
 	all.Next = 0
@@ -73,16 +73,16 @@ func WholeStatement(v *api.View, q api.StatementQ) (api.StatementA, error) {
 }
 
 // Arrange derives the remaining fields from the statement and its period.
-func (d *StatementPage) Arrange(v *api.View) {
+func (d *StatementPage) Arrange(pr *api.Presenter) {
 	last := bank.DayOf(d.Until)
-	d.Unaccepted = sumPending(v, d.Who.ID, func(p ledger.Payment) bool {
-		if day := bank.Day(v.State.Ledger.StatedDay(p)); day != 0 {
+	d.Unaccepted = sumPending(pr, d.Who.ID, func(p ledger.Payment) bool {
+		if day := bank.Day(pr.State.Ledger.StatedDay(p)); day != 0 {
 			return day <= last
 		}
-		return !p.Asked && v.Today() <= last
+		return !p.Asked && pr.Today() <= last
 	})[d.Unit]
 	for _, m := range d.Movements {
-		if m.Minuted {
+		if m.Committed {
 			d.Confirmed = append(d.Confirmed, m)
 		} else {
 			d.Unconfirmed = append(d.Unconfirmed, m)
@@ -93,12 +93,12 @@ func (d *StatementPage) Arrange(v *api.View) {
 			d.Account = b
 		}
 	}
-	d.IsFinal = d.IsFinal && d.Final == d.Account.Minuted && len(d.Unconfirmed) == 0 &&
+	d.IsFinal = d.IsFinal && d.Final == d.Account.Committed && len(d.Unconfirmed) == 0 &&
 		(d.Account.Moved == nil || d.Account.Moved.Before(d.Until.AddDate(0, 0, 1)))
 	month := StartOfMonth(d.Since)
 	d.URL = d.periodURL(d.Since, d.Until)
 	d.PreviousURL = d.periodURL(month.AddDate(0, -1, 0), month.AddDate(0, 0, -1))
-	if next := month.AddDate(0, 1, 0); next.Before(v.Now) {
+	if next := month.AddDate(0, 1, 0); next.Before(pr.Now) {
 		d.NextURL = d.periodURL(next, next.AddDate(0, 1, -1))
 	}
 }

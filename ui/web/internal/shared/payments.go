@@ -17,12 +17,12 @@ import (
 type paymentHelpers struct{ kit.Frame }
 
 // AcceptListed accepts a payment, or pays a request, from a list.
-func AcceptListed(v *kit.Visit) (string, error) {
+func AcceptListed(v *kit.Request) (string, error) {
 	id := v.Typed("id")
 	if _, err := v.Do(wish.Accept{Payment: id}); err != nil {
 		return "", err
 	}
-	p, err := kit.Ask(v, api.PaymentR, api.IDQ{ID: id})
+	p, err := kit.Call(v, api.PaymentRoute, api.IDRequest{ID: id})
 	if err == nil {
 		speaker, amount := v.Server.WithLatestNouns(v.Translator), api.Amount{Amount: p.Amount, Unit: p.Unit}
 		if p.Asked {
@@ -35,7 +35,7 @@ func AcceptListed(v *kit.Visit) (string, error) {
 }
 
 // DeclineListed declines a payment or a request from a list.
-func DeclineListed(v *kit.Visit) (string, error) {
+func DeclineListed(v *kit.Request) (string, error) {
 	return v.SignAndConfirm(wish.Decline{Payment: v.Typed("id")}, v.Say("Declined. No money was moved."), "")
 }
 
@@ -68,13 +68,13 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 		return f.Say("Declined: {0} from {1} to {2}", sum, payer, payee)
 	case p.Status == "cancelled":
 		return f.Say("Cancelled: {0} from {1} to {2}", sum, payer, payee)
-	case p.Status == "accepted" && p.Minuted && f.ListingOf(p.ID).WithCoop:
+	case p.Status == "accepted" && p.Committed && f.ListingOf(p.ID).WithCoop:
 		return kit.Isolated(f.Heading(p.Cause.What.Text)) + " · " + sum
-	case p.Status == "accepted" && p.Minuted && isMe(p.From):
+	case p.Status == "accepted" && p.Committed && isMe(p.From):
 		return f.Say("You paid {0} {1}", payee, sum)
-	case p.Status == "accepted" && p.Minuted && isMe(p.To):
+	case p.Status == "accepted" && p.Committed && isMe(p.To):
 		return f.Say("{0} paid you {1}", payer, sum)
-	case p.Status == "accepted" && p.Minuted:
+	case p.Status == "accepted" && p.Committed:
 		return f.Say("Paid: {0} from {1} to {2}", sum, payer, payee)
 	case desk.Delivery(p.Delivery.State) == desk.DeliveryUnsent:
 		return f.Say("Payment of {0} to {1}", sum, payee)
@@ -126,14 +126,14 @@ func (f paymentHelpers) Face(m api.Movement) template.HTML {
 type Unaccepted struct{ Unit, In, Out string }
 
 // FindUnaccepted returns the sums of an owner's accounts by currency. Accounts without such payments are absent.
-func FindUnaccepted(v *api.View, owner record.ID) map[string]Unaccepted {
-	return sumPending(v, owner, func(p ledger.Payment) bool { return !p.Asked })
+func FindUnaccepted(pr *api.Presenter, owner record.ID) map[string]Unaccepted {
+	return sumPending(pr, owner, func(p ledger.Payment) bool { return !p.Asked })
 }
 
-func sumPending(v *api.View, owner record.ID, counts func(ledger.Payment) bool) map[string]Unaccepted {
+func sumPending(pr *api.Presenter, owner record.ID, counts func(ledger.Payment) bool) map[string]Unaccepted {
 	type sums struct{ in, out int64 }
 	byUnit := map[string]sums{}
-	for _, p := range v.State.Ledger.Pending(owner) {
+	for _, p := range pr.State.Ledger.Pending(owner) {
 		s := byUnit[p.Unit]
 		switch {
 		case !counts(p):
@@ -147,7 +147,7 @@ func sumPending(v *api.View, owner record.ID, counts func(ledger.Payment) bool) 
 	}
 	found := map[string]Unaccepted{}
 	for code, s := range byUnit {
-		unit, _ := v.State.People.Unit(code)
+		unit, _ := pr.State.People.Unit(code)
 		found[code] = Unaccepted{Unit: code, In: ledger.FormatAmount(s.in, unit), Out: ledger.FormatAmount(s.out, unit)}
 	}
 	return found

@@ -15,12 +15,12 @@ import (
 )
 
 // UploadedTable returns the table that the form uploads, or nil.
-func UploadedTable(v *kit.Visit, maxBytes int64) ([]byte, error) {
+func UploadedTable(v *kit.Request, maxBytes int64) ([]byte, error) {
 	return v.Files.ReadOne(func([]byte) (int64, error) { return maxBytes, reason.New("table/large", maxBytes>>20) })
 }
 
 // PostedTable returns the table that the form uploads or carries.
-func PostedTable(v *kit.Visit) (file []byte, err error) {
+func PostedTable(v *kit.Request) (file []byte, err error) {
 	if file, err = UploadedTable(v, sheet.MaxBytes); len(file) > 0 || err != nil {
 		return file, err
 	}

@@ -20,26 +20,26 @@ type TradeTalk struct {
 
 // NewTradeTalk describes a trade that the user is about to start with an account, which is zero until it is chosen.
 // A note that was posted as private stays so, even if the bylaws have changed since.
-func NewTradeTalk(v *api.View, r *kit.Visit, other record.ID) (t TradeTalk) {
-	people := v.State.People
-	if other == people.Coop || v.State.Ledger.Owners.Has(other) {
+func NewTradeTalk(pr *api.Presenter, r *kit.Request, other record.ID) (t TradeTalk) {
+	people := pr.State.People
+	if other == people.Coop || pr.State.Ledger.Owners.Has(other) {
 		return t
 	}
 	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
-	if readers, err := v.MessageReaders(other, []record.ID{v.Me.ID, other}); err == nil && other != v.Own().Me.ID {
-		t.With, t.Readers = &v.People([]record.ID{other})[0], v.People(readers)
-		t.Later = len(v.MessageRoles(other, []record.ID{v.Me.ID, other})) > 0
+	if readers, err := pr.MessageReaders(other, []record.ID{pr.Me.ID, other}); err == nil && other != pr.Own().Me.ID {
+		t.With, t.Readers = &pr.People([]record.ID{other})[0], pr.People(readers)
+		t.Later = len(pr.MessageRoles(other, []record.ID{pr.Me.ID, other})) > 0
 	}
 	return t
 }
 
 // FindTradeTalk describes a payment or a deal that exists.
-func FindTradeTalk(v *api.View, r *kit.Visit, trade record.ID) (t TradeTalk) {
-	parties := v.State.TradeParties(trade)
-	if mine := slices.Index(parties, v.Me.ID); mine >= 0 {
-		t = NewTradeTalk(v, r, parties[1-mine])
+func FindTradeTalk(pr *api.Presenter, r *kit.Request, trade record.ID) (t TradeTalk) {
+	parties := pr.State.TradeParties(trade)
+	if mine := slices.Index(parties, pr.Me.ID); mine >= 0 {
+		t = NewTradeTalk(pr, r, parties[1-mine])
 	}
-	t.About, t.Notes = trade, v.PrivateNotes(trade)
+	t.About, t.Notes = trade, pr.PrivateNotes(trade)
 	return t
 }
 

@@ -117,7 +117,7 @@ func shrinkToGrey(whole image.Image, by int) *image.Gray {
 }
 
 // ScannedText returns the text of the posted QR code, which either the browser has read or the posted image contains.
-func ScannedText(v *kit.Visit) (string, error) {
+func ScannedText(v *kit.Request) (string, error) {
 	if text := v.Typed("scanned"); text != "" {
 		return text, nil
 	}

@@ -5,11 +5,13 @@ import "coop/ui/api"
 // SearchOrCorrect calls search with words and, if that finds nothing, again with the closest known spelling. It
 // returns that spelling if it found something. Spellings come from listings and, if everywhere is set, also from
 // people and proposals.
-func SearchOrCorrect(v *api.View, words string, everywhere bool, search func(string) (bool, error)) (string, error) {
+func SearchOrCorrect(
+	pr *api.Presenter, words string, everywhere bool, search func(string) (bool, error),
+) (string, error) {
 	if found, err := search(words); found || err != nil || words == "" {
 		return "", err
 	}
-	corrected := v.Nearest(words, everywhere)
+	corrected := pr.Nearest(words, everywhere)
 	if corrected == "" {
 		return "", nil
 	}

@@ -16,7 +16,7 @@ import (
 
 // CarryTable returns the table that a form uploads or carries, and the answers about it. It moves an upload into the
 // posted fields, so that the template "table-errors" or a review can post it again.
-func CarryTable(v *kit.Visit) ([]byte, sheet.Layout, error) {
+func CarryTable(v *kit.Request) ([]byte, sheet.Layout, error) {
 	file, err := PostedTable(v)
 	if err == nil {
 		v.Files = kit.Uploads{}
@@ -26,7 +26,7 @@ func CarryTable(v *kit.Visit) ([]byte, sheet.Layout, error) {
 }
 
 // PostedLayout returns the answers to the questions of the template "table-errors".
-func PostedLayout(v *kit.Visit) sheet.Layout {
+func PostedLayout(v *kit.Request) sheet.Layout {
 	l := sheet.Layout{Encoding: v.Typed("encoding"), Sheet: v.PostForm.Get("sheet"), Decimals: v.Typed("decimals"),
 		Dates: v.Typed("dates"), Columns: map[string]string{}, Ask: true}
 	for _, f := range v.FilledFields("map-") {
@@ -51,7 +51,7 @@ func (f tableHelpers) Question() *tableQuestion {
 	if f.Err == nil || f.Form.Get(kit.TableField)+f.Form.Get("packed") == "" {
 		return nil
 	}
-	q := api.TableQuestionIn(f.Err.Said)
+	q := api.TableQuestionIn(f.Err.Localized)
 	if q == nil {
 		return nil
 	}
@@ -89,11 +89,11 @@ func (f tableHelpers) EncodingLabel(encoding string) any {
 }
 
 // AsksEncoding reports whether an error is the question for a file's encoding.
-func AsksEncoding(v *kit.Visit, err error) bool {
+func AsksEncoding(v *kit.Request, err error) bool {
 	if err == nil {
 		return false
 	}
-	q := api.TableQuestionIn(v.LocalizeError(err).Said)
+	q := api.TableQuestionIn(v.LocalizeError(err).Localized)
 	return q != nil && q.Option == "encoding"
 }
 

@@ -47,9 +47,9 @@ func IDOf(h *nodetest.House) string { return h.See().Me.ID.String() }
 
 // AwaitGone waits until h has confirmed that a person left. AwaitSame would hang, since a former member stops syncing.
 func AwaitGone(h *nodetest.House, who record.ID) {
-	h.Await("that somebody left", func(d *desk.Desk) bool {
-		m, _ := d.State.People.Members.Get(who)
-		return m.Gone() && len(d.State.Pending) == 0
+	h.Await("that somebody left", func(v *desk.View) bool {
+		m, _ := v.State.People.Members.Get(who)
+		return m.Gone() && len(v.State.Pending) == 0
 	})
 }
 
@@ -100,8 +100,8 @@ type SignedAsIs struct {
 	Body any
 }
 
-func (w SignedAsIs) Statements(*wish.Author) ([]wish.Statement, error) {
-	return []wish.Statement{{Kind: w.Kind, Body: record.MarshalFields(w.Body)}}, nil
+func (cmd SignedAsIs) Records(*wish.Author) ([]wish.Unsigned, error) {
+	return []wish.Unsigned{{Kind: cmd.Kind, Body: record.MarshalFields(cmd.Body)}}, nil
 }
 
 // PageOfPerson returns the path of the page about h's user.
@@ -125,7 +125,7 @@ func MemberWithTasks(t *testing.T) *nodetest.House {
 	nodetest.Decide([]string{"budget:Bo,12 euro,Paint for the shed,0,0"}, ana, bo)
 	nodetest.AwaitSame(ana, bo, chiara)
 	chiara.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Chiara has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 2 })
+	ana.Await("Chiara has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 2 })
 	guest := nodetest.Join(t, street, ana.Code(0), "Dilnoza")
 	street.Meet(ana, guest)
 	guest.Await("joined", nodetest.Joined)

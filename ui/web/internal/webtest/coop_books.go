@@ -13,7 +13,7 @@ const BankIBAN = "DE89370400440532013000"
 // PassOpen has everyone vote for the open proposal, and returns the path of the account that it creates.
 func PassOpen(name string, all ...*nodetest.House) string {
 	nodetest.AwaitSame(all...)
-	id := nodetest.Ask(all[0], func(d *desk.Desk) string { return d.Open()[0].ID.String() })
+	id := nodetest.Ask(all[0], func(v *desk.View) string { return v.Open()[0].ID.String() })
 	for _, h := range all {
 		h.Does(wish.Vote{Proposal: id, Option: "yes"})
 	}
@@ -23,8 +23,8 @@ func PassOpen(name string, all ...*nodetest.House) string {
 
 // WaitingEntries returns the IDs of all open signatures.
 func WaitingEntries(h *nodetest.House) []string {
-	return nodetest.Ask(h, func(d *desk.Desk) (ids []string) {
-		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+	return nodetest.Ask(h, func(v *desk.View) (ids []string) {
+		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
 			ids = append(ids, s.ID.String())
 		}
 		return ids
@@ -40,15 +40,15 @@ type BooksCoop struct {
 func (c BooksCoop) Sync() { nodetest.AwaitSame(c.Ana, c.Bo, c.Chi) }
 
 // Do has h execute a command, syncs, and returns the ID of its record.
-func (c BooksCoop) Do(h *nodetest.House, w wish.Wish) string {
-	id := h.Does(w)
+func (c BooksCoop) Do(h *nodetest.House, cmd wish.Command) string {
+	id := h.Does(cmd)
 	nodetest.AwaitSame(c.Ana, c.Bo, c.Chi, h)
 	return id.String()
 }
 
 // Confirm has Ana sign something about the bank account, and Chiara confirm all that waits.
-func (c BooksCoop) Confirm(w wish.Wish) {
-	c.Do(c.Ana, w)
+func (c BooksCoop) Confirm(cmd wish.Command) {
+	c.Do(c.Ana, cmd)
 	c.Do(c.Chi, wish.ConfirmBankEntries{Entries: WaitingEntries(c.Chi)})
 }
 

@@ -217,8 +217,8 @@ func NewFormCoop(t *testing.T, covered map[string]bool) formCoop {
 func (c formCoop) AwaitAll() { nodetest.AwaitSame(append(slices.Clone(c.Others), c.House)...) }
 
 // ByBo has Bo execute a command, and returns the ID of its record once everyone has it.
-func (c formCoop) ByBo(w wish.Wish) string {
-	made := c.Others[0].Does(w)
+func (c formCoop) ByBo(cmd wish.Command) string {
+	made := c.Others[0].Does(cmd)
 	c.AwaitAll()
 	return made.String()
 }

@@ -62,7 +62,7 @@ func (f FormTrial) checkSpellings(at, do string, fields []string) {
 		form, _ = FillForm(f.T, at, page, do, fields...)
 	}
 	dry := parsetest.NewDryRun(f.House)
-	backend := Kit(f.Server).NewVisit(httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/", nil)).Backend
+	backend := Kit(f.Server).NewRequest(httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/", nil)).Backend
 	defer func(real *api.Client) { backend.Client = real }(backend.Client)
 	backend.Client = api.Direct(dry)
 	read := func(name, value, companion string) parsetest.Reading {

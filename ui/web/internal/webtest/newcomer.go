@@ -29,13 +29,13 @@ func NewBeginner(t *testing.T, street *nodetest.Street, peer *nodetest.House) *U
 }
 
 // validate runs setUp on a scratch folder and returns its error, because nodetest would fail the test instead.
-func (b testBeginner) validate(setUp func(*keys.Home) (string, error)) error {
-	home, err := keys.Open(filepath.Join(b.TB.TempDir(), "scratch"))
+func (b testBeginner) validate(setUp func(*keys.DataDir) (string, error)) error {
+	dataDir, err := keys.Open(filepath.Join(b.TB.TempDir(), "scratch"))
 	if err != nil {
 		return err
 	}
-	defer home.Close()
-	_, err = setUp(home)
+	defer dataDir.Close()
+	_, err = setUp(dataDir)
 	return err
 }
 
@@ -45,8 +45,8 @@ func (b testBeginner) attach(h *nodetest.House) {
 }
 
 func (b testBeginner) Found(_ context.Context, in start.FoundAs) error {
-	err := b.validate(func(home *keys.Home) (string, error) {
-		return start.Found(home, func(*record.Record) error { return nil }, in, time.Now())
+	err := b.validate(func(dataDir *keys.DataDir) (string, error) {
+		return start.Found(dataDir, func(*record.Record) error { return nil }, in, time.Now())
 	})
 	if err == nil {
 		b.attach(nodetest.FoundWith(b.TB, b.street, in))
@@ -56,7 +56,7 @@ func (b testBeginner) Found(_ context.Context, in start.FoundAs) error {
 
 func (b testBeginner) Join(_ context.Context, in start.JoinAs) error {
 	in.Device = "new computer"
-	err := b.validate(func(home *keys.Home) (string, error) { return start.Join(home, in, time.Now()) })
+	err := b.validate(func(dataDir *keys.DataDir) (string, error) { return start.Join(dataDir, in, time.Now()) })
 	if err == nil {
 		b.attach(nodetest.JoinWith(b.TB, b.street, in))
 	}
@@ -67,7 +67,7 @@ func (b testBeginner) Restore(_ context.Context, backup io.Reader, words string)
 	file, err := io.ReadAll(backup)
 	if err == nil {
 		restored := nodetest.Restore(b.TB, b.street, file, words, "new computer")
-		start.LoanPhrase(restored.Home)
+		start.LoanPhrase(restored.DataDir)
 		b.attach(restored)
 	}
 	return err

@@ -48,11 +48,11 @@ func checkNames(t testing.TB, ctx context.Context, p *User, page string) {
 	if p.House == nil {
 		return
 	}
-	_ = p.Node.Read(ctx, func(d *desk.Desk) { // a closed node has no people
-		if d.State == nil {
+	_ = p.Node.Read(ctx, func(v *desk.View) { // a closed node has no people
+		if v.State == nil {
 			return
 		}
-		for id, m := range d.State.People.Members.All() {
+		for id, m := range v.State.People.Members.All() {
 			if slices.Contains(shown, id.Short()) {
 				t.Errorf("%s shows %s as %s", page, m.Name, id.Short())
 			}

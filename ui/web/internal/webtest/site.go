@@ -42,15 +42,15 @@ func routesOf(subjects []kit.Subject) (all []kit.Route) {
 }
 
 // ShowWith renders the page at an address after change has altered its view, for states that are hard to bring about.
-func (p *User) ShowWith(address string, change func(*api.View)) string {
+func (p *User) ShowWith(address string, change func(*api.Presenter)) string {
 	w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, address, nil)
 	routes := routesOf(Site().Subjects)
 	route := routes[slices.IndexFunc(routes, func(route kit.Route) bool { return route.Path == r.URL.Path })]
-	show := func(view *api.View, v *kit.Visit) (kit.Page, error) {
-		change(view)
-		return route.Show(view, v)
+	show := func(pr *api.Presenter, v *kit.Request) (kit.Page, error) {
+		change(pr)
+		return route.Show(pr, v)
 	}
-	Kit(p.Server).NewVisit(w, r).Show(kit.Route{Path: route.Path, Show: show})
+	Kit(p.Server).NewRequest(w, r).Show(kit.Route{Path: route.Path, Show: show})
 	if w.Code != http.StatusOK {
 		p.TB.Errorf("%s answers %d:\n%s", address, w.Code, MainText(w.Body.String()))
 	}

@@ -39,7 +39,7 @@ func (c Card) check() error {
 		return err
 	}
 	terms := record.Marshal(c.CardTerms)
-	signed := func(k record.Key, sig record.Sig) bool { return k.Verify(record.DomainCard, terms, sig) }
+	signed := func(k record.Key, sig record.Sig) bool { return k.Verify(record.DomainJoinRequest, terms, sig) }
 	if c.Recovers != (record.ID{}) && c.InviteSig != (record.Sig{}) {
 		return errors.New("a recovery needs no invite, yet one signed it")
 	}

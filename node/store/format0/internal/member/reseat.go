@@ -59,7 +59,7 @@ func (r Reseat) terms(coop record.ID) []byte {
 }
 
 func (r Reseat) Verify(coop record.ID, c Consent) bool {
-	return c.Key.Verify(record.DomainReseat, r.terms(coop), c.Sig)
+	return c.Key.Verify(record.DomainForcedChange, r.terms(coop), c.Sig)
 }
 
 func (s *State) ReseatNeeds() int { return max(1, (2*len(s.Voters())+2)/3) }
