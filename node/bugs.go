@@ -84,7 +84,7 @@ func (n *Node) panics(do func()) (panicked bool) {
 	defer func() {
 		if value := recover(); value != nil {
 			n.reportPanic(value)
-			n.viewCache, panicked = desk.NotificationCache{}, true // it may be half updated
+			n.viewCache, panicked = desk.Cache{}, true // it may be half updated
 		}
 	}()
 	do()

@@ -141,5 +141,8 @@ func (n *Node) author() (*wish.Author, error) {
 		return nil, err
 	}
 	held := func(id record.ID) int64 { return n.replica.HeldSince(id, v.Now).UnixMilli() }
-	return &wish.Author{View: v, Key: n.cfg.DataDir.Device(), Words: n.cfg.DataDir.Secrets().Words, Held: held}, nil
+	return &wish.Author{
+		View: v, Effects: wish.AllEffects, Key: n.cfg.DataDir.Device(),
+		Words: n.cfg.DataDir.Secrets().Words, Held: held,
+	}, nil
 }

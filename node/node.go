@@ -96,7 +96,7 @@ type Node struct {
 	seat             desk.Seat // see [Node.SetSeat]
 	repair           repairState
 	files            fileSync
-	viewCache        desk.NotificationCache // results that successive views share
+	viewCache        desk.Cache // results that successive views share
 	reviews          reviewWatch
 	tellers          tellerMemory
 	contacts         contacts

@@ -17,7 +17,8 @@ import (
 
 // view returns a read view of the node's current state.
 func (n *Node) view() *desk.View {
-	v := &desk.View{Coop: n.coop, Device: n.cfg.DataDir.Device().Public(), Now: n.cfg.Now(), Load: n.load,
+	v := &desk.View{Subjects: desk.Subjects, Coop: n.coop, Device: n.cfg.DataDir.Device().Public(),
+		Now: n.cfg.Now(), Load: n.load,
 		Local: n.localStatus(), Cache: &n.viewCache, Panics: n.panics, Keyring: n.keyring}
 	v.Refused, v.Searches = n.refusals.snapshot().has, n.Prefs.Searches()
 	if n.Customers != nil {

@@ -101,7 +101,9 @@ func (h *writingHost) Signer(ref history.Ref) record.Key { return h.n.coop.Histo
 
 // view returns a view of the records alone, which is much cheaper than [Node.view].
 func (h *writingHost) view() *desk.View {
-	return &desk.View{Coop: h.n.coop, State: h.n.coop.State(), Device: h.Device(), Cache: &h.n.viewCache}
+	return &desk.View{
+		Subjects: desk.Subjects, Coop: h.n.coop, State: h.n.coop.State(), Device: h.Device(), Cache: &h.n.viewCache,
+	}
 }
 
 func (h *writingHost) Describe(doc record.ID) (live.Kind, error) {

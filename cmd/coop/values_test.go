@@ -114,9 +114,9 @@ func TestEveryEffectFieldHasAKind(t *testing.T) {
 		}
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	for _, kind := range wish.EffectKinds() {
+	for _, kind := range wish.AllEffects.Kinds() {
 		for _, f := range nodetest.Ask(ana, func(v *desk.View) []wish.FormField {
-			fields, _ := wish.EffectForm(v, kind.Kind, nil)
+			fields, _ := wish.AllEffects.Form(v, kind.Kind, nil)
 			return fields
 		}) {
 			typed := f.Input == wish.InputLine || f.Input == wish.InputAmount || f.Input == wish.InputNumber

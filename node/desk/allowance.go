@@ -20,8 +20,15 @@ const (
 	TaskReviewCosts TaskKind = "review-costs" // review the costs that have used up half of an allowance
 )
 
-// allowanceSubject is the [subject] of buyers' allowances.
-type allowanceSubject struct{ noSubject }
+// AllowanceSubject is the [Subject] of buyers' allowances.
+var AllowanceSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskApproveCost, Find: (*View).approveCostTasks},
+		{Kind: TaskReviewCosts, Find: (*View).reviewCostsTasks},
+	},
+	DescribeRecord: describeAllowanceRecord,
+	Notify:         notifyOfAllowance,
+}
 
 // FindCost returns the cost whose ID starts with typed, or the only one of the invoice that typed names.
 func FindCost(s *coop.State, typed string) (allowance.Cost, error) {
@@ -51,7 +58,7 @@ func (v *View) CostsToReview(status allowance.Status) []allowance.Cost {
 
 // CostPurpose says what a cost is for.
 func (v *View) CostPurpose(c allowance.Cost) *reason.Reason {
-	item, _ := Identify(v.State, c.Cause)
+	item, _ := v.Identify(c.Cause)
 	if item.Kind == "invoice" && c.To == (record.ID{}) {
 		return reason.New("billing/tax-shift", v.describeInvoice(c.Cause))
 	}
@@ -100,10 +107,6 @@ func (v *View) AllowanceWarning(unit string, amount int64) *reason.Reason {
 	return reason.New("allowance/would-wait", reason.Amount{N: amount, Unit: unit}, reason.Amount{N: left, Unit: unit})
 }
 
-func (allowanceSubject) taskSources() []taskSource {
-	return []taskSource{{TaskApproveCost, (*View).approveCostTasks}, {TaskReviewCosts, (*View).reviewCostsTasks}}
-}
-
 func (v *View) approveCostTasks() (list TaskList) {
 	for _, c := range slices.Backward(v.CostsToReview(allowance.Waiting)) {
 		what := reason.New("task/approve-cost", costAmount(c), v.CostPurpose(c), c.By, c.ID)
@@ -137,7 +140,7 @@ func (v *View) reviewCostsTasks() (list TaskList) {
 	return list
 }
 
-func (allowanceSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeAllowanceRecord(_ *View, r *record.Record) *reason.Reason {
 	switch b, ok := decodeFields[allowance.ReviewBody](r); {
 	case !ok || r.Kind != allowance.KindReview:
 		return nil
@@ -166,8 +169,8 @@ func (v *View) describeRefund(cause record.ID, n Notification, paid *reason.Reas
 	return paid
 }
 
-// addNotifications tells treasurers of each cost, and a cost's author and payee of its review.
-func (allowanceSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfAllowance tells treasurers of each cost, and a cost's author and payee of its review.
+func notifyOfAllowance(r *notifier, n Notification, kind string, ref history.Ref) {
 	if r.State.Allowances.Costs.Len() == 0 || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}

@@ -28,15 +28,19 @@ const (
 	maxEqualSlips    = 20   // how many equal slips from one device are compared
 )
 
-// apartSubject is the [subject] of what was entered on two devices.
-type apartSubject struct{ noSubject }
+// DuplicateSubject is the [Subject] of what was entered on two devices.
+var DuplicateSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskEnteredApart, Find: (*View).enteredApartTasks},
+		{Kind: TaskEnterAgain, Find: (*View).enterAgainTasks},
+	},
+}
 
-func (apartSubject) taskSources() []taskSource {
-	return []taskSource{{TaskEnteredApart, func(v *View) TaskList {
-		all := slices.Concat(v.slipCopyTasks(), v.lostRefundTasks(), v.lineCopyTasks(), v.mergedBasketTasks(),
-			v.stocktakeTasks())
-		return TaskList{Tasks: all}
-	}}, {TaskEnterAgain, (*View).enterAgainTasks}}
+func (v *View) enteredApartTasks() TaskList {
+	all := slices.Concat(
+		v.slipCopyTasks(), v.lostRefundTasks(), v.lineCopyTasks(), v.mergedBasketTasks(), v.stocktakeTasks(),
+	)
+	return TaskList{Tasks: all}
 }
 
 // slipCopy is a payment or request, with the record that started it.

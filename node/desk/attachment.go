@@ -12,8 +12,11 @@ import (
 	"coop/crdt/rules/proposal"
 )
 
-// attachmentSubject is the [subject] for attachments.
-type attachmentSubject struct{ noSubject }
+// AttachmentSubject is the [Subject] of attachments.
+var AttachmentSubject = Subject{
+	DescribeRecord: describeAttachmentRecord,
+	Notify:         notifyOfAttachment,
+}
 
 // FindAttached returns the ID of the attachment document that has an ID prefix. It also accepts the ID of the record
 // that attached the document to a proposal or a meeting, which is what that command returns.
@@ -75,7 +78,7 @@ func SharingFiles(s *coop.State, doc record.ID) (others []record.ID) {
 	return others
 }
 
-func (attachmentSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeAttachmentRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind == attachment.KindAdd {
 		if b, ok := decodeFields[attachment.AddBody](r); ok {
 			return reason.New("attachment/says-add", b.To)
@@ -84,9 +87,9 @@ func (attachmentSubject) describeRecord(_ *View, r *record.Record) *reason.Reaso
 	return nil
 }
 
-// addNotifications tells everyone of a meeting's new files, those who have voted of a proposal's, and an author of
+// notifyOfAttachment tells everyone of a meeting's new files, those who have voted of a proposal's, and an author of
 // files that came too late.
-func (attachmentSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfAttachment(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != attachment.KindAdd {
 		return
 	}

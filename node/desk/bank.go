@@ -26,16 +26,20 @@ const (
 // maxTaskScan limits how many lines of an account are examined for a task.
 const maxTaskScan = 1000
 
-// bankSubject is the [subject] of bank and cash accounts.
-type bankSubject struct{ noSubject }
-
-func (bankSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskConfirmBank, (*View).confirmBankTasks},
-		{TaskPayOut, (*View).payOutTasks},
-		{TaskPaySupplier, (*View).paySupplierTasks},
-		{TaskAssignBank, (*View).assignBankTasks},
-	}
+// BankSubject is the [Subject] of bank and cash accounts.
+var BankSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskConfirmBank, Find: (*View).confirmBankTasks},
+		{Kind: TaskPayOut, Find: (*View).payOutTasks},
+		{Kind: TaskPaySupplier, Find: (*View).paySupplierTasks},
+		{Kind: TaskAssignBank, Find: (*View).assignBankTasks},
+	},
+	Kinds:           []itemKind{{Name: "bank", Part: menu.Bank, Reminders: reminder.Money}},
+	Identify:        identifyBank,
+	HasHistoryIn:    hasBankHistory,
+	DescribeRecord:  describeBankRecord,
+	DescribePayment: describeBankPayment,
+	Notify:          notifyOfBank,
 }
 
 // confirmBankTasks can be dismissed by members who are not treasurers, since any one of them will do.
@@ -138,7 +142,7 @@ func (v *View) firstBankAccount(unit string) record.ID {
 	return record.ID{}
 }
 
-func (bankSubject) identify(s *coop.State, id record.ID) Item {
+func identifyBank(s *coop.State, id record.ID) Item {
 	if !s.Bank.Accounts.Has(id) {
 		return Item{}
 	}
@@ -146,9 +150,7 @@ func (bankSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{Kind: "bank", ID: id, Title: owner.Name}
 }
 
-func (bankSubject) kinds() []itemKind { return []itemKind{{"bank", menu.Bank, reminder.Money}} }
-
-func (bankSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasBankHistory(v *View, p menu.Part) bool {
 	return p == menu.Bank && slices.ContainsFunc(v.TopUpUnits(), v.hasEntries)
 }
 
@@ -157,7 +159,7 @@ func (v *View) hasEntries(unit string) bool {
 	return v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: v.Me.ID}).Entries > 0
 }
 
-func (bankSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeBankRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case bank.KindBook:
 		if b, ok := decodeFields[bank.BookBody](r); ok && len(b.Lines) == 0 {
@@ -177,7 +179,7 @@ func (bankSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (bankSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describeBankPayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	switch {
 	case label == bank.LabelOpening:
 		return reason.New("bank/for-opening")
@@ -206,9 +208,9 @@ func paysOut(s *coop.State, payment record.ID) bool {
 	return !booked.Cancelled() && purpose.Returns == record.ID{} && !purpose.ForSale()
 }
 
-// addNotifications tells the user of a payout, a top-up or its return at the record that posted it, and of a declined
+// notifyOfBank tells the user of a payout, a top-up or its return at the record that posted it, and of a declined
 // payout.
-func (bankSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfBank(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case bank.KindBook:
 		b, _ := decodeFields[bank.BookBody](r.Load(ref))

@@ -43,6 +43,11 @@ type OwedCache struct {
 	duesLines *bool    // see [OwedCache.hasDuesLines]
 }
 
+// OwedCacheOf returns the cache that a view keeps for its state.
+func OwedCacheOf(v *View) *OwedCache {
+	return Memo(v, func() *OwedCache { return new(OwedCache) })
+}
+
 // In returns the debts in a supplier's account since it was last settled, or the claims in a person's, oldest first.
 // Earlier debts are paid. The caller must not change the result.
 func (c *OwedCache) In(s *coop.State, k ledger.AccountKey) []Owed {

@@ -128,7 +128,7 @@ const invoiceWait = 35 * day
 // SuppliersToPay is [SupplierDebts]. On pages, it leaves out the estimates for recent orders that have no invoice yet.
 func (v *View) SuppliersToPay() (all []SupplierDebt) {
 	for _, debt := range SupplierDebts(v.State) {
-		if v.onPages {
+		if v.OnPages() {
 			debt.Amount.N -= v.awaitingInvoice(debt)
 		}
 		if debt.Amount.N > 0 {

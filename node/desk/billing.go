@@ -27,8 +27,16 @@ const GapUnbilled = "unbilled"
 
 const maxOverdueTasks = 5
 
-// billingSubject is the [subject] of the invoices that Coop writes.
-type billingSubject struct{ noSubject }
+// BillingSubject is the [Subject] of the invoices that Coop writes.
+var BillingSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskRenumberedInvoice, Find: (*View).renumberedInvoiceTasks},
+		{Kind: TaskOverdueInvoice, Find: (*View).overdueInvoiceTasks},
+		{Kind: TaskBillClients, Find: (*View).billClientsTasks},
+	},
+	DescribeRecord: describeBillingRecord,
+	Notify:         notifyOfBilling,
+}
 
 // InvoiceDetails returns the texts of a bill. They are zero if a decision erased them, or if they have not arrived.
 func (v *View) InvoiceDetails(b invoice.Bill) invoice.Details {
@@ -69,13 +77,6 @@ func (v *View) InvoiceAccount(unit string) BankAccount {
 		}
 	}
 	return BankAccount{}
-}
-
-func (billingSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskRenumberedInvoice, (*View).renumberedInvoiceTasks}, {TaskOverdueInvoice, (*View).overdueInvoiceTasks},
-		{TaskBillClients, (*View).billClientsTasks},
-	}
 }
 
 func (v *View) billsClients() bool { return v.Me.Holds(member.Treasurer) && v.UsesClients() }
@@ -181,7 +182,7 @@ func (v *View) unbilledGaps(last bank.Day) (gaps []Gap) {
 	return gaps
 }
 
-func (billingSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeBillingRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case invoice.KindIssue:
 		b, _ := decodeFields[invoice.IssueBody](r)
@@ -202,9 +203,9 @@ func (billingSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// addNotifications tells the other treasurers of each invoice and change of settings, and an author of a rejected
+// notifyOfBilling tells the other treasurers of each invoice and change of settings, and an author of a rejected
 // invoice.
-func (billingSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfBilling(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != invoice.KindIssue && kind != invoice.KindTerms && kind != invoice.KindSetup && kind != invoice.KindTax {
 		return
 	}

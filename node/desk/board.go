@@ -21,8 +21,18 @@ const (
 	TaskEndBudget  TaskKind = "end-budget"  // end a board's budget for a purchase that the bank seems to have paid
 )
 
-// boardSubject is the [subject] of boards and committees.
-type boardSubject struct{ noSubject }
+// BoardSubject is the [Subject] of boards and committees.
+var BoardSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskElectBoard, Find: (*View).electBoardTasks},
+		{Kind: TaskRenewBoard, Find: (*View).renewBoardTasks},
+		{Kind: TaskFillPosts, Find: (*View).fillPostTasks},
+		{Kind: TaskEndBudget, Find: (*View).endBudgetTasks},
+	},
+	Kinds:      []itemKind{{Name: "board", Reminders: reminder.Other}},
+	Identify:   identifyBoard,
+	Searchable: searchableBoardIDs,
+}
 
 // Boards returns the boards and committees, sorted by name.
 func (v *View) Boards() (all []member.Board) {
@@ -79,13 +89,6 @@ func (v *View) CheckEntitled(p proposal.Proposal) error {
 	return nil
 }
 
-func (boardSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskElectBoard, (*View).electBoardTasks}, {TaskRenewBoard, (*View).renewBoardTasks},
-		{TaskFillPosts, (*View).fillPostTasks}, {TaskEndBudget, (*View).endBudgetTasks},
-	}
-}
-
 // electBoardTasks waits until the co-op has more voters than the board has seats, since it needs no board before.
 func (v *View) electBoardTasks() (list TaskList) {
 	voters := v.State.People.Voters()
@@ -121,16 +124,14 @@ func (v *View) renewBoardTasks() (list TaskList) {
 	return list
 }
 
-func (boardSubject) identify(s *coop.State, id record.ID) Item {
+func identifyBoard(s *coop.State, id record.ID) Item {
 	if b, ok := s.People.Boards.Get(id); ok {
 		return Item{Kind: "board", ID: id, Title: b.Name}
 	}
 	return Item{}
 }
 
-func (boardSubject) kinds() []itemKind { return []itemKind{{"board", "", reminder.Other}} }
-
-func (boardSubject) searchable(v *View) (ids []record.ID) {
+func searchableBoardIDs(v *View) (ids []record.ID) {
 	for id := range v.State.People.Boards.All() {
 		ids = append(ids, id)
 	}

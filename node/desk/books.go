@@ -17,8 +17,24 @@ import (
 	"coop/node/reminder"
 )
 
-// booksSubject is the [subject] of levies, periods and shares.
-type booksSubject struct{ noSubject }
+// PeriodSubject is the [Subject] of levies, periods and shares.
+var PeriodSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskAudit, Find: (*View).auditTasks},
+		{Kind: TaskLimit, Find: (*View).limitTasks},
+		{Kind: TaskWitnessPeriod, Find: (*View).witnessTasks},
+		{Kind: TaskConfirmShares, Find: (*View).instructionTasks},
+	},
+	Kinds: []itemKind{
+		{Name: "period", Reminders: reminder.Money},
+		{Name: "dividend", Part: menu.Dividends, Reminders: reminder.Money},
+	},
+	Identify:        identifyPeriod,
+	HasHistoryIn:    hasPeriodHistory,
+	DescribeRecord:  describePeriodRecord,
+	DescribePayment: describePeriodPayment,
+	Notify:          notifyOfPeriod,
+}
 
 // The kinds of tasks about the books.
 const (
@@ -27,13 +43,6 @@ const (
 
 	TaskWitnessPeriod TaskKind = "witness-period" // agree that the open period ends early, as the sole teller asks
 )
-
-func (booksSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskAudit, (*View).auditTasks}, {TaskLimit, (*View).limitTasks}, {TaskWitnessPeriod, (*View).witnessTasks},
-		{TaskConfirmShares, (*View).instructionTasks},
-	}
-}
 
 // MayClosePeriod reports whether this computer should be offered to end the open period: as a teller, or as the
 // witness for whom a sole teller is waiting.
@@ -82,7 +91,7 @@ func (v *View) limitTasks() (list TaskList) {
 	return list
 }
 
-func (booksSubject) identify(s *coop.State, id record.ID) Item {
+func identifyPeriod(s *coop.State, id record.ID) Item {
 	if open, ok := s.Books.Open(s.People); ok && open.ID == id {
 		return Item{Kind: "period", ID: id, Title: strconv.Itoa(int(open.Number))}
 	}
@@ -99,11 +108,7 @@ func (booksSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{}
 }
 
-func (booksSubject) kinds() []itemKind {
-	return []itemKind{{"period", "", reminder.Money}, {"dividend", menu.Dividends, reminder.Money}}
-}
-
-func (booksSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasPeriodHistory(v *View, p menu.Part) bool {
 	s, me := v.State, v.Me.ID
 	switch p {
 	case menu.Dues:
@@ -153,7 +158,7 @@ func FindShareClass(s *coop.State, typed string) (found period.ShareClass, err e
 	return found, reason.New("share/which", codes)
 }
 
-func (booksSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describePeriodRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case period.KindEnd:
 		if b, ok := decodeFields[period.EndBody](r); ok {
@@ -185,7 +190,7 @@ func (booksSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (t booksSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describePeriodPayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case ledger.LabelTradeLevy:
 		return reason.New("cause/trade-levy", p.For)
@@ -214,13 +219,13 @@ func (t booksSubject) describePayment(v *View, p ledger.Payment, label string) *
 		return reason.New("cause/estate")
 	}
 	if strings.HasPrefix(label, "levy/") {
-		return reason.New("cause/levy", t.identify(v.State, p.For).Title)
+		return reason.New("cause/levy", identifyPeriod(v.State, p.For).Title)
 	}
 	return nil
 }
 
-func (booksSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
-	for _, decision := range r.decided[n.ID] {
+func notifyOfPeriod(r *notifier, n Notification, kind string, ref history.Ref) {
+	for _, decision := range r.Decided[n.ID] {
 		r.readDividends(n, decision)
 	}
 	switch kind {

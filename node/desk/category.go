@@ -20,13 +20,17 @@ const (
 	TaskConfirmEntry     TaskKind = "confirm-entry"     // give the second signature for an entry or a correction
 )
 
-// categorySubject is the [subject] for categories, the entries between them, and corrections.
-type categorySubject struct{ noSubject }
-
-func (categorySubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskAnswerCorrection, (*View).answerCorrectionTasks}, {TaskConfirmEntry, (*View).confirmEntryTasks},
-	}
+// EntrySubject is the [Subject] of categories, the entries between them, and corrections.
+var EntrySubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskAnswerCorrection, Find: (*View).answerCorrectionTasks},
+		{Kind: TaskConfirmEntry, Find: (*View).confirmEntryTasks},
+	},
+	Kinds:           []itemKind{{Name: "entry", Part: menu.Books, Reminders: reminder.Money}},
+	Identify:        identifyEntry,
+	DescribeRecord:  describeEntryRecord,
+	DescribePayment: describeEntryPayment,
+	Notify:          notifyOfEntry,
 }
 
 // CorrectedAmount returns the amount of what c corrects, without a sign.
@@ -116,16 +120,14 @@ func (v *View) confirmEntryTasks() (list TaskList) {
 	return list
 }
 
-func (categorySubject) identify(s *coop.State, id record.ID) Item {
+func identifyEntry(s *coop.State, id record.ID) Item {
 	if !s.Bank.Entries.Has(id) && !s.Bank.Corrections.Has(id) {
 		return Item{}
 	}
 	return Item{Kind: "entry", ID: id, Title: id.Short()}
 }
 
-func (categorySubject) kinds() []itemKind { return []itemKind{{"entry", menu.Books, reminder.Money}} }
-
-func (categorySubject) describePayment(_ *View, _ ledger.Payment, label string) *reason.Reason {
+func describeEntryPayment(_ *View, _ ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case bank.LabelReversal, period.LabelShareReversal:
 		return reason.New("entry/for-reversal")
@@ -137,7 +139,7 @@ func (categorySubject) describePayment(_ *View, _ ledger.Payment, label string) 
 	return nil
 }
 
-func (categorySubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeEntryRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case category.KindPut:
 		c, _ := decodeFields[category.Category](r)
@@ -160,8 +162,8 @@ func (categorySubject) describeRecord(_ *View, r *record.Record) *reason.Reason 
 	return nil
 }
 
-// addNotifications tells the signers, the auditors and the people whose balances change of each step of a correction.
-func (categorySubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfEntry tells the signers, the auditors and the people whose balances change of each step of a correction.
+func notifyOfEntry(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != bank.KindReview && kind != bank.KindConsent && kind != bank.KindLapse {
 		return
 	}

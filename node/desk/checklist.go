@@ -36,7 +36,7 @@ func (v *View) Checklist() Checklist {
 	if v.Me.ID == (record.ID{}) || v.Me.Status == member.StatusArchive || slices.Contains(v.Dismissed, key) {
 		return Checklist{}
 	}
-	if v.own != nil || v.MustUpgrade() {
+	if v.ActsForOther() || v.MustUpgrade() {
 		return Checklist{}
 	}
 	steps, last := v.jobSteps()

@@ -90,7 +90,7 @@ func (v *View) bankSteps(choice menu.Choice) []Step {
 		return []Step{{Name: StepBank, Done: units != nil}}
 	case units != nil:
 		done := v.usualAccount().hasEntries
-		if v.onPages {
+		if v.OnPages() {
 			done = v.usualAccount().hasPaidIn
 		}
 		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, done)}}

@@ -11,8 +11,13 @@ import (
 	"coop/node/reminder"
 )
 
-// classSubject is the [subject] of classes of member.
-type classSubject struct{ noSubject }
+// ClassSubject is the [Subject] of classes of member.
+var ClassSubject = Subject{
+	Kinds:          []itemKind{{Name: "class", Reminders: reminder.Other}},
+	Identify:       identifyClass,
+	Searchable:     searchableClassIDs,
+	DescribeRecord: describeClassRecord,
+}
 
 // Classes returns the classes of member, sorted by name.
 func (v *View) Classes() (all []member.Class) {
@@ -23,7 +28,7 @@ func (v *View) Classes() (all []member.Class) {
 	return all
 }
 
-func (classSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeClassRecord(_ *View, r *record.Record) *reason.Reason {
 	switch b, ok := decodeFields[member.ClassConsentBody](r); {
 	case !ok || r.Kind != member.KindClassConsent:
 		return nil
@@ -34,16 +39,14 @@ func (classSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	}
 }
 
-func (classSubject) identify(s *coop.State, id record.ID) Item {
+func identifyClass(s *coop.State, id record.ID) Item {
 	if c, ok := s.People.Classes.Get(id); ok {
 		return Item{Kind: "class", ID: id, Title: c.Name}
 	}
 	return Item{}
 }
 
-func (classSubject) kinds() []itemKind { return []itemKind{{"class", "", reminder.Other}} }
-
-func (classSubject) searchable(v *View) (ids []record.ID) {
+func searchableClassIDs(v *View) (ids []record.ID) {
 	for id := range v.State.People.Classes.All() {
 		ids = append(ids, id)
 	}

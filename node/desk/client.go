@@ -15,8 +15,23 @@ import (
 	"coop/node/reminder"
 )
 
-// clientSubject is the [subject] for clients and their jobs.
-type clientSubject struct{ noSubject }
+// ClientSubject is the [Subject] of clients and their jobs.
+var ClientSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskRecordVisit, Find: (*View).recordVisitTasks},
+		{Kind: TaskStaffVisit, Find: (*View).staffVisitTasks},
+		{Kind: TaskPlanBooking, Find: (*View).planBookingTasks},
+	},
+	Kinds: []itemKind{
+		{Name: "client", Part: menu.Clients, Reminders: reminder.Shifts},
+		{Name: "job", Part: menu.Clients, Reminders: reminder.Shifts},
+	},
+	Identify:       identifyClient,
+	Searchable:     searchableClientIDs,
+	ComingDates:    comingClientDates,
+	DescribeRecord: describeClientRecord,
+	Notify:         notifyOfClient,
+}
 
 // UsesClients reports whether the co-op works for clients: it has turned that part on, or has a client or an
 // offer of its own.
@@ -113,7 +128,7 @@ func (v *View) ClientDetails(c client.Client) client.Details {
 	return client.DetailsFrom(first)
 }
 
-func (clientSubject) identify(s *coop.State, id record.ID) Item {
+func identifyClient(s *coop.State, id record.ID) Item {
 	if c, ok := s.Clients.Clients.Get(id); ok {
 		return Item{Kind: "client", ID: id, Title: c.Name}
 	}
@@ -123,11 +138,7 @@ func (clientSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{}
 }
 
-func (clientSubject) kinds() []itemKind {
-	return []itemKind{{"client", menu.Clients, reminder.Shifts}, {"job", menu.Clients, reminder.Shifts}}
-}
-
-func (clientSubject) searchable(v *View) (ids []record.ID) {
+func searchableClientIDs(v *View) (ids []record.ID) {
 	for _, c := range v.Clients() {
 		ids = append(ids, c.ID)
 	}
@@ -139,7 +150,7 @@ func (clientSubject) searchable(v *View) (ids []record.ID) {
 	return ids
 }
 
-func (clientSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeClientRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case client.KindAdd:
 		return reason.New("client/says-add")

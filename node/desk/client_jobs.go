@@ -191,7 +191,7 @@ func (v *View) UnplannedBookings() (all []client.Booking) {
 	return all
 }
 
-func (clientSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingClientDates(v *View) (all []UpcomingDate) {
 	if !v.Me.Full() {
 		return nil
 	}
@@ -201,13 +201,6 @@ func (clientSubject) comingDates(v *View) (all []UpcomingDate) {
 		}
 	}
 	return all
-}
-
-func (clientSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskRecordVisit, (*View).recordVisitTasks}, {TaskStaffVisit, (*View).staffVisitTasks},
-		{TaskPlanBooking, (*View).planBookingTasks},
-	}
 }
 
 func (v *View) recordVisitTasks() (list TaskList) {

@@ -12,9 +12,9 @@ import (
 	"coop/crdt/rules/sale"
 )
 
-// addNotifications tells workers of changes to their jobs, planners of new rates and of refusals, and an author of a
+// notifyOfClient tells workers of changes to their jobs, planners of new rates and of refusals, and an author of a
 // change that was rejected.
-func (clientSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfClient(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind == sale.KindClose && r.State.Clients.Booked.Len() > 0 && n.by != r.Me.ID {
 		r.readCancelledBooking(n, r.Load(ref))
 	}

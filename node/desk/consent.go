@@ -11,11 +11,11 @@ import (
 // TaskSignAgain tells the user that a vote or an approval does not count, because its terms changed meanwhile.
 const TaskSignAgain TaskKind = "sign-again"
 
-// consentSubject is the [subject] for consents that are bound to what their signer saw.
-type consentSubject struct{ noSubject }
-
-func (consentSubject) taskSources() []taskSource {
-	return []taskSource{{TaskSignAgain, (*View).signAgainTasks}}
+// ConsentSubject is the [Subject] of consents that are bound to what their signer saw.
+var ConsentSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskSignAgain, Find: (*View).signAgainTasks},
+	},
 }
 
 func (v *View) signAgainTasks() (list TaskList) {

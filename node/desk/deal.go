@@ -13,19 +13,31 @@ import (
 	"coop/node/reminder"
 )
 
-// dealSubject is the [subject] of deals.
-type dealSubject struct{ noSubject }
+// DealSubject is the [Subject] of deals.
+var DealSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskDeal, Find: (*View).dealTasks, ForAccount: true, Awaited: true},
+		{Kind: TaskCloseNeed, Find: (*View).closeNeedTasks},
+		{Kind: TaskReview, Find: (*View).reviewTasks},
+		{Kind: TaskMediate, Find: (*View).mediateTasks},
+	},
+	Kinds:           []itemKind{{Name: "deal", Part: menu.Offers, Reminders: reminder.Deals}},
+	Identify:        identifyDeal,
+	ComingDates:     comingDealDates,
+	HasHistoryIn:    hasDealHistory,
+	DescribeRecord:  describeDealRecord,
+	DescribePayment: describeDealPayment,
+	Notify:          notifyOfDeal,
+}
 
-func (dealSubject) identify(s *coop.State, id record.ID) Item {
+func identifyDeal(s *coop.State, id record.ID) Item {
 	if x, ok := s.Deals.Deals.Get(id); ok {
 		return Item{Kind: "deal", ID: id, Title: dealTitle(s, x)}
 	}
 	return Item{}
 }
 
-func (dealSubject) kinds() []itemKind { return []itemKind{{"deal", menu.Offers, reminder.Deals}} }
-
-func (dealSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingDealDates(v *View) (all []UpcomingDate) {
 	for x := range v.State.Deals.OpenOf(v.Me.ID, v.State.Deals.Next()) {
 		if x.Status == deal.Accepted && x.Until > v.Now.UnixMilli() {
 			all = append(all, dateOf("booking", x.From, Item{"deal", x.ID, dealTitle(v.State, x)}))
@@ -34,7 +46,7 @@ func (dealSubject) comingDates(v *View) (all []UpcomingDate) {
 	return all
 }
 
-func (dealSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasDealHistory(v *View, p menu.Part) bool {
 	return p == menu.Offers && (notEmpty(v.State.Deals.OfParty(v.Me.ID, math.MaxInt64)) || v.hasListing())
 }
 
@@ -42,14 +54,14 @@ func (v *View) hasListing() bool {
 	return mayHave(v.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == v.Me.ID })
 }
 
-func (dealSubject) describePayment(_ *View, p ledger.Payment, label string) *reason.Reason {
+func describeDealPayment(_ *View, p ledger.Payment, label string) *reason.Reason {
 	if label != deal.PaymentLabel {
 		return nil
 	}
 	return reason.New("deal/payment", p.For)
 }
 
-func (dealSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
+func describeDealRecord(v *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[deal.RequestBody](r); ok && r.Kind == deal.KindRequest {
 		return reason.New("record/deal-request", b.With, v.RequestedTitle(b.Deal(record.ID{})))
 	}

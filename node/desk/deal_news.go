@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/deal"
 )
 
-func (dealSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfDeal(r *notifier, n Notification, kind string, ref history.Ref) {
 	if strings.HasPrefix(kind, "deal/") {
 		id, _ := DealNamedBy(r.Load(ref))
 		if x, ok := r.State.Deals.Deals.Get(id); ok {
@@ -57,17 +57,16 @@ func (r *notifier) readClash(n Notification, x deal.Deal) {
 // readAutomaticSteps reports what someone else's record did to the user's deals without naming them, such as a
 // cancellation that moved the queue.
 func (r *notifier) readAutomaticSteps(n Notification) {
-	if r.automaticSteps == nil {
-		r.automaticSteps = r.findAutomaticSteps()
-	}
-	for _, step := range r.automaticSteps[n.ID] {
+	for _, step := range Memo(r.View, func() automaticSteps { return r.findAutomaticSteps() })[n.ID] {
 		r.notify(n, WhyAccount, step.About, step.What)
 	}
 }
 
-// findAutomaticSteps returns the automatic steps of the user's latest deals, by the record that caused them.
-func (v *View) findAutomaticSteps() map[record.ID][]Notification {
-	found := map[record.ID][]Notification{}
+// automaticSteps has the automatic steps of the user's latest deals, by the record that caused them.
+type automaticSteps map[record.ID][]Notification
+
+func (v *View) findAutomaticSteps() automaticSteps {
+	found := automaticSteps{}
 	for x := range firstOf(v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()), maxNotifications) {
 		for _, s := range x.Steps {
 			if s.Cause == "" || s.Act == x.ID {

@@ -25,13 +25,6 @@ const (
 	maxRecentDeals = 30
 )
 
-func (dealSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskDeal, (*View).dealTasks}, {TaskCloseNeed, (*View).closeNeedTasks}, {TaskReview, (*View).reviewTasks},
-		{TaskMediate, (*View).mediateTasks},
-	}
-}
-
 // Overdue reports whether a deal should have been completed, or a loan returned, by now.
 func (v *View) Overdue(x deal.Deal) bool {
 	accepted, ok := x.Step(deal.Event(deal.Accepted))

@@ -32,14 +32,13 @@ func (v *View) DeliveryOf(ref history.Ref) Delivery {
 	if !slices.Contains(v.Me.Devices, at.Device) {
 		return ""
 	}
-	if v.heldByOthers == nil {
-		v.heldByOthers = map[record.Key]int{}
-	}
-	if _, known := v.heldByOthers[at.Device]; !known {
-		v.heldByOthers[at.Device] = v.countHeld(at.Device, v.Me.Devices)
+	type heldByOthers map[record.Key]int
+	held := Memo(v, func() heldByOthers { return heldByOthers{} })
+	if _, known := held[at.Device]; !known {
+		held[at.Device] = v.countHeld(at.Device, v.Me.Devices)
 	}
 	switch {
-	case int(at.Seq) <= v.heldByOthers[at.Device]:
+	case int(at.Seq) <= held[at.Device]:
 		return DeliveryReached
 	case v.Solitary():
 		return DeliverySaved

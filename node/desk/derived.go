@@ -1,5 +1,12 @@
 package desk
 
+// Cache holds the results that successive views share. Its zero value is empty.
+type Cache struct {
+	notifications NotificationCache
+	roster        lazyRoster         // see [View.Labels]
+	derived       map[string]derived // see [Derive]
+}
+
 // derived is a result of [Derive], with the version of its inputs.
 type derived struct{ version, value any }
 

@@ -37,17 +37,17 @@ type View struct {
 
 	Others
 	Local
-	Searches []Search                         // the user's saved searches, oldest first
-	Requests []Request                        // the customers' requests on this device, oldest first
-	Cache    *NotificationCache               // the cache of [View.Notifications], which the node keeps between desks
+	Searches []Search  // the user's saved searches, oldest first
+	Requests []Request // the customers' requests on this device, oldest first
+	// in display order; a view without them knows no tasks, notifications or items
+	Subjects []Subject
+	Cache    *Cache                           // the results that the node keeps between views, or nil
 	Keyring  *seal.Keyring                    // opens sealed texts, or is nil; like Coop, it belongs to the loop
 	Load     func(history.Ref) *record.Record // reads a stored record with its body
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [View.Section]
 
 	open     []*proposal.Proposal // the cache of [View.Open]
-	awaited  *awaitedVotes        // the cache of [View.AwaitingVote]
-	helped   *[]member.Member     // the cache of [View.HelpedWithoutDevice]
-	products []Product            // the cache of [View.Quote]
+	memos    *memo                // see [Memo]
 	usable   []record.ID          // the only accounts to show, or nil for all; see [View.ForPages]
 	discreet discretion           // what the bylaw privacy hides; see [View.ForPages]
 	onPages  bool                 // whether it is from [View.ForPages], which merges some tasks and defers others

@@ -58,14 +58,16 @@ func (v *View) SoleAdmin() *reason.Reason {
 	return nil
 }
 
-// sealedSubject is the [subject] for messages and private details.
-type sealedSubject struct{ noSubject }
-
-func (sealedSubject) taskSources() []taskSource {
-	return []taskSource{{TaskMessage, (*View).messageTasks}}
+// MessageSubject is the [Subject] of messages and private details.
+var MessageSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskMessage, Find: (*View).messageTasks, BeforeUpgrade: true},
+	},
+	DescribeRecord: describeMessageRecord,
+	Notify:         notifyOfMessage,
 }
 
-func (sealedSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeMessageRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != coop.KindDetails {
 		return nil
 	}
@@ -75,7 +77,7 @@ func (sealedSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (sealedSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfMessage(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != coop.KindDetails || n.by == r.Me.ID || r.Own() != r.View {
 		return
 	}

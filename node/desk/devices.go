@@ -17,19 +17,19 @@ const (
 	TaskDeletePhrase    TaskKind = "delete-phrase"    // delete a recovery phrase that was typed into a command
 )
 
-// deviceSubject is the [subject] of adding and replacing the user's devices.
-type deviceSubject struct{ noSubject }
-
-func (deviceSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskMoveSeat, (*View).moveSeatTasks}, {TaskSignReplacement, (*View).signReplacementTasks},
-		{TaskDeletePhrase, (*View).deletePhraseTasks},
-	}
+// DeviceSubject is the [Subject] of adding and replacing the user's devices.
+var DeviceSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskMoveSeat, Find: (*View).moveSeatTasks, BeforeUpgrade: true},
+		{Kind: TaskSignReplacement, Find: (*View).signReplacementTasks, BeforeUpgrade: true},
+		{Kind: TaskDeletePhrase, Find: (*View).deletePhraseTasks, BeforeUpgrade: true},
+	},
+	Notify: notifyOfDevice,
 }
 
-// addNotifications tells the user that a device was added to their account.
-func (deviceSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
-	if kind != member.KindDeviceAdd || r.own != nil || n.by != r.Me.ID {
+// notifyOfDevice tells the user that a device was added to their account.
+func notifyOfDevice(r *notifier, n Notification, kind string, ref history.Ref) {
+	if kind != member.KindDeviceAdd || r.ActsForOther() || n.by != r.Me.ID {
 		return
 	}
 	grant, err := member.ParseDeviceGrant(r.Load(ref).Body)

@@ -49,7 +49,7 @@ func (v *View) reminders() (all []Notification) {
 			What: reason.New(code, other, sum), Pending: v.TaskPending(Task{Payment: &p})})
 	}
 	v.remindOfOrders(remind)
-	for _, l := range v.cachedNotifications().ending {
+	for _, l := range v.EndingListings() {
 		if ends := time.UnixMilli(l.Expires); ends.After(v.Now) {
 			remind(ends.Add(-renewReminderBefore), Notification{ID: l.ID, About: l.ID, Until: ends,
 				What: reason.New("due/renew", l.ID)})

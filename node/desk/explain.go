@@ -64,28 +64,18 @@ func (v *View) Says(r *record.Record) *reason.Reason {
 	if r.HeaderOnly {
 		return reason.New("record/hollow", r.Kind)
 	}
-	subject, _, _ := strings.Cut(r.Kind, "/")
-	var says *reason.Reason
-	switch subject {
-	case "ledger":
-		says = describeMoney(r)
-	case "proposal", "vote":
-		says = describeDecision(r)
-	case "member", "device", "seat", "coop":
-		says = describePeople(r)
-	case "doc", "text":
-		says = describeDocument(r)
+	for _, t := range v.Subjects {
+		if t.DescribeRecord == nil {
+			continue
+		}
+		if says := t.DescribeRecord(v, r); says != nil {
+			return says
+		}
 	}
-	for i := 0; says == nil && i < len(subjects); i++ {
-		says = subjects[i].describeRecord(v, r)
-	}
-	if says == nil {
-		return reason.New("record/unreadable", r.Kind)
-	}
-	return says
+	return reason.New("record/unreadable", r.Kind)
 }
 
-func describeMoney(r *record.Record) *reason.Reason {
+func describeMoney(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case ledger.KindTransfer:
 		var b ledger.TransferBody
@@ -151,7 +141,7 @@ func withNote(code, note string, args ...any) *reason.Reason {
 	return reason.New(code+"-noted", append(args, excerpt(note))...)
 }
 
-func describeDecision(r *record.Record) *reason.Reason {
+func describeDecision(_ *View, r *record.Record) *reason.Reason {
 	var open proposal.OpenBody
 	var cast proposal.CastBody
 	var name proposal.NameBody
@@ -169,7 +159,7 @@ func describeDecision(r *record.Record) *reason.Reason {
 	return nil
 }
 
-func describePeople(r *record.Record) *reason.Reason {
+func describePeople(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case coop.KindAck:
 		return reason.New("record/ack")
@@ -206,7 +196,7 @@ func describePeople(r *record.Record) *reason.Reason {
 			return reason.New("record/takes-invite-back", key)
 		}
 	}
-	return describeDevices(r)
+	return nil
 }
 
 func describeFounding(f member.Founding) *reason.Reason {
@@ -228,7 +218,7 @@ func describeInvite(i member.Invitation) *reason.Reason {
 	return says
 }
 
-func describeDevices(r *record.Record) *reason.Reason {
+func describeDevices(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case member.KindDeviceAdd:
 		if grant, err := member.ParseDeviceGrant(r.Body); err == nil {
@@ -255,7 +245,7 @@ func describeDevices(r *record.Record) *reason.Reason {
 	return nil
 }
 
-func describeDocument(r *record.Record) *reason.Reason {
+func describeDocument(_ *View, r *record.Record) *reason.Reason {
 	var erase coop.EraseBody
 	if r.Kind == coop.KindErase && record.Unmarshal(r.Body, &erase) == nil {
 		return reason.New("record/erases", erase.Doc)
@@ -266,6 +256,9 @@ func describeDocument(r *record.Record) *reason.Reason {
 	}
 	if r.Kind == coop.KindShow && record.Unmarshal(r.Body, &hide) == nil {
 		return withNote("record/shows", hide.Why, hide.Doc)
+	}
+	if !document.Creates(r.Kind) && !document.Edits(r.Kind) {
+		return nil
 	}
 	if c, err := document.DecodeCreate(r.Body); document.Creates(r.Kind) && err == nil {
 		switch c.Schema {

@@ -19,11 +19,11 @@ const (
 	connectGrace = 30 * time.Second
 )
 
-// fromHomeSubject is the [subject] of syncing from home.
-type fromHomeSubject struct{ noSubject }
-
-func (fromHomeSubject) taskSources() []taskSource {
-	return []taskSource{{TaskSyncFromHome, (*View).syncFromHomeTasks}}
+// FromHomeSubject is the [Subject] of syncing from home.
+var FromHomeSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskSyncFromHome, Find: (*View).syncFromHomeTasks, BeforeUpgrade: true},
+	},
 }
 
 // syncFromHomeTasks makes the offer until it is dismissed once.

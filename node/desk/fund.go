@@ -17,10 +17,29 @@ import (
 	"coop/node/reminder"
 )
 
-// fundSubject is the [subject] of funds, expense claims, budget rounds, bills and journal entries.
-type fundSubject struct{ noSubject }
+// FundSubject is the [Subject] of funds, expense claims, budget rounds, bills and journal entries.
+var FundSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskApproveExpense, Find: (*View).approveExpenseTasks},
+		{Kind: TaskRefusedExpense, Find: (*View).refusedExpenseTasks},
+		{Kind: TaskAcceptJournal, Find: (*View).acceptJournalTasks},
+		{Kind: TaskPledge, Find: (*View).pledgeTasks},
+	},
+	Kinds: []itemKind{
+		{Name: "expense", Part: menu.Expenses, Reminders: reminder.Money},
+		{Name: "round", Part: menu.Rounds, Reminders: reminder.Decisions},
+		{Name: "bill", Part: menu.Bills, Reminders: reminder.Money},
+		{Name: "journal", Part: menu.Bills, Reminders: reminder.Money},
+		{Name: "fund", Reminders: reminder.Money},
+	},
+	Identify:        identifyFund,
+	HasHistoryIn:    hasFundHistory,
+	DescribeRecord:  describeFundRecord,
+	DescribePayment: describeFundPayment,
+	Notify:          notifyOfFund,
+}
 
-func (fundSubject) identify(s *coop.State, id record.ID) Item {
+func identifyFund(s *coop.State, id record.ID) Item {
 	if c, ok := s.Funds.Claims.Get(id); ok {
 		return Item{Kind: "expense", ID: id, Title: c.Text}
 	}
@@ -39,17 +58,7 @@ func (fundSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{}
 }
 
-func (fundSubject) kinds() []itemKind {
-	return []itemKind{
-		{"expense", menu.Expenses, reminder.Money},
-		{"round", menu.Rounds, reminder.Decisions},
-		{"bill", menu.Bills, reminder.Money},
-		{"journal", menu.Bills, reminder.Money},
-		{"fund", "", reminder.Money},
-	}
-}
-
-func (fundSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasFundHistory(v *View, p menu.Part) bool {
 	s, me := v.State, v.Me.ID
 	switch p {
 	case menu.Rounds:
@@ -147,7 +156,7 @@ func (v *View) ClaimAwaits(c fund.Claim, t fund.Tally) error {
 	return reason.New("expense/is-payable")
 }
 
-func (fundSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeFundRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case fund.KindClaim:
 		b, _ := decodeFields[fund.ClaimBody](r)
@@ -186,7 +195,7 @@ func (fundSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (fundSubject) describePayment(_ *View, p ledger.Payment, label string) *reason.Reason {
+func describeFundPayment(_ *View, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case fund.LabelGrant:
 		return reason.New("cause/fund-grant")
@@ -200,8 +209,8 @@ func (fundSubject) describePayment(_ *View, p ledger.Payment, label string) *rea
 	return nil
 }
 
-func (fundSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
-	for _, decision := range r.decided[n.ID] {
+func notifyOfFund(r *notifier, n Notification, kind string, ref history.Ref) {
+	for _, decision := range r.Decided[n.ID] {
 		for round := range r.State.Funds.OpenRounds() {
 			if round.Decision == decision {
 				r.notify(n, WhyAll, round.ID, reason.New("news/round-open", round.ID))

@@ -20,13 +20,6 @@ const (
 // maxFundTasks limits the tasks of one kind, of which each member can cause many.
 const maxFundTasks = 20
 
-func (fundSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskApproveExpense, (*View).approveExpenseTasks}, {TaskRefusedExpense, (*View).refusedExpenseTasks},
-		{TaskAcceptJournal, (*View).acceptJournalTasks}, {TaskPledge, (*View).pledgeTasks},
-	}
-}
-
 // fairTaskList lists tasks that are given newest first, each with its originator in People. It puts each
 // originator's oldest first, and leaves out those beyond the limit.
 func (v *View) fairTaskList(tasks []Task) TaskList {

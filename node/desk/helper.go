@@ -62,6 +62,9 @@ func (v *View) Own() *View {
 	return v
 }
 
+// ActsForOther reports whether v came from [View.OnBehalfOf].
+func (v *View) ActsForOther() bool { return v.own != nil }
+
 // Helped returns the people for whom the user may act, sorted by ID.
 func (v *View) Helped() (all []member.Member) {
 	for _, id := range v.State.People.HelpedBy(v.Own().Me) {
@@ -132,10 +135,21 @@ func (v *View) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
 	return what
 }
 
-// helperSubject is the [subject] for acting for someone else, and for members without a device.
-type helperSubject struct{ noSubject }
+// HelperSubject is the [Subject] of acting for someone else, and for members without a device.
+var HelperSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskHelp, Find: (*View).helpTasks, BeforeUpgrade: true},
+		{Kind: TaskPrintStatements, Find: (*View).printStatementTasks},
+		{Kind: TaskPrintNotice, Find: (*View).printNoticeTasks},
+		{Kind: TaskCountersign, Find: (*View).countersignTasks, BeforeUpgrade: true},
+		{Kind: TaskRenewHelper, Find: (*View).renewHelperTasks},
+		{Kind: TaskConfirmChange, Find: (*View).confirmChangeTasks},
+	},
+	DescribeRecord: describeHelperRecord,
+	Notify:         notifyOfHelper,
+}
 
-func (helperSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
+func describeHelperRecord(v *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case coop.KindOnBehalf:
 		if act, owner := coop.Unwrap(r); act != r {

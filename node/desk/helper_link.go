@@ -14,16 +14,18 @@ import (
 // TaskDecideLink asks an officer to settle an objection to a member's first device.
 const TaskDecideLink TaskKind = "decide-link"
 
-// linkSubject is the [subject] for first devices that await confirmation.
-type linkSubject struct{ noSubject }
+// FirstDeviceSubject is the [Subject] of first devices that await confirmation.
+var FirstDeviceSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskDecideLink, Find: (*View).decideLinkTasks},
+	},
+	DescribeRecord: describeFirstDeviceRecord,
+	Notify:         notifyOfFirstDevice,
+}
 
 // LinkDue returns when a link is confirmed at the earliest, if nobody objects.
 func LinkDue(people *member.State, l member.Link) time.Time {
 	return time.UnixMilli(l.Time).Add(time.Duration(people.Bylaws.Number(member.MeetingNotice)) * day)
-}
-
-func (linkSubject) taskSources() []taskSource {
-	return []taskSource{{TaskDecideLink, (*View).decideLinkTasks}}
 }
 
 func (v *View) decideLinkTasks() (list TaskList) {
@@ -42,7 +44,7 @@ func (v *View) decideLinkTasks() (list TaskList) {
 	return list
 }
 
-func (linkSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeFirstDeviceRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != member.KindLinkLapse && r.Kind != member.KindLinkObject {
 		return nil
 	}
@@ -58,8 +60,8 @@ func (linkSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	}
 }
 
-// addNotifications tells everyone of an objection, and the member when their time has run.
-func (linkSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfFirstDevice tells everyone of an objection, and the member when their time has run.
+func notifyOfFirstDevice(r *notifier, n Notification, kind string, ref history.Ref) {
 	if (kind != member.KindLinkLapse && kind != member.KindLinkObject) || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}
@@ -70,7 +72,7 @@ func (linkSubject) addNotifications(r *notifier, n Notification, kind string, re
 	case kind == member.KindLinkObject && n.by != r.Me.ID:
 		r.notify(n, WhyAll, b.Member, reason.New("link/news", n.by, r.Says(rec)))
 	case kind == member.KindLinkLapse && b.Member == r.Me.ID && !r.State.People.Links.Has(b.Member):
-		if !slices.ContainsFunc(r.notifications, told) { // several devices state that the time is over
+		if !slices.ContainsFunc(r.Found, told) { // several devices state that the time is over
 			r.notify(n, WhyAccount, b.Member, confirmed)
 		}
 	}

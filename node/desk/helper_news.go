@@ -15,7 +15,7 @@ func (r *notifier) Load(ref history.Ref) *record.Record {
 	return act
 }
 
-func (helperSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfHelper(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case coop.KindOnBehalf:
 		r.readOnBehalf(n, ref)
@@ -43,16 +43,16 @@ func (r *notifier) readOnBehalf(n Notification, ref history.Ref) {
 	case owner == r.Me.ID:
 		r.noteHelpersLines(act)
 		about := owner
-		if AboutWhat(r.State, n.ID) != "member" {
+		if r.AboutWhat(n.ID) != "member" {
 			about = n.ID
 		}
 		r.notify(n, WhyAccount, about, reason.New("helper/news-act", n.by, r.Says(act)))
 	default:
-		first := len(r.notifications)
+		first := len(r.Found)
 		n.by = owner
 		r.readAct(n, act.Kind, ref)
-		for i := first; i < len(r.notifications); i++ {
-			r.notifications[i].What = r.WithHelper(r.notifications[i].What, n.ID)
+		for i := first; i < len(r.Found); i++ {
+			r.Found[i].What = r.WithHelper(r.Found[i].What, n.ID)
 		}
 	}
 }

@@ -22,46 +22,22 @@ const (
 	TaskConfirmChange   TaskKind = "confirm-change"   // be the second officer for a first device or a departure
 )
 
-// accountTasks are the kinds of tasks that go with an account, so that its helpers can do them. The value says whether
-// someone waits for an answer.
-var accountTasks = map[TaskKind]bool{
-	TaskConfirm: true, TaskDeal: true, TaskAnswerDebt: true, TaskPayBooking: true, TaskCheckBasket: true,
-	TaskFillBasket: false, TaskShiftSoon: false,
-}
-
-// viewFor returns the view from which tasks of a kind are found. While acting for someone, the user keeps their own
-// votes and duties.
-func (v *View) viewFor(kind TaskKind) *View {
-	if _, ok := accountTasks[kind]; ok {
-		return v
-	}
-	return v.Own()
-}
-
-func (helperSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskHelp, (*View).helpTasks}, {TaskPrintStatements, (*View).printStatementTasks},
-		{TaskPrintNotice, (*View).printNoticeTasks}, {TaskCountersign, (*View).countersignTasks},
-		{TaskRenewHelper, (*View).renewHelperTasks}, {TaskConfirmChange, (*View).confirmChangeTasks},
-	}
-}
-
 // HelpedWithoutDevice returns those of [View.Helped] who have no device.
 func (v *View) HelpedWithoutDevice() []member.Member {
-	if v.helped == nil {
-		v.helped = new(slices.DeleteFunc(v.Helped(), func(m member.Member) bool { return !m.WithoutDevice() }))
-	}
-	return *v.helped
+	type helped []member.Member
+	return Memo(v, func() helped {
+		return slices.DeleteFunc(v.Helped(), func(m member.Member) bool { return !m.WithoutDevice() })
+	})
 }
 
 func (v *View) helpTasks() (list TaskList) {
 	if len(v.HelpedWithoutDevice()) == 0 {
 		return list
 	}
-	sources := slices.DeleteFunc(allTaskSources(), func(s taskSource) bool { return !accountTasks[s.kind] })
+	sources := slices.DeleteFunc(v.TaskSources(), func(s taskSource) bool { return !s.Awaited })
 	for _, m := range v.HelpedWithoutDevice() {
 		theirs := v.as(m)
-		waits := func(s taskSource) bool { return len(v.withoutDismissed(s.find(theirs).Tasks)) > 0 }
+		waits := func(s taskSource) bool { return len(v.withoutDismissed(s.Find(theirs).Tasks)) > 0 }
 		if slices.ContainsFunc(sources, waits) {
 			list.add(Task{What: reason.New("task/help", m.ID), People: []record.ID{m.ID}})
 		}
@@ -71,11 +47,11 @@ func (v *View) helpTasks() (list TaskList) {
 
 // helpedTasks returns the tasks that go with the accounts on which the user may act.
 func (v *View) helpedTasks() (all []Task) {
-	sources := allTaskSources()
+	sources := v.TaskSources()
 	for _, m := range v.Helped() {
 		for _, s := range sources {
-			if _, ok := accountTasks[s.kind]; ok {
-				all = append(all, s.find(v.as(m)).Tasks...)
+			if s.ForAccount {
+				all = append(all, s.Find(v.as(m)).Tasks...)
 			}
 		}
 	}

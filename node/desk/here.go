@@ -85,8 +85,6 @@ type Local struct {
 	HasPhoto      func(record.ID) bool       // reports whether a photo is stored on this device
 	HasAttachment func(attachment.File) bool // the same for an attached file; nil in an audit
 	Differ        []Differing                // documents that failed the check against Automerge
-
-	heldByOthers map[record.Key]int // the cache of [View.DeliveryOf]
 }
 
 // Event is an entry in the node's in-memory event log.

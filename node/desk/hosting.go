@@ -25,14 +25,13 @@ const HostDeviceName = "always-on node"
 // safeTellers is the smallest number of tellers that tolerates a dishonest one.
 const safeTellers = 4
 
-// hostingSubject is the [subject] for the always-on node.
-type hostingSubject struct{ noSubject }
-
-func (hostingSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskCheckApp, (*View).checkAppTasks}, {TaskExpelHost, (*View).expelHostTasks},
-		{TaskFixHost, (*View).fixHostTasks},
-	}
+// HostingSubject is the [Subject] of the always-on node.
+var HostingSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskCheckApp, Find: (*View).checkAppTasks, BeforeUpgrade: true},
+		{Kind: TaskExpelHost, Find: (*View).expelHostTasks},
+		{Kind: TaskFixHost, Find: (*View).fixHostTasks, BeforeUpgrade: true},
+	},
 }
 
 // HostFaults returns what fails on the always-on node. Only that node and the admins' devices know.

@@ -17,8 +17,17 @@ import (
 // TaskConfirmHours is the task of confirming other members' hours worked.
 const TaskConfirmHours TaskKind = "confirm-hours"
 
-// hoursSubject is the [subject] for hours worked.
-type hoursSubject struct{ noSubject }
+// HoursSubject is the [Subject] of hours worked.
+var HoursSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskConfirmHours, Find: (*View).confirmHoursTasks},
+	},
+	Kinds:          []itemKind{{Name: "hours", Part: menu.Hours, Reminders: reminder.Shifts}},
+	Identify:       identifyHours,
+	HasHistoryIn:   hasHoursHistory,
+	DescribeRecord: describeHoursRecord,
+	Notify:         notifyOfHours,
+}
 
 // FindHours returns the entry of hours worked whose ID starts with typed.
 func FindHours(s *coop.State, typed string) (hours.Entry, error) {
@@ -38,10 +47,6 @@ func (v *View) HoursToConfirm() []hours.Entry {
 	return slices.DeleteFunc(all, func(e hours.Entry) bool { return !confirmers.May(v.Me.ID, e.Worker) })
 }
 
-func (hoursSubject) taskSources() []taskSource {
-	return []taskSource{{TaskConfirmHours, (*View).confirmHoursTasks}}
-}
-
 func (v *View) confirmHoursTasks() (list TaskList) {
 	if waiting := v.HoursToConfirm(); len(waiting) > 0 {
 		list.add(Task{
@@ -52,20 +57,18 @@ func (v *View) confirmHoursTasks() (list TaskList) {
 	return list
 }
 
-func (hoursSubject) identify(s *coop.State, id record.ID) Item {
+func identifyHours(s *coop.State, id record.ID) Item {
 	if e, ok := s.Hours.Entries.Get(id); ok {
 		return Item{Kind: "hours", ID: id, Title: e.Day.String()}
 	}
 	return Item{}
 }
 
-func (hoursSubject) kinds() []itemKind { return []itemKind{{"hours", menu.Hours, reminder.Shifts}} }
-
-func (hoursSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasHoursHistory(v *View, p menu.Part) bool {
 	return p == menu.Hours && (notEmpty(v.State.Hours.Of(v.Me.ID)) || len(v.HoursToConfirm()) > 0)
 }
 
-func (hoursSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeHoursRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case hours.KindAdd:
 		return reason.New("hours/says-add")
@@ -77,8 +80,8 @@ func (hoursSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// addNotifications tells workers what others did to their hours, and an author of a change that was rejected.
-func (hoursSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfHours tells workers what others did to their hours, and an author of a change that was rejected.
+func notifyOfHours(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != hours.KindAdd && kind != hours.KindCorrect && kind != hours.KindReview {
 		return
 	}

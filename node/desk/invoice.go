@@ -16,8 +16,14 @@ import (
 	"coop/node/reminder"
 )
 
-// invoiceSubject is the [subject] of suppliers' invoices.
-type invoiceSubject struct{ noSubject }
+// InvoiceSubject is the [Subject] of suppliers' invoices.
+var InvoiceSubject = Subject{
+	Kinds:           []itemKind{{Name: "invoice", Part: menu.Books, Reminders: reminder.Money}},
+	Identify:        identifyInvoice,
+	DescribeRecord:  describeInvoiceRecord,
+	DescribePayment: describeInvoicePayment,
+	Notify:          notifyOfInvoice,
+}
 
 // FindInvoice returns the invoice that Coop gave the number typed, or else the one whose ID starts with it.
 func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
@@ -27,15 +33,11 @@ func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 	return findRow(s.Invoices.Invoices, typed, reason.New("invoice/none", typed))
 }
 
-func (invoiceSubject) identify(s *coop.State, id record.ID) Item {
+func identifyInvoice(s *coop.State, id record.ID) Item {
 	if v, ok := s.Invoices.Invoices.Get(id); ok {
 		return Item{Kind: "invoice", ID: id, Title: cmp.Or(InvoiceNumber(s, v), v.Day.String())}
 	}
 	return Item{}
-}
-
-func (invoiceSubject) kinds() []itemKind {
-	return []itemKind{{"invoice", menu.Books, reminder.Money}}
 }
 
 func invoiceTotal(v invoice.Invoice) reason.Amount {
@@ -61,7 +63,7 @@ func (v *View) describeInvoice(id record.ID) *reason.Reason {
 	return reason.New("invoice/from", cmp.Or(inv.Number, inv.Day.String()), inv.Supplier)
 }
 
-func (invoiceSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describeInvoicePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if label == invoice.LabelReceived || label == invoice.LabelIssued {
 		return v.describeInvoice(p.For)
 	}
@@ -71,7 +73,7 @@ func (invoiceSubject) describePayment(v *View, p ledger.Payment, label string) *
 	return reason.New("invoice/paid-difference", v.orderTitle(p.For))
 }
 
-func (invoiceSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeInvoiceRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind == invoice.KindWithdraw {
 		return reason.New("invoice/says-withdraw")
 	}
@@ -90,9 +92,9 @@ func (invoiceSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	}
 }
 
-// addNotifications tells the treasurers, the other buyers and an invoice's previous author of each change, and an
+// notifyOfInvoice tells the treasurers, the other buyers and an invoice's previous author of each change, and an
 // author of a change that was rejected.
-func (invoiceSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfInvoice(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != invoice.KindEnter && kind != invoice.KindWithdraw {
 		return
 	}

@@ -22,8 +22,17 @@ const (
 	TaskJoinQuestions TaskKind = "join-questions" // answer the questions for guests
 )
 
-// joiningSubject is the [subject] of agreements, admission and suspension.
-type joiningSubject struct{ noSubject }
+// JoiningSubject is the [Subject] of agreements, admission and suspension.
+var JoiningSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskHearing, Find: (*View).hearingTasks},
+		{Kind: TaskSuspended, Find: (*View).suspendedTasks, BeforeUpgrade: true},
+		{Kind: TaskAgreement, Find: (*View).agreementTasks},
+		{Kind: TaskJoinQuestions, Find: (*View).joinQuestionTasks},
+	},
+	DescribeRecord: describeJoiningRecord,
+	Notify:         notifyOfJoining,
+}
 
 // PersonalDocuments iterates over a person's own profiles or applications that are not erased, newest first.
 // Sealed applications come before the others.
@@ -61,13 +70,6 @@ func EndOfSuspension(x member.Suspension) time.Time {
 	return time.UnixMilli(x.Since).Add(time.Duration(x.Days) * 24 * time.Hour)
 }
 
-func (joiningSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskHearing, (*View).hearingTasks}, {TaskSuspended, (*View).suspendedTasks},
-		{TaskAgreement, (*View).agreementTasks}, {TaskJoinQuestions, (*View).joinQuestionTasks},
-	}
-}
-
 func (v *View) suspendedTasks() (list TaskList) {
 	if x, ok := v.State.People.Suspensions.Get(v.Me.ID); ok {
 		list.add(Task{
@@ -101,7 +103,7 @@ func (v *View) joinQuestionTasks() (list TaskList) {
 	return list
 }
 
-func (joiningSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeJoiningRecord(_ *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[coop.ExpireBody](r); ok && r.Kind == coop.KindExpire {
 		return reason.New("record/personal-expire", b.Person)
 	}
@@ -117,7 +119,7 @@ func (joiningSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	}[r.Kind]
 }
 
-func (joiningSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfJoining(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != member.KindEndorse && kind != member.KindRestore {
 		return
 	}

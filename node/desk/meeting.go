@@ -30,8 +30,24 @@ const (
 	maxMeetingTasks    = 10             // per kind of task
 )
 
-// meetingSubject is the [subject] of meetings, discussions and outcomes.
-type meetingSubject struct{ noSubject }
+// MeetingSubject is the [Subject] of meetings, discussions and outcomes.
+var MeetingSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskMeetingAttend, Find: meetingTasks(TaskMeetingAttend, (*View).askToAttend)},
+		{Kind: TaskMeetingSign, Find: (*View).signingTasks},
+		{Kind: TaskMeetingSoon, Find: meetingTasks(TaskMeetingSoon, (*View).announceMeeting), BeforeUpgrade: true},
+		{Kind: TaskOutcome, Find: (*View).outcomeTasks},
+	},
+	Kinds: []itemKind{
+		{Name: "meeting", Part: menu.Meetings, Reminders: reminder.Decisions},
+		{Name: "draft", Reminders: reminder.Decisions},
+	},
+	Identify:       identifyMeeting,
+	ComingDates:    comingMeetingDates,
+	HasHistoryIn:   hasMeetingHistory,
+	DescribeRecord: describeMeetingRecord,
+	Notify:         notifyOfMeeting,
+}
 
 // FindMeeting returns the meeting whose ID starts with typed.
 func FindMeeting(s *coop.State, typed string) (meeting.Meeting, error) {
@@ -74,7 +90,7 @@ func (v *View) PresentAt(m meeting.Meeting) []record.ID {
 	return record.SortIDs(present)
 }
 
-func (meetingSubject) identify(s *coop.State, id record.ID) Item {
+func identifyMeeting(s *coop.State, id record.ID) Item {
 	if m, ok := s.Meetings.Meetings.Get(id); ok {
 		return Item{Kind: "meeting", ID: id, Title: m.Title}
 	}
@@ -84,11 +100,7 @@ func (meetingSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{}
 }
 
-func (meetingSubject) kinds() []itemKind {
-	return []itemKind{{"meeting", menu.Meetings, reminder.Decisions}, {"draft", "", reminder.Decisions}}
-}
-
-func (meetingSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingMeetingDates(v *View) (all []UpcomingDate) {
 	for m := range v.State.Meetings.AllOpen() {
 		if m.Start > v.Now.UnixMilli()-meeting.UsualLength {
 			all = append(all, dateOf("meeting", m.Start, Item{"meeting", m.ID, m.Title}))
@@ -97,19 +109,10 @@ func (meetingSubject) comingDates(v *View) (all []UpcomingDate) {
 	return all
 }
 
-func (meetingSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasMeetingHistory(v *View, p menu.Part) bool {
 	return p == menu.Meetings && mayHave(v.State.Meetings.Meetings.All(), func(id record.ID, m meeting.Meeting) bool {
 		return m.Caller == v.Me.ID || v.State.Meetings.Attends(id, v.Me.ID)
 	})
-}
-
-func (meetingSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*View).askToAttend)},
-		{TaskMeetingSign, (*View).signingTasks},
-		{TaskMeetingSoon, meetingTasks(TaskMeetingSoon, (*View).announceMeeting)},
-		{TaskOutcome, (*View).outcomeTasks},
-	}
 }
 
 // meetingTasks returns a source with a task for each open meeting for which ask returns a sentence.
@@ -182,7 +185,7 @@ func (v *View) askToSign(m meeting.Meeting) *reason.Reason {
 	return reason.New("task/meeting-sign", m.ID)
 }
 
-func (meetingSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeMeetingRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case meeting.KindCall:
 		if b, ok := decodeFields[meeting.CallBody](r); ok {
@@ -214,7 +217,7 @@ func (meetingSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (meetingSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfMeeting(r *notifier, n Notification, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}

@@ -18,8 +18,16 @@ const (
 	TaskRoomResult TaskKind = "room-result" // check a result from the room while a vote in the app can be demanded
 )
 
-// roomSubject is the [subject] of votes at meetings.
-type roomSubject struct{ noSubject }
+// MeetingVoteSubject is the [Subject] of votes at meetings.
+var MeetingVoteSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskRoomSign, Find: (*View).roomSignTasks},
+		{Kind: TaskRoomResult, Find: (*View).roomResultTasks},
+	},
+	Searchable:     searchableMeetingVoteIDs,
+	DescribeRecord: describeMeetingVoteRecord,
+	Notify:         notifyOfMeetingVote,
+}
 
 // MeetingEnd returns when a meeting ends, in Unix milliseconds.
 func (v *View) MeetingEnd(m meeting.Meeting) int64 {
@@ -91,15 +99,11 @@ func VotesToConfirm(item proposal.Item, me record.ID) (request record.ID, votes 
 	return request, votes
 }
 
-func (roomSubject) searchable(v *View) (ids []record.ID) {
+func searchableMeetingVoteIDs(v *View) (ids []record.ID) {
 	for m := range v.State.Meetings.Newest() {
 		ids = append(ids, m.ID)
 	}
 	return ids
-}
-
-func (roomSubject) taskSources() []taskSource {
-	return []taskSource{{TaskRoomSign, (*View).roomSignTasks}, {TaskRoomResult, (*View).roomResultTasks}}
 }
 
 func (v *View) roomSignTasks() (list TaskList) {
@@ -228,14 +232,14 @@ func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
 	return id, nil
 }
 
-func (roomSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeMeetingVoteRecord(_ *View, r *record.Record) *reason.Reason {
 	if id, what := roomTarget(r); id != (record.ID{}) {
 		return what
 	}
 	return nil
 }
 
-func (roomSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfMeetingVote(r *notifier, n Notification, kind string, ref history.Ref) {
 	if (kind != meeting.KindMove && !strings.HasPrefix(kind, "room/")) || n.by == r.Me.ID {
 		return
 	}

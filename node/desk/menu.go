@@ -10,18 +10,21 @@ import (
 	"coop/crdt/rules/menu"
 )
 
-// menuSubject is the [subject] for the parts that a co-op uses.
-type menuSubject struct{ noSubject }
+// MenuSubject is the [Subject] of the parts that a co-op uses.
+var MenuSubject = Subject{
+	DescribeRecord: describeMenuRecord,
+	Notify:         notifyOfMenu,
+}
 
-func (menuSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeMenuRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != menu.KindSet {
 		return nil
 	}
 	return reason.New("parts/says-set")
 }
 
-// addNotifications tells members who changed their menus.
-func (menuSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfMenu tells members who changed their menus.
+func notifyOfMenu(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != menu.KindSet || n.by == r.Me.ID || r.Coop.History().At(ref).Time <= r.Me.Since {
 		return
 	}
@@ -35,9 +38,9 @@ func (menuSubject) addNotifications(r *notifier, n Notification, kind string, re
 func (v *View) HiddenParts(taskKinds []string) []menu.Part {
 	choice := v.State.Menus.Choice()
 	return slices.DeleteFunc(menu.Parts(), func(p menu.Part) bool {
-		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return itemKinds[kind].part == p })
-		hasHistory := func(t subject) bool { return t.hasHistoryIn(v, p) }
-		return choice.Uses(p) || hasTask || slices.ContainsFunc(subjects, hasHistory)
+		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return v.KindNamed(kind).Part == p })
+		hasHistory := func(t Subject) bool { return t.HasHistoryIn != nil && t.HasHistoryIn(v, p) }
+		return choice.Uses(p) || hasTask || slices.ContainsFunc(v.Subjects, hasHistory)
 	})
 }
 

@@ -45,7 +45,6 @@ type ReadMark struct {
 
 // inbox caches the user's messages, without their texts. All its lists are newest first.
 type inbox struct {
-	version     [5]int      // see [View.inbox]
 	accounts    []record.ID // see [View.findMessages]
 	all         []*Message
 	people      []record.ID
@@ -58,19 +57,18 @@ func (v *View) inbox() *inbox {
 	if s.Sealed.Len() == 0 || v.Cache == nil {
 		return &inbox{}
 	}
-	version := [...]int{
-		s.Sealed.Len(), s.Erased.Len(), s.Erasures.Len(), s.People.Register.Len(), s.People.Persons.Len(),
-	}
 	accounts := s.People.HelpedBy(v.Me)
 	if v.Me.Holds(member.Treasurer) || v.Me.Holds(member.Auditor) {
 		accounts = append(accounts, s.People.Coop)
 	}
-	in := v.Cache.inbox
-	if in == nil || in.version != version || v.Cache.inboxOf != v.Me.Root || !slices.Equal(in.accounts, accounts) {
-		v.Cache.inbox, v.Cache.inboxOf = v.scanMessages(accounts), v.Me.Root
-		v.Cache.inbox.version = version
+	type version struct {
+		sizes    [5]int
+		user     record.Key
+		accounts string
 	}
-	return v.Cache.inbox
+	sizes := [...]int{s.Sealed.Len(), s.Erased.Len(), s.Erasures.Len(), s.People.Register.Len(), s.People.Persons.Len()}
+	now := version{sizes, v.Me.Root, string(record.Marshal(accounts))}
+	return Derive(v, "inbox", now, func() *inbox { return v.scanMessages(accounts) })
 }
 
 // findMessages returns the messages that name the user or any root key which they have had, and those that they read

@@ -21,10 +21,18 @@ import (
 // TaskNetwork is anything about the co-op's network that needs a person.
 const TaskNetwork TaskKind = "network"
 
-// networkSubject is the [subject] of networks of co-ops.
-type networkSubject struct{ noSubject }
+// NetworkSubject is the [Subject] of networks of co-ops.
+var NetworkSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskNetwork, Find: (*View).networkTasks},
+	},
+	Kinds:          []itemKind{{Name: "network", Reminders: reminder.Money}},
+	Identify:       identifyNetwork,
+	DescribeRecord: describeNetworkRecord,
+	Notify:         notifyOfNetwork,
+}
 
-func (networkSubject) identify(s *coop.State, id record.ID) Item {
+func identifyNetwork(s *coop.State, id record.ID) Item {
 	if id != outside.Topic {
 		return Item{}
 	}
@@ -32,12 +40,6 @@ func (networkSubject) identify(s *coop.State, id record.ID) Item {
 		return Item{Kind: "network", ID: id, Title: link.Terms.Name}
 	}
 	return Item{Kind: "network", ID: id, Title: s.People.Name}
-}
-
-func (networkSubject) kinds() []itemKind { return []itemKind{{"network", "", reminder.Money}} }
-
-func (networkSubject) taskSources() []taskSource {
-	return []taskSource{{TaskNetwork, (*View).networkTasks}}
 }
 
 func (v *View) networkTasks() (list TaskList) {
@@ -238,7 +240,7 @@ func (v *View) NetworkQuestions() (all []*Message) {
 	return all[:min(len(all), network.MaxListed)]
 }
 
-func (networkSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeNetworkRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case network.KindOnce:
 		return reason.New("record/network-once")
@@ -254,7 +256,7 @@ func (networkSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (networkSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfNetwork(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case proposal.KindCast, proposal.KindBallot:
 		r.readChangedVote(n, kind, ref)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
@@ -112,15 +111,7 @@ func (v *View) Hears(id record.ID) string {
 type NotificationCache struct {
 	changed       uint64 // the value of [coop.Coop.Changed] for which the cache is valid
 	notifications []Notification
-	ending        []listing.Listing // the user's open listings that have an expiry date
-	unsettled     []Unsettled
 	acts          map[record.ID]*record.Record // see [View.keepingActs]
-
-	inbox   *inbox     // outlasts changes that leave the messages as they are
-	inboxOf record.Key // the root key of the user for whom it was read
-	roster  lazyRoster // see [View.Labels]
-
-	derived map[string]derived // see [Derive]
 }
 
 // Notifications returns the user's notifications and how many of them are new. Reminders come first, then events from
@@ -137,7 +128,7 @@ func (v *View) Notifications() (all []Notification, fresh int) {
 		pending bool
 	}
 	told := map[heap][]int{} // indexes into all
-	for _, n := range v.cachedNotifications().notifications {
+	for _, n := range v.RecentNotifications() {
 		if !v.wants(n) {
 			continue
 		}
@@ -176,54 +167,45 @@ func (v *View) wants(n Notification) bool {
 
 func (t Thread) compare(id record.ID) int { return t.ID.Compare(id) }
 
-// notifier turns records into notifications.
+// notifier turns records into notifications, from the latest record back. See [Subject.Notify].
 type notifier struct {
 	*View
-	notifications []Notification
-	ended         map[record.ID]bool        // proposals whose outcome was already reported
-	decided       map[record.ID][]record.ID // proposals by the record that decided them
-	commented     map[record.ID]bool        // by subject, the results of hasCommented
-	accepted      map[record.ID]bool        // the payments that the user accepted in the records read so far
+	Found    []Notification            // the notifications so far
+	Decided  map[record.ID][]record.ID // proposals by the record that decided them
+	Reported map[record.ID]bool        // what a later record has covered: proposals' outcomes, and subjects' own keys
 
-	automaticSteps map[record.ID][]Notification // see readAutomaticSteps; built on first use
+	accepted map[record.ID]bool // the payments that the user accepted in the records read so far
 }
 
-// cachedNotifications returns the cache, after refreshing it if the co-op has changed.
-func (v *View) cachedNotifications() *NotificationCache {
-	if v = v.Own(); v.Cache.changed != v.Coop.Changed() {
-		*v.Cache = v.scanNotifications()
+// RecentNotifications returns what the latest records mean for the user, whether or not they have muted it. The result
+// is cached and must not be modified.
+func (v *View) RecentNotifications() []Notification {
+	v = v.Own()
+	if v.Cache.notifications.changed != v.Coop.Changed() {
+		v.Cache.notifications = v.scanNotifications()
 	}
-	return v.Cache
+	return v.Cache.notifications.notifications
 }
 
 // scanNotifications reads the latest records, but none older than the one that added this device.
 func (v *View) scanNotifications() NotificationCache {
-	out := NotificationCache{changed: v.Coop.Changed(), unsettled: v.findUnsettled()}
-	out.inbox = v.Cache.inbox
-	out.inboxOf = v.Cache.inboxOf
-	out.roster = v.Cache.roster
-	out.derived = v.Cache.derived
-	for l := range v.State.Shelf(listing.Ending) {
-		if v.isMe(l.Owner) && !ListingOver(v.State, &l, time.Time{}) { // whatever its expiry
-			out.ending = append(out.ending, l)
-		}
-	}
+	out := NotificationCache{changed: v.Coop.Changed()}
 	h := v.Coop.History()
 	came, in := h.IntroducedBy(v.Device)
 	if !in {
 		return out
 	}
 	v = v.keepingActs(&out)
-	r := &notifier{View: v, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
+	r := &notifier{View: v, Reported: map[record.ID]bool{}, Decided: map[record.ID][]record.ID{}}
 	for _, p := range v.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusOpen {
-			r.ended[p.ID] = PartOfFounding(v.State, p)
-			r.decided[p.Decided] = append(r.decided[p.Decided], p.ID)
+			r.Reported[p.ID] = PartOfFounding(v.State, p)
+			r.Decided[p.Decided] = append(r.Decided[p.Decided], p.ID)
 		}
 	}
 	readers := []*notifier{r}
 	for _, theirs := range v.households() {
-		readers = append(readers, &notifier{View: theirs, ended: maps.Clone(r.ended)})
+		readers = append(readers, &notifier{View: theirs, Reported: maps.Clone(r.Reported)})
 	}
 	read := func(ref history.Ref) {
 		for _, r := range readers {
@@ -237,7 +219,7 @@ func (v *View) scanNotifications() NotificationCache {
 		ref := history.Ref(i)
 		at := h.At(ref)
 		if at.Kind == document.KindEditText { // these notify nobody, and an hour's typing makes hundreds
-			if len(r.decided[at.ID]) > 0 {
+			if len(r.Decided[at.ID]) > 0 {
 				read(ref)
 			}
 			continue
@@ -256,9 +238,9 @@ func (v *View) scanNotifications() NotificationCache {
 		read(ref)
 	}
 	for _, other := range readers[1:] {
-		r.notifications = v.withHouseholds(r.notifications, other.notifications)
+		r.Found = v.withHouseholds(r.Found, other.Found)
 	}
-	out.notifications = r.notifications
+	out.notifications = r.Found
 	return out
 }
 
@@ -266,7 +248,7 @@ func (v *View) scanNotifications() NotificationCache {
 // nearly the same records, and the store is the slowest part of that. Documents can be erased, so they are not kept.
 func (v *View) keepingActs(next *NotificationCache) *View {
 	view := *v
-	previous := v.Cache.acts
+	previous := v.Cache.notifications.acts
 	room := maxKeptActBytes
 	next.acts = make(map[record.ID]*record.Record, len(previous))
 	view.Load = func(ref history.Ref) *record.Record {
@@ -294,42 +276,61 @@ func (r *notifier) read(ref history.Ref) {
 	at := r.Coop.History().At(ref)
 	author, _ := r.State.People.Person(at.Owner)
 	n := Notification{Place: int(ref) + 1, ID: at.ID, Time: time.UnixMilli(at.Time), by: author.ID}
-	for _, id := range r.decided[at.ID] { // any kind of record can decide a proposal
-		r.notifyOutcome(n, id)
-	}
 	r.readAct(n, at.Kind, ref)
 }
 
 // readAct adds the notifications for a record of a kind, which counts as an action of n.by.
 func (r *notifier) readAct(n Notification, kind string, ref history.Ref) {
-	switch kind {
-	case proposal.KindCast, proposal.KindClose:
-		r.readVote(n, kind, ref)
-	case member.KindSpare, member.KindRotate:
-		r.readKeyChange(n, ref)
-	}
-	for _, t := range subjects {
-		t.addNotifications(r, n, kind, ref)
+	for _, t := range r.Subjects {
+		if t.Notify != nil {
+			t.Notify(r, n, kind, ref)
+		}
 	}
 	if n.by == r.Me.ID {
 		if kind == ledger.KindAccept {
 			r.noteAcceptance(ref)
 		}
-		return // no notifications about the user's own actions
+		return
 	}
-	switch kind {
-	case document.KindCreate:
-		r.readDocument(n)
-	case proposal.KindOpen, proposal.KindPoll:
-		if p, ok := r.State.Proposals.Proposals.Get(n.ID); ok && p.Status == proposal.StatusOpen {
-			r.notify(n, WhyAll, p.ID, reason.New("news/proposes", n.by, p.ID))
+	for _, t := range r.Subjects {
+		if t.NotifyOfOthers != nil {
+			t.NotifyOfOthers(r, n, kind, ref)
 		}
+	}
+}
+
+// notifyOfOutcomes reports the proposals that a record decided. Any kind of record can do that.
+func notifyOfOutcomes(r *notifier, n Notification, kind string, ref history.Ref) {
+	for _, id := range r.Decided[n.ID] {
+		r.notifyOutcome(n, id)
+	}
+	if kind == proposal.KindCast || kind == proposal.KindClose {
+		r.readVote(n, kind, ref)
+	}
+}
+
+func notifyOfProposal(r *notifier, n Notification, kind string, _ history.Ref) {
+	if kind != proposal.KindOpen && kind != proposal.KindPoll {
+		return
+	}
+	if p, ok := r.State.Proposals.Proposals.Get(n.ID); ok && p.Status == proposal.StatusOpen {
+		r.notify(n, WhyAll, p.ID, reason.New("news/proposes", n.by, p.ID))
+	}
+}
+
+func notifyOfMembership(r *notifier, n Notification, kind string, ref history.Ref) {
+	switch kind {
 	case member.KindAdmit:
 		r.readAdmission(n, ref)
 	case member.KindLeave:
 		if author, _ := r.State.People.Members.Get(n.by); author.Status == member.StatusLeft {
 			r.notify(n, WhyAll, n.by, reason.New("news/left", n.by))
 		}
+	}
+}
+
+func notifyOfPayment(r *notifier, n Notification, kind string, ref history.Ref) {
+	switch kind {
 	case ledger.KindTransfer, ledger.KindRequest, ledger.KindInstalment, ledger.KindDated:
 		r.readPayment(n)
 	case ledger.KindAccept, ledger.KindDecline:
@@ -337,6 +338,7 @@ func (r *notifier) readAct(n Notification, kind string, ref history.Ref) {
 	}
 }
 
+// notify adds a notification like n, which says what about the item about.
 func (r *notifier) notify(n Notification, why Why, about record.ID, what *reason.Reason) {
 	n.Why = why
 	n.About = about
@@ -350,7 +352,7 @@ func (r *notifier) notify(n Notification, why Why, about record.ID, what *reason
 		n.answered = r.accepted[n.ID]
 		n.Pending = (n.outcome && r.resultPending(about)) || (!n.outcome && !r.State.InLog(n.ID))
 	}
-	r.notifications = append(r.notifications, n)
+	r.Found = append(r.Found, n)
 }
 
 // noteAcceptance remembers a payment that the user accepted. Records are read from the latest back, so it follows.
@@ -365,9 +367,12 @@ func (r *notifier) noteAcceptance(ref history.Ref) {
 	r.accepted[b.ID] = true
 }
 
-// readKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
+// notifyOfKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
 // because a thief may have used it.
-func (r *notifier) readKeyChange(n Notification, ref history.Ref) {
+func notifyOfKeyChange(r *notifier, n Notification, kind string, ref history.Ref) {
+	if kind != member.KindSpare && kind != member.KindRotate {
+		return
+	}
 	if _, void := r.State.Problem(n.ID); void {
 		return
 	}
@@ -402,10 +407,10 @@ func (r *notifier) readVote(n Notification, kind string, ref history.Ref) {
 // notifyOutcome reports how a proposal ended, at most once.
 func (r *notifier) notifyOutcome(n Notification, id record.ID) {
 	p, ok := r.State.Proposals.Proposals.Get(id)
-	if !ok || p.Status == proposal.StatusOpen || r.ended[id] {
+	if !ok || p.Status == proposal.StatusOpen || r.Reported[id] {
 		return
 	}
-	r.ended[id] = true
+	r.Reported[id] = true
 	why, code := WhyAll, "news/"+string(p.Status)
 	if p.Author == r.Me.ID {
 		why = WhyYours
@@ -432,7 +437,11 @@ func (r *notifier) notifyOutcome(n Notification, id record.ID) {
 // commentCode is the code of a notification about a comment. Comments on one subject are merged into one.
 const commentCode = "news/said"
 
-func (r *notifier) readDocument(n Notification) {
+// notifyOfDocument reports a new listing or comment.
+func notifyOfDocument(r *notifier, n Notification, kind string, _ history.Ref) {
+	if kind != document.KindCreate {
+		return
+	}
 	if l, ok := r.State.Listings.Get(n.ID); ok && !ListingOver(r.State, &l, r.Now) {
 		code := "news/offers"
 		if l.Kind == listing.Need {
@@ -474,17 +483,16 @@ func (r *notifier) newComment(n Notification) (listing.Comment, bool) {
 
 // hasCommented reports whether the user has commented on a listing or a proposal.
 func (r *notifier) hasCommented(about record.ID) bool {
-	if r.commented == nil {
-		r.commented = map[record.ID]bool{}
-	}
-	if _, known := r.commented[about]; !known {
+	type subjects map[record.ID]bool
+	commented := Memo(r.View, func() subjects { return subjects{} })
+	if _, known := commented[about]; !known {
 		for c := range r.State.CommentsAbout(about) {
-			if r.commented[about] = !c.Withdrawn && r.isMe(c.Owner); r.commented[about] {
+			if commented[about] = !c.Withdrawn && r.isMe(c.Owner); commented[about] {
 				break
 			}
 		}
 	}
-	return r.commented[about]
+	return commented[about]
 }
 
 func (r *notifier) readAdmission(n Notification, ref history.Ref) {
@@ -544,8 +552,9 @@ func (r *notifier) readAnswer(n Notification, ref history.Ref) {
 }
 
 // AboutWhat returns the type of a notification's subject: "listing", "proposal", "payment", "member", or the kind of
-// a [Item].
-func AboutWhat(s *coop.State, id record.ID) string {
+// an [Item].
+func (v *View) AboutWhat(id record.ID) string {
+	s := v.State
 	switch {
 	case s.Listings.Has(id):
 		return "listing"
@@ -554,7 +563,7 @@ func AboutWhat(s *coop.State, id record.ID) string {
 	case s.Ledger.Payments.Has(id):
 		return "payment"
 	}
-	if item, ok := Identify(s, id); ok {
+	if item, ok := v.Identify(id); ok {
 		return item.Kind
 	}
 	return "member"

@@ -12,7 +12,7 @@ const maxHouseholds = 2
 
 // households returns the views of the members who share their account with the user without a limit.
 func (v *View) households() (all []*View) {
-	if v.own != nil {
+	if v.ActsForOther() {
 		return nil
 	}
 	for _, owner := range v.Helped() {

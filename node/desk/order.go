@@ -22,8 +22,29 @@ const (
 	TaskNextOrder    TaskKind = "next-order"    // open the next order of a repeating one
 )
 
-// orderSubject is the [subject] of collective orders.
-type orderSubject struct{ noSubject }
+// OrderSubject is the [Subject] of collective orders.
+var OrderSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskCheckBasket, Find: orderTasks((*View).checkBasketTask), ForAccount: true, Awaited: true},
+		{Kind: TaskFillBasket, Find: orderTasks((*View).fillBasketTask), ForAccount: true},
+		{Kind: TaskLateBasket, Find: (*View).lateBasketTasks},
+		{Kind: TaskDeliverOrder, Find: dayTasks((*View).deliverOrderTask, dayToDeliver)},
+		{Kind: TaskSettleOrder, Find: dayTasks((*View).settleOrderTask, dayToSettle)},
+		{Kind: TaskOrderMinimum, Find: orderTasks((*View).orderMinimumTask)},
+		{Kind: TaskNextOrder, Find: (*View).nextOrderTasks},
+		{Kind: TaskTimeZone, Find: (*View).timeZoneTasks},
+	},
+	Kinds: []itemKind{
+		{Name: "order", Part: menu.Orders, Reminders: reminder.Orders},
+		{Name: "supplier", Part: menu.Orders, Reminders: reminder.Orders},
+	},
+	Identify:        identifyOrder,
+	ComingDates:     comingOrderDates,
+	HasHistoryIn:    hasOrderHistory,
+	DescribeRecord:  describeOrderRecord,
+	DescribePayment: describeOrderPayment,
+	Notify:          notifyOfOrder,
+}
 
 // FindOrder returns the order whose ID, or that of its opening record, starts with typed.
 func FindOrder(s *coop.State, typed string) (order.Order, error) {
@@ -82,7 +103,7 @@ func supplierDetail(s *coop.State, supplier record.ID, code string) (order.Artic
 	return a, s.Orders.DetailsOf(supplier, a).Description
 }
 
-func (orderSubject) identify(s *coop.State, id record.ID) Item {
+func identifyOrder(s *coop.State, id record.ID) Item {
 	if o, ok := s.Orders.Orders.Get(id); ok {
 		return Item{Kind: "order", ID: id, Title: o.Title}
 	}
@@ -92,11 +113,7 @@ func (orderSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{}
 }
 
-func (orderSubject) kinds() []itemKind {
-	return []itemKind{{"order", menu.Orders, reminder.Orders}, {"supplier", menu.Orders, reminder.Orders}}
-}
-
-func (orderSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingOrderDates(v *View) (all []UpcomingDate) {
 	for _, date := range v.OrderDates() {
 		what := "closes"
 		if date.Pickup {
@@ -107,7 +124,7 @@ func (orderSubject) comingDates(v *View) (all []UpcomingDate) {
 	return all
 }
 
-func (orderSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasOrderHistory(v *View, p menu.Part) bool {
 	s, me := v.State, v.Me.ID
 	return p == menu.Orders &&
 		(v.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me)))
@@ -115,19 +132,6 @@ func (orderSubject) hasHistoryIn(v *View, p menu.Part) bool {
 
 func (v *View) hasEverOrdered() bool {
 	return mayHave(v.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return v.takesPart(o) })
-}
-
-func (orderSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskCheckBasket, orderTasks((*View).checkBasketTask)},
-		{TaskFillBasket, orderTasks((*View).fillBasketTask)},
-		{TaskLateBasket, (*View).lateBasketTasks},
-		{TaskDeliverOrder, dayTasks((*View).deliverOrderTask, dayToDeliver)},
-		{TaskSettleOrder, dayTasks((*View).settleOrderTask, dayToSettle)},
-		{TaskOrderMinimum, orderTasks((*View).orderMinimumTask)},
-		{TaskNextOrder, (*View).nextOrderTasks},
-		{TaskTimeZone, (*View).timeZoneTasks},
-	}
 }
 
 // orderTasks returns a source that asks task about each order in progress, and keeps the tasks with a sentence.
@@ -147,7 +151,7 @@ func orderTasks(task func(*View, order.Order) Task) func(*View) TaskList {
 func (v *View) fillBasketTask(o order.Order) (t Task) {
 	key := v.basketKey(o.ID)
 	if o.Status != order.Open || v.State.Orders.Baskets.Has(key) || v.State.Orders.Missed.Has(key) ||
-		v.Me.MayWrite(order.KindBasket) != nil || (v.onPages && v.onlySells(o)) {
+		v.Me.MayWrite(order.KindBasket) != nil || (v.OnPages() && v.onlySells(o)) {
 		return t
 	}
 	if v.State.Orders.PausedUntil(v.standingKey(o)) > v.State.Orders.CollectedAt(o) { // they are away
@@ -199,7 +203,7 @@ func (v *View) orderTitle(id record.ID) string {
 	return id.Short()
 }
 
-func (orderSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describeOrderPayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case order.LabelCharge:
 		return reason.New("order/paid-charge", v.orderTitle(p.For))
@@ -211,7 +215,7 @@ func (orderSubject) describePayment(v *View, p ledger.Payment, label string) *re
 	return nil
 }
 
-func (orderSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
+func describeOrderRecord(v *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindSupplier:
 		if b, ok := decodeFields[order.SupplierBody](r); ok {

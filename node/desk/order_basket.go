@@ -10,13 +10,16 @@ import (
 	"coop/crdt/rules/order"
 )
 
-// basketSubject is the [subject] of the user's baskets and standing orders.
-type basketSubject struct{ noSubject }
+// BasketSubject is the [Subject] of the user's baskets and standing orders.
+var BasketSubject = Subject{
+	DescribeRecord: describeBasketRecord,
+	Notify:         notifyOfBasket,
+}
 
 // basketKey returns the key of the user's rows in an order.
 func (v *View) basketKey(id record.ID) order.Key { return order.Key{In: id, Of: v.Me.ID} }
 
-func (basketSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
+func describeBasketRecord(v *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindLines:
 		if b, ok := decodeFields[order.LinesBody](r); ok {

@@ -16,7 +16,7 @@ const codeArticlesCorrected = "order/news-in-basket"
 
 // basketNotifications returns the latest notification about an order that has one of the codes, or nil.
 func (v *View) basketNotifications(id record.ID, codes ...string) *reason.Reason {
-	for _, n := range v.cachedNotifications().notifications {
+	for _, n := range v.RecentNotifications() {
 		if n.About == id && slices.Contains(codes, n.What.Code) {
 			return n.What
 		}
@@ -46,14 +46,14 @@ func basketFact(id record.ID, fact string) record.ID {
 // first notes a fact about an order, and reports whether it is new.
 func (r *notifier) first(id record.ID, fact string) bool {
 	key := basketFact(id, fact)
-	known := r.ended[key]
-	r.ended[key] = true
+	known := r.Reported[key]
+	r.Reported[key] = true
 	return !known
 }
 
 // savedSince reports whether a later record of the user saved the line for an article.
 func (r *notifier) savedSince(id record.ID, code string) bool {
-	return r.ended[basketFact(id, factReplaced)] || r.ended[basketFact(id, factLine+order.CodeKey(code))]
+	return r.Reported[basketFact(id, factReplaced)] || r.Reported[basketFact(id, factLine+order.CodeKey(code))]
 }
 
 // noteHelpersLines counts the lines that a helper has saved for the user as saved by the user.
@@ -74,7 +74,7 @@ func (r *notifier) warnOnce(n Notification, o order.Order, what *reason.Reason) 
 	}
 }
 
-func (basketSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfBasket(r *notifier, n Notification, kind string, ref history.Ref) {
 	if !order.IsKind(kind) {
 		return
 	}

@@ -18,19 +18,20 @@ const (
 	TaskResolveDebt TaskKind = "resolve-debt" // waive a disputed amount, or ask for it again
 )
 
-// correctionSubject is the [subject] of corrections to orders, and the amounts that members owe.
-type correctionSubject struct{ noSubject }
+// CorrectionSubject is the [Subject] of corrections to orders, and the amounts that members owe.
+var CorrectionSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskAnswerDebt, Find: (*View).answerDebtTasks, ForAccount: true, Awaited: true},
+		{Kind: TaskResolveDebt, Find: (*View).resolveDebtTasks},
+	},
+	DescribeRecord:  describeCorrectionRecord,
+	DescribePayment: describeCorrectionPayment,
+	Notify:          notifyOfCorrection,
+}
 
 // FindDebt returns the debt whose ID starts with typed.
 func FindDebt(s *coop.State, typed string) (order.Debt, error) {
 	return findRow(s.Orders.Debts, typed, reason.New("order/no-debt", typed))
-}
-
-func (correctionSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskAnswerDebt, (*View).answerDebtTasks},
-		{TaskResolveDebt, (*View).resolveDebtTasks},
-	}
 }
 
 // debtAmount returns the amount of a debt, and the title of its order.
@@ -64,15 +65,15 @@ func (v *View) resolveDebtTasks() (list TaskList) {
 	return list
 }
 
-// describePayment describes the charges that follow a settlement.
-func (correctionSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+// describeCorrectionPayment describes the charges that follow a settlement.
+func describeCorrectionPayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if label != order.LabelCharge || p.ID == ledger.DerivedID(p.For, label, p.From) {
 		return nil
 	}
 	return reason.New("order/paid-extra", v.orderTitle(p.For))
 }
 
-func (correctionSubject) describeRecord(v *View, r *record.Record) *reason.Reason {
+func describeCorrectionRecord(v *View, r *record.Record) *reason.Reason {
 	id, ok := order.NamedBy(r)
 	if !ok {
 		return nil
@@ -101,8 +102,9 @@ func (correctionSubject) describeRecord(v *View, r *record.Record) *reason.Reaso
 	return nil
 }
 
-// addNotifications tells members of the corrections that affect them, and a buyer of the answer to what they asked for.
-func (correctionSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfCorrection tells members of the corrections that affect them, and a buyer of the answer to what they asked
+// for.
+func notifyOfCorrection(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind == order.KindEdit && !r.State.Acts.Problems.Has(n.ID) {
 		r.readSeriesSplit(n, ref)
 	}

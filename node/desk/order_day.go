@@ -35,7 +35,7 @@ func dayTasks(
 ) func(*View) TaskList {
 	return func(v *View) TaskList {
 		list := orderTasks(task)(v)
-		for i := 0; v.onPages && i < len(list.Tasks)-1; i++ {
+		for i := 0; v.OnPages() && i < len(list.Tasks)-1; i++ {
 			o, _ := v.State.Orders.Orders.Get(list.Tasks[i].About)
 			others, before := v.SameDay(o), len(list.Tasks)
 			list.Tasks = slices.DeleteFunc(list.Tasks, func(t Task) bool {

@@ -12,9 +12,9 @@ import (
 	"coop/crdt/rules/order"
 )
 
-// addNotifications reports the steps of an order. Records are read from the latest back, and judged by the current
+// notifyOfOrder reports the steps of an order. Records are read from the latest back, and judged by the current
 // state.
-func (orderSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfOrder(r *notifier, n Notification, kind string, ref history.Ref) {
 	var read func(Notification, order.Order, *record.Record)
 	switch kind {
 	case order.KindOpen, order.KindCycle:
@@ -125,7 +125,7 @@ func (r *notifier) readOrderClosing(n Notification, o order.Order, rec *record.R
 // because the others correct it.
 func (r *notifier) readOrderArrival(n Notification, o order.Order, _ *record.Record) {
 	if !r.isLatest(o, "arrival") {
-		r.notifications = slices.DeleteFunc(r.notifications, func(later Notification) bool {
+		r.Found = slices.DeleteFunc(r.Found, func(later Notification) bool {
 			return later.About == o.ID &&
 				(later.What.Code == "order/news-arrived" || later.What.Code == "order/news-ready")
 		})

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks that concern polls.
@@ -18,19 +19,23 @@ const (
 	TaskSecondChange    TaskKind = "second-change"    // agree that a proposal is extended or withdrawn
 )
 
-// pollSubject is the [subject] of polls.
-type pollSubject struct{ noSubject }
-
-func (pollSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskAnswerAmendment, (*View).amendmentTasks},
-		{TaskOpenElection, (*View).openElectionTasks},
-		{TaskEndOfTerm, (*View).endOfTermTasks},
-		{TaskSecondChange, (*View).secondTasks},
-	}
+// PollSubject is the [Subject] of polls.
+var PollSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskAnswerAmendment, Find: (*View).amendmentTasks},
+		{Kind: TaskOpenElection, Find: (*View).openElectionTasks},
+		{Kind: TaskEndOfTerm, Find: (*View).endOfTermTasks},
+		{Kind: TaskSecondChange, Find: (*View).secondTasks, BeforeUpgrade: true},
+	},
+	Kinds:          []itemKind{{Name: "discussion", Reminders: reminder.Other}},
+	Identify:       identifyPoll,
+	Searchable:     searchablePollIDs,
+	ComingDates:    comingPollDates,
+	DescribeRecord: describePollRecord,
+	Notify:         notifyOfPoll,
 }
 
-func (pollSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingPollDates(v *View) (all []UpcomingDate) {
 	for _, p := range v.AwaitingVote() {
 		if p.ClosesAt > v.Now.UnixMilli() {
 			all = append(all, dateOf("vote", p.ClosesAt, Item{"proposal", p.ID, p.Title}))
@@ -39,7 +44,7 @@ func (pollSubject) comingDates(v *View) (all []UpcomingDate) {
 	return all
 }
 
-func (pollSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describePollRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindPoll:
 		if b, ok := decodeFields[proposal.PollBody](r); ok {
@@ -76,7 +81,7 @@ func (pollSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return what
 }
 
-func (pollSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfPoll(r *notifier, n Notification, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}

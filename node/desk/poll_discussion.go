@@ -11,7 +11,6 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/node/reminder"
 )
 
 // OpensDiscussion reports whether c starts a discussion of its own. Such a comment is about the co-op itself, and its
@@ -39,16 +38,14 @@ func FindDiscussion(s *coop.State, typed string) (listing.Comment, error) {
 	return c, orErased(s, typed, err)
 }
 
-func (pollSubject) identify(s *coop.State, id record.ID) Item {
+func identifyPoll(s *coop.State, id record.ID) Item {
 	if c, _ := s.Comments.Get(id); OpensDiscussion(s, c) {
 		return Item{Kind: "discussion", ID: id, Title: DiscussionTitle(s, c)}
 	}
 	return Item{}
 }
 
-func (pollSubject) kinds() []itemKind { return []itemKind{{"discussion", "", reminder.Other}} }
-
-func (pollSubject) searchable(v *View) (ids []record.ID) {
+func searchablePollIDs(v *View) (ids []record.ID) {
 	for c := range v.State.CommentsAbout(v.State.People.Coop) {
 		ids = append(ids, c.ID)
 	}

@@ -87,7 +87,7 @@ func (v *View) SettledPolls() []*proposal.Proposal {
 
 // awaitingAddedVote returns the settled polls to which the user can add their vote. Only pages ask for it.
 func (v *View) awaitingAddedVote() (polls []*proposal.Proposal) {
-	if !v.onPages {
+	if !v.OnPages() {
 		return nil
 	}
 	for _, p := range v.SettledPolls() {

@@ -41,7 +41,7 @@ func (v *View) ClosedEarly(p proposal.Proposal) (teller record.ID, early bool) {
 // The rules count a ballot until the tellers close the vote, but that time is for delivering ballots and not for
 // casting them.
 func (v *View) CheckBallotOffered(p proposal.Proposal) error {
-	if !v.onPages || !p.TimeOver(v.Now.UnixMilli()) || !v.State.Proposals.Unclosed(p.ID) {
+	if !v.OnPages() || !p.TimeOver(v.Now.UnixMilli()) || !v.State.Proposals.Unclosed(p.ID) {
 		return nil
 	}
 	if _, closing, _ := v.ItemTimes(p); v.Now.Before(closing) {

@@ -34,9 +34,10 @@ func (v *View) Ignored() []record.ID {
 // OfDevice returns a view that is good for the [View.Reminders] of another device's owner. Of what is private to that
 // device, it knows only the result of [View.Ignored].
 func (v *View) OfDevice(device record.Key, ignored []record.ID) *View {
-	other := &View{Coop: v.Coop, State: v.State, Device: device, Now: v.Now, Others: v.Others,
-		Cache: new(NotificationCache),
-		Load:  v.Load, Panics: v.Panics}
+	other := &View{
+		Coop: v.Coop, State: v.State, Device: device, Now: v.Now, Others: v.Others,
+		Subjects: v.Subjects, Cache: new(Cache), Load: v.Load, Panics: v.Panics,
+	}
 	other.Me, _ = v.State.People.Author(device)
 	other.Local = Local{Joined: true, Known: true, HasPhoto: v.HasPhoto, HasAttachment: v.HasAttachment,
 		HostHealth: v.HostHealth, Reversals: v.Reversals}
@@ -54,7 +55,7 @@ func (v *View) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 	add := func(kind reminder.Kind, about record.ID, what *reason.Reason, pending bool, facts ...any) *reminder.Item {
 		key := sha256.Sum256(record.Marshal([]any{about, what.Code, facts}))
 		items = append(items, reminder.Item{Key: hex.EncodeToString(key[:8]), Kind: kind, About: about,
-			Topic: cmp.Or(itemKinds[AboutWhat(v.State, about)].reminders, reminder.Other),
+			Topic: cmp.Or(v.KindNamed(v.AboutWhat(about)).Reminders, reminder.Other),
 			Text:  say(*MarkPending(what, pending))})
 		return &items[len(items)-1]
 	}

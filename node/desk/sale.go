@@ -31,8 +31,22 @@ const (
 	unpaidSaleDays  = 14   // after which the seller is reminded
 )
 
-// saleSubject is the [subject] of the storefront and its sales.
-type saleSubject struct{ noSubject }
+// SaleSubject is the [Subject] of the storefront and its sales.
+var SaleSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskRequest, Find: (*View).requestTasks},
+		{Kind: TaskRefundSale, Find: (*View).refundSaleTasks},
+		{Kind: TaskUnpaidSale, Find: (*View).unpaidSaleTasks},
+		{Kind: TaskSaleDay, Find: (*View).saleDayTasks},
+	},
+	Kinds:           []itemKind{{Name: "sale", Reminders: reminder.Other}},
+	Identify:        identifySale,
+	Searchable:      searchableSaleIDs,
+	ComingDates:     comingSaleDates,
+	DescribeRecord:  describeSaleRecord,
+	DescribePayment: describeSalePayment,
+	Notify:          notifyOfSale,
+}
 
 // SaleReference returns the ISO 11649 reference with which the customer of a request pays.
 func SaleReference(source record.ID) string {
@@ -130,7 +144,7 @@ func (v *View) BookedSales() []sale.Sale {
 	})
 }
 
-func (saleSubject) identify(s *coop.State, id record.ID) Item {
+func identifySale(s *coop.State, id record.ID) Item {
 	x, ok := s.Sales.Sales.Get(id)
 	if !ok {
 		return Item{}
@@ -142,9 +156,7 @@ func (saleSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{Kind: "sale", ID: id, Title: excerpt(SaleReference(x.Source) + ": " + strings.Join(names, ", "))}
 }
 
-func (saleSubject) kinds() []itemKind { return []itemKind{{"sale", "", reminder.Other}} }
-
-func (saleSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingSaleDates(v *View) (all []UpcomingDate) {
 	for _, x := range v.BookedSales() {
 		for _, l := range x.Lines {
 			if x.Status == sale.Open && l.Goods.Until > v.Now.UnixMilli() {
@@ -155,18 +167,11 @@ func (saleSubject) comingDates(v *View) (all []UpcomingDate) {
 	return all
 }
 
-func (saleSubject) searchable(v *View) (ids []record.ID) {
+func searchableSaleIDs(v *View) (ids []record.ID) {
 	for _, x := range latestSales(v.State.Sales.Of(record.ID{})) {
 		ids = append(ids, x.ID)
 	}
 	return ids
-}
-
-func (saleSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskRequest, (*View).requestTasks}, {TaskRefundSale, (*View).refundSaleTasks},
-		{TaskUnpaidSale, (*View).unpaidSaleTasks}, {TaskSaleDay, (*View).saleDayTasks},
-	}
 }
 
 func (v *View) refundSaleTasks() (list TaskList) {
@@ -200,7 +205,7 @@ func (v *View) unpaidSaleTasks() (list TaskList) {
 	return list
 }
 
-func (saleSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describeSalePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if v.State.Sales.Sales.Len() == 0 || (label != bank.LabelLine && label != bank.LabelReassigned) {
 		return nil
 	}
@@ -215,7 +220,7 @@ func (saleSubject) describePayment(v *View, p ledger.Payment, label string) *rea
 	}
 }
 
-func (saleSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeSaleRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case sale.KindEdit:
 		return reason.New("record/storefront-edit")
@@ -246,9 +251,9 @@ func (saleSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// addNotifications tells everyone of corrections to the storefront. It tells a sale's author when someone else changes
+// notifyOfSale tells everyone of corrections to the storefront. It tells a sale's author when someone else changes
 // or cancels it and, if it sold the co-op's goods, the treasurers too.
-func (saleSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfSale(r *notifier, n Notification, kind string, ref history.Ref) {
 	ours := kind == sale.KindEdit || kind == sale.KindReprice || kind == sale.KindClose
 	if !ours || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) || n.Time.UnixMilli() <= r.Me.Since {
 		return

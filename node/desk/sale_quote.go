@@ -86,9 +86,6 @@ func (v *View) Quote(items []SaleItem) (q Quote, err error) {
 	if len(items) == 0 || len(items) > sale.MaxLines {
 		return q, reason.New("sale/lines", sale.MaxLines)
 	}
-	if v.products == nil {
-		v.products = slices.AppendSeq(LateProducts(&v.State.Acts, v.Now), productsIn(v.State, &v.State.Acts, v.Now))
-	}
 	var missing error
 	for _, item := range items {
 		p, err := v.productFor(item)
@@ -150,7 +147,7 @@ func (v *View) productFor(item SaleItem) (Product, error) {
 	seen, orders := item.Seen, &v.State.Orders
 	o, known := orders.Orders.Get(seen.Order)
 	if !known {
-		p, err := FindProduct(v.products, item.Product, v.Sells)
+		p, err := FindProduct(v.quotable(), item.Product, v.Sells)
 		if o, _ := orders.Orders.Get(p.goods.Order); o.Status == order.Delivered && item.Seen.Title == "" {
 			if offer, _ := orders.FindOffer(o, p.goods.Code); offer.Listed {
 				p.spare = v.leftOver(o, offer.Number)
@@ -255,4 +252,11 @@ func (v *View) leftOver(o order.Order, article uint32) int64 {
 		}
 	}
 	return left
+}
+
+// quotable returns the products that a quote may name.
+func (v *View) quotable() []Product {
+	return Memo(v, func() []Product {
+		return slices.AppendSeq(LateProducts(&v.State.Acts, v.Now), productsIn(v.State, &v.State.Acts, v.Now))
+	})
 }

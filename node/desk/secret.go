@@ -18,16 +18,16 @@ const (
 	TaskSecretKeys  TaskKind = "secret-keys"  // bring the trustees online to make keys, or choose others
 )
 
-// secretSubject is the [subject] of secret ballots.
-type secretSubject struct{ noSubject }
-
-func (secretSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskSupport, (*View).supportTasks},
-		{TaskSecretProxy, (*View).secretProxyTasks},
-		{TaskSecretCount, (*View).secretCountTasks},
-		{TaskSecretKeys, (*View).secretKeyTasks},
-	}
+// SecretBallotSubject is the [Subject] of secret ballots.
+var SecretBallotSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskSupport, Find: (*View).supportTasks, BeforeUpgrade: true},
+		{Kind: TaskSecretProxy, Find: (*View).secretProxyTasks, BeforeUpgrade: true},
+		{Kind: TaskSecretCount, Find: (*View).secretCountTasks, BeforeUpgrade: true},
+		{Kind: TaskSecretKeys, Find: (*View).secretKeyTasks},
+	},
+	DescribeRecord: describeSecretBallotRecord,
+	Notify:         notifyOfSecretBallot,
 }
 
 // AwaitsVote reports whether p lacks the user's vote and is ready to take it.
@@ -145,7 +145,7 @@ func (v *View) secretKeyTasks() (list TaskList) {
 	return list
 }
 
-func (secretSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeSecretBallotRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindSupport:
 		if b, ok := decodeFields[proposal.SupportBody](r); ok {
@@ -167,8 +167,8 @@ func (secretSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-// addNotifications tells an author that their poll was supported, and a voter that their ballot does not count.
-func (secretSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfSecretBallot tells an author that their poll was supported, and a voter that their ballot does not count.
+func notifyOfSecretBallot(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch s := r.State.Proposals; {
 	case kind == proposal.KindSupport:
 		b, _ := decodeFields[proposal.SupportBody](r.Load(ref))

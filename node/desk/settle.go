@@ -2,6 +2,7 @@ package desk
 
 import (
 	"slices"
+	"time"
 
 	"coop/crdt/document"
 	"coop/crdt/history"
@@ -17,7 +18,12 @@ type Unsettled struct {
 }
 
 // Unsettled returns the user's listings with conflicting edits, latest first.
-func (v *View) Unsettled() []Unsettled { return slices.Clone(v.cachedNotifications().unsettled) }
+func (v *View) Unsettled() []Unsettled {
+	v = v.Own()
+	return slices.Clone(Derive(v, "unsettled listings", v.Coop.Changed(), func() []Unsettled {
+		return v.findUnsettled()
+	}))
+}
 
 func (v *View) findUnsettled() (all []Unsettled) {
 	library := v.Coop.Library()
@@ -49,4 +55,18 @@ func conflictingEdits(library *document.Library, l listing.Listing) (edits []his
 		}
 	}
 	return edits
+}
+
+// EndingListings returns the user's open listings that have an expiry date, also if that has passed. The result is
+// cached and must not be modified.
+func (v *View) EndingListings() []listing.Listing {
+	v = v.Own()
+	return Derive(v, "ending listings", v.Coop.Changed(), func() (all []listing.Listing) {
+		for l := range v.State.Shelf(listing.Ending) {
+			if v.isMe(l.Owner) && !ListingOver(v.State, &l, time.Time{}) {
+				all = append(all, l)
+			}
+		}
+		return all
+	})
 }

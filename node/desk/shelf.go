@@ -22,8 +22,19 @@ const (
 	TaskRecount    TaskKind = "recount"     // count an item whose stock is below zero
 )
 
-// shelfSubject is the [subject] of the shop shelf.
-type shelfSubject struct{ noSubject }
+// ShelfSubject is the [Subject] of the shop shelf.
+var ShelfSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskPayBooking, Find: (*View).payBookingTasks, ForAccount: true, Awaited: true},
+		{Kind: TaskRecount, Find: (*View).recountTasks},
+	},
+	Kinds:           []itemKind{{Name: "booking", Part: menu.Shop, Reminders: reminder.Orders}},
+	Identify:        identifyShelf,
+	HasHistoryIn:    hasShelfHistory,
+	DescribeRecord:  describeShelfRecord,
+	DescribePayment: describeShelfPayment,
+	Notify:          notifyOfShelf,
+}
 
 // FindBooking returns the booking whose ID starts with typed.
 func FindBooking(s *coop.State, typed string) (shelf.Booking, error) {
@@ -70,21 +81,15 @@ func bookingTitle(b shelf.Booking) string {
 	return excerpt(strings.Join(names, ", "))
 }
 
-func (shelfSubject) identify(s *coop.State, id record.ID) Item {
+func identifyShelf(s *coop.State, id record.ID) Item {
 	if b, ok := s.Shop.Bookings.Get(id); ok {
 		return Item{Kind: "booking", ID: id, Title: bookingTitle(b)}
 	}
 	return Item{}
 }
 
-func (shelfSubject) kinds() []itemKind { return []itemKind{{"booking", menu.Shop, reminder.Orders}} }
-
-func (shelfSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasShelfHistory(v *View, p menu.Part) bool {
 	return p == menu.Shop && notEmpty(v.State.Shop.BookingsOf(v.Me.ID))
-}
-
-func (shelfSubject) taskSources() []taskSource {
-	return []taskSource{{TaskPayBooking, (*View).payBookingTasks}, {TaskRecount, (*View).recountTasks}}
 }
 
 func (v *View) payBookingTasks() (list TaskList) {
@@ -110,7 +115,7 @@ func (v *View) recountTasks() (list TaskList) {
 	return list
 }
 
-func (shelfSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describeShelfPayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	b, _ := v.State.Shop.Bookings.Get(p.For)
 	switch label {
 	case shelf.TakeLabel:
@@ -121,7 +126,7 @@ func (shelfSubject) describePayment(v *View, p ledger.Payment, label string) *re
 	return nil
 }
 
-func (shelfSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeShelfRecord(_ *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[shelf.StockBody](r); ok && r.Kind == shelf.KindStock {
 		return reason.New("record/shelf-stock", len(b.Lines))
 	}
@@ -137,7 +142,7 @@ func (shelfSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (shelfSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfShelf(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != shelf.KindRefund || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}

@@ -25,8 +25,19 @@ const (
 	vouchingTime  = 30 * 24 * time.Hour // how long attendees are asked to confirm the organizer's attendance
 )
 
-// shiftSubject is the [subject] of work shifts.
-type shiftSubject struct{ noSubject }
+// ShiftSubject is the [Subject] of work shifts.
+var ShiftSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskShiftSoon, Find: (*View).shiftSoonTasks, BeforeUpgrade: true, ForAccount: true},
+		{Kind: TaskShiftAttendance, Find: (*View).shiftAttendanceTasks},
+	},
+	Kinds:          []itemKind{{Name: "shift", Part: menu.Shifts, Reminders: reminder.Shifts}},
+	Identify:       identifyShift,
+	ComingDates:    comingShiftDates,
+	HasHistoryIn:   hasShiftHistory,
+	DescribeRecord: describeShiftRecord,
+	Notify:         notifyOfShift,
+}
 
 // FindShift returns the shift whose ID starts with typed.
 func FindShift(s *coop.State, typed string) (shift.Shift, error) {
@@ -52,16 +63,14 @@ func (v *View) MayVouch(s shift.Shift, slot shift.Slot) bool {
 	return slot.HasAttended(v.Me.ID) && !slot.HasAttended(s.Organizer) && !organizer.Gone()
 }
 
-func (shiftSubject) identify(s *coop.State, id record.ID) Item {
+func identifyShift(s *coop.State, id record.ID) Item {
 	if x, ok := s.Shifts.Shifts.Get(id); ok {
 		return Item{Kind: "shift", ID: id, Title: x.Title}
 	}
 	return Item{}
 }
 
-func (shiftSubject) kinds() []itemKind { return []itemKind{{"shift", menu.Shifts, reminder.Shifts}} }
-
-func (shiftSubject) comingDates(v *View) (all []UpcomingDate) {
+func comingShiftDates(v *View) (all []UpcomingDate) {
 	now := v.Now.UnixMilli()
 	for slot := range v.State.Shifts.SignUpsOf(v.Me.ID) {
 		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
@@ -72,14 +81,10 @@ func (shiftSubject) comingDates(v *View) (all []UpcomingDate) {
 	return all
 }
 
-func (shiftSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasShiftHistory(v *View, p menu.Part) bool {
 	s, me := v.State, v.Me.ID
 	return p == menu.Shifts && (notEmpty(s.Shifts.SignUpsOf(me)) || notEmpty(s.Shifts.AttendedBy(me, 0)) ||
 		notEmpty(s.Shifts.OrganisedBy(me)))
-}
-
-func (shiftSubject) taskSources() []taskSource {
-	return []taskSource{{TaskShiftSoon, (*View).shiftSoonTasks}, {TaskShiftAttendance, (*View).shiftAttendanceTasks}}
 }
 
 func (v *View) shiftSoonTasks() (list TaskList) {
@@ -125,7 +130,7 @@ func (v *View) shiftAttendanceTasks() (list TaskList) {
 	return list
 }
 
-func (shiftSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeShiftRecord(_ *View, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[shift.OpenBody](r); ok && r.Kind == shift.KindOpen {
 		return reason.New("record/shift-open", excerpt(b.Title))
 	}
@@ -144,7 +149,7 @@ func (shiftSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	}[r.Kind]
 }
 
-func (shiftSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfShift(r *notifier, n Notification, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}
@@ -179,7 +184,7 @@ func (r *notifier) readShiftEdit(n Notification, b shift.EditBody) {
 	s, _ := r.State.Shifts.Shifts.Get(b.Shift)
 	details, _ := r.State.Shifts.Details.Get(b.Shift)
 	tell := func(what *reason.Reason) { r.notify(n, WhyYours, s.ID, what) }
-	signedUp, told := false, len(r.notifications)
+	signedUp, told := false, len(r.Found)
 	for number := range s.Slots {
 		_, slot, _ := r.State.Shifts.Find(s.ID, number+1)
 		place := slices.Index(slot.SignUps, r.Me.ID)
@@ -202,7 +207,7 @@ func (r *notifier) readShiftEdit(n Notification, b shift.EditBody) {
 	switch {
 	case signedUp && b.SetPoints:
 		tell(reason.New("news/shift-points", n.by, s.ID, b.Points))
-	case signedUp && (b.Title != "" || b.SetNote || (told == len(r.notifications) && len(b.Moves) == 0)):
+	case signedUp && (b.Title != "" || b.SetNote || (told == len(r.Found) && len(b.Moves) == 0)):
 		tell(reason.New("news/shift-edited", n.by, s.ID))
 	}
 }

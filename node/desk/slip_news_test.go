@@ -43,7 +43,7 @@ func TestSlipsBeyondThePendingLimitAreEnteredOnce(t *testing.T) {
 	bo.Does(sheet)
 	cy.Await("all slips", func(v *desk.View) bool { return v.State.Provisional() == 110 && v.State.Deferred.Len() > 0 })
 	if again := nodetest.Ask(cy, func(v *desk.View) []wish.Unsigned {
-		all, err := sheet.Records(&wish.Author{View: v})
+		all, err := sheet.Records(wish.NewAuthor(v))
 		if err != nil {
 			t.Error(err)
 		}

@@ -14,85 +14,60 @@ import (
 	"coop/crdt/table"
 	"coop/internal/parse"
 	"coop/node/outside"
-	"coop/node/reminder"
 )
 
-// A subject, such as shifts, adds its part to the views that span all subjects. Each method returns a
-// zero value for anything that belongs to another subject. The subjects of rules version 1 are built in.
-type subject interface {
-	// taskSources returns its kinds of tasks in display order.
-	taskSources() []taskSource
+// A Subject, such as shifts, adds its part to the queries that span all subjects. Any field may be nil. Each function
+// returns a zero value for anything that belongs to another subject.
+type Subject struct {
+	// Tasks has its kinds of tasks, in display order.
+	Tasks []taskSource
 
-	// identify returns the thing that has an ID.
-	identify(s *coop.State, id record.ID) Item
+	// Kinds says where the items that it identifies belong. A test fails if it leaves one out.
+	Kinds []itemKind
 
-	// kinds says where the things that it identifies belong. A test fails if it leaves one out.
-	kinds() []itemKind
+	// Identify returns the item that has an ID.
+	Identify func(s *coop.State, id record.ID) Item
 
-	// hasHistoryIn reports whether the user has money or history in one of its parts of the menu.
-	hasHistoryIn(v *View, p menu.Part) bool
+	// Searchable returns the IDs of the items that a search finds by their titles, the most relevant first.
+	Searchable func(v *View) []record.ID
 
-	// comingDates returns the user's deadlines and appointments. See [View.Upcoming].
-	comingDates(v *View) []UpcomingDate
+	// ComingDates returns the user's deadlines and appointments.
+	ComingDates func(v *View) []UpcomingDate
 
-	// searchable returns the IDs of the things that a search finds by their titles, the most relevant first.
-	searchable(v *View) []record.ID
+	// HasHistoryIn reports whether the user has money or history in one of its parts of the menu.
+	HasHistoryIn func(v *View, p menu.Part) bool
 
-	// describeRecord says what a record does. See [View.Says].
-	describeRecord(v *View, r *record.Record) *reason.Reason
+	// DescribeRecord says what a record does. See [View.Says].
+	DescribeRecord func(v *View, r *record.Record) *reason.Reason
 
-	// describePayment says what a derived payment with the given label is for.
-	describePayment(v *View, p ledger.Payment, label string) *reason.Reason
+	// DescribePayment says what a derived payment with the given label is for. See [View.PaymentCause].
+	DescribePayment func(v *View, p ledger.Payment, label string) *reason.Reason
 
-	// addNotifications adds the notifications for a record, which may be the user's own.
-	addNotifications(r *notifier, n Notification, kind string, ref history.Ref)
+	// Notify adds the notifications for a record, which may be the user's own. n has what all of them share.
+	Notify func(r *notifier, n Notification, kind string, ref history.Ref)
+
+	// NotifyOfOthers is like Notify, but only for other people's records, and runs after that of every subject.
+	NotifyOfOthers func(r *notifier, n Notification, kind string, ref history.Ref)
 }
 
-var subjects = []subject{
-	deviceSubject{}, tellerSubject{}, sealedSubject{}, wageSubject{},
-	dealSubject{}, correctionSubject{}, orderSubject{}, basketSubject{}, invoiceSubject{}, shelfSubject{},
-	shiftSubject{}, pollSubject{}, meetingSubject{}, joiningSubject{}, saleSubject{}, bankSubject{}, fundSubject{},
-	billingSubject{}, apartSubject{},
-	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
-	helperSubject{}, menuSubject{}, hostingSubject{}, roomSubject{}, boardSubject{}, classSubject{},
-	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{}, clientSubject{}, networkSubject{},
-	fromHomeSubject{},
-}
-
-// itemKind says where one result of [AboutWhat] belongs.
+// itemKind says where one result of [View.AboutWhat] belongs.
 type itemKind struct {
-	name      string
-	part      menu.Part // the part of the menu that a task about it keeps visible, if any
-	reminders string    // the topic of its reminders
+	Name      string
+	Part      menu.Part // the part of the menu that a task about it keeps visible, if any
+	Reminders string    // the topic of its reminders
 }
 
-// itemKinds has the kinds of rules version 1 and those of the [subjects], by name.
-var itemKinds = func() map[string]itemKind {
-	all := map[string]itemKind{
-		"proposal": {reminders: reminder.Decisions},
-		"payment":  {reminders: reminder.Money},
-		"listing":  {reminders: reminder.Deals},
-	}
-	for _, t := range subjects {
-		for _, kind := range t.kinds() {
-			all[kind.name] = kind
+// KindNamed returns the kind of item that has a name, or zero if no subject has it.
+func (v *View) KindNamed(name string) itemKind {
+	for _, t := range v.Subjects {
+		for _, kind := range t.Kinds {
+			if kind.Name == name {
+				return kind
+			}
 		}
 	}
-	return all
-}()
-
-// noSubject provides a subject with defaults that do nothing.
-type noSubject struct{}
-
-func (noSubject) taskSources() []taskSource                                     { return nil }
-func (noSubject) kinds() []itemKind                                             { return nil }
-func (noSubject) hasHistoryIn(*View, menu.Part) bool                            { return false }
-func (noSubject) comingDates(*View) []UpcomingDate                              { return nil }
-func (noSubject) searchable(*View) []record.ID                                  { return nil }
-func (noSubject) identify(*coop.State, record.ID) Item                          { return Item{} }
-func (noSubject) describeRecord(*View, *record.Record) *reason.Reason           { return nil }
-func (noSubject) describePayment(*View, ledger.Payment, string) *reason.Reason  { return nil }
-func (noSubject) addNotifications(*notifier, Notification, string, history.Ref) {}
+	return itemKind{}
+}
 
 // Item is something that a task, a notification or a payment can be about, such as a deal or an order.
 type Item struct {
@@ -102,9 +77,12 @@ type Item struct {
 }
 
 // Identify returns the thing that has an ID. It does not know people, listings, proposals or payments.
-func Identify(s *coop.State, id record.ID) (Item, bool) {
-	for _, t := range subjects {
-		if item := t.identify(s, id); item.Kind != "" {
+func (v *View) Identify(id record.ID) (Item, bool) {
+	for _, t := range v.Subjects {
+		if t.Identify == nil {
+			continue
+		}
+		if item := t.Identify(v.State, id); item.Kind != "" {
 			return item, true
 		}
 	}
@@ -114,12 +92,15 @@ func Identify(s *coop.State, id record.ID) (Item, bool) {
 // FindItems returns up to limit things whose titles contain all the words.
 func (v *View) FindItems(words string, limit int) (found []Item) {
 	query := listing.NewQuery(words, "")
-	for _, t := range subjects {
-		for _, id := range t.searchable(v) {
+	for _, t := range v.Subjects {
+		if t.Searchable == nil {
+			continue
+		}
+		for _, id := range t.Searchable(v) {
 			if len(found) >= limit {
 				return found
 			}
-			if item := t.identify(v.State, id); query.Finds(item.Title) {
+			if item := t.Identify(v.State, id); query.Finds(item.Title) {
 				found = append(found, item)
 			}
 		}
@@ -140,8 +121,10 @@ func (v *View) PaymentCause(p ledger.Payment) (label string, what *reason.Reason
 		return "network", what
 	}
 	label, derived := v.State.Ledger.Labels.Get(p.ID)
-	for i := 0; derived && what == nil && i < len(subjects); i++ {
-		what = subjects[i].describePayment(v, p, label)
+	for _, t := range v.Subjects {
+		if derived && what == nil && t.DescribePayment != nil {
+			what = t.DescribePayment(v, p, label)
+		}
 	}
 	return label, what
 }

@@ -14,6 +14,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
+	"coop/node/reminder"
 )
 
 // TaskKind identifies a kind of [Task]. The values appear in the JSON API and do not change.
@@ -33,24 +34,72 @@ const (
 
 // taskSource finds the tasks of one kind.
 type taskSource struct {
-	kind TaskKind
-	find func(*View) TaskList
+	Kind TaskKind // the user interfaces show a kind that they do not know as its sentence, with a link
+	Find func(*View) TaskList
+
+	BeforeUpgrade bool // whether it can be done while the co-op must upgrade, or only informs
+	ForAccount    bool // whether it goes with an account, so that its helpers can do it
+	Awaited       bool // for those: whether someone waits for an answer
 }
 
-// taskSources lists kinds of tasks in display order. Those of the [subjects] follow.
-// The user interfaces show a kind that they do not know as that sentence and a link to its subject.
-var taskSources = []taskSource{
-	{TaskRemoveDevice, (*View).removeDeviceTasks},
-	{TaskPayAgain, lostPaymentTasks(TaskPayAgain)},
-	{TaskRequestAgain, lostPaymentTasks(TaskRequestAgain)},
-	{TaskRedo, (*View).redoTasks},
-	{TaskVote, (*View).voteTasks},
-	{TaskConfirm, (*View).confirmTasks},
-	{TaskAdmit, (*View).admitTasks},
-	{TaskSettle, (*View).settleTasks},
-	{TaskPayExpense, (*View).payExpenseTasks},
-	{TaskFinalBalance, (*View).finalBalanceTasks},
-	{TaskProposeMembers, (*View).proposeMembersTasks},
+// RecoverySubject is the [Subject] of lost and replaced devices, and of what they had signed.
+var RecoverySubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskRemoveDevice, Find: (*View).removeDeviceTasks, BeforeUpgrade: true},
+		{Kind: TaskPayAgain, Find: lostPaymentTasks(TaskPayAgain)},
+		{Kind: TaskRequestAgain, Find: lostPaymentTasks(TaskRequestAgain)},
+		{Kind: TaskRedo, Find: (*View).redoTasks},
+	},
+	DescribeRecord: describeDevices,
+}
+
+// ProposalSubject is the [Subject] of proposals and votes.
+var ProposalSubject = Subject{
+	Tasks:          []taskSource{{Kind: TaskVote, Find: (*View).voteTasks, BeforeUpgrade: true}},
+	Kinds:          []itemKind{{Name: "proposal", Reminders: reminder.Decisions}},
+	DescribeRecord: describeDecision,
+	Notify:         notifyOfOutcomes,
+	NotifyOfOthers: notifyOfProposal,
+}
+
+// PaymentSubject is the [Subject] of payments and payment requests.
+var PaymentSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskConfirm, Find: (*View).confirmTasks, BeforeUpgrade: true, ForAccount: true, Awaited: true},
+	},
+	Kinds:          []itemKind{{Name: "payment", Reminders: reminder.Money}},
+	DescribeRecord: describeMoney,
+	NotifyOfOthers: notifyOfPayment,
+}
+
+// AdmissionSubject is the [Subject] of joining and leaving.
+var AdmissionSubject = Subject{
+	// Before the upgrade, it has only the requests to recover an account.
+	Tasks:          []taskSource{{Kind: TaskAdmit, Find: (*View).admitTasks, BeforeUpgrade: true}},
+	DescribeRecord: describePeople,
+	Notify:         notifyOfKeyChange,
+	NotifyOfOthers: notifyOfMembership,
+}
+
+// ListingSubject is the [Subject] of listings and comments.
+var ListingSubject = Subject{
+	Tasks:          []taskSource{{Kind: TaskSettle, Find: (*View).settleTasks}},
+	Kinds:          []itemKind{{Name: "listing", Reminders: reminder.Deals}},
+	DescribeRecord: describeDocument,
+	NotifyOfOthers: notifyOfDocument,
+}
+
+// TreasurySubject is the [Subject] of what a treasurer pays and settles.
+var TreasurySubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskPayExpense, Find: (*View).payExpenseTasks},
+		{Kind: TaskFinalBalance, Find: (*View).finalBalanceTasks},
+	},
+}
+
+// GuestSubject is the [Subject] of guests who could become members.
+var GuestSubject = Subject{
+	Tasks: []taskSource{{Kind: TaskProposeMembers, Find: (*View).proposeMembersTasks}},
 }
 
 // Task is something that the user is asked to do. The fields after Dismiss are its subject: a task sets those that
@@ -96,13 +145,17 @@ func (v *View) Tasks() (lists []TaskList) {
 	if v.Me.ID == (record.ID{}) {
 		return nil
 	}
-	for _, source := range allTaskSources() {
-		if v.MustUpgrade() && !slices.Contains(tasksBeforeUpgrade, source.kind) {
+	for _, source := range v.TaskSources() {
+		if v.MustUpgrade() && !source.BeforeUpgrade {
 			continue
 		}
+		whose := v.Own() // while acting for someone, the user keeps their own votes and duties
+		if source.ForAccount {
+			whose = v
+		}
 		var list TaskList
-		v.Section(func() { list = source.find(v.viewFor(source.kind)) })
-		list.Kind = source.kind
+		v.Section(func() { list = source.Find(whose) })
+		list.Kind = source.Kind
 		list.Tasks = v.withoutDismissed(list.Tasks)
 		if len(list.Tasks)+list.Hidden > 0 {
 			lists = append(lists, list)
@@ -111,14 +164,15 @@ func (v *View) Tasks() (lists []TaskList) {
 	return lists
 }
 
-func allTaskSources() []taskSource {
-	sources := slices.Clone(taskSources)
-	for _, t := range subjects {
-		sources = append(sources, t.taskSources()...)
+// TaskSources returns every subject's kinds of tasks, in display order.
+func (v *View) TaskSources() (sources []taskSource) {
+	for _, t := range v.Subjects {
+		sources = append(sources, t.Tasks...)
 	}
 	return sources
 }
 
+// withoutDismissed removes the tasks that the user has dismissed.
 func (v *View) withoutDismissed(tasks []Task) []Task {
 	return slices.DeleteFunc(tasks, func(t Task) bool { return slices.Contains(v.Dismissed, t.Dismiss) })
 }
@@ -181,7 +235,7 @@ type awaitedVotes struct {
 
 // AwaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
 func (v *View) AwaitingVote() (open []*proposal.Proposal) {
-	if a := v.awaited; a != nil && a.voter == v.Me.ID && a.at.Equal(v.Now) {
+	if a, known := Recall[awaitedVotes](v); known && a.voter == v.Me.ID && a.at.Equal(v.Now) {
 		return slices.Clone(a.open)
 	}
 	for _, p := range v.Open() {
@@ -189,7 +243,7 @@ func (v *View) AwaitingVote() (open []*proposal.Proposal) {
 			open = append(open, p)
 		}
 	}
-	v.awaited = &awaitedVotes{v.Me.ID, v.Now, slices.Clone(open)}
+	Remember(v, awaitedVotes{v.Me.ID, v.Now, slices.Clone(open)})
 	return open
 }
 

@@ -17,18 +17,18 @@ const (
 	TaskMoreTellers    TaskKind = "more-tellers"    // propose three tellers
 )
 
-// tellerSubject is the [subject] of choosing and replacing tellers.
-type tellerSubject struct{ noSubject }
-
-func (tellerSubject) taskSources() []taskSource {
-	return []taskSource{
-		{TaskReversal, (*View).reversalTasks}, {TaskReplacedDevice, (*View).replacedDeviceTasks},
-		{TaskMoreTellers, (*View).moreTellersTasks},
-	}
+// TellerSubject is the [Subject] of choosing and replacing tellers.
+var TellerSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskReversal, Find: (*View).reversalTasks, BeforeUpgrade: true},
+		{Kind: TaskReplacedDevice, Find: (*View).replacedDeviceTasks, BeforeUpgrade: true},
+		{Kind: TaskMoreTellers, Find: (*View).moreTellersTasks, BeforeUpgrade: true},
+	},
+	Notify: notifyOfTeller,
 }
 
-// addNotifications tells the user that this device has become a teller.
-func (tellerSubject) addNotifications(r *notifier, n Notification, _ string, _ history.Ref) {
+// notifyOfTeller tells the user that this device has become a teller.
+func notifyOfTeller(r *notifier, n Notification, _ string, _ history.Ref) {
 	if r.own == nil && slices.Contains(r.State.Committed.People.Tellers, r.Device) &&
 		n.ID == Derive(r.View, "seated by", r.Coop.Changed(), r.seatedBy) {
 		r.notify(n, WhyYours, r.Me.ID, reason.New("news/teller"))

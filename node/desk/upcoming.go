@@ -26,8 +26,10 @@ const maxUpcomingPerKind = 2 // so that many orders cannot crowd out the next me
 // Upcoming returns the user's next dates of each kind, earliest first.
 func (v *View) Upcoming() (next []UpcomingDate) {
 	var all []UpcomingDate
-	for _, t := range subjects {
-		all = append(all, t.comingDates(v)...)
+	for _, t := range v.Subjects {
+		if t.ComingDates != nil {
+			all = append(all, t.ComingDates(v)...)
+		}
 	}
 	slices.SortStableFunc(all, func(a, b UpcomingDate) int {
 		return cmp.Or(a.At.Compare(b.At), slices.Index(tieOrder, a.What)-slices.Index(tieOrder, b.What))

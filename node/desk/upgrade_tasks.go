@@ -13,22 +13,12 @@ import (
 // upgrade, everyone has it until the vote has passed.
 const TaskUpgrade TaskKind = "upgrade"
 
-// tasksBeforeUpgrade are the kinds of task that can be done while the co-op must upgrade, or that only inform.
-var tasksBeforeUpgrade = []TaskKind{
-	TaskUpgrade, TaskUpdate,
-	TaskVote, TaskSupport, TaskSecretProxy, TaskSecretCount, TaskSecondChange,
-	TaskConfirm, TaskHelp, TaskCountersign,
-	TaskAdmit, // only requests to recover an account
-	TaskRemoveDevice, TaskReplacedDevice, TaskMoveSeat, TaskSignReplacement, TaskMoreTellers, TaskDeletePhrase,
-	TaskSyncFromHome, TaskCheckApp, TaskFixHost,
-	TaskReversal, TaskSuspended, TaskMessage, TaskMeetingSoon, TaskShiftSoon,
-}
-
-// upgradeSubject is the [subject] of adopting later rules.
-type upgradeSubject struct{ noSubject }
-
-func (upgradeSubject) taskSources() []taskSource {
-	return []taskSource{{TaskUpgrade, (*View).upgradeTasks}, {TaskUpdate, (*View).updateTasks}}
+// UpgradeSubject is the [Subject] of adopting later rules.
+var UpgradeSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskUpgrade, Find: (*View).upgradeTasks, BeforeUpgrade: true},
+		{Kind: TaskUpdate, Find: (*View).updateTasks, BeforeUpgrade: true},
+	},
 }
 
 func (v *View) upgradeTasks() (list TaskList) {

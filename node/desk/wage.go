@@ -21,10 +21,19 @@ const TaskWages TaskKind = "wages"
 // GapPay is the kind of [Gap] for a month whose pay is not booked.
 const GapPay = "pay"
 
-// wageSubject is the [subject] for workers' pay.
-type wageSubject struct{ noSubject }
-
-func (wageSubject) taskSources() []taskSource { return []taskSource{{TaskWages, (*View).wageTasks}} }
+// WageSubject is the [Subject] of workers' pay.
+var WageSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskWages, Find: (*View).wageTasks},
+	},
+	Kinds:           []itemKind{{Name: "pay-list", Part: menu.Clients, Reminders: reminder.Money}},
+	Identify:        identifyWage,
+	Searchable:      searchableWageIDs,
+	HasHistoryIn:    hasWageHistory,
+	DescribeRecord:  describeWageRecord,
+	DescribePayment: describeWagePayment,
+	Notify:          notifyOfWage,
+}
 
 func (v *View) wageTasks() (list TaskList) {
 	s := v.State
@@ -84,8 +93,8 @@ func earlierCost(l wage.List) (sum int64) {
 	return sum
 }
 
-// identify also takes a debt for its list, so that payments link there.
-func (wageSubject) identify(s *coop.State, id record.ID) Item {
+// identifyWage also takes a debt for its list, so that payments link there.
+func identifyWage(s *coop.State, id record.ID) Item {
 	if debt, ok := s.Wages.Debts.Get(id); ok {
 		id = wage.ListID(year.MonthOf(debt.Day))
 	}
@@ -95,22 +104,18 @@ func (wageSubject) identify(s *coop.State, id record.ID) Item {
 	return Item{}
 }
 
-func (wageSubject) kinds() []itemKind {
-	return []itemKind{{"pay-list", menu.Clients, reminder.Money}}
-}
-
-func (wageSubject) hasHistoryIn(v *View, p menu.Part) bool {
+func hasWageHistory(v *View, p menu.Part) bool {
 	return p == menu.Clients && v.State.Ledger.Owners.Has(wage.AccountID(v.Me.ID))
 }
 
-func (wageSubject) searchable(v *View) (ids []record.ID) {
+func searchableWageIDs(v *View) (ids []record.ID) {
 	for _, m := range slices.Backward(listedMonths(v.State)) {
 		ids = append(ids, wage.ListID(m))
 	}
 	return ids
 }
 
-func (wageSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeWageRecord(_ *View, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case wage.KindEnter:
 		return reason.New("wage/says-enter")
@@ -120,7 +125,7 @@ func (wageSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (wageSubject) describePayment(v *View, p ledger.Payment, label string) *reason.Reason {
+func describeWagePayment(v *View, p ledger.Payment, label string) *reason.Reason {
 	if label != wage.Label {
 		return nil
 	}
@@ -128,8 +133,8 @@ func (wageSubject) describePayment(v *View, p ledger.Payment, label string) *rea
 	return describeWage(debt)
 }
 
-// addNotifications tells workers of pay that was booked or changed, and a signer of a rejection.
-func (wageSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+// notifyOfWage tells workers of pay that was booked or changed, and a signer of a rejection.
+func notifyOfWage(r *notifier, n Notification, kind string, ref history.Ref) {
 	if kind != wage.KindEnter && kind != wage.KindReview {
 		return
 	}

@@ -27,8 +27,18 @@ const (
 	TaskAdoptYear TaskKind = "adopt-year" // propose to adopt the accounts of an audited year
 )
 
-// yearSubject is the [subject] for financial years.
-type yearSubject struct{ noSubject }
+// YearSubject is the [Subject] of financial years.
+var YearSubject = Subject{
+	Tasks: []taskSource{
+		{Kind: TaskSignYear, Find: (*View).signYearTasks},
+		{Kind: TaskAdoptYear, Find: (*View).adoptYearTasks},
+	},
+	Kinds:          []itemKind{{Name: "year", Part: menu.Books, Reminders: reminder.Money}},
+	Identify:       identifyYear,
+	Searchable:     searchableYearIDs,
+	DescribeRecord: describeYearRecord,
+	Notify:         notifyOfYear,
+}
 
 // Today returns the date on this computer. It is the default wherever a date or a year can be left out.
 func (v *View) Today() bank.Day { return bank.DayOf(v.Now.Local()) }
@@ -106,16 +116,14 @@ func (v *View) AdoptionProposal(y year.Year) record.ID {
 	return record.ID{}
 }
 
-func (yearSubject) identify(s *coop.State, id record.ID) Item {
+func identifyYear(s *coop.State, id record.ID) Item {
 	if y, ok := yearWithID(s, id); ok {
 		return Item{Kind: "year", ID: id, Title: y.Name()}
 	}
 	return Item{}
 }
 
-func (yearSubject) kinds() []itemKind { return []itemKind{{"year", menu.Books, reminder.Money}} }
-
-func (yearSubject) searchable(v *View) (ids []record.ID) {
+func searchableYearIDs(v *View) (ids []record.ID) {
 	if v.State.Bank.Accounts.Len()+len(v.State.Years.Signed()) == 0 {
 		return nil
 	}
@@ -123,10 +131,6 @@ func (yearSubject) searchable(v *View) (ids []record.ID) {
 		ids = append(ids, YearID(v.State, y))
 	}
 	return ids
-}
-
-func (yearSubject) taskSources() []taskSource {
-	return []taskSource{{TaskSignYear, (*View).signYearTasks}, {TaskAdoptYear, (*View).adoptYearTasks}}
 }
 
 // signYearTasks asks an auditor to sign. A dismissed task returns when a signature is cancelled.
@@ -162,7 +166,7 @@ func (v *View) MayAdoptYear(y year.Year) bool {
 	return v.State.YearEnv().Status(y) == year.Audited && v.CheckYearOver(y) == nil
 }
 
-func (yearSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
+func describeYearRecord(_ *View, r *record.Record) *reason.Reason {
 	if r.Kind != year.KindSign {
 		return nil
 	}
@@ -176,7 +180,7 @@ func (yearSubject) describeRecord(_ *View, r *record.Record) *reason.Reason {
 	}
 }
 
-func (yearSubject) addNotifications(r *notifier, n Notification, kind string, ref history.Ref) {
+func notifyOfYear(r *notifier, n Notification, kind string, ref history.Ref) {
 	for y, s := range r.State.Years.CancelledBy(n.ID) {
 		if !s.Withdrawn && (s.Auditor == r.Me.ID || r.Me.Holds(member.Treasurer)) {
 			r.notify(n, WhyAll, YearID(r.State, y), reason.New("news/year-changed", s.Auditor, y.Name()))

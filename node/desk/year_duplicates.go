@@ -29,7 +29,7 @@ func (v *View) YearDuplicates(y year.Year) (all []Gap) {
 			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}
 			what := reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String())
 			listed[lines[0]] = true
-			item, _ := Identify(s, u.ID)
+			item, _ := v.Identify(u.ID)
 			all = append(all, Gap{Kind: gapDuplicate, What: what, About: cmp.Or(item.ID, lines[0].Account)})
 		}
 	}

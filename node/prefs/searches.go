@@ -33,7 +33,7 @@ func (a *Prefs) changeSearches(ctx context.Context, change func(*desk.View) ([]d
 		if err := a.store.SetSmall(searchesName, record.Marshal(searches)); err != nil {
 			return err
 		}
-		a.searches, *v.Cache = searches, desk.NotificationCache{} // the cached notifications depend on the searches
+		a.searches, *v.Cache = searches, desk.Cache{} // the cached notifications depend on the searches
 		a.changed()
 		return nil
 	})

@@ -28,7 +28,7 @@ func TestPaymentIsNotPaidTwice(t *testing.T) {
 			State: &coop.State{Acts: coop.Acts{People: people}}, Me: member.Member{ID: ana},
 			Load: func(history.Ref) *record.Record { return &record.Record{Body: founding} },
 		}
-		got, err := plan.paymentTask(v, payment{Other: bo, Unit: "hour", Amount: 3}, 1).records(&wish.Author{View: v})
+		got, err := plan.paymentTask(v, payment{Other: bo, Unit: "hour", Amount: 3}, 1).records(wish.NewAuthor(v))
 		if repeated := len(got) == 1; repeated != (counted == 0) || !repeated && !reason.Is(err, "carry/maybe-paid") {
 			t.Errorf("with %d counted: %d statements, %v", counted, len(got), err)
 		}

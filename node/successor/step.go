@@ -85,7 +85,7 @@ func (p *Plan) review(v *desk.View) (keys []string, ready map[string]task, finis
 		return nil, nil, false
 	}
 	p.rescale(v.State.People)
-	a, ready, finished := &wish.Author{View: v}, map[string]task{}, true
+	a, ready, finished := wish.NewAuthor(v), map[string]task{}, true
 	for i, t := range p.tasks(v) {
 		key := fmt.Sprintf("%s/%d", t.kind, i)
 		if p.Done[key] {

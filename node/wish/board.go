@@ -88,9 +88,8 @@ func (a *Author) fitToBoard(name string, t *proposal.Terms) error {
 		t.Type, t.Top = tally.TypeApprove, max(1, t.Seats)
 	}
 	for _, e := range t.Effects {
-		spec, _ := findEffectSpec(e.Kind)
 		if !elects && !slices.Contains(b.Powers, e.Kind) {
-			return reason.New("board/no-power", b.Name, spec.menuTitle())
+			return reason.New("board/no-power", b.Name, a.Effects.Title(e.Kind))
 		}
 	}
 	d := proposal.Delegation{Board: b.Name, Concerns: a.State.Concerned(t.Effects)}

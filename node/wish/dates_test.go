@@ -36,7 +36,7 @@ func TestOnlyDatesThatDependOnNowNeedATrustedClock(t *testing.T) {
 	} {
 		got := nodetest.Ask(ana, func(v *desk.View) error {
 			v.Clock, v.ClockBlocked = doubt, true
-			_, err := c.Records(&wish.Author{View: v})
+			_, err := c.Records(wish.NewAuthor(v))
 			return err
 		})
 		if got != c.want {

@@ -46,6 +46,10 @@ func (cmd RequestDeal) Records(a *Author) ([]Unsigned, error) {
 	return fieldRecord(deal.KindRequest, b), err
 }
 
+func (cmd RequestDeal) PrivateNote() PrivateNote {
+	return PrivateNote{Text: cmd.Message, Listing: cmd.Listing}
+}
+
 // checkTotal fails unless typed is the amount total.
 func checkTotal(s *coop.State, typed string, total reason.Amount) error {
 	expected, err := ReadDealAmount(s, typed, "")
@@ -201,6 +205,16 @@ func (cmd ReturnLoan) Records(a *Author) ([]Unsigned, error) {
 func (cmd DisputeDeal) Records(a *Author) ([]Unsigned, error) {
 	return DealNote(cmd).records(a, deal.KindDispute)
 }
+
+func (n DealNote) privateNote() PrivateNote {
+	return PrivateNote{Text: n.Message, Deal: n.Deal, Answers: true}
+}
+
+func (cmd AcceptDeal) PrivateNote() PrivateNote  { return DealNote(cmd).privateNote() }
+func (cmd DeclineDeal) PrivateNote() PrivateNote { return DealNote(cmd).privateNote() }
+func (cmd CancelDeal) PrivateNote() PrivateNote  { return DealNote(cmd).privateNote() }
+func (cmd ReturnLoan) PrivateNote() PrivateNote  { return DealNote(cmd).privateNote() }
+func (cmd DisputeDeal) PrivateNote() PrivateNote { return DealNote(cmd).privateNote() }
 
 // findWithAmount returns a deal, and an amount in its unit that defaults to the one that is due.
 func (a *Author) findWithAmount(id, typed string) (deal.Deal, int64, error) {

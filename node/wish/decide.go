@@ -96,18 +96,18 @@ func (a *Author) openWithText(t proposal.Terms, text string) ([]Unsigned, error)
 }
 
 // Terms returns the body that w would sign now, except that a new text is left out.
-func (cmd OpenProposal) Terms(v *desk.View) (proposal.OpenBody, error) {
-	t, err := cmd.PollTerms(v)
+func (cmd OpenProposal) Terms(a *Author) (proposal.OpenBody, error) {
+	t, err := cmd.PollTerms(a)
 	return t.OpenBody, err
 }
 
 // PollTerms is like [OpenProposal.Terms], and includes the type and the options.
-func (cmd OpenProposal) PollTerms(v *desk.View) (proposal.Terms, error) {
-	cmd, err := cmd.withTemplate(v)
+func (cmd OpenProposal) PollTerms(a *Author) (proposal.Terms, error) {
+	cmd, err := cmd.withTemplate(a.View)
 	if err != nil {
 		return proposal.Terms{}, err
 	}
-	return cmd.terms(&Author{View: v})
+	return cmd.terms(a)
 }
 
 // terms resolves everything in w except a new text.

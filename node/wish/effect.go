@@ -42,16 +42,19 @@ var (
 	rulesGroup  = reason.New("propose/rules")
 )
 
-// effectSpecs has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes
+// Effects has the kinds of effect that people can propose.
+type Effects []effectSpec
+
+// AllEffects has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes
 // and the one that [OpenProposal.Board] adds.
-var effectSpecs = byGroup(slices.Concat(
+var AllEffects = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects, linkEffects, wageEffects,
 	networkEffects, departureEffects, nameEffects,
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.
-func byGroup(specs []effectSpec) []effectSpec {
+func byGroup(specs []effectSpec) Effects {
 	var groups []*reason.Reason
 	for _, s := range specs {
 		groups = append(groups, s.group)
@@ -127,12 +130,21 @@ var nameEffects = []effectSpec{{
 	kind: proposal.EffectName, group: rulesGroup, title: reason.New("propose/name"), fields: []field{coopNameField()},
 }}
 
-func findEffectSpec(kind string) (effectSpec, bool) {
-	i := slices.IndexFunc(effectSpecs, func(s effectSpec) bool { return s.kind == kind })
+// NewAuthor returns the user of a view as an author who has no keys, which is enough to preview a command.
+func NewAuthor(v *desk.View) *Author { return &Author{View: v, Effects: AllEffects} }
+
+func (all Effects) find(kind string) (effectSpec, bool) {
+	i := slices.IndexFunc(all, func(s effectSpec) bool { return s.kind == kind })
 	if i < 0 {
 		return effectSpec{}, false
 	}
-	return effectSpecs[i], true
+	return all[i], true
+}
+
+// Title returns the name of a kind of effect.
+func (all Effects) Title(kind string) *reason.Reason {
+	spec, _ := all.find(kind)
+	return spec.menuTitle()
 }
 
 // EffectKind describes a kind of effect for menus and help.
@@ -143,9 +155,9 @@ type EffectKind struct {
 	Syntax []string       // the forms that [OpenProposal.Effects] accepts, such as "expel:NAME"
 }
 
-// EffectKinds lists every kind of effect. The kinds of one group are adjacent.
-func EffectKinds() (kinds []EffectKind) {
-	for _, s := range effectSpecs {
+// Kinds lists every kind of effect. The kinds of one group are adjacent.
+func (all Effects) Kinds() (kinds []EffectKind) {
+	for _, s := range all {
 		kinds = append(kinds, EffectKind{Kind: s.kind, Group: s.group, Title: s.menuTitle(), Syntax: s.syntax()})
 	}
 	return kinds

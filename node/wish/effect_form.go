@@ -72,10 +72,10 @@ type Choice struct {
 	alias string // another value by which a preset may select it
 }
 
-// EffectForm returns the fields of the form for a kind of effect, and whether
+// Form returns the fields of the form for a kind of effect, and whether
 // the kind exists. Choices that preset names start out selected.
-func EffectForm(v *desk.View, kind string, preset Values) (fields []FormField, ok bool) {
-	spec, ok := findEffectSpec(kind)
+func (all Effects) Form(v *desk.View, kind string, preset Values) (fields []FormField, ok bool) {
+	spec, ok := all.find(kind)
 	for _, f := range spec.fields {
 		if f.Input != "" {
 			fields = append(fields, f.formField(v, preset[f.Name]))
@@ -88,7 +88,7 @@ func EffectForm(v *desk.View, kind string, preset Values) (fields []FormField, o
 		return fields, ok
 	}
 	if why := spec.needsBefore(v); why != nil {
-		more, _ := EffectForm(v, spec.before, preset)
+		more, _ := all.Form(v, spec.before, preset)
 		more[0].Intro = why
 		fields = append(fields, more...)
 	}
@@ -113,10 +113,10 @@ func (f field) formField(v *desk.View, preset []string) FormField {
 
 // ChangeFromForm returns the change that a submitted form describes. It keeps
 // only the values that belong to the form of that kind of effect.
-func ChangeFromForm(kind string, submitted Values) Change {
+func (all Effects) ChangeFromForm(kind string, submitted Values) Change {
 	c := Change{Kind: kind, Fields: Values{}}
-	spec, _ := findEffectSpec(kind)
-	for _, name := range spec.fieldNames(submitted, func(f field) bool { return f.Input != "" }) {
+	spec, _ := all.find(kind)
+	for _, name := range all.fieldNames(spec, submitted, func(f field) bool { return f.Input != "" }) {
 		for _, value := range submitted[name] {
 			c.Fields[name] = append(c.Fields[name], strings.TrimSpace(strings.ReplaceAll(value, "\r\n", "\n")))
 		}
@@ -126,8 +126,8 @@ func ChangeFromForm(kind string, submitted Values) Change {
 
 // fieldNames returns the keys in [Values] of the fields that keep selects,
 // including those of a preceding effect, and those in given that belong to a field's family.
-func (s effectSpec) fieldNames(given Values, keep func(field) bool) (names []string) {
-	before, _ := findEffectSpec(s.before)
+func (all Effects) fieldNames(s effectSpec, given Values, keep func(field) bool) (names []string) {
+	before, _ := all.find(s.before)
 	for _, f := range slices.Concat(s.fields, before.fields) {
 		if !keep(f) {
 			continue
@@ -148,22 +148,22 @@ func (s effectSpec) fieldNames(given Values, keep func(field) bool) (names []str
 // readChange returns the effect that c describes, after the effect that must
 // precede it if c has values for that too.
 func (a *Author) readChange(c Change) (effects []proposal.Effect, err error) {
-	spec, known := findEffectSpec(c.Kind)
+	spec, known := a.Effects.find(c.Kind)
 	if !known {
 		var kinds []string
-		for _, s := range effectSpecs {
+		for _, s := range a.Effects {
 			kinds = append(kinds, s.kind)
 		}
 		return nil, reason.New("effect/kind", c.Kind, kinds)
 	}
-	names := spec.fieldNames(c.Fields, func(field) bool { return true })
+	names := a.Effects.fieldNames(spec, c.Fields, func(field) bool { return true })
 	for _, name := range slices.Sorted(maps.Keys(c.Fields)) {
 		if !slices.Contains(names, name) {
 			return nil, reason.New("request/field", name)
 		}
 	}
 	specs := []effectSpec{spec}
-	if before, ok := findEffectSpec(spec.before); ok && len(c.Fields[before.fields[0].Name]) > 0 {
+	if before, ok := a.Effects.find(spec.before); ok && len(c.Fields[before.fields[0].Name]) > 0 {
 		specs = []effectSpec{before, spec}
 	}
 	for _, s := range specs {

@@ -16,7 +16,7 @@ func withChange(kind string, fields wish.Values) wish.OpenProposal {
 
 func (p *person) effectsOf(cmd wish.OpenProposal) []proposal.Effect {
 	p.t.Helper()
-	terms, err := cmd.Terms(p.desk())
+	terms, err := cmd.Terms(wish.NewAuthor(p.desk()))
 	if err != nil {
 		p.t.Fatalf("%+v: %v", cmd, err)
 	}
@@ -72,8 +72,8 @@ func TestFormsOfferValidTargets(t *testing.T) {
 		"suspend": {"length": {"30"}}, "task": {"work": {"Sweep"}},
 		"departed": {"cause": {"died"}}, "end-membership": {"cause": {"resigned"}},
 	}
-	for _, kind := range wish.EffectKinds() {
-		form, _ := wish.EffectForm(ana.desk(), kind.Kind, nil)
+	for _, kind := range wish.AllEffects.Kinds() {
+		form, _ := wish.AllEffects.Form(ana.desk(), kind.Kind, nil)
 		if form[0].Name != "who" {
 			continue
 		}
@@ -94,7 +94,7 @@ func TestFormsOfferValidTargets(t *testing.T) {
 
 // FuzzEffect checks that the text syntax never panics and keeps the kind that was typed.
 func FuzzEffect(f *testing.F) {
-	for _, kind := range wish.EffectKinds() {
+	for _, kind := range wish.AllEffects.Kinds() {
 		for _, syntax := range kind.Syntax {
 			f.Add(strings.NewReplacer("NAME", "Ana", "AMOUNT UNIT", "1,50 euro", "CLAUSE=VALUE", "quorum=4").Replace(syntax))
 		}
@@ -104,7 +104,7 @@ func FuzzEffect(f *testing.F) {
 	f.Add("storefront:name=a, b,shelf=yes,supplier=none,host=Ana")
 	f.Fuzz(func(t *testing.T, typed string) {
 		_, ana := found(t)
-		terms, err := wish.OpenProposal{Effects: []string{typed}}.Terms(ana.desk())
+		terms, err := wish.OpenProposal{Effects: []string{typed}}.Terms(wish.NewAuthor(ana.desk()))
 		if err == nil && (len(terms.Effects) != 1 || !strings.HasPrefix(typed+":", terms.Effects[0].Kind+":")) {
 			t.Errorf("%q was read as %+v", typed, terms.Effects)
 		}

@@ -21,14 +21,14 @@ type scanner func(a *Author, name, text string, values Values) (rest string, err
 func (a *Author) parseEffect(typed string) (proposal.Effect, error) {
 	kind, details, _ := strings.Cut(typed, ":")
 	e, err := proposal.Effect{}, errSyntax
-	if spec, known := findEffectSpec(kind); known && (details != "" || spec.bare) {
+	if spec, known := a.Effects.find(kind); known && (details != "" || spec.bare) {
 		e, err = a.parseDetails(spec, details)
 	}
 	if err != errSyntax {
 		return e, err
 	}
 	var usage []*reason.Reason
-	for _, k := range EffectKinds() {
+	for _, k := range a.Effects.Kinds() {
 		usage = append(usage, reason.New("effect/usage", strings.Join(k.Syntax, " "), k.Title))
 	}
 	return e, reason.New("effect/form", typed, usage)

@@ -23,29 +23,12 @@ type Upkeep func(*Author) ([]Unsigned, error)
 
 func (u Upkeep) Records(a *Author) ([]Unsigned, error) { return u(a) }
 
-// worksBeforeUpgrade reports whether w is no new business. Such a command must sign what every version of the rules
-// accepts.
+func (Upkeep) WorksBeforeUpgrade() bool { return true }
+
+// worksBeforeUpgrade reports whether cmd declares that it is no new business; see [Command].
 func worksBeforeUpgrade(cmd Command) bool {
-	switch cmd := cmd.(type) {
-	case Vote, CastBallot, VoteByProxy, SupportProposal, CloseProposal, CloseRound:
-		return true
-	case RevokeDevice, NameSpare, PassSeat, Leave:
-		return true
-	case Erase, EraseMessage, ErasePrivateDetails, EraseProfile, ForgetProfile, DeletePollTemplate, Hide:
-		return true
-	case TakeBackInvite, RevokeProxy, RemoveHelper, ObjectToLink, AcceptByHand:
-		return true
-	case WithdrawProposal, WithdrawPoll, SecondChange, WithdrawComment, WithdrawClassConsent, CloseListing,
-		CancelExpense, LeaveShift:
-		return true
-	case Accept, AcceptSlips, Decline, Cancel, CancelBill:
-		return true
-	case Upkeep, onBehalf, PublishReviews, copyRequest, eraseRequest:
-		return true
-	case interface{ leadsToUpgrade() bool }: // also a command that embeds [OpenProposal]
-		return cmd.leadsToUpgrade()
-	}
-	return false
+	exempt, ok := cmd.(interface{ WorksBeforeUpgrade() bool })
+	return ok && exempt.WorksBeforeUpgrade()
 }
 
 // upgradeEffects adopt later rules, or give a co-op the voters and tellers that it needs for that.
@@ -54,8 +37,8 @@ var upgradeEffects = []string{proposal.EffectRules, proposal.EffectRest, proposa
 // EffectWorksBeforeUpgrade reports whether a co-op that must upgrade can still propose a kind of effect.
 func EffectWorksBeforeUpgrade(kind string) bool { return slices.Contains(upgradeEffects, kind) }
 
-// leadsToUpgrade reports whether w is a plain vote of the members, on [upgradeEffects] and nothing else.
-func (cmd OpenProposal) leadsToUpgrade() bool {
+// WorksBeforeUpgrade reports whether cmd is a plain vote of the members, on [upgradeEffects] and nothing else.
+func (cmd OpenProposal) WorksBeforeUpgrade() bool {
 	isYesOrNo := (cmd.Type == "" || cmd.Type == string(tally.TypeSimple)) && len(cmd.Options) == 0
 	standsAlone := cmd.Meeting == "" && cmd.Board == "" && cmd.Template == "" && cmd.Follows == "" &&
 		cmd.Continues == ""

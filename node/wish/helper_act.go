@@ -27,6 +27,9 @@ func (cmd onBehalf) Records(a *Author) (all []Unsigned, err error) {
 	return all, err
 }
 
+// WorksBeforeUpgrade leaves it to the wrapped command, which passes the gate itself.
+func (onBehalf) WorksBeforeUpgrade() bool { return true }
+
 // asSigned returns s as this device signs it, which is wrapped while the user acts for someone else.
 func (a *Author) asSigned(s Unsigned) (Unsigned, error) {
 	switch {

@@ -58,57 +58,37 @@ func (cmd EraseMessage) Records(a *Author) ([]Unsigned, error) {
 	return singleRecord(coop.KindErase, coop.EraseBody{Doc: id}), err
 }
 
-// A privateNote is the message that goes with a step in a payment or a deal.
-type privateNote struct {
-	text string
+// A PrivateNote is the message that goes with a step in a payment or a deal.
+type PrivateNote struct {
+	Text string
 
 	// One of these names the other party, as typed.
-	account, listing, payment, deal string
+	Account, Listing, Payment, Deal string
 
-	answers bool // whether it is about that payment or deal, and not about the one that the command starts
+	Answers bool // whether it is about that payment or deal, and not about the one that the command starts
 }
 
-func privateNoteOf(cmd Command) privateNote {
-	onDeal := func(w DealNote) privateNote { return privateNote{text: w.Message, deal: w.Deal, answers: true} }
-	switch cmd := cmd.(type) {
-	case Pay:
-		return privateNote{text: cmd.Message, account: cmd.Who}
-	case Request:
-		return privateNote{text: cmd.Message, account: cmd.Who}
-	case Reverse:
-		return privateNote{text: cmd.Message, payment: cmd.Payment}
-	case Decline:
-		return privateNote{text: cmd.Message, payment: cmd.Payment, answers: true}
-	case RequestDeal:
-		return privateNote{text: cmd.Message, listing: cmd.Listing}
-	case AcceptDeal:
-		return onDeal(DealNote(cmd))
-	case DeclineDeal:
-		return onDeal(DealNote(cmd))
-	case CancelDeal:
-		return onDeal(DealNote(cmd))
-	case ReturnLoan:
-		return onDeal(DealNote(cmd))
-	case DisputeDeal:
-		return onDeal(DealNote(cmd))
+func privateNoteOf(cmd Command) PrivateNote {
+	if noted, ok := cmd.(interface{ PrivateNote() PrivateNote }); ok {
+		return noted.PrivateNote()
 	}
-	return privateNote{}
+	return PrivateNote{}
 }
 
 // resolve returns the parties, and the payment or deal that n names. The command has checked what was typed.
-func (n privateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
+func (n PrivateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 	switch {
-	case n.payment != "":
-		p, _ := desk.FindPayment(a.State, n.payment)
+	case n.Payment != "":
+		p, _ := desk.FindPayment(a.State, n.Payment)
 		return []record.ID{p.To, p.From}, p.ID
-	case n.deal != "":
-		d, _ := desk.FindDeal(a.State, n.deal)
+	case n.Deal != "":
+		d, _ := desk.FindDeal(a.State, n.Deal)
 		return a.State.TradeParties(d.ID), d.ID
-	case n.listing != "":
-		l, _ := desk.FindListing(a.State, n.listing)
+	case n.Listing != "":
+		l, _ := desk.FindListing(a.State, n.Listing)
 		return []record.ID{desk.OwnerOf(a.State, l), a.Me.ID}, named
 	}
-	other, _ := desk.FindRecipient(a.State, n.account)
+	other, _ := desk.FindRecipient(a.State, n.Account)
 	return []record.ID{other, a.Me.ID}, named
 }
 
@@ -117,14 +97,14 @@ func (n privateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 func (a *Author) recordsOf(cmd Command) ([]Unsigned, error) {
 	all, err := a.read(cmd)
 	n := privateNoteOf(cmd)
-	if err != nil || strings.TrimSpace(n.text) == "" {
+	if err != nil || strings.TrimSpace(n.Text) == "" {
 		return all, err
 	}
 	parties, about := n.resolve(a)
 	to := parties[max(0, slices.IndexFunc(parties, func(id record.ID) bool { return id != a.Me.ID }))]
-	write := func(trade record.ID) ([]Unsigned, error) { return a.message(to, trade, parties, n.text) }
+	write := func(trade record.ID) ([]Unsigned, error) { return a.message(to, trade, parties, n.Text) }
 	var note []Unsigned
-	if n.answers {
+	if n.Answers {
 		note, err = write(about)
 	} else {
 		note, err = aboutPrevious(write)

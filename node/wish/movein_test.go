@@ -22,7 +22,7 @@ func planMove(t *testing.T, h *nodetest.House, cmd wish.MoveIn) (int, wish.Move)
 	var all []wish.Unsigned
 	var out wish.Move
 	if err := nodetest.Ask(h, func(v *desk.View) (err error) {
-		all, out, err = cmd.Plan(&wish.Author{View: v})
+		all, out, err = cmd.Plan(wish.NewAuthor(v))
 		return err
 	}); err != nil {
 		t.Fatal(err)

@@ -159,6 +159,10 @@ func (cmd Pay) Records(a *Author) ([]Unsigned, error) {
 	}), nil
 }
 
+func (cmd Pay) PrivateNote() PrivateNote {
+	return PrivateNote{Text: cmd.Message, Account: cmd.Who}
+}
+
 // datePayment returns the statement of a payment or request that states its day.
 func (a *Author) datePayment(p payment, from, to record.ID, note, typed string) ([]Unsigned, error) {
 	debt := a.State.Ledger.LeaverDebt(a.State.People, ledger.AccountKey{Unit: p.unit, Owner: to})
@@ -214,6 +218,10 @@ func (cmd Request) Records(a *Author) ([]Unsigned, error) {
 	}), nil
 }
 
+func (cmd Request) PrivateNote() PrivateNote {
+	return PrivateNote{Text: cmd.Message, Account: cmd.Who}
+}
+
 // Accept accepts an incoming payment, or pays a request.
 type Accept struct {
 	Payment string `json:"payment"`
@@ -250,6 +258,10 @@ type Decline struct {
 
 func (cmd Decline) Records(a *Author) ([]Unsigned, error) {
 	return a.answerPayment(ledger.KindDecline, cmd.Payment, cmd.Note)
+}
+
+func (cmd Decline) PrivateNote() PrivateNote {
+	return PrivateNote{Text: cmd.Message, Payment: cmd.Payment, Answers: true}
 }
 
 // Cancel cancels this member's payment or request while it is unanswered.
@@ -313,6 +325,10 @@ func (cmd Reverse) Records(a *Author) ([]Unsigned, error) {
 	return singleRecord(ledger.KindTransfer, ledger.TransferBody{
 		To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(cmd.Note), Reverses: p.ID,
 	}), nil
+}
+
+func (cmd Reverse) PrivateNote() PrivateNote {
+	return PrivateNote{Text: cmd.Message, Payment: cmd.Payment}
 }
 
 // AcceptAlways turns on auto-accept for payments up to an amount in one unit. The

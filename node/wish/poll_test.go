@@ -37,7 +37,7 @@ func (p *person) hasPollTasks(want ...string) {
 	p.t.Helper()
 	var got []string
 	v := p.desk()
-	v.Cache = &desk.NotificationCache{}
+	v.Cache = &desk.Cache{}
 	for _, list := range v.Tasks() {
 		for _, task := range list.Tasks {
 			if task.Proposal != nil {

@@ -94,7 +94,7 @@ func TestOrderFileIsEnteredOnce(t *testing.T) {
 		return nodetest.Ask(b.House, func(v *desk.View) []wish.Unsigned {
 			later := *v
 			later.Now = v.Now.AddDate(0, 0, 1)
-			all, _ := cmd.Records(&wish.Author{View: &later})
+			all, _ := cmd.Records(wish.NewAuthor(&later))
 			return all
 		})
 	}

@@ -96,7 +96,7 @@ func importCatalogue(_ *desk.View, file []byte, l sheet.Layout) (cents []int64, 
 func importOpening(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
 	cmd := wish.ProposeOpening{Day: "2020-12-31", Table: file, Layout: l}
 	_, warnings, _ := cmd.ReadTable(v)
-	b, err := cmd.Body(&wish.Author{View: v})
+	b, err := cmd.Body(wish.NewAuthor(v))
 	for _, i := range b.Items {
 		cents = append(cents, i.Amount)
 	}
@@ -104,7 +104,7 @@ func importOpening(v *desk.View, file []byte, l sheet.Layout) (cents []int64, wa
 }
 
 func importMembers(v *desk.View, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	_, out, err := wish.MoveIn{From: "komunitin", File: file, Layout: l}.Plan(&wish.Author{View: v})
+	_, out, err := wish.MoveIn{From: "komunitin", File: file, Layout: l}.Plan(wish.NewAuthor(v))
 	for _, r := range out.Rows {
 		cents = append(cents, r.Amount)
 	}

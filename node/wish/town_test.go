@@ -195,7 +195,7 @@ func (w *town) commitAll() {
 // desk returns the read view of p's node.
 func (p *person) desk() *desk.View {
 	v := &desk.View{
-		Load: func(ref history.Ref) *record.Record { return p.held[ref] },
+		Subjects: desk.Subjects, Load: func(ref history.Ref) *record.Record { return p.held[ref] },
 		Coop: p.coop, State: p.coop.State(), Device: p.key.Public(), Now: p.now, Since: p.now.Add(-time.Hour), Joins: p.joinRequests,
 		Local: desk.Local{Joined: true, Known: true, Words: p.words != "", Clock: p.clockDoubt, ClockBlocked: p.clockDoubt != nil},
 	}
@@ -220,7 +220,7 @@ func (p *person) author() *wish.Author {
 		ref, _ := h.Find(id)
 		return h.At(ref).Time
 	}
-	return &wish.Author{View: p.desk(), Key: p.key, Words: p.words, Held: held}
+	return &wish.Author{View: p.desk(), Effects: wish.AllEffects, Key: p.key, Words: p.words, Held: held}
 }
 
 // tryRun signs the statements of a command, or returns why it is refused.

@@ -12,8 +12,13 @@ import (
 	"coop/node/desk"
 )
 
-// Command is a command. Its Statements method returns the records to sign, or an error
-// that says why the command is refused.
+// A Command is something that a member asks to have signed. Records returns the records to sign, or an error that
+// says why the command is refused.
+//
+// A command may also have these methods:
+//
+//   - WorksBeforeUpgrade() bool, if it is no new business. It must then sign what every version of the rules accepts.
+//   - PrivateNote() [PrivateNote], if a message can go with it.
 type Command interface {
 	Records(*Author) ([]Unsigned, error)
 }
@@ -21,9 +26,11 @@ type Command interface {
 // Author is the member who gives a command, with their node's read view and their keys.
 type Author struct {
 	*desk.View
-	Key   *record.Private       // this device's signing key
-	Words string                // the recovery phrase, or "" if it is not stored here
-	Held  func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
+	// the kinds of effect that a proposal may have; only a command that reads one needs them
+	Effects Effects
+	Key     *record.Private       // this device's signing key
+	Words   string                // the recovery phrase, or "" if it is not stored here
+	Held    func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
 // Unsigned is the kind and body of a record that is yet to be signed.

@@ -35,7 +35,7 @@ func TestOpeningSheetReadsNegativeHours(t *testing.T) {
 	}
 	book.Close()
 	v := nodetest.Found(t, nodetest.NewStreet(), "Ana").See()
-	b, err := wish.ProposeOpening{Day: "2020-12-31", Unit: "hour", Table: file.Bytes()}.Body(&wish.Author{View: v})
+	b, err := wish.ProposeOpening{Day: "2020-12-31", Unit: "hour", Table: file.Bytes()}.Body(wish.NewAuthor(v))
 	if err != nil || b.Items[0].Amount != -650 {
 		t.Errorf("got %+v, %v; want -6.50 hours", b.Items, err)
 	}

@@ -179,7 +179,7 @@ func (pr *Presenter) auditReport(report coop.Report, about string) (Audited, err
 func committedView(c *coop.Coop, speaker words.Speaker) *Presenter {
 	s := *c.State()
 	s.Acts, s.Pending = *s.Committed, nil
-	v := &desk.View{Coop: c, State: &s, Load: c.Record}
+	v := &desk.View{Subjects: desk.Subjects, Coop: c, State: &s, Load: c.Record}
 	v.HasPhoto = func(record.ID) bool { return false }
 	return NewPresenter(v, speaker)
 }
@@ -235,7 +235,7 @@ func (pr *Presenter) audit(about string) (out Audited, err error) {
 
 // auditedRecord returns a record of an export, with its outcome according to all records in that export.
 func auditedRecord(c *coop.Coop, id string) (*Signed, error) {
-	pr := NewPresenter(&desk.View{Coop: c, State: c.State(), Load: c.Record}, defaultSpeaker)
+	pr := NewPresenter(&desk.View{Subjects: desk.Subjects, Coop: c, State: c.State(), Load: c.Record}, defaultSpeaker)
 	found, err := pr.FindRecord(id)
 	if err != nil {
 		return nil, err

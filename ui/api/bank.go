@@ -261,7 +261,8 @@ func (pr *Presenter) bankEntries(q BankEntriesRequest) (out BankEntriesResponse,
 			e.Confirmable = s.Confirmable
 			e.Disputed = s.Disputed
 			e.Reassigning = s.Reassign
-			e.Warning = pr.localize(pr.owed.CountsTwice(pr.State, s.Key, s.Other, pr.SignedPurpose(s)))
+			e.Warning = pr.localize(desk.OwedCacheOf(pr.View).CountsTwice(pr.State, s.Key, s.Other,
+				pr.SignedPurpose(s)))
 			out.Waiting = append(out.Waiting, e)
 		}
 	}

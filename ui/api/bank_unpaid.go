@@ -99,7 +99,7 @@ func (pr *Presenter) possiblePayments(u desk.Unpaid) (all []PossiblePayment) {
 	if !pr.Sees(pr.State.People.Coop) {
 		return nil
 	}
-	for _, k := range desk.MaybePaid(pr.State, &pr.owed, u) {
+	for _, k := range desk.MaybePaid(pr.State, desk.OwedCacheOf(pr.View), u) {
 		closed := facts.CountedInClosedYear(pr.View, u, k)
 		mayJoin := !closed && bank.SignersOf(pr.State.People).IsTreasurer(pr.Me.ID)
 		all = append(all, PossiblePayment{bookEntry(pr, pr.State.Bank.PaymentOf(k)), u.ID, mayJoin, closed})
@@ -113,7 +113,7 @@ func (pr *Presenter) settlement(u desk.Unpaid, causes ...record.ID) *Settlement 
 	if !pr.State.Bank.Holds(pr.State.Ledger, u.Unit) {
 		return nil
 	}
-	x := pr.owed.Settlement(pr.State, u, causes...)
+	x := desk.OwedCacheOf(pr.View).Settlement(pr.State, u, causes...)
 	u.Left = x.Left
 	out := &Settlement{Status: "paid", Due: pr.amount(max(u.Left, -u.Left), u.Unit), Assumed: x.Assumed}
 	for i := 0; i < len(x.Lines) && pr.Sees(pr.State.People.Coop); i++ {
@@ -135,7 +135,7 @@ func (pr *Presenter) invoiceSettlement(in invoice.Invoice) *Settlement {
 		return nil
 	}
 	if held := pr.State.Allowances.Held(in.ID, in.Supplier); held > 0 && held == in.Owed() {
-		debts := pr.owed.In(pr.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
+		debts := desk.OwedCacheOf(pr.View).In(pr.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
 		if !slices.ContainsFunc(debts, func(o desk.Owed) bool { return o.Cause == in.ID }) &&
 			pr.State.Bank.Holds(pr.State.Ledger, in.Unit) { // it is not in the books, so nothing has paid it
 			return &Settlement{Status: "unpaid", Due: pr.amount(held, in.Unit)}

@@ -152,7 +152,7 @@ func clientInvoice(pr *Presenter, in invoice.Invoice) ClientInvoice {
 		return out
 	}
 	debt, _ := desk.Debt(pr.State, in.ID)
-	if x := pr.owed.Settlement(pr.State, debt, in.ID); x.Left != b.Total() {
+	if x := desk.OwedCacheOf(pr.View).Settlement(pr.State, debt, in.ID); x.Left != b.Total() {
 		out.Settled, out.Left = pr.amount(b.Total()-x.Left, in.Unit), pr.amount(x.Left, in.Unit)
 		out.Assumed, out.PayTo = x.Assumed, nil
 		if x.Left > 0 {
@@ -355,5 +355,6 @@ func (pr *Presenter) IsPaid(in ClientInvoice) bool {
 		return b.Creditable() && len(in.Credits) == 0
 	}
 	debt, _ := desk.Debt(pr.State, in.ID)
-	return debt.Total > 0 && len(in.Credits) == 0 && pr.owed.Settlement(pr.State, debt, in.ID).Left == 0
+	return debt.Total > 0 && len(in.Credits) == 0 &&
+		desk.OwedCacheOf(pr.View).Settlement(pr.State, debt, in.ID).Left == 0
 }

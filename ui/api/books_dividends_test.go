@@ -95,7 +95,7 @@ func TestDividendCoversTheYearOfItsFirstPeriod(t *testing.T) {
 	k.bo.Await("four periods have closed", func(v *desk.View) bool { return v.State.Committed.Books.Closed() >= 4 })
 	k.bo.Does(wish.SignPeriod{Period: "4"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	fields, _ := wish.EffectForm(k.ana.See(), proposal.EffectDividend, nil)
+	fields, _ := wish.AllEffects.Form(k.ana.See(), proposal.EffectDividend, nil)
 	c := fields[1].Choices
 	k.wantBilled("the years", []any{c[0].Name, c[0].Value, c[0].Selected, c[1].Name, c[1].Value}, "[2025 3 true 2024 1]")
 	id := k.ana.Does(wish.OpenProposal{Title: "Dividend", Effects: []string{"dividend:8 euro,1,,hours"}})

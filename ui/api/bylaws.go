@@ -182,7 +182,7 @@ func (cmd checkedProposal) Records(a *wish.Author) ([]wish.Unsigned, error) {
 	if err != nil {
 		return nil, err
 	}
-	terms, err := cmd.PollTerms(a.View)
+	terms, err := cmd.PollTerms(a)
 	if err != nil {
 		return nil, err
 	}

@@ -412,7 +412,7 @@ func previewProposal(pr *Presenter, q OpeningRequest) (Opening, error) {
 
 // Opening previews the proposal that w would open.
 func (pr *Presenter) Opening(cmd wish.OpenProposal) (out Opening, err error) {
-	d, err := cmd.PollTerms(pr.View)
+	d, err := cmd.PollTerms(wish.NewAuthor(pr.View))
 	if err == nil {
 		err = checkEffectNouns(pr.View, proposal.AllEffects(d.Effects, d.Choices))
 	}

@@ -39,7 +39,7 @@ type (
 
 // EffectKinds lists the kinds of effects that a proposal can have.
 func (pr *Presenter) EffectKinds() (kinds []EffectKind) {
-	for _, k := range wish.EffectKinds() {
+	for _, k := range wish.AllEffects.Kinds() {
 		kinds = append(kinds, EffectKind{Kind: k.Kind, Group: pr.localize(k.Group), Title: pr.localize(k.Title)})
 	}
 	return kinds
@@ -48,7 +48,7 @@ func (pr *Presenter) EffectKinds() (kinds []EffectKind) {
 // EffectForm returns [wish.EffectForm] in the view's language, with named choices
 // in alphabetical order.
 func (pr *Presenter) EffectForm(kind string, preset wish.Values) (form []FormField) {
-	fields, _ := wish.EffectForm(pr.View, kind, preset)
+	fields, _ := wish.AllEffects.Form(pr.View, kind, preset)
 	byName := words.Order()
 	for _, f := range fields {
 		out := FormField{

@@ -31,7 +31,8 @@ func examineFormat0(file []byte, speaker words.Speaker) (subject string, v forma
 	}
 	s := *v.old.State
 	s.Acts, s.Pending = *s.Committed, nil
-	v.Presenter, v.comments = NewPresenter(&desk.View{Coop: coop.New(nil), State: &s}, speaker),
+	v.Presenter, v.comments = NewPresenter(&desk.View{Subjects: desk.Subjects, Coop: coop.New(nil), State: &s},
+		speaker),
 		map[record.ID][]Comment{}
 	ordered := slices.SortedFunc(slices.Values(v.old.Records), func(a, b *record.Record) int {
 		return cmp.Or(cmp.Compare(a.Depth, b.Depth), a.ID.Compare(b.ID))

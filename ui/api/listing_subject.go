@@ -1,7 +1,6 @@
 package api
 
 import (
-	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/meeting"
@@ -28,8 +27,9 @@ func listingSubject() subject {
 				}},
 			{name: "comments", title: "Comments", like: commentRow{}, read: commentRows,
 				successor: func(p Predecessor) (l leftItems) {
+					v := &desk.View{State: p.State, Subjects: desk.Subjects}
 					for _, c := range p.Comments.All() {
-						if _, _, ok := discussedItem(p.State, c); ok {
+						if _, _, ok := discussedItem(v, c); ok {
 							l.add(false)
 						}
 					}
@@ -67,7 +67,8 @@ type commentRow struct {
 }
 
 // discussedItem returns what a comment is about. It reports false if that was erased or never existed.
-func discussedItem(s *coop.State, c listing.Comment) (id record.ID, name string, ok bool) {
+func discussedItem(v *desk.View, c listing.Comment) (id record.ID, name string, ok bool) {
+	s := v.State
 	id = desk.SubjectOf(s, c)
 	if l, ok := s.Listings.Get(id); ok {
 		return id, l.Title, true
@@ -78,7 +79,7 @@ func discussedItem(s *coop.State, c listing.Comment) (id record.ID, name string,
 	if t, ok := s.Texts.Get(id); ok {
 		return id, t.Title, true
 	}
-	item, ok := desk.Identify(s, id)
+	item, ok := v.Identify(id)
 	return id, item.Title, ok
 }
 
@@ -89,7 +90,7 @@ func commentRows(pr *Presenter, p *rowPage) error {
 		return -int64(h.At(ref).Depth)
 	}
 	return eachInPage(p, pr.State.Comments, causalOrder, func(id record.ID, c listing.Comment) error {
-		about, name, ok := discussedItem(pr.State, c)
+		about, name, ok := discussedItem(pr.View, c)
 		if ref, held := h.Find(id); ok && held {
 			_, ofProposal := proposed[about]
 			hasSection := ofProposal || pr.State.Listings.Has(about) || pr.State.Proposals.Proposals.Has(about)

@@ -192,7 +192,7 @@ func minutesAt(pr *Presenter, past *coop.Past, id record.ID, signatures ...recor
 		return minutesCopy{}, err
 	}
 	v := &desk.View{
-		Coop: past.Coop, State: past.State(), Load: past.Record,
+		Subjects: desk.Subjects, Coop: past.Coop, State: past.State(), Load: past.Record,
 		Now: time.UnixMilli(pr.recordTime(signatures[len(signatures)-1])),
 	}
 	v.HasPhoto = func(record.ID) bool { return false }

@@ -35,7 +35,7 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 			if _, _, err := c.Add(r); err != nil {
 				t.Fatal(err)
 			}
-			v := &desk.View{Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
+			v := &desk.View{Subjects: desk.Subjects, Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
 			v.Known = true
 			for id, m := range v.State.Meetings.Meetings.All() {
 				if !m.Final {

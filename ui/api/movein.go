@@ -103,7 +103,7 @@ func (s *Server) doOrTry(
 
 // PreviewMoveIn returns what w would do. If only an assignment is wrong, it returns the rows with the error.
 func (pr *Presenter) PreviewMoveIn(cmd wish.MoveIn) (MoveInResponse, error) {
-	_, plan, err := cmd.Plan(&wish.Author{View: pr.View})
+	_, plan, err := cmd.Plan(wish.NewAuthor(pr.View))
 	return describeMoveIn(pr, plan, nil), err
 }
 

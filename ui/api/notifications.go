@@ -53,7 +53,7 @@ func listNotifications(pr *Presenter, _ Nothing) (NotificationsResponse, error) 
 	}
 	for _, n := range all {
 		shown := Notification{ID: n.ID, Why: string(n.Why), What: pr.localizePending(n.What, n.Pending), About: n.About,
-			Of: desk.AboutWhat(pr.State, n.About), More: n.More, New: n.New, Pending: n.Pending}
+			Of: pr.AboutWhat(n.About), More: n.More, New: n.New, Pending: n.Pending}
 		if !n.Time.IsZero() {
 			shown.Time = timeOf(n.Time.UnixMilli())
 		}

@@ -219,6 +219,6 @@ func (s StockedResponse) Alters() bool {
 
 // ReviewCatalogue reports what importing a price list would change. The plan has the file even if there is an error.
 func (pr *Presenter) ReviewCatalogue(cmd wish.ImportCatalogue) (StockedResponse, wish.Stocking, error) {
-	_, plan, err := cmd.Plan(&wish.Author{View: pr.View})
+	_, plan, err := cmd.Plan(wish.NewAuthor(pr.View))
 	return describeCatalogueImport(pr, plan, nil), plan, err
 }

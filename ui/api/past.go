@@ -115,7 +115,7 @@ func (s *Server) readImportedHistory(file []byte) (out PastResponse, err error) 
 		return out, err
 	}
 	pr.Now = out.Books.Latest // whether a shift or a meeting had begun depends on it
-	pr.Cache = new(desk.NotificationCache)
+	pr.Cache = new(desk.Cache)
 	out.Tables, err = pr.pastTables()
 	return out, err
 }

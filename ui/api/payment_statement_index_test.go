@@ -28,7 +28,7 @@ func longLedger(t testing.TB, n, pending int, at func(i int) time.Time) *api.Pre
 	village := floods.NewVillage(2, 0)
 	state, committed := *village.State(), *village.State().Committed
 	state.Ledger, state.Committed = state.Ledger.Clone(), &committed
-	v := &desk.View{Coop: village.Coop, State: &state, Device: village.Pens[0].Key.Public(), Now: ledgerStart}
+	v := &desk.View{Subjects: desk.Subjects, Coop: village.Coop, State: &state, Device: village.Pens[0].Key.Public(), Now: ledgerStart}
 	v.Me, _ = state.People.Author(v.Device)
 	v.Known = true
 	for i := range n {

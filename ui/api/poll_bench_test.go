@@ -23,16 +23,16 @@ import (
 func BenchmarkTargetVoting(b *testing.B) {
 	const members, candidates = 1000, 30
 	village, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
-	var lately desk.NotificationCache // as a node keeps it
+	var lately desk.Cache // as a node keeps it
 	viewOf := func(who int) *desk.View {
-		v := &desk.View{Coop: village.Coop, State: village.State(), Device: village.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
+		v := &desk.View{Subjects: desk.Subjects, Coop: village.Coop, State: village.State(), Device: village.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
 		v.Load = func(ref history.Ref) *record.Record { return village.Held[ref] }
 		v.Me, _ = v.State.People.Author(v.Device)
 		v.Known, v.Cache = true, &lately
 		return v
 	}
 	do := func(who int, cmd wish.Command) string {
-		statements, err := (&wish.Author{View: viewOf(who)}).Permitted(cmd)
+		statements, err := wish.NewAuthor(viewOf(who)).Permitted(cmd)
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -82,5 +82,5 @@ func purposeOr(pr *Presenter, otherwise func(ledger.Payment) string) func(ledger
 
 // detachedView returns a view that has only the state, and so stays valid outside the event loop.
 func (s *Server) detachedView(v *desk.View) *Presenter {
-	return s.presenterOf(&desk.View{State: v.State, Me: v.Me, Device: v.Device, Now: v.Now})
+	return s.presenterOf(&desk.View{Subjects: desk.Subjects, State: v.State, Me: v.Me, Device: v.Device, Now: v.Now})
 }

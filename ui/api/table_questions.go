@@ -98,7 +98,7 @@ func (pr *Presenter) tableWarnings(cmd wish.Command) []*Localized {
 	switch cmd := cmd.(type) {
 	case wish.ProposeOpening:
 		cmd, all, _ = cmd.ReadTable(pr.View) // the command has succeeded
-		if b, err := cmd.Body(&wish.Author{View: pr.View}); err == nil {
+		if b, err := cmd.Body(wish.NewAuthor(pr.View)); err == nil {
 			all = append(all, wish.OpeningWarnings(pr.View, b)...)
 		}
 	case interface{ TableWarnings() []*reason.Reason }:

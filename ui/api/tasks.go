@@ -141,7 +141,7 @@ func (s Status) TaskCount() int {
 // by name or ID.
 func (pr *Presenter) MembersProposal(guests []string) (wish.OpenProposal, error) {
 	cmd := wish.OpenProposal{Effects: []string{proposal.EffectMembers + ":" + strings.Join(guests, ",")}}
-	terms, err := cmd.Terms(pr.View)
+	terms, err := cmd.Terms(wish.NewAuthor(pr.View))
 	cmd.Title = pr.AutomaticTitle(terms.Effects)
 	return cmd, err
 }

@@ -49,7 +49,7 @@ func optionalList[T any](all []T) *[]T {
 
 // item returns a reference to the thing id, or nil if there is none.
 func (pr *Presenter) item(id record.ID) *Item {
-	if t, ok := desk.Identify(pr.State, id); ok {
+	if t, ok := pr.Identify(id); ok {
 		return new(Item(t))
 	}
 	for _, r := range pr.Requests {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
@@ -31,7 +30,6 @@ type Presenter struct {
 	titleSpeakers map[*words.Language]words.Speaker // cache of [Presenter.titleSpeaker]
 	inTasks       bool                              // tasks leave out a vote's turnout and forecast
 	namesPlainly  bool                              // see [Presenter.namePlainly]
-	owed          desk.OwedCache
 }
 
 // NewPresenter returns a view of d that words messages with speaker. It is valid for as long as d is.
@@ -74,7 +72,7 @@ func (s *Server) presenterOf(v *desk.View) *Presenter {
 func coopSpeaker(v *desk.View, labels *desk.Labels, out words.Speaker) words.Speaker {
 	s, language := v.State, out.Language
 	out.Now = v.Now
-	out.Name = func(id record.ID) string { return nameOf(s, labels, language, id) }
+	out.Name = func(id record.ID) string { return nameOf(v, labels, language, id) }
 	out.Device = func(key record.Key) string { return deviceName(v, labels, language, key) }
 	out.Listed = func(key record.Key) string {
 		if len(v.Me.Devices) == 1 && v.Me.Devices[0] == key {
@@ -122,7 +120,8 @@ func nounsOf(people *member.State) map[string]words.Nouns {
 }
 
 // nameOf returns the name of a person, or the quoted title of a proposal, a listing or a [Item].
-func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id record.ID) string {
+func nameOf(v *desk.View, labels *desk.Labels, language *words.Language, id record.ID) string {
+	s := v.State
 	if s.People.Members.Has(id) {
 		return labels.Name(id)
 	}
@@ -132,7 +131,7 @@ func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id rec
 	if l, ok := s.Listings.Get(id); ok {
 		return language.Say(`"{0}"`, l.Title)
 	}
-	if item, ok := desk.Identify(s, id); ok && !s.Ledger.Owners.Has(id) {
+	if item, ok := v.Identify(id); ok && !s.Ledger.Owners.Has(id) {
 		return language.Say(`"{0}"`, item.Title)
 	}
 	return labels.Name(id)

@@ -237,7 +237,8 @@ func hasSecondSigner(people *member.State, l wage.List) bool {
 // wageLeft returns what is still to be transferred to a worker or, for the zero ID, of the deductions.
 func (pr *Presenter) wageLeft(l desk.PayList, worker record.ID) int64 {
 	id := wage.DebtID(l.ID(), worker)
-	for _, o := range pr.owed.In(pr.State, ledger.AccountKey{Unit: l.Unit, Owner: wage.AccountID(worker)}) {
+	for _, o := range desk.OwedCacheOf(pr.View).In(pr.State,
+		ledger.AccountKey{Unit: l.Unit, Owner: wage.AccountID(worker)}) {
 		if o.Cause == id {
 			return o.Left
 		}

@@ -61,7 +61,7 @@ func (pr *Presenter) PreviewOpening(cmd wish.ProposeOpening) (OpeningSheetRespon
 		return OpeningSheetResponse{}, err
 	}
 	cmd.Title = cmp.Or(cmd.Title, heading(pr.speaker, reason.New("opening/title")))
-	b, err := cmd.Preview(&wish.Author{View: pr.View})
+	b, err := cmd.Preview(wish.NewAuthor(pr.View))
 	if err != nil {
 		return OpeningSheetResponse{}, err
 	}

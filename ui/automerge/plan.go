@@ -79,7 +79,7 @@ type planner struct {
 // makePlan settles as many of the runs as can share a base version, and at least one.
 func makePlan(pr *api.Presenter, k key, runs []engine.Run) plan {
 	p := planner{
-		pr: pr, author: &wish.Author{View: pr.View}, library: pr.Coop.Library(),
+		pr: pr, author: wish.NewAuthor(pr.View), library: pr.Coop.Library(),
 		values: engine.Fields{}, heads: map[string]string{},
 	}
 	p.section, _ = k.split()

@@ -40,8 +40,9 @@ func (c *Coop) view(name string) (*desk.View, *person) {
 			continue
 		}
 		v := &desk.View{
-			Coop: c.state, State: c.state.State(), Device: p.device.Public(), Now: c.now, Load: c.load,
-			Keyring: p.keyring, Cache: &desk.NotificationCache{},
+			Subjects: desk.Subjects, Coop: c.state, State: c.state.State(), Device: p.device.Public(),
+			Now: c.now, Load: c.load,
+			Keyring: p.keyring, Cache: &desk.Cache{},
 			Local: desk.Local{Joined: true, Known: true, Synced: c.now, HasPhoto: func(record.ID) bool { return true }},
 		}
 		v.Me, _ = v.State.People.Author(v.Device)
@@ -58,7 +59,7 @@ func (c *Coop) do(name string, cmd wish.Command) string {
 	c.now = c.now.Add(commandTime)
 	v, p := c.view(name)
 	held := func(record.ID) int64 { return c.now.UnixMilli() }
-	records, err := (&wish.Author{View: v, Key: p.device, Held: held}).Permitted(cmd)
+	records, err := (&wish.Author{View: v, Effects: wish.AllEffects, Key: p.device, Held: held}).Permitted(cmd)
 	if err != nil {
 		c.err = fmt.Errorf("%T by %s on %s: %w", cmd, name, c.now.Format(time.DateOnly), err)
 	}

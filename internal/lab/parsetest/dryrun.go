@@ -104,7 +104,11 @@ func (d *DryRun) read(command reflect.Type, r *http.Request) (all []wish.Unsigne
 	}
 	unread := d.house.Node.Read(r.Context(), func(view *desk.View) {
 		view.Now = d.now
-		author := &wish.Author{View: view, Key: d.house.DataDir.Device(), Held: func(record.ID) int64 { return 0 }}
+		author := &wish.Author{
+			View: view, Effects: wish.AllEffects, Key: d.house.DataDir.Device(), Held: func(record.ID) int64 {
+				return 0
+			},
+		}
 		all, err = wish.OnBehalfOf(owner, value.Elem().Interface().(wish.Command)).Records(author)
 	})
 	return all, cmp.Or(unread, err)

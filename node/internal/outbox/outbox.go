@@ -96,7 +96,7 @@ func (b *Box) Keep(ctx context.Context, owner string, cmd wish.Command, form str
 
 // add stores an entry in place of an earlier one, if the rules allow its command.
 func (b *Box) add(v *desk.View, e Entry) error {
-	author := wish.Author{View: v.Own()} // these commands need no key until they are signed
+	author := wish.NewAuthor(v.Own()) // these commands need no key until they are signed
 	if _, err := author.Permitted(e.command()); err != nil {
 		return err
 	}

@@ -122,7 +122,7 @@ func effectsHelp(t *cli.Terminal) string {
 	const column, width = 27, 90
 	speaker := words.Speaker{Language: t.Language()}
 	var lines []string
-	for _, kind := range wish.EffectKinds() {
+	for _, kind := range wish.AllEffects.Kinds() {
 		lines = append(lines, kind.Syntax...)
 		if len(lines[len(lines)-1]) > column-2 {
 			lines = append(lines, "")

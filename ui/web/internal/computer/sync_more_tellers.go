@@ -31,7 +31,7 @@ func proposeTellers(v *kit.Request) (string, error) {
 			seats = append(seats, typed)
 		}
 		cmd.Effects = []string{proposal.EffectTellers + ":" + strings.Join(seats, ",")}
-		terms, err := cmd.Terms(at.View)
+		terms, err := cmd.Terms(wish.NewAuthor(at.View))
 		cmd.Title = at.AutomaticTitle(terms.Effects)
 		return err
 	})

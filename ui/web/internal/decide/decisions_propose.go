@@ -199,7 +199,7 @@ func proposalCommand(v *kit.Request) (cmd wish.OpenProposal, err error) {
 	}
 	cmd.ByMembers = cmd.Board == ""
 	if kind := v.Query("what"); kind != pollKind && kind != "" {
-		cmd.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
+		cmd.Changes = []wish.Change{wish.AllEffects.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	} else {
 		cmd.Rule = v.Typed("rule")
 	}
@@ -235,7 +235,7 @@ const titleSuggested = "title suggested"
 // automaticTitle returns a title that says what w changes, or "" for a poll.
 func automaticTitle(v *kit.Request, cmd wish.OpenProposal) (title string, err error) {
 	err = v.ReadView(func(at *api.Presenter) error {
-		terms, err := cmd.Terms(at.View)
+		terms, err := cmd.Terms(wish.NewAuthor(at.View))
 		title = at.AutomaticTitle(terms.Effects)
 		return err
 	})

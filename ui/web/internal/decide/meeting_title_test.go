@@ -29,7 +29,7 @@ func TestSuggestedTitleFollowsTheAmount(t *testing.T) {
 
 	cmd := wish.OpenProposal{Meeting: webtest.BeginMeeting(ana), Effects: []string{"budget:Bo,900 euro,Roof"}}
 	_ = ana.Node.Read(t.Context(), func(v *desk.View) {
-		terms, _ := cmd.Terms(v)
+		terms, _ := cmd.Terms(wish.NewAuthor(v))
 		cmd.Title = api.NewPresenter(v, words.Speaker{Language: words.Window}).AutomaticTitle(terms.Effects)
 	})
 	id := ana.Does(cmd)

@@ -96,7 +96,7 @@ func TestEveryVersionOfTheRulesTakesVotesAndTheWayToAnUpgrade(t *testing.T) {
 			c.ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
 			choice := func(kind string) string {
 				return nodetest.Ask(c.ana, func(v *desk.View) string {
-					form, _ := wish.EffectForm(v, kind, nil)
+					form, _ := wish.AllEffects.Form(v, kind, nil)
 					return form[0].Choices[0].Value
 				})
 			}

@@ -68,7 +68,7 @@ func attachChange(v *kit.Request) (string, error) {
 			values[name] = typed
 		}
 	}
-	c := optionChange{v.Typed(targetField), wish.ChangeFromForm(v.Typed(kindField), values)}
+	c := optionChange{v.Typed(targetField), wish.AllEffects.ChangeFromForm(v.Typed(kindField), values)}
 	if err := addChanges(cmd.Options, c); err != nil {
 		return kit.ShowAgain, err
 	}

@@ -35,9 +35,9 @@ func proceed(p *webtest.User, t *testing.T, at, page, do string, fields ...strin
 func TestEffectFormsHaveDistinctFields(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	common := []string{"title", "draft", "text", "type", "days", "do", "once", "seen"}
-	for _, k := range wish.EffectKinds() {
+	for _, k := range wish.AllEffects.Kinds() {
 		for _, f := range nodetest.Ask(ana, func(v *desk.View) []wish.FormField {
-			fields, _ := wish.EffectForm(v, k.Kind, nil)
+			fields, _ := wish.AllEffects.Form(v, k.Kind, nil)
 			return fields
 		}) {
 			if slices.Contains(common, f.Name) {

@@ -33,7 +33,7 @@ type notificationGroup struct {
 // link in a reminder names a subject, and leads on to its page.
 func showNotifications(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if id, err := record.ParseID(r.URL.Query().Get("about")); err == nil {
-		kind := desk.AboutWhat(pr.State, id)
+		kind := pr.AboutWhat(id)
 		pages := kit.Frame{Site: r.Server.Site}.PageOf(kind)
 		if pages.Path == "" || (kind == "member" && !pr.State.People.Members.Has(id)) { // it may not have synced yet
 			return kit.Page{Redirect: "/"}, nil

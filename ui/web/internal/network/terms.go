@@ -179,7 +179,7 @@ func proposeLeaving(v *kit.Request) (string, error) {
 func proposeAndSupport(v *kit.Request, fields wish.Values, check func(network.Link, network.Terms) error) error {
 	cmd := wish.OpenProposal{Changes: []wish.Change{{Kind: proposal.EffectNetwork, Fields: fields}}}
 	err := v.ReadView(func(at *api.Presenter) error {
-		terms, err := cmd.Terms(at.View)
+		terms, err := cmd.Terms(wish.NewAuthor(at.View))
 		if err != nil {
 			return err
 		}
