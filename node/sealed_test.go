@@ -169,7 +169,7 @@ func TestSealedDetailsOfAnImportGoIfItIsRejected(t *testing.T) {
 		ana.See().State.Sealed.Len() != 1 {
 		t.Fatal("the details do not wait for the vote")
 	}
-	ana.Votes(ana.See().Open()[0].ID, proposal.No)
+	ana.Votes(ana.See().OpenProposals()[0].ID, proposal.No)
 	ana.Await("the erasure", func(v *desk.View) bool { return v.State.Sealed.Len() == 0 })
 }
 

@@ -250,7 +250,7 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 			if err != nil {
 				t.Errorf("%s: %v", when, err)
 			}
-			return v.Signed(shown.Evidence)
+			return v.SignedRecord(shown.Evidence)
 		})
 		if len(signed) != 2 || signed[0].Seq != signed[1].Seq || signed[0].ID == signed[1].ID {
 			t.Errorf("%s: the records shown are no fork", when)

@@ -378,12 +378,12 @@ func TestOwnerOfLostTellerIsTold(t *testing.T) {
 	table.Refuses(wish.RevokeDevice{Device: "laptop"}, "device/has-seat", "device/replace-first")
 	table.Does(wish.RevokeDevice{Device: "laptop", SeatTo: "desk", Words: table.Phrase()})
 	got := advice(table)
-	if got == nil || got.Code != "minutes/stand-still" || !slices.Equal(keys(got.Args[0]), []record.Key{laptop}) {
+	if got == nil || got.Code != "minutes/stand-still" || !slices.Equal(keysIn(got.Args[0]), []record.Key{laptop}) {
 		t.Errorf("Ana is told %v", got)
 	}
 }
 
-func keys(a reason.Arg) (all []record.Key) {
+func keysIn(a reason.Arg) (all []record.Key) {
 	for _, one := range a.List() {
 		all = append(all, one.Key())
 	}

@@ -59,9 +59,9 @@ func FindBankAccount(s *coop.State, typed string) (BankAccount, error) {
 // BankDetails says where members send their top-ups.
 type BankDetails struct{ Holder, IBAN, BIC string }
 
-// BankDetails returns a document of [bank.DetailsSchema] as it was created. It returns the zero value if the document
+// BankDetailsOf returns a document of [bank.DetailsSchema] as it was created. It returns the zero value if the document
 // is missing or erased.
-func (v *View) BankDetails(doc record.ID) BankDetails {
+func (v *View) BankDetailsOf(doc record.ID) BankDetails {
 	if !v.State.Documents.Has(doc) {
 		return BankDetails{}
 	}

@@ -72,7 +72,7 @@ func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
 // InvoiceAccount returns the first bank account in a unit whose details are published, or zero.
 func (v *View) InvoiceAccount(unit string) BankAccount {
 	for _, a := range BankAccounts(v.State) {
-		if a.Unit == unit && v.BankDetails(a.Details).IBAN != "" {
+		if a.Unit == unit && v.BankDetailsOf(a.Details).IBAN != "" {
 			return a
 		}
 	}

@@ -75,7 +75,8 @@ func (v *View) draftTime(x *InvoiceDraft, item hours.Item) {
 	}
 	var charged invoice.Line
 	if e.Version > 0 {
-		charged = v.inCurrentTerms(v.chargeOf(x.Client.ID, item))
+		inv, line := v.chargeOf(x.Client.ID, item)
+		charged = v.inCurrentTerms(inv, line)
 		if charged.Price == 0 {
 			charged = v.agreedOnFormerDay(*x, item)
 		}

@@ -43,7 +43,7 @@ var rateWords = [...]string{
 // A Rate is the period that a listing's price pays for. It prices the bookings of members and customers alike.
 type Rate struct {
 	unit  rateUnit
-	count int64 // of units
+	Count int64 // of units
 }
 
 // RateOf reads what follows the slash of a price, such as "night" or "30 min".
@@ -102,7 +102,7 @@ func (r Rate) Periods(from, until time.Time) int64 {
 	default:
 		return 1
 	}
-	return max(1, (units+r.count-1)/r.count)
+	return max(1, (units+r.Count-1)/r.Count)
 }
 
 // BookingRate returns the rate of a listing's deals. Unless it is bookable, a deal's count says how often its price is

@@ -102,10 +102,10 @@ func (v *View) PendingJoins() []PendingJoin {
 // maxRecoveriesShown is how many recovery requests for one member are shown.
 const maxRecoveriesShown = 4
 
-// Shown limits the recovery requests per member, and returns how many it left out. An expelled person can present any
-// number of them in any member's name, so the real one may be among those left out. [View.FindPendingJoin] still finds
-// it by its verification code.
-func Shown(all []PendingJoin) (shown []PendingJoin, hidden int) {
+// WithoutFlood limits the recovery requests per member, and returns how many it left out. An expelled person can
+// present any number of them in any member's name, so the real one may be among those left out. [View.FindPendingJoin]
+// still finds it by its verification code.
+func WithoutFlood(all []PendingJoin) (shown []PendingJoin, hidden int) {
 	of := map[record.ID]int{}
 	for _, c := range all {
 		who := c.Request.Recovers

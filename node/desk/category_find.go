@@ -48,10 +48,10 @@ func FindEntryOrCorrection(s *coop.State, typed string) (record.ID, error) {
 	return e.ID, err
 }
 
-// FindEntry returns the ID of what an ID prefix names in the books: an entry between categories, a payment or an
+// findEntryByID returns the ID of what an ID prefix names in the books: an entry between categories, a payment or an
 // import. A correction stands for its target, a claim for its payment, and every payment of a line for that line's
 // latest posting.
-func FindEntry(s *coop.State, typed string) (record.ID, error) {
+func findEntryByID(s *coop.State, typed string) (record.ID, error) {
 	id, err := FindEntryOrCorrection(s, typed)
 	if c, ok := s.Bank.Corrections.Get(id); ok {
 		id = c.Change.Target
@@ -68,9 +68,10 @@ func FindEntry(s *coop.State, typed string) (record.ID, error) {
 	return id, err
 }
 
-// FindEntry is like the function [FindEntry], and also takes the record that entered a single line, once it is booked.
+// FindEntry is like the function [findEntryByID], and also takes the record that entered a single line, once it is
+// booked.
 func (v *View) FindEntry(typed string) (record.ID, error) {
-	id, err := FindEntry(v.State, typed)
+	id, err := findEntryByID(v.State, typed)
 	if !reason.Is(err, "entry/none") {
 		return id, err
 	}

@@ -29,9 +29,9 @@ type Checklist struct {
 	Dismiss record.ID // the key with which the user can hide it, see [View.WithDismissed]
 }
 
-// Checklist returns the user's first steps until all are done or the user dismisses them. They follow the co-op's main
-// job and the user's roles. Archives get none, and neither do the accounts that the user helps with.
-func (v *View) Checklist() Checklist {
+// ChecklistOf returns the user's first steps until all are done or the user dismisses them. They follow the co-op's
+// main job and the user's roles. Archives get none, and neither do the accounts that the user helps with.
+func (v *View) ChecklistOf() Checklist {
 	key := dismissKey("checklist")
 	if v.Me.ID == (record.ID{}) || v.Me.Status == member.StatusArchive || slices.Contains(v.Dismissed, key) {
 		return Checklist{}

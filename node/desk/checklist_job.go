@@ -65,7 +65,7 @@ func (v *View) jobSteps() (before, after []Step) {
 func (v *View) usualAccount() *View {
 	if id, ok := HouseholdOf(v.State.People, v.Me); ok {
 		owner, _ := v.State.People.Members.Get(id)
-		return v.as(owner)
+		return v.As(owner)
 	}
 	return v
 }

@@ -55,8 +55,8 @@ func (v *View) OfferedOffices() []string {
 	})
 }
 
-// FindClient returns the client with a name, or whose ID starts with typed.
-func FindClient(s *coop.State, typed string) (client.Client, error) {
+// FindClientIn returns the client with a name, or whose ID starts with typed.
+func FindClientIn(s *coop.State, typed string) (client.Client, error) {
 	if typed = strings.TrimSpace(typed); typed == "" {
 		return client.Client{}, reason.New("client/which")
 	}
@@ -69,7 +69,7 @@ func FindClient(s *coop.State, typed string) (client.Client, error) {
 	}
 	var similar []string
 	for _, c := range s.Clients.Clients.All() {
-		if len(similar) < maxNamesakes && resembles(nameWords(typed), c.Name) {
+		if len(similar) < maxNamesakes && NameMatches(nameWords(typed), c.Name) {
 			similar = append(similar, c.Name)
 		}
 	}
@@ -79,9 +79,9 @@ func FindClient(s *coop.State, typed string) (client.Client, error) {
 	return client.Client{}, none
 }
 
-// FindClient is like the function [FindClient], and also accepts the ID of the record that added the client.
+// FindClient is like the function [FindClientIn], and also accepts the ID of the record that added the client.
 func (v *View) FindClient(typed string) (client.Client, error) {
-	c, err := FindClient(v.State, typed)
+	c, err := FindClientIn(v.State, typed)
 	if err == nil {
 		return c, nil
 	}

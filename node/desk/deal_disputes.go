@@ -95,7 +95,7 @@ func (v *View) mediateTasks() (list TaskList) {
 // settlementsUnderVote returns the deals that an open proposal would settle.
 func (v *View) settlementsUnderVote() map[record.ID]bool {
 	deals := map[record.ID]bool{}
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		for _, e := range p.Effects {
 			if e.Kind == proposal.EffectSettle {
 				deals[proposal.BodyOf[proposal.SettleBody](e).Deal] = true

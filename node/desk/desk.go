@@ -46,7 +46,7 @@ type View struct {
 	Load     func(history.Ref) *record.Record // reads a stored record with its body
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [View.Section]
 
-	open     []*proposal.Proposal // the cache of [View.Open]
+	open     []*proposal.Proposal // the cache of [View.OpenProposals]
 	memos    *memo                // see [Memo]
 	usable   []record.ID          // the only accounts to show, or nil for all; see [View.ForPages]
 	discreet discretion           // what the bylaw privacy hides; see [View.ForPages]
@@ -54,8 +54,8 @@ type View struct {
 	own      *View                // the user's own view, if this one is from [View.OnBehalfOf]
 }
 
-// Open returns the undecided proposals, sorted by ID. The result is cached and must not be modified.
-func (v *View) Open() []*proposal.Proposal {
+// OpenProposals returns the undecided proposals, sorted by ID. The result is cached and must not be modified.
+func (v *View) OpenProposals() []*proposal.Proposal {
 	if v.open == nil {
 		for id := range v.State.Proposals.Undecided.All() {
 			p, _ := v.State.Proposals.Proposals.Get(id)
@@ -67,7 +67,7 @@ func (v *View) Open() []*proposal.Proposal {
 
 // underVote reports whether an open proposal has an effect that matches.
 func (v *View) underVote(matches func(proposal.Effect) bool) bool {
-	return slices.ContainsFunc(v.Open(), func(p *proposal.Proposal) bool {
+	return slices.ContainsFunc(v.OpenProposals(), func(p *proposal.Proposal) bool {
 		return slices.ContainsFunc(p.Effects, matches)
 	})
 }

@@ -37,8 +37,8 @@ func (v *View) ReadsDetailsOf(person record.ID) bool {
 		slices.Contains(v.State.RoleHolders(sealed.Role{Name: sealed.Account, Of: person}), me.ID)
 }
 
-// PrivateDetails opens a person's details, which are zero if they have none. See [View.Unseal].
-func (v *View) PrivateDetails(person record.ID) (p PrivateDetails, err error) {
+// PrivateDetailsOf opens a person's details, which are zero if they have none. See [View.Unseal].
+func (v *View) PrivateDetailsOf(person record.ID) (p PrivateDetails, err error) {
 	doc, ok := v.State.DetailsOf(person)
 	if !ok {
 		return p, nil

@@ -66,8 +66,8 @@ func (v *View) deletePhraseTasks() (list TaskList) {
 	return list
 }
 
-// deviceName returns the name that a device's owner gave it.
-func (v *View) deviceName(key record.Key) string {
+// nameOfDevice returns the name that a device's owner gave it.
+func (v *View) nameOfDevice(key record.Key) string {
 	device, _ := v.State.People.Devices.Get(key)
 	return device.Name
 }

@@ -55,7 +55,7 @@ func (v *View) reminders() (all []Notification) {
 				What: reason.New("due/renew", l.ID)})
 		}
 	}
-	unsettled := slices.DeleteFunc(v.Unsettled(), func(l Unsettled) bool { return v.Hears(l.ID) == Quiet })
+	unsettled := slices.DeleteFunc(v.UnsettledListings(), func(l Unsettled) bool { return v.Hears(l.ID) == Quiet })
 	for i, l := range unsettled[:min(len(unsettled), maxPerSource)] {
 		n := Notification{Place: int(l.Last) + 1, ID: l.ID, About: l.ID,
 			Time: time.UnixMilli(v.Coop.History().At(l.Last).Time),

@@ -54,7 +54,7 @@ func (v *View) DuplicatePaymentOn(p ledger.Payment, day bank.Day) (found ledger.
 // by title instead.
 func (v *View) DuplicateProposal(title string, effects []proposal.Effect) *proposal.Proposal {
 	encoded := record.Marshal(effects)
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		switch {
 		case len(p.Effects) != len(effects):
 		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),

@@ -174,7 +174,7 @@ func membersNamed(people *member.State, name string) (found []member.Member) {
 func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 	words := nameWords(typed)
 	for id, m := range people.Members.All() {
-		if !m.Gone() && len(ids) < maxNamesakes && resembles(words, m.Name) {
+		if !m.Gone() && len(ids) < maxNamesakes && NameMatches(words, m.Name) {
 			ids = append(ids, id)
 		}
 	}
@@ -459,8 +459,8 @@ func (v *View) PeersCalled(typed string) (ids []replica.SessionID) {
 	return ids
 }
 
-// resembles reports whether typed words are the starts or misspellings of the words of a name.
-func resembles(words []string, name string) bool {
+// NameMatches reports whether typed words are the starts or misspellings of the words of a name.
+func NameMatches(words []string, name string) bool {
 	known := nameWords(name)
 	known = append(known, strings.Join(known, ""))
 	unknown := func(typed string) bool {

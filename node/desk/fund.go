@@ -233,7 +233,7 @@ func notifyOfFund(r *notifier, n Notification, kind string, ref history.Ref) {
 		b, _ := r.State.Funds.Bills.Get(n.ID)
 		if n.by != r.Me.ID && slices.Contains(b.Requests, fund.RequestID(b.ID, r.Me.ID)) {
 			n.ID = fund.RequestID(b.ID, r.Me.ID)
-			r.readPayment(n)
+			r.notifyOfTransfer(n)
 		}
 	case fund.KindJournal:
 		r.readJournalEnd(n, n.ID)

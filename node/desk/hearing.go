@@ -12,7 +12,7 @@ import (
 
 // Expulsion returns an open proposal to expel a person, or nil.
 func (v *View) Expulsion(person record.ID) *proposal.Proposal {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if p.Expels(person) {
 			return p
 		}
@@ -21,7 +21,7 @@ func (v *View) Expulsion(person record.ID) *proposal.Proposal {
 }
 
 func (v *View) hearingTasks() (list TaskList) {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if accused, ok := p.Accused(); !ok || accused != v.Me.ID {
 			continue
 		}

@@ -27,7 +27,7 @@ func (v *View) OnBehalfOf(typed string) (*View, error) {
 	if _, err := v.State.People.AuthorizationOf(v.Me, owner.ID); err != nil {
 		return v, err
 	}
-	return v.as(owner), nil
+	return v.As(owner), nil
 }
 
 // FindPerson is like [FindMember]. It returns the user if typed is empty, and finds a whole ID without a scan.
@@ -47,7 +47,7 @@ func (v *View) FindPerson(typed string) (member.Member, error) {
 	return FindMember(v.State, typed)
 }
 
-func (v *View) as(owner member.Member) *View {
+func (v *View) As(owner member.Member) *View {
 	theirs := *v
 	theirs.Me, theirs.own = owner, v
 	theirs.Me.Offices = nil

@@ -34,7 +34,7 @@ func (v *View) decideLinkTasks() (list TaskList) {
 			return e.Kind == proposal.EffectLinks && slices.Contains(e.Members, id)
 		}
 		proposed := func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, confirms) }
-		if len(l.Objectors) > 0 && v.State.People.IsOfficer(v.Me) && !slices.ContainsFunc(v.Open(), proposed) {
+		if len(l.Objectors) > 0 && v.State.People.IsOfficer(v.Me) && !slices.ContainsFunc(v.OpenProposals(), proposed) {
 			list.add(Task{
 				What: reason.New("task/decide-link", id, l.Objectors), People: []record.ID{id},
 				Dismiss: dismissKey(TaskDecideLink, l.Act, l.Objectors),

@@ -41,7 +41,6 @@ func (r *notifier) readOnBehalf(n Notification, ref history.Ref) {
 	case rejected:
 		r.notify(n, WhyAccount, owner, reason.New("helper/news-rejected", owner, problem.Reason))
 	case owner == r.Me.ID:
-		r.noteHelpersLines(act)
 		about := owner
 		if r.AboutWhat(n.ID) != "member" {
 			about = n.ID
@@ -50,7 +49,7 @@ func (r *notifier) readOnBehalf(n Notification, ref history.Ref) {
 	default:
 		first := len(r.Found)
 		n.by = owner
-		r.readAct(n, act.Kind, ref)
+		r.ReadAs(n, act.Kind, ref)
 		for i := first; i < len(r.Found); i++ {
 			r.Found[i].What = r.WithHelper(r.Found[i].What, n.ID)
 		}

@@ -36,7 +36,7 @@ func (v *View) helpTasks() (list TaskList) {
 	}
 	sources := slices.DeleteFunc(v.TaskSources(), func(s taskSource) bool { return !s.Awaited })
 	for _, m := range v.HelpedWithoutDevice() {
-		theirs := v.as(m)
+		theirs := v.As(m)
 		waits := func(s taskSource) bool { return len(v.withoutDismissed(s.Find(theirs).Tasks)) > 0 }
 		if slices.ContainsFunc(sources, waits) {
 			list.add(Task{What: reason.New("task/help", m.ID), People: []record.ID{m.ID}})
@@ -51,7 +51,7 @@ func (v *View) helpedTasks() (all []Task) {
 	for _, m := range v.Helped() {
 		for _, s := range sources {
 			if s.ForAccount {
-				all = append(all, s.Find(v.as(m)).Tasks...)
+				all = append(all, s.Find(v.As(m)).Tasks...)
 			}
 		}
 	}
@@ -82,7 +82,7 @@ func (v *View) ComingMeetings() (all []meeting.Meeting) {
 
 // OpenAbout returns the open proposals with an effect on a person.
 func (v *View) OpenAbout(id record.ID) (all []*proposal.Proposal) {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		accused, _ := p.Accused()
 		if accused == id || slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Member == id }) {
 			all = append(all, p)

@@ -139,7 +139,7 @@ func (v *View) roomSignTasks() (list TaskList) {
 	v.resultSignTasks(&list)
 	for _, id := range record.SortIDs(amended) {
 		p, _ := s.Proposals.Get(id)
-		if floor := v.FloorText(&v.State.Acts, p); floor.Carried > 0 {
+		if floor := v.FloorTextOf(&v.State.Acts, p); floor.Carried > 0 {
 			what, key := reason.New("task/room-amend", id), dismissKey(TaskRoomSign, id, s.PollOf(id).Revision)
 			if floor.undoes {
 				what = reason.New("task/room-doubt", id, floor.Unrecorded())
@@ -147,7 +147,7 @@ func (v *View) roomSignTasks() (list TaskList) {
 			list.addUpTo(maxMeetingTasks, Task{What: what, Proposal: &p, Dismiss: key})
 		}
 	}
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if item, _ := s.Items.Get(p.ID); item.Count.Agreed() && s.CheckWitness(people, v.Me.ID, *p) == nil {
 			key := dismissKey(TaskRoomSign, item.Demanded)
 			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/room-witness", p.ID), Proposal: p, Dismiss: key})
@@ -163,7 +163,7 @@ func (v *View) roomSignTasks() (list TaskList) {
 }
 
 func (v *View) roomResultTasks() (list TaskList) {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		item, _ := v.State.Proposals.Items.Get(p.ID)
 		answered := slices.Contains(item.Demands, v.Me.ID) ||
 			(slices.Contains(item.Count.Signers, v.Me.ID) && v.WordingDoubts(*p) == nil)

@@ -24,8 +24,8 @@ type FloorText struct {
 	undoes       bool // whether it takes out a defeated amendment
 }
 
-// FloorText returns that text for the motion p in the given state, which may be a trial's.
-func (v *View) FloorText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
+// FloorTextOf returns that text for the motion p in the given state, which may be a trial's.
+func (v *View) FloorTextOf(state *coop.Acts, p proposal.Proposal) (t FloorText) {
 	s := state.Proposals
 	poll := s.PollOf(p.ID)
 	if !poll.Declared.Applies || !s.AwaitsMeeting(p.ID) || s.Amendable(p) != nil ||
@@ -35,7 +35,7 @@ func (v *View) FloorText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
 	return v.CarriedText(state, p)
 }
 
-// CarriedText is like [View.FloorText], also for a motion that its meeting can no longer amend.
+// CarriedText is like [View.FloorTextOf], also for a motion that its meeting can no longer amend.
 func (v *View) CarriedText(state *coop.Acts, p proposal.Proposal) (t FloorText) {
 	votes := v.amendmentVotes(state, p)
 	if votes == nil {

@@ -44,7 +44,7 @@ func (v *View) resultSignTasks(list *TaskList) {
 			}
 		}
 	}
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		ask(*p)
 	}
 	if v.Me.Holds(member.Scrutineer) {

@@ -94,7 +94,7 @@ func (v amendmentVote) wronglyIn(text string, others []amendmentVote) bool {
 }
 
 // WordingDoubts returns where the text of a meeting's motion disagrees with the votes on its amendments, or with its
-// amounts. For the vote on an amendment, it returns what concerns that amendment. What [View.FloorText] asks an
+// amounts. For the vote on an amendment, it returns what concerns that amendment. What [View.FloorTextOf] asks an
 // officer to record is no doubt yet.
 func (v *View) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
 	s := v.State.Proposals
@@ -104,7 +104,7 @@ func (v *View) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
 		return nil
 	}
 	text, unread := TextOf(v.Coop, motion)
-	if unread != nil || v.FloorText(&v.State.Acts, motion).Carried > 0 {
+	if unread != nil || v.FloorTextOf(&v.State.Acts, motion).Carried > 0 {
 		return nil
 	}
 	votes := v.amendmentVotes(&v.State.Acts, motion)

@@ -51,7 +51,7 @@ type inbox struct {
 	with, about map[record.ID][]*Message
 }
 
-func (v *View) inbox() *inbox {
+func (v *View) inboxOf() *inbox {
 	v = v.Own()
 	s := v.State
 	if s.Sealed.Len() == 0 || v.Cache == nil {
@@ -144,22 +144,22 @@ func (v *View) scanMessages(accounts []record.ID) *inbox {
 }
 
 // Correspondents returns the people with whom the user has a conversation, the latest first.
-func (v *View) Correspondents() []record.ID { return v.inbox().people }
+func (v *View) Correspondents() []record.ID { return v.inboxOf().people }
 
 // Messages returns the user's conversation with a person, or all their messages if that is zero, newest first. The
 // caller must not modify them.
 func (v *View) Messages(with record.ID) []*Message {
 	if with == (record.ID{}) {
-		return v.inbox().all
+		return v.inboxOf().all
 	}
-	return v.inbox().with[with]
+	return v.inboxOf().with[with]
 }
 
 // TradeMessages returns what the parties of a payment or a deal, and their helpers, have written about it for the user
 // to read, oldest first. A payment also has the messages about the request that it settles, and a slip has those
 // of whoever entered it.
 func (v *View) TradeMessages(trade record.ID) []*Message {
-	about := v.inbox().about
+	about := v.inboxOf().about
 	if len(about) == 0 {
 		return nil
 	}
@@ -269,7 +269,7 @@ func (v *View) IsUnread(m *Message) bool { return !m.settled && m.place > v.read
 // Unread counts the unread messages of a conversation, and returns the mark with which they would be read.
 func (v *View) Unread(with record.ID) (n int, mark ReadMark) {
 	upTo := v.readUpTo(with)
-	for _, m := range v.inbox().with[with] {
+	for _, m := range v.inboxOf().with[with] {
 		if m.settled || m.place <= upTo {
 			continue
 		}

@@ -230,7 +230,7 @@ func (v *View) NetworkQuestions() (all []*Message) {
 	if link, _ := v.State.Network.Link(); !link.IsDelegate(v.State.People, v.Me) {
 		return nil
 	}
-	about := v.inbox().about
+	about := v.inboxOf().about
 	for _, m := range about[outside.Topic] {
 		if about[m.ID] == nil && v.Now.Sub(m.Time) < outside.QuestionsLast {
 			all = append(all, m)

@@ -276,11 +276,11 @@ func (r *notifier) read(ref history.Ref) {
 	at := r.Coop.History().At(ref)
 	author, _ := r.State.People.Person(at.Owner)
 	n := Notification{Place: int(ref) + 1, ID: at.ID, Time: time.UnixMilli(at.Time), by: author.ID}
-	r.readAct(n, at.Kind, ref)
+	r.ReadAs(n, at.Kind, ref)
 }
 
-// readAct adds the notifications for a record of a kind, which counts as an action of n.by.
-func (r *notifier) readAct(n Notification, kind string, ref history.Ref) {
+// ReadAs adds the notifications for a record of a kind, which counts as an action of n.by.
+func (r *notifier) ReadAs(n Notification, kind string, ref history.Ref) {
 	for _, t := range r.Subjects {
 		if t.Notify != nil {
 			t.Notify(r, n, kind, ref)
@@ -332,9 +332,9 @@ func notifyOfMembership(r *notifier, n Notification, kind string, ref history.Re
 func notifyOfPayment(r *notifier, n Notification, kind string, ref history.Ref) {
 	switch kind {
 	case ledger.KindTransfer, ledger.KindRequest, ledger.KindInstalment, ledger.KindDated:
-		r.readPayment(n)
+		r.notifyOfTransfer(n)
 	case ledger.KindAccept, ledger.KindDecline:
-		r.readAnswer(n, ref)
+		r.notifyOfAnswer(n, ref)
 	}
 }
 
@@ -505,8 +505,8 @@ func (r *notifier) readAdmission(n Notification, ref history.Ref) {
 	}
 }
 
-// readPayment reports a payment or request to the user and, to a treasurer, a payment into the treasury.
-func (r *notifier) readPayment(n Notification) {
+// notifyOfTransfer reports a payment or request to the user and, to a treasurer, a payment into the treasury.
+func (r *notifier) notifyOfTransfer(n Notification) {
 	p, ok := r.State.Ledger.Payments.Get(n.ID)
 	if !ok || p.Status == ledger.StatusCancelled || p.Status == ledger.StatusDeclined {
 		return
@@ -526,9 +526,9 @@ func (r *notifier) readPayment(n Notification) {
 	}
 }
 
-// readAnswer reports the answer to a payment or request that the user made, and the refusal of one that they entered
-// as a helper.
-func (r *notifier) readAnswer(n Notification, ref history.Ref) {
+// notifyOfAnswer reports the answer to a payment or request that the user made, and the refusal of one that they
+// entered as a helper.
+func (r *notifier) notifyOfAnswer(n Notification, ref history.Ref) {
 	var b ledger.AnswerBody
 	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
 		return

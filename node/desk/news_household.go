@@ -17,7 +17,7 @@ func (v *View) households() (all []*View) {
 	}
 	for _, owner := range v.Helped() {
 		if a, _ := v.State.People.AuthorizationOf(v.Me, owner.ID); a.Terms.Unlimited && len(all) < maxHouseholds {
-			all = append(all, v.as(owner))
+			all = append(all, v.As(owner))
 		}
 	}
 	return all

@@ -58,8 +58,8 @@ func FindOrder(s *coop.State, typed string) (order.Order, error) {
 	return o, err
 }
 
-// FindSupplier returns the supplier that has a name or an ID prefix.
-func FindSupplier(s *coop.State, typed string) (order.Supplier, error) {
+// FindSupplierIn returns the supplier that has a name or an ID prefix.
+func FindSupplierIn(s *coop.State, typed string) (order.Supplier, error) {
 	owner, ok := FindOwner(s, typed, ledger.OwnerSupplier)
 	if supplier, known := s.Orders.Suppliers.Get(owner.ID); ok && known {
 		return supplier, nil
@@ -67,9 +67,9 @@ func FindSupplier(s *coop.State, typed string) (order.Supplier, error) {
 	return order.Supplier{}, reason.New("supplier/none", typed)
 }
 
-// FindSupplier is like the function [FindSupplier], and also accepts the ID of the record that added the supplier.
+// FindSupplier is like the function [FindSupplierIn], and also accepts the ID of the record that added the supplier.
 func (v *View) FindSupplier(typed string) (order.Supplier, error) {
-	supplier, err := FindSupplier(v.State, typed)
+	supplier, err := FindSupplierIn(v.State, typed)
 	if err == nil {
 		return supplier, nil
 	}

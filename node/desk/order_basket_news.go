@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -57,8 +58,10 @@ func (r *notifier) savedSince(id record.ID, code string) bool {
 }
 
 // noteHelpersLines counts the lines that a helper has saved for the user as saved by the user.
-func (r *notifier) noteHelpersLines(act *record.Record) {
-	if act.Kind != order.KindLines {
+func (r *notifier) noteHelpersLines(n Notification, ref history.Ref) {
+	act, owner := coop.Unwrap(r.View.Load(ref))
+	_, rejected := r.State.Problem(n.ID)
+	if act.Kind != order.KindLines || owner != r.Me.ID || rejected || !r.State.People.Acted.Has(n.ID) {
 		return
 	}
 	b, _ := decodeFields[order.LinesBody](act)
@@ -75,6 +78,9 @@ func (r *notifier) warnOnce(n Notification, o order.Order, what *reason.Reason) 
 }
 
 func notifyOfBasket(r *notifier, n Notification, kind string, ref history.Ref) {
+	if kind == coop.KindOnBehalf && n.by != r.Me.ID {
+		r.noteHelpersLines(n, ref)
+	}
 	if !order.IsKind(kind) {
 		return
 	}

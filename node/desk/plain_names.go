@@ -70,7 +70,8 @@ func (v *View) NameLevy(p ledger.Payment) *reason.Reason {
 	if !strings.HasPrefix(label, "levy/") {
 		return nil
 	}
-	number, _ := strconv.ParseInt(identifyPeriod(v.State, p.For).Title, 10, 64)
+	levied, _ := v.Identify(p.For)
+	number, _ := strconv.ParseInt(levied.Title, 10, 64)
 	months := v.nameMonths(number)
 	if months == nil {
 		return nil

@@ -139,7 +139,7 @@ func (v *View) TextOfRevision(p proposal.Proposal, revision int64) (string, erro
 
 // amendmentTasks gives the author of a motion one task for all its open amendments.
 func (v *View) amendmentTasks() (list TaskList) {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if p.Author != v.Me.ID || v.State.Proposals.Amendable(*p) != nil {
 			continue
 		}

@@ -16,8 +16,8 @@ type ChosenDate struct {
 	Secretary  record.ID // someone other than the user who is not known to be away, or zero
 }
 
-// ChosenDate returns the winner of p, if it is a time poll that has one.
-func (v *View) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
+// ChosenDateOf returns the winner of p, if it is a time poll that has one.
+func (v *View) ChosenDateOf(p proposal.Proposal) (date ChosenDate, ok bool) {
 	proposals := v.State.Proposals
 	poll := proposals.PollOf(p.ID)
 	if poll.Type != tally.TypeTime || p.Status != proposal.StatusPassed || len(poll.Winners) == 0 {

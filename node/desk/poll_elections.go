@@ -82,7 +82,7 @@ func (v *View) RoleOf(p proposal.Proposal) string {
 
 // UnderElection returns an open poll that fills a role or collects nominations for it, or nil.
 func (v *View) UnderElection(role string) *proposal.Proposal {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if v.RoleOf(*p) == role {
 			return p
 		}
@@ -102,7 +102,7 @@ func (v *View) Roles() []string {
 	for _, n := range v.readyNominations() {
 		roles = append(roles, n.role)
 	}
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if role := v.RoleOf(*p); role != "" {
 			roles = append(roles, role)
 		}

@@ -66,7 +66,7 @@ func (v *View) PendingChange(p proposal.Proposal) (c proposal.Change, maySecond 
 }
 
 func (v *View) secondTasks() (list TaskList) {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if c, maySecond := v.PendingChange(*p); maySecond {
 			what := reason.New("task/second-withdrawal", p.Author, p.ID)
 			if c.Kind == proposal.KindExtend {

@@ -77,9 +77,9 @@ type QuoteLine struct {
 	Charge  int64
 }
 
-// Quote prices items as this node has them. It leaves out what has sold out since a customer asked for it, if anything
-// else remains. Otherwise, whether they are in stock is for the rules to say.
-func (v *View) Quote(items []SaleItem) (q Quote, err error) {
+// NewQuote prices items as this node has them. It leaves out what has sold out since a customer asked for it, if
+// anything else remains. Otherwise, whether they are in stock is for the rules to say.
+func (v *View) NewQuote(items []SaleItem) (q Quote, err error) {
 	if _, open := v.State.Sales.Storefront(); !open {
 		return q, reason.New("storefront/none")
 	}

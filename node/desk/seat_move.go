@@ -29,8 +29,8 @@ type SeatMove struct {
 	UnderVote bool         // for [SeatPropose], whether a proposal to change the tellers is open
 }
 
-// SeatMove returns the move that is due on this device, which is either its start or its end.
-func (v *View) SeatMove() SeatMove {
+// NextSeatMove returns the move that is due on this device, which is either its start or its end.
+func (v *View) NextSeatMove() SeatMove {
 	if v.Sample || v.Me.Status != member.StatusMember || v.Coop.IsPhone(v.Device) {
 		return SeatMove{}
 	}
@@ -123,17 +123,17 @@ func (v *View) MissedComputer() (member.Device, bool) {
 
 // moveSeatTasks asks only on the new computer, so that the user answers once.
 func (v *View) moveSeatTasks() (list TaskList) {
-	move := v.SeatMove()
+	move := v.NextSeatMove()
 	if move.To != v.Device {
 		return list
 	}
 	task := Task{Device: move.From, Dismiss: dismissKey(TaskMoveSeat, move.From, move.To, v.State.ForcedBy)}
 	switch {
 	case move.Step == SeatBlocked && v.Restored():
-		task.What = reason.New("task/move-seat-blocked", v.deviceName(move.From), v.ReplacementAdvice())
+		task.What = reason.New("task/move-seat-blocked", v.nameOfDevice(move.From), v.ReplacementAdvice())
 		task.Dismiss = record.ID{}
 	case move.Step == SeatPass || move.Step == SeatBlocked:
-		task.What = reason.New("task/move-seat", v.deviceName(move.From), v.deviceName(move.To), move.To)
+		task.What = reason.New("task/move-seat", v.nameOfDevice(move.From), v.nameOfDevice(move.To), move.To)
 	case move.Step == SeatPropose && !move.UnderVote:
 		task.What = reason.New("task/regain-seat", reason.New("tellers/propose", move.Tellers))
 	default:

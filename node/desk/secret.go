@@ -86,7 +86,7 @@ func (v *View) openSecretPolls() (open []*proposal.Proposal) {
 	if len(v.State.Proposals.Trustees().Devices) == 0 {
 		return nil
 	}
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if v.State.Proposals.PollOf(p.ID).Encrypted() {
 			open = append(open, p)
 		}

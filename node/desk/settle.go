@@ -17,8 +17,8 @@ type Unsettled struct {
 	Last history.Ref // the conflicting edit that arrived last
 }
 
-// Unsettled returns the user's listings with conflicting edits, latest first.
-func (v *View) Unsettled() []Unsettled {
+// UnsettledListings returns the user's listings with conflicting edits, latest first.
+func (v *View) UnsettledListings() []Unsettled {
 	v = v.Own()
 	return slices.Clone(Derive(v, "unsettled listings", v.Coop.Changed(), func() []Unsettled {
 		return v.findUnsettled()

@@ -110,7 +110,7 @@ type Task struct {
 	// See [View.WithDismissed].
 	Dismiss record.ID
 
-	Proposal *proposal.Proposal // shared with [View.Open], so it must not be modified
+	Proposal *proposal.Proposal // shared with [View.OpenProposals], so it must not be modified
 	Payment  *ledger.Payment
 	Join     *PendingJoin // a request from a device that is connected to this node
 	Carried  *member.Carried
@@ -126,7 +126,7 @@ type Task struct {
 type TaskList struct {
 	Kind   TaskKind
 	Tasks  []Task
-	Hidden int // number of further tasks that are left out to contain a flood, see [Shown]
+	Hidden int // number of further tasks that are left out to contain a flood, see [WithoutFlood]
 }
 
 func (l *TaskList) add(t Task) { l.Tasks = append(l.Tasks, t) }
@@ -190,7 +190,7 @@ const maxDismissed = 1024
 func (v *View) WithDismissed(typed string) ([]record.ID, error) {
 	typed = strings.TrimSpace(typed)
 	matches := func(key record.ID) bool { return key != (record.ID{}) && parse.MatchesID(key, typed) }
-	keys := []record.ID{v.Checklist().Dismiss}
+	keys := []record.ID{v.ChecklistOf().Dismiss}
 	for _, list := range v.Tasks() {
 		for _, t := range list.Tasks {
 			keys = append(keys, t.Dismiss)
@@ -238,7 +238,7 @@ func (v *View) AwaitingVote() (open []*proposal.Proposal) {
 	if a, known := Recall[awaitedVotes](v); known && a.voter == v.Me.ID && a.at.Equal(v.Now) {
 		return slices.Clone(a.open)
 	}
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if v.AwaitsVote(*p) && !v.VotingStopped(*p) {
 			open = append(open, p)
 		}
@@ -303,7 +303,7 @@ func (v *View) confirmTasks() (list TaskList) {
 // AwaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
 // that are left out.
 func (v *View) AwaitingAdmission() (requests []PendingJoin, hidden int) {
-	requests, hidden = Shown(v.PendingJoins())
+	requests, hidden = WithoutFlood(v.PendingJoins())
 	votes := v.Me.Status == member.StatusMember
 	if !votes {
 		hidden = 0
@@ -353,7 +353,7 @@ func (v *View) Forwarded() (all []member.Carried) {
 }
 
 func (v *View) settleTasks() (list TaskList) {
-	for _, l := range v.Unsettled() {
+	for _, l := range v.UnsettledListings() {
 		list.add(Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
 	}
 	return list

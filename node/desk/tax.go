@@ -108,7 +108,7 @@ func (v *View) unbookedTax(unit string, y year.Year) int64 {
 	if from := v.State.Invoices.Tax().From; from == 0 || from > y.LastDay() {
 		return 0
 	}
-	books := v.TaxBooks(unit)
+	books := v.NewTaxBooks(unit)
 	days := invoice.ReturnDays{Unit: unit, First: y.LastDay(), Last: y.LastDay()}
 	for _, r := range books.Returns {
 		if r.Filed.Days.First <= days.Last {

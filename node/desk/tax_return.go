@@ -22,8 +22,8 @@ type TaxBooks struct {
 	Returns []invoice.Return // the earliest first
 }
 
-// TaxBooks returns the tax books of a unit. They must be used with only one state.
-func (v *View) TaxBooks(unit string) TaxBooks {
+// NewTaxBooks returns the tax books of a unit. They must be used with only one state.
+func (v *View) NewTaxBooks(unit string) TaxBooks {
 	type payments struct {
 		byDay   map[bank.Day]int64
 		assumed bank.Day

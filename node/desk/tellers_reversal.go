@@ -265,13 +265,13 @@ func (r Reversal) Summary() *reason.Reason {
 	return reason.New("reversal/reordered", r.Count)
 }
 
-// Describe says what has become of the payment, unless it was confirmed again.
-func (p RevertedPayment) Describe(fate Fate) *reason.Reason {
+// DescribeRevertedPayment says what has become of the payment, unless it was confirmed again.
+func (p RevertedPayment) DescribeRevertedPayment(fate Fate) *reason.Reason {
 	return reason.New("reversal/payment", p.From, p.To, reason.Amount{N: p.Amount, Unit: p.Unit}, fate.describe())
 }
 
-// Describe says what has become of the decision, unless it was confirmed again.
-func (p RevertedDecision) Describe(fate Fate) *reason.Reason {
+// DescribeRevertedDecision says what has become of the decision, unless it was confirmed again.
+func (p RevertedDecision) DescribeRevertedDecision(fate Fate) *reason.Reason {
 	return reason.New("reversal/decision", p.Body.Title, fate.describe())
 }
 

@@ -29,7 +29,7 @@ var TellerSubject = Subject{
 
 // notifyOfTeller tells the user that this device has become a teller.
 func notifyOfTeller(r *notifier, n Notification, _ string, _ history.Ref) {
-	if r.own == nil && slices.Contains(r.State.Committed.People.Tellers, r.Device) &&
+	if !r.ActsForOther() && slices.Contains(r.State.Committed.People.Tellers, r.Device) &&
 		n.ID == Derive(r.View, "seated by", r.Coop.Changed(), r.seatedBy) {
 		r.notify(n, WhyYours, r.Me.ID, reason.New("news/teller"))
 	}
@@ -87,7 +87,7 @@ func (v *View) reversalTasks() (list TaskList) {
 			p := r.Payments[i]
 			if fate != FateConfirmed && fate != fateRepeated {
 				list.add(Task{
-					What: p.Describe(fate), Dismiss: dismissKey(TaskReversal, r.Log, p.ID, fate),
+					What: p.DescribeRevertedPayment(fate), Dismiss: dismissKey(TaskReversal, r.Log, p.ID, fate),
 					Amounts: []reason.Amount{{N: p.Amount, Unit: p.Unit}},
 				})
 			}

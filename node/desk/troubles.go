@@ -92,8 +92,8 @@ func (v *View) FindTrouble(typed string) (found Trouble, err error) {
 	return found, reason.New("trouble/several", typed, len(meant))
 }
 
-// Signed loads the evidence of a report. Each ID must be that of a stored record or of one in [Local.Proof].
-func (v *View) Signed(ids []record.ID) (all []Signed) {
+// SignedRecord loads the evidence of a report. Each ID must be that of a stored record or of one in [Local.Proof].
+func (v *View) SignedRecord(ids []record.ID) (all []Signed) {
 	for _, id := range ids {
 		ref, held := v.Coop.History().Find(id)
 		if !held {

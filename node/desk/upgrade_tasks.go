@@ -71,7 +71,7 @@ func (v *View) upgradeVote() (first *proposal.Proposal, missing []record.ID) {
 		return nil, nil
 	}
 	suffices := func(e proposal.Effect) bool { return e.Kind == proposal.EffectRules && e.Amount >= WorkingRules }
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		if !slices.ContainsFunc(p.Effects, suffices) || (first != nil && first.ClosesAt <= p.ClosesAt) {
 			continue
 		}

@@ -70,9 +70,9 @@ func (v *View) wageGaps(y year.Year) (gaps []Gap) {
 		gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay", MonthName(m))})
 	}
 	for m := y.First; m < y.Until; m++ {
-		if v.State.Wages.Booked.Has(wage.ListID(m)) && v.PayList(m).lacksHours() {
+		if v.State.Wages.Booked.Has(wage.ListID(m)) && v.NewPayList(m).lacksHours() {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-hours", MonthName(m))})
-		} else if v.State.Wages.Booked.Has(wage.ListID(m)) && v.PayList(m).hasHoursAfter(y.LastDay()) {
+		} else if v.State.Wages.Booked.Has(wage.ListID(m)) && v.NewPayList(m).hasHoursAfter(y.LastDay()) {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-moved", MonthName(m))})
 		}
 	}

@@ -58,21 +58,22 @@ func (v *View) FindPayList(typed string) (PayList, error) {
 	start, ok := parse.Month(typed)
 	for _, m := range v.PayMonths() {
 		if !ok && parse.MatchesID(wage.ListID(m), typed) {
-			return v.PayList(m), nil
+			return v.NewPayList(m), nil
 		}
 	}
 	if day := bank.DayOf(start); !ok || day < 1 || day > v.Today() {
 		return PayList{}, reason.New("wage/month", text.Begin(strings.TrimSpace(typed), 40), MonthName(now))
 	}
-	l := v.PayList(year.MonthOf(bank.DayOf(start)))
+	l := v.NewPayList(year.MonthOf(bank.DayOf(start)))
 	if l.Unit == "" {
 		return l, reason.New("wage/no-rates")
 	}
 	return l, nil
 }
 
-// PayList returns a month's list. A draft is in the unit of the latest rate, and has everyone who has earned anything.
-func (v *View) PayList(m period.Month) PayList {
+// NewPayList returns a month's list. A draft is in the unit of the latest rate, and has everyone who has earned
+// anything.
+func (v *View) NewPayList(m period.Month) PayList {
 	s := v.State
 	l, latest := PayList{state: s, listed: listedMonths(s), stays: sync.OnceValue(v.stays)}, wage.Rate{}
 	for _, r := range s.Wages.Rates.All() {
@@ -362,7 +363,7 @@ func (v *View) firstPayMonth() period.Month {
 func (v *View) monthsWithoutPay(first, until period.Month) (all []period.Month) {
 	wages := &v.State.Wages
 	for m := max(first, v.firstPayMonth()); m < min(until, year.MonthOf(v.Today())); m++ {
-		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(v.PayList(m).Slips) > 0) {
+		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(v.NewPayList(m).Slips) > 0) {
 			all = append(all, m)
 		}
 	}

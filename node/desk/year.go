@@ -103,7 +103,7 @@ func (v *View) MaySignYear(y year.Year) error {
 
 // AdoptionProposal returns an open proposal to adopt a year's current figures, or zero.
 func (v *View) AdoptionProposal(y year.Year) record.ID {
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		for _, e := range p.Effects {
 			if e.Kind != proposal.EffectAccounts {
 				continue

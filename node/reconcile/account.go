@@ -86,7 +86,7 @@ func (in Input) statements() (chosen []statement.Statement, numbers []string) {
 // fits returns why a statement cannot be for an account. known reports that the statement's number is the account's.
 // Naming the account overrides what this computer remembers, but not the IBAN that the members approved.
 func (in Input) fits(v *desk.View, a desk.BankAccount, s statement.Statement) (known bool, err error) {
-	iban, remembered := v.BankDetails(a.Details).IBAN, in.Memory.Numbers[s.Account]
+	iban, remembered := v.BankDetailsOf(a.Details).IBAN, in.Memory.Numbers[s.Account]
 	switch {
 	case !s.CanBeIn(a.Currency):
 		return false, reason.New("bank/currency", cmp.Or(s.Currency, s.Symbol), a.ID, a.Currency)

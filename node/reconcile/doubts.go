@@ -59,11 +59,11 @@ func (p *planner) doubtNumber(number string, m Memory) doubt {
 	}
 	owner := m.Numbers[number]
 	for _, a := range desk.BankAccounts(p.State) {
-		if statement.NormalizeAccount(p.BankDetails(a.Details).IBAN) == number && owner != p.Account.ID {
+		if statement.NormalizeAccount(p.BankDetailsOf(a.Details).IBAN) == number && owner != p.Account.ID {
 			owner = a.ID
 		}
 	}
-	switch iban := p.BankDetails(p.Account.Details).IBAN; {
+	switch iban := p.BankDetailsOf(p.Account.Details).IBAN; {
 	case owner == p.Account.ID || iban == number:
 		return doubt{matches: true}
 	case owner != record.ID{}:

@@ -300,7 +300,7 @@ func (p *planner) matchLines(m *Matcher, lines []statement.Line, in Input) error
 			return err
 		}
 	}
-	own := []string{p.Number, p.BankDetails(p.Account.Details).IBAN}
+	own := []string{p.Number, p.BankDetailsOf(p.Account.Details).IBAN}
 	p.Lines, p.soleName = slices.Grow(p.Lines, len(lines)), soleName(lines)
 	for _, source := range lines {
 		if slices.Contains(own, source.Account) {

@@ -104,7 +104,7 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 		p.unpaid, p.ownIBANs = append([]desk.Unpaid{}, m.unpaid()...), map[string]record.ID{}
 		for _, a := range desk.BankAccounts(p.State) {
 			if a.Unit == m.unit && a.ID != p.Account.ID {
-				p.ownIBANs[statement.NormalizeAccount(p.BankDetails(a.Details).IBAN)] = a.ID
+				p.ownIBANs[statement.NormalizeAccount(p.BankDetailsOf(a.Details).IBAN)] = a.ID
 			}
 		}
 	}

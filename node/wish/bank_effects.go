@@ -15,7 +15,7 @@ import (
 
 // bankEffects describes the effects that concern bank and cash accounts. Menus leave them out, because
 // [ProposeBankAccount] can also store the bank details.
-var bankEffects = []effectSpec{{
+var bankEffects = []EffectSpec{{
 	kind: proposal.EffectOutside, title: reason.New("propose/outside"),
 	fields: []field{
 		accountField("name", ",NAME", readAccountName),

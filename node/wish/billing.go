@@ -67,7 +67,8 @@ func (p PreparedInvoice) records() ([]Unsigned, error) {
 }
 
 func (cmd IssueInvoice) Records(a *Author) ([]Unsigned, error) {
-	return a.issue(cmd.Prepare(a.View))
+	p, err := cmd.Prepare(a.View)
+	return a.issue(p, err)
 }
 
 // issue returns the statements of an invoice or a credit note. A missing role takes precedence over err.

@@ -28,7 +28,8 @@ type CreditInvoice struct {
 }
 
 func (cmd CreditInvoice) Records(a *Author) ([]Unsigned, error) {
-	return a.issue(cmd.Prepare(a.View))
+	p, err := cmd.Prepare(a.View)
+	return a.issue(p, err)
 }
 
 // Prepare returns the credit note that w would issue.

@@ -15,7 +15,7 @@ import (
 )
 
 // boardEffects describes the effects that govern boards. Those that need a board are offered only on its page.
-var boardEffects = []effectSpec{
+var boardEffects = []EffectSpec{
 	{
 		kind: proposal.EffectBoard, group: rulesGroup, title: reason.New("propose/board"),
 		fields: slices.Concat([]field{charterNameField(), charterSeatsField(), charterTermField()}, powerFields()),

@@ -20,7 +20,7 @@ import (
 )
 
 // booksEffects describes the effects that concern levies, periods and shares.
-var booksEffects = []effectSpec{
+var booksEffects = []EffectSpec{
 	{kind: proposal.EffectLevy, group: moneyGroup, title: reason.New("propose/levy"), fields: levyFields()},
 	{kind: proposal.EffectCapital, group: moneyGroup, title: reason.New("propose/capital"), fields: capitalFields()},
 	{kind: proposal.EffectDividend, group: moneyGroup, title: reason.New("propose/dividend"), fields: dividendFields()},
@@ -317,7 +317,7 @@ func leaverChoices(v *desk.View) []Choice {
 }
 
 func estateFields() []field {
-	recipients := accountChoices(func(m member.Member) bool { return slices.Contains(traders, m.Status) },
+	recipients := accountChoices(func(m member.Member) bool { return slices.Contains(TraderStatuses, m.Status) },
 		ledger.OwnerFund, ledger.OwnerSuspense)
 	return []field{
 		offering(leaverChoices, bodyField(

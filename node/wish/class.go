@@ -29,15 +29,15 @@ func (WithdrawClassConsent) Records(*Author) ([]Unsigned, error) {
 }
 
 // classEffects describes the effects that concern classes. Those that need a class are offered only on their page.
-var classEffects = []effectSpec{
+var classEffects = []EffectSpec{
 	{kind: proposal.EffectClass, group: rulesGroup, title: reason.New("propose/class"), fields: classTermFields()},
 	{
 		kind: proposal.EffectClassMove, title: reason.New("propose/class-move"),
-		fields: []field{classField(), peopleField(traders)},
+		fields: []field{classField(), peopleField(TraderStatuses)},
 	},
 	{
 		kind: proposal.EffectClassDemote, title: reason.New("propose/class-demote"),
-		fields: []field{classField(), personField(members)},
+		fields: []field{classField(), personField(MemberStatuses)},
 	},
 	{kind: proposal.EffectClassEnd, title: reason.New("propose/class-end"), fields: []field{classField()}},
 }

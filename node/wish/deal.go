@@ -46,8 +46,8 @@ func (cmd RequestDeal) Records(a *Author) ([]Unsigned, error) {
 	return fieldRecord(deal.KindRequest, b), err
 }
 
-func (cmd RequestDeal) PrivateNote() PrivateNote {
-	return PrivateNote{Text: cmd.Message, Listing: cmd.Listing}
+func (cmd RequestDeal) PrivateNote(a *Author) ([]Unsigned, error) {
+	return PrivateNote{Text: cmd.Message, Listing: cmd.Listing}.Seal(a)
 }
 
 // checkTotal fails unless typed is the amount total.
@@ -206,15 +206,19 @@ func (cmd DisputeDeal) Records(a *Author) ([]Unsigned, error) {
 	return DealNote(cmd).records(a, deal.KindDispute)
 }
 
-func (n DealNote) privateNote() PrivateNote {
-	return PrivateNote{Text: n.Message, Deal: n.Deal, Answers: true}
+func (n DealNote) privateNote(a *Author) ([]Unsigned, error) {
+	return PrivateNote{Text: n.Message, Deal: n.Deal, Answers: true}.Seal(a)
 }
 
-func (cmd AcceptDeal) PrivateNote() PrivateNote  { return DealNote(cmd).privateNote() }
-func (cmd DeclineDeal) PrivateNote() PrivateNote { return DealNote(cmd).privateNote() }
-func (cmd CancelDeal) PrivateNote() PrivateNote  { return DealNote(cmd).privateNote() }
-func (cmd ReturnLoan) PrivateNote() PrivateNote  { return DealNote(cmd).privateNote() }
-func (cmd DisputeDeal) PrivateNote() PrivateNote { return DealNote(cmd).privateNote() }
+func (cmd AcceptDeal) PrivateNote(a *Author) ([]Unsigned, error) { return DealNote(cmd).privateNote(a) }
+func (cmd DeclineDeal) PrivateNote(a *Author) ([]Unsigned, error) {
+	return DealNote(cmd).privateNote(a)
+}
+func (cmd CancelDeal) PrivateNote(a *Author) ([]Unsigned, error) { return DealNote(cmd).privateNote(a) }
+func (cmd ReturnLoan) PrivateNote(a *Author) ([]Unsigned, error) { return DealNote(cmd).privateNote(a) }
+func (cmd DisputeDeal) PrivateNote(a *Author) ([]Unsigned, error) {
+	return DealNote(cmd).privateNote(a)
+}
 
 // findWithAmount returns a deal, and an amount in its unit that defaults to the one that is due.
 func (a *Author) findWithAmount(id, typed string) (deal.Deal, int64, error) {

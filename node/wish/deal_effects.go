@@ -8,7 +8,7 @@ import (
 )
 
 // dealEffects describes the effects that concern deals.
-var dealEffects = []effectSpec{{
+var dealEffects = []EffectSpec{{
 	kind: proposal.EffectSettle, group: moneyGroup, title: reason.New("propose/settle"),
 	fields: []field{disputeField(), settlementField()},
 }}

@@ -8,14 +8,14 @@ import (
 )
 
 // departureEffects describes the effects that record a death or a resignation by letter.
-var departureEffects = []effectSpec{
+var departureEffects = []EffectSpec{
 	{
 		kind: proposal.EffectDeparted, group: peopleGroup, title: reason.New("propose/departed"),
-		fields: []field{personField(members), causeField()},
+		fields: []field{personField(MemberStatuses), causeField()},
 	},
 	{
 		kind: proposal.EffectEndMembership, group: peopleGroup, title: reason.New("propose/end-membership"),
-		fields: []field{personField(traders), causeField()},
+		fields: []field{personField(TraderStatuses), causeField()},
 	},
 }
 

@@ -34,7 +34,7 @@ func (cmd SavePrivateDetails) Records(a *Author) ([]Unsigned, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, unreadable := a.PrivateDetails(person.ID)
+	before, unreadable := a.PrivateDetailsOf(person.ID)
 	after, given := before, []*string{cmd.LegalName, cmd.Address, cmd.Phone, cmd.Email, cmd.Notes}
 	for i, field := range []*string{&after.LegalName, &after.Address, &after.Phone, &after.Email, &after.Notes} {
 		setIfGiven(field, given[i])
@@ -113,7 +113,7 @@ func (a *Author) moveDetails(balances []movein.Balance, out *Move) (all []Unsign
 		switch p := desk.PrivateDetails(balances[i].Contact); {
 		case p == desk.PrivateDetails{}, m.Gone(), !isPerson && !r.Admits && proposed[r.Account].Name == "":
 		case has || done[r.Account]:
-			if known, _ := a.PrivateDetails(r.Account); known != p {
+			if known, _ := a.PrivateDetailsOf(r.Account); known != p {
 				out.LeftOut = append(out.LeftOut, reason.New("import/row", r.Row, reason.New("details/kept")))
 			}
 		default:

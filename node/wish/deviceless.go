@@ -142,12 +142,12 @@ func (cmd ObjectToLink) Records(a *Author) ([]Unsigned, error) {
 }
 
 // linkEffects describes the effect that confirms links. It is offered only on the page of a link.
-var linkEffects = []effectSpec{
+var linkEffects = []EffectSpec{
 	{kind: proposal.EffectLinks, title: reason.New("propose/links"), fields: []field{linkedField()}},
 }
 
 func linkedField() field {
-	f := peopleField(members)
+	f := peopleField(MemberStatuses)
 	f.choices = func(v *desk.View) []Choice {
 		return personChoices(v, func(m member.Member) bool { return v.State.People.Links.Has(m.ID) })
 	}

@@ -10,9 +10,9 @@ import (
 	"coop/node/desk"
 )
 
-// effectSpec describes how people enter one kind of effect. The text syntax,
+// EffectSpec describes how people enter one kind of effect. The text syntax,
 // its help and the web form are all derived from it.
-type effectSpec struct {
+type EffectSpec struct {
 	kind   string
 	group  *reason.Reason // its section in a menu of effects; nil leaves it out of menus
 	title  *reason.Reason // its name, with a description as the hint; nil uses the sentence of the effect
@@ -27,12 +27,12 @@ type effectSpec struct {
 
 // Membership statuses that effects may target.
 var (
-	guests    = []member.Status{member.StatusAssociate}
-	voters    = []member.Status{member.StatusMember}
-	members   = []member.Status{member.StatusMember, member.StatusResting}
-	traders   = slices.Concat(members, guests)
-	everybody = append(slices.Clone(traders), member.StatusArchive)
-	expelled  = []member.Status{member.StatusExpelled}
+	GuestStatuses  = []member.Status{member.StatusAssociate}
+	VoterStatuses  = []member.Status{member.StatusMember}
+	MemberStatuses = []member.Status{member.StatusMember, member.StatusResting}
+	TraderStatuses = slices.Concat(MemberStatuses, GuestStatuses)
+	everybody      = append(slices.Clone(TraderStatuses), member.StatusArchive)
+	expelled       = []member.Status{member.StatusExpelled}
 )
 
 // The sections of a menu of effects.
@@ -43,7 +43,7 @@ var (
 )
 
 // Effects has the kinds of effect that people can propose.
-type Effects []effectSpec
+type Effects []EffectSpec
 
 // AllEffects has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes
 // and the one that [OpenProposal.Board] adds.
@@ -54,39 +54,39 @@ var AllEffects = byGroup(slices.Concat(
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.
-func byGroup(specs []effectSpec) Effects {
+func byGroup(specs []EffectSpec) Effects {
 	var groups []*reason.Reason
 	for _, s := range specs {
 		groups = append(groups, s.group)
 	}
-	slices.SortStableFunc(specs, func(a, b effectSpec) int {
+	slices.SortStableFunc(specs, func(a, b EffectSpec) int {
 		return slices.Index(groups, a.group) - slices.Index(groups, b.group)
 	})
 	return specs
 }
 
 // firstEffects describes the effects of rules version 1.
-var firstEffects = []effectSpec{
+var firstEffects = []EffectSpec{
 	{
 		kind: proposal.EffectMembers, group: peopleGroup, title: reason.New("propose/members"),
-		fields: []field{peopleField(guests)},
+		fields: []field{peopleField(GuestStatuses)},
 	},
 	{
 		kind: proposal.EffectOffice, group: peopleGroup, title: reason.New("propose/office"),
-		fields: []field{personField(members), officeField(), removalField()},
+		fields: []field{personField(MemberStatuses), officeField(), removalField()},
 	},
 	{
 		kind: proposal.EffectRest, group: peopleGroup, title: reason.New("propose/rest"),
-		fields: []field{personField(voters)},
+		fields: []field{personField(VoterStatuses)},
 	},
 	{
 		kind: proposal.EffectRecover, group: peopleGroup, title: reason.New("propose/recover"),
-		fields: []field{personField(members).textOnly(), joinRequestField()},
+		fields: []field{personField(MemberStatuses).textOnly(), joinRequestField()},
 		before: proposal.EffectTellers, needsBefore: tellerLostKeys,
 	},
 	{
 		kind: proposal.EffectArchive, group: peopleGroup, title: reason.New("propose/archive"),
-		fields: []field{personField(guests)},
+		fields: []field{personField(GuestStatuses)},
 	},
 	{
 		kind: proposal.EffectExpel, group: peopleGroup, title: reason.New("propose/expel"),
@@ -109,7 +109,7 @@ var firstEffects = []effectSpec{
 	},
 	{
 		kind: proposal.EffectCreditLimit, group: moneyGroup, title: reason.New("propose/credit-limit"),
-		fields: []field{personField(traders), amountField().labelled(reason.New("form/credit-limit"))},
+		fields: []field{personField(TraderStatuses), amountField().labelled(reason.New("form/credit-limit"))},
 	},
 	{
 		kind: proposal.EffectBylaw, group: rulesGroup, title: reason.New("propose/bylaw"),
@@ -117,7 +117,7 @@ var firstEffects = []effectSpec{
 	},
 	{
 		kind: proposal.EffectTellers, group: rulesGroup, title: reason.New("propose/tellers"),
-		fields: []field{seatsField(members)},
+		fields: []field{seatsField(MemberStatuses)},
 	},
 	{kind: proposal.EffectErase, title: reason.New("propose/erase"), fields: []field{documentField()}},
 	{
@@ -126,17 +126,17 @@ var firstEffects = []effectSpec{
 	},
 }
 
-var nameEffects = []effectSpec{{
+var nameEffects = []EffectSpec{{
 	kind: proposal.EffectName, group: rulesGroup, title: reason.New("propose/name"), fields: []field{coopNameField()},
 }}
 
 // NewAuthor returns the user of a view as an author who has no keys, which is enough to preview a command.
 func NewAuthor(v *desk.View) *Author { return &Author{View: v, Effects: AllEffects} }
 
-func (all Effects) find(kind string) (effectSpec, bool) {
-	i := slices.IndexFunc(all, func(s effectSpec) bool { return s.kind == kind })
+func (all Effects) find(kind string) (EffectSpec, bool) {
+	i := slices.IndexFunc(all, func(s EffectSpec) bool { return s.kind == kind })
 	if i < 0 {
-		return effectSpec{}, false
+		return EffectSpec{}, false
 	}
 	return all[i], true
 }
@@ -165,7 +165,7 @@ func (all Effects) Kinds() (kinds []EffectKind) {
 
 // menuTitle returns the title, or else the effect's own sentence with gaps for
 // its arguments.
-func (s effectSpec) menuTitle() *reason.Reason {
+func (s EffectSpec) menuTitle() *reason.Reason {
 	if s.title != nil {
 		return s.title
 	}

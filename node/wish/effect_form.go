@@ -126,7 +126,7 @@ func (all Effects) ChangeFromForm(kind string, submitted Values) Change {
 
 // fieldNames returns the keys in [Values] of the fields that keep selects,
 // including those of a preceding effect, and those in given that belong to a field's family.
-func (all Effects) fieldNames(s effectSpec, given Values, keep func(field) bool) (names []string) {
+func (all Effects) fieldNames(s EffectSpec, given Values, keep func(field) bool) (names []string) {
 	before, _ := all.find(s.before)
 	for _, f := range slices.Concat(s.fields, before.fields) {
 		if !keep(f) {
@@ -162,9 +162,9 @@ func (a *Author) readChange(c Change) (effects []proposal.Effect, err error) {
 			return nil, reason.New("request/field", name)
 		}
 	}
-	specs := []effectSpec{spec}
+	specs := []EffectSpec{spec}
 	if before, ok := a.Effects.find(spec.before); ok && len(c.Fields[before.fields[0].Name]) > 0 {
-		specs = []effectSpec{before, spec}
+		specs = []EffectSpec{before, spec}
 	}
 	for _, s := range specs {
 		e, err := a.readFields(s, c.Fields)
@@ -176,7 +176,7 @@ func (a *Author) readChange(c Change) (effects []proposal.Effect, err error) {
 	return effects, nil
 }
 
-func (a *Author) readFields(spec effectSpec, values Values) (e proposal.Effect, err error) {
+func (a *Author) readFields(spec EffectSpec, values Values) (e proposal.Effect, err error) {
 	e.Kind = spec.kind
 	for _, f := range spec.fields {
 		switch missing := values.get(f.Name) == ""; {

@@ -34,7 +34,7 @@ func (a *Author) parseEffect(typed string) (proposal.Effect, error) {
 	return e, reason.New("effect/form", typed, usage)
 }
 
-func (a *Author) parseDetails(spec effectSpec, rest string) (e proposal.Effect, err error) {
+func (a *Author) parseDetails(spec EffectSpec, rest string) (e proposal.Effect, err error) {
 	e.Kind = spec.kind
 	values := Values{}
 	for _, f := range spec.fields {
@@ -55,7 +55,7 @@ func (a *Author) parseDetails(spec effectSpec, rest string) (e proposal.Effect, 
 
 // syntax returns the text forms of an effect, one for each combination of the
 // alternatives that its fields have.
-func (s effectSpec) syntax() []string {
+func (s EffectSpec) syntax() []string {
 	forms := []string{s.kind + ":"}
 	for _, f := range s.fields {
 		if f.syntax == nil {

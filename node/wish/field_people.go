@@ -147,7 +147,7 @@ func readJoinRequest(a *Author, v Values, e *proposal.Effect) error {
 
 // recoveryRequests returns the waiting requests for new keys that are shown to users.
 func recoveryRequests(v *desk.View) []desk.PendingJoin {
-	shown, _ := desk.Shown(v.PendingJoins())
+	shown, _ := desk.WithoutFlood(v.PendingJoins())
 	return slices.DeleteFunc(shown, func(c desk.PendingJoin) bool { return !c.Recovers() })
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 // fundEffects describes the effects that concern funds and budget rounds.
-var fundEffects = []effectSpec{
+var fundEffects = []EffectSpec{
 	{kind: proposal.EffectFund, group: moneyGroup, title: reason.New("propose/fund"), fields: fundFields()},
 	{kind: proposal.EffectRound, group: moneyGroup, title: reason.New("propose/round"), fields: budgetRoundFields()},
 }

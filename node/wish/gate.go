@@ -8,9 +8,9 @@ import (
 	"coop/crdt/rules/tally"
 )
 
-// read returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands that
-// [worksBeforeUpgrade] accepts, so all others can rely on the features of [coop/node/desk.WorkingRules].
-func (a *Author) read(cmd Command) ([]Unsigned, error) {
+// gatedRecords returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands
+// that [worksBeforeUpgrade] accepts, so all others can rely on the features of [coop/node/desk.WorkingRules].
+func (a *Author) gatedRecords(cmd Command) ([]Unsigned, error) {
 	if err := a.CheckNewWork(); err != nil && !worksBeforeUpgrade(cmd) {
 		return nil, err
 	}

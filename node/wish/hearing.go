@@ -8,13 +8,13 @@ import (
 )
 
 // hearingEffects describes the interim suspension, which the page of an expulsion offers.
-var hearingEffects = []effectSpec{
+var hearingEffects = []EffectSpec{
 	{kind: proposal.EffectInterim, title: reason.New("propose/suspend-interim"), fields: []field{accusedField()}},
 }
 
 // accusedField is a member whose expulsion is being voted on.
 func accusedField() field {
-	f := personField(members)
+	f := personField(MemberStatuses)
 	f.choices = func(v *desk.View) []Choice {
 		return personChoices(v, func(m member.Member) bool { return m.Full() && v.Expulsion(m.ID) != nil })
 	}

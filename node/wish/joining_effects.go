@@ -11,10 +11,10 @@ import (
 )
 
 // joiningEffects describes the effects that concern agreements, admission and suspension.
-var joiningEffects = []effectSpec{
+var joiningEffects = []EffectSpec{
 	{
 		kind: proposal.EffectSuspend, group: peopleGroup, title: reason.New("propose/suspend"),
-		fields: []field{personField(members), suspensionDaysField()},
+		fields: []field{personField(MemberStatuses), suspensionDaysField()},
 	},
 	{
 		kind: proposal.EffectReinstate, group: peopleGroup, title: reason.New("propose/reinstate"),
@@ -34,7 +34,7 @@ func suspensionDaysField() field {
 }
 
 func suspendedPersonField() field {
-	f := personField(traders)
+	f := personField(TraderStatuses)
 	f.choices = func(v *desk.View) []Choice {
 		return personChoices(v, func(m member.Member) bool { return !m.Gone() && v.State.People.Suspensions.Has(m.ID) })
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // meetingEffects describes the effects that concern meetings.
-var meetingEffects = []effectSpec{{
+var meetingEffects = []EffectSpec{{
 	kind: proposal.EffectTask, group: peopleGroup, title: reason.New("propose/task"),
-	fields: []field{personField(traders), textField("work", ",TASK", reason.New("form/task"))},
+	fields: []field{personField(TraderStatuses), textField("work", ",TASK", reason.New("form/task"))},
 }}

@@ -135,7 +135,7 @@ func (cmd PostponeItem) Records(a *Author) (all []Unsigned, err error) {
 	}
 	a.lastUntilMeeting(&t)
 	carried := a.CarriedText(&a.State.Acts, p) // amendments that nobody has recorded yet
-	if carried.Conflict && a.FloorText(&a.State.Acts, p).Conflict {
+	if carried.Conflict && a.FloorTextOf(&a.State.Acts, p).Conflict {
 		return nil, reason.New("room/amendment-conflict")
 	}
 	opening, err := a.openWithText(t, carried.Text)

@@ -108,7 +108,7 @@ func (cmd AmendItem) Records(a *Author) ([]Unsigned, error) {
 		Poll: p.ID, Revision: poll.Revision, Title: cmp.Or(text.Line(cmd.Title), p.Title), Doc: p.Doc,
 		Version: p.Version,
 	}
-	floor := a.FloorText(&a.State.Acts, p)
+	floor := a.FloorTextOf(&a.State.Acts, p)
 	if cmd.Text == "" && floor.Conflict {
 		return nil, reason.New("room/amendment-conflict")
 	} else if cmd.Text == "" && len(cmd.Amounts) == 0 && floor.NeedsAmounts {

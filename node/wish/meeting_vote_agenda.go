@@ -61,7 +61,7 @@ func (a *Author) putToMeeting(amendment desk.Amendment, p proposal.Proposal, tit
 func (a *Author) recordCarried(after *coop.Acts, vote record.ID) []Unsigned {
 	motion, amends := after.Proposals.Proposals.Get(after.Proposals.AmendedBy(vote))
 	m, _ := after.Meetings.Meetings.Get(after.Proposals.PollOf(vote).Meeting)
-	floor := a.FloorText(after, motion)
+	floor := a.FloorTextOf(after, motion)
 	if amends && m.Signs(a.Me.ID) && floor.Carried > 0 && !floor.Conflict && !floor.NeedsAmounts {
 		if all, err := (AmendItem{Proposal: motion.ID.String(), Text: floor.Text}).Records(a); err == nil {
 			return all
@@ -72,7 +72,7 @@ func (a *Author) recordCarried(after *coop.Acts, vote record.ID) []Unsigned {
 
 // checkAmendmentsRecorded keeps a meeting from voting on a wording that it has already changed.
 func (a *Author) checkAmendmentsRecorded(p proposal.Proposal) error {
-	if why := a.FloorText(&a.State.Acts, p).Unrecorded(); why != nil {
+	if why := a.FloorTextOf(&a.State.Acts, p).Unrecorded(); why != nil {
 		return why
 	}
 	return nil

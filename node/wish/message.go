@@ -27,10 +27,10 @@ func (cmd SendMessage) Records(a *Author) ([]Unsigned, error) {
 	if err := cmp.Or(nobody, err); err != nil {
 		return nil, err
 	}
-	return a.message(to, about, a.State.TradeParties(about), cmd.Text)
+	return a.sealMessage(to, about, a.State.TradeParties(about), cmd.Text)
 }
 
-func (a *Author) message(to, about record.ID, parties []record.ID, typed string) ([]Unsigned, error) {
+func (a *Author) sealMessage(to, about record.ID, parties []record.ID, typed string) ([]Unsigned, error) {
 	readers, err := a.MessageReaders(to, parties)
 	if err != nil {
 		return nil, err
@@ -68,13 +68,6 @@ type PrivateNote struct {
 	Answers bool // whether it is about that payment or deal, and not about the one that the command starts
 }
 
-func privateNoteOf(cmd Command) PrivateNote {
-	if noted, ok := cmd.(interface{ PrivateNote() PrivateNote }); ok {
-		return noted.PrivateNote()
-	}
-	return PrivateNote{}
-}
-
 // resolve returns the parties, and the payment or deal that n names. The command has checked what was typed.
 func (n PrivateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 	switch {
@@ -92,27 +85,18 @@ func (n PrivateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 	return []record.ID{other, a.Me.ID}, named
 }
 
-// recordsOf returns the statements of w, followed by its private note if it has one. If that cannot be sealed,
-// the whole command is refused.
-func (a *Author) recordsOf(cmd Command) ([]Unsigned, error) {
-	all, err := a.read(cmd)
-	n := privateNoteOf(cmd)
-	if err != nil || strings.TrimSpace(n.Text) == "" {
-		return all, err
+// Seal returns the sealed message, or nothing if n has no text.
+func (n PrivateNote) Seal(a *Author) ([]Unsigned, error) {
+	if strings.TrimSpace(n.Text) == "" {
+		return nil, nil
 	}
 	parties, about := n.resolve(a)
 	to := parties[max(0, slices.IndexFunc(parties, func(id record.ID) bool { return id != a.Me.ID }))]
-	write := func(trade record.ID) ([]Unsigned, error) { return a.message(to, trade, parties, n.Text) }
-	var note []Unsigned
+	write := func(trade record.ID) ([]Unsigned, error) { return a.sealMessage(to, trade, parties, n.Text) }
 	if n.Answers {
-		note, err = write(about)
-	} else {
-		note, err = aboutPrevious(write)
+		return write(about)
 	}
-	if err != nil {
-		return nil, err
-	}
-	return append(all, note...), nil
+	return aboutPrevious(write)
 }
 
 // aboutPrevious returns a message about the record that is signed just before it.

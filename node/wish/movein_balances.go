@@ -25,7 +25,7 @@ type earlierBalance struct {
 // earlierBalances returns those of the balances that were imported before, by key.
 func (a *Author) earlierBalances(source movein.Source, balances []movein.Balance) map[string]earlierBalance {
 	all := map[string]earlierBalance{}
-	for _, p := range a.Open() {
+	for _, p := range a.OpenProposals() {
 		for _, e := range p.Effects {
 			if e.Kind != proposal.EffectBalances {
 				continue

@@ -47,7 +47,7 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 		t.Fatalf("while the vote is open, %d records: %+v", n, out)
 	}
 	openIDs := func(v *desk.View) (ids []string) {
-		for _, p := range v.Open() {
+		for _, p := range v.OpenProposals() {
 			ids = append(ids, p.ID.String())
 		}
 		return ids

@@ -38,7 +38,7 @@ func (cmd ProposeNetwork) Records(a *Author) ([]Unsigned, error) {
 }
 
 // networkEffects describes the effect that joins a network.
-var networkEffects = []effectSpec{{
+var networkEffects = []EffectSpec{{
 	kind: proposal.EffectNetwork, group: moneyGroup, title: reason.New("propose/network"),
 	fields: []field{
 		bodyField(FormField{Name: "code", Input: InputLine, Optional: true, Label: reason.New("form/network-code")},
@@ -110,7 +110,7 @@ func markKeptTerms(a *Author, t *network.Terms) {
 }
 
 func delegatesField() field {
-	f := peopleField(voters).labelled(reason.New("form/network-delegates"))
+	f := peopleField(VoterStatuses).labelled(reason.New("form/network-delegates"))
 	f.Optional = true
 	f.choices = func(v *desk.View) []Choice {
 		link, _ := v.State.Network.Link()

@@ -27,7 +27,7 @@ func (cmd AdvanceOrders) Records(a *Author) (all []Unsigned, err error) {
 		return nil, reason.New("order/too-many", order.MaxActive)
 	}
 	for _, step := range steps {
-		more, err := a.read(step)
+		more, err := a.gatedRecords(step)
 		all = append(all, more...)
 		if err != nil {
 			return nil, err

@@ -32,7 +32,7 @@ func (cmd DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error)
 		item, err := desk.FindItem(s, cmd.Article)
 		return record.ID{}, item.Article(), err
 	}
-	supplier, err := desk.FindSupplier(s, cmd.Supplier)
+	supplier, err := desk.FindSupplierIn(s, cmd.Supplier)
 	if err != nil {
 		return record.ID{}, order.Article{}, err
 	}

@@ -45,7 +45,7 @@ type supplierList struct {
 // defaultPriceUnit returns the unit of prices that name none: that of the named supplier, or else the only one that
 // suppliers use or that the co-op has. It returns "" if that leaves a choice.
 func defaultPriceUnit(s *coop.State, supplier string) string {
-	if known, err := desk.FindSupplier(s, supplier); err == nil {
+	if known, err := desk.FindSupplierIn(s, supplier); err == nil {
 		return known.Unit
 	}
 	var units []string
@@ -87,7 +87,7 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 	}
 	ctx := pricelist.Context{Scales: map[string]int{}, Now: now}
 	ctx.Layout = func(sender string) string {
-		known, _ := desk.FindSupplier(s, cmp.Or(text.Line(f.Supplier), sender))
+		known, _ := desk.FindSupplierIn(s, cmp.Or(text.Line(f.Supplier), sender))
 		return s.Orders.LayoutOf(known.ID)
 	}
 	for _, code := range desk.Units(s) {
@@ -145,7 +145,7 @@ func (f SupplierFile) entriesBySupplier(
 ) (names []string, entries map[string][]pricelist.Entry, err error) {
 	entries = map[string][]pricelist.Entry{}
 	chosen := f.Supplier
-	if known, err := desk.FindSupplier(s, chosen); err == nil {
+	if known, err := desk.FindSupplierIn(s, chosen); err == nil {
 		chosen = known.Name
 	}
 	namesSellers := slices.ContainsFunc(file.Columns, func(c listing.Column) bool {

@@ -14,8 +14,8 @@ import (
 	"coop/crdt/text"
 )
 
-// maxNamesakes is the most articles with one name that are compared with each other.
-const maxNamesakes = 50
+// maxSameName is the most articles with one name that are compared with each other.
+const maxSameName = 50
 
 // articleGroups holds the articles that share a key.
 type articleGroups map[order.Article][]order.Article
@@ -36,7 +36,7 @@ func groupArticles(all []order.Article, key articleKey, include func(order.Artic
 
 // sized returns the articles with a key and a size.
 func (g articleGroups) sized(key order.Article, measure string) []order.Article {
-	if len(g[key]) > maxNamesakes {
+	if len(g[key]) > maxSameName {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(g[key]), func(a order.Article) bool {

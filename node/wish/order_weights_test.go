@@ -135,7 +135,7 @@ func TestApproximateSizeCanBeReworded(t *testing.T) {
 		ana.Does(wish.ImportCatalogue{SupplierFile: list})
 	}
 	s := ana.See().State
-	dairy, _ := desk.FindSupplier(s, "Dairy")
+	dairy, _ := desk.FindSupplierIn(s, "Dairy")
 	if a, _ := s.Orders.CatalogueArticle(dairy.ID, "1"); a.Measure != "ca. 250 gr" || a.Net != 500 {
 		t.Errorf("the article is %+v, which baskets would lose", a)
 	}

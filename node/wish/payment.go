@@ -159,8 +159,8 @@ func (cmd Pay) Records(a *Author) ([]Unsigned, error) {
 	}), nil
 }
 
-func (cmd Pay) PrivateNote() PrivateNote {
-	return PrivateNote{Text: cmd.Message, Account: cmd.Who}
+func (cmd Pay) PrivateNote(a *Author) ([]Unsigned, error) {
+	return PrivateNote{Text: cmd.Message, Account: cmd.Who}.Seal(a)
 }
 
 // datePayment returns the statement of a payment or request that states its day.
@@ -218,8 +218,8 @@ func (cmd Request) Records(a *Author) ([]Unsigned, error) {
 	}), nil
 }
 
-func (cmd Request) PrivateNote() PrivateNote {
-	return PrivateNote{Text: cmd.Message, Account: cmd.Who}
+func (cmd Request) PrivateNote(a *Author) ([]Unsigned, error) {
+	return PrivateNote{Text: cmd.Message, Account: cmd.Who}.Seal(a)
 }
 
 // Accept accepts an incoming payment, or pays a request.
@@ -260,8 +260,8 @@ func (cmd Decline) Records(a *Author) ([]Unsigned, error) {
 	return a.answerPayment(ledger.KindDecline, cmd.Payment, cmd.Note)
 }
 
-func (cmd Decline) PrivateNote() PrivateNote {
-	return PrivateNote{Text: cmd.Message, Payment: cmd.Payment, Answers: true}
+func (cmd Decline) PrivateNote(a *Author) ([]Unsigned, error) {
+	return PrivateNote{Text: cmd.Message, Payment: cmd.Payment, Answers: true}.Seal(a)
 }
 
 // Cancel cancels this member's payment or request while it is unanswered.
@@ -327,8 +327,8 @@ func (cmd Reverse) Records(a *Author) ([]Unsigned, error) {
 	}), nil
 }
 
-func (cmd Reverse) PrivateNote() PrivateNote {
-	return PrivateNote{Text: cmd.Message, Payment: cmd.Payment}
+func (cmd Reverse) PrivateNote(a *Author) ([]Unsigned, error) {
+	return PrivateNote{Text: cmd.Message, Payment: cmd.Payment}.Seal(a)
 }
 
 // AcceptAlways turns on auto-accept for payments up to an amount in one unit. The

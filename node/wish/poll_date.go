@@ -20,7 +20,7 @@ type MeetAsPolled struct {
 
 func (cmd MeetAsPolled) Records(a *Author) ([]Unsigned, error) {
 	p, err := desk.FindProposal(a.State, cmd.Proposal)
-	date, won := a.ChosenDate(p)
+	date, won := a.ChosenDateOf(p)
 	switch {
 	case err != nil:
 		return nil, err

@@ -10,7 +10,7 @@ import (
 )
 
 // pollEffects describes the effects that concern polls.
-var pollEffects = []effectSpec{
+var pollEffects = []EffectSpec{
 	{
 		kind: proposal.EffectMandate, group: peopleGroup, title: reason.New("propose/mandate"),
 		fields: []field{mandateRoleField(), mandateSeatsField(), mandateTypeField(), convenerField()},
@@ -59,7 +59,7 @@ func mandateTypeField() field {
 }
 
 func convenerField() field {
-	f := personField(members).labelled(reason.New("form/convener"))
+	f := personField(MemberStatuses).labelled(reason.New("form/convener"))
 	f.read = func(a *Author, v Values, e *proposal.Effect) error {
 		m, err := desk.FindMember(a.State, v.get("who"))
 		editBody(e, func(b *proposal.MandateBody) { b.Convener = m.ID })

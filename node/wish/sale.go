@@ -58,7 +58,7 @@ func (cmd OpenSale) Records(a *Author) ([]Unsigned, error) {
 
 // open returns the sales. Unless they answer a request, sourceOf gives the source of each, counted from 0.
 func (cmd OpenSale) open(a *Author, sourceOf func(nth int) record.ID) ([]Unsigned, error) {
-	q, err := a.Quote(cmd.Items)
+	q, err := a.NewQuote(cmd.Items)
 	if err != nil {
 		return nil, err
 	}

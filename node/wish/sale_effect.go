@@ -22,7 +22,7 @@ const noSetting = "none"
 const maxDecisionChoices = 30
 
 // saleEffects describes the effects that concern the storefront.
-var saleEffects = []effectSpec{{
+var saleEffects = []EffectSpec{{
 	kind: proposal.EffectStorefront, group: rulesGroup, title: reason.New("propose/storefront"), bare: true,
 	fields: append([]field{storefrontSwitch()}, storefrontFields()...),
 }}

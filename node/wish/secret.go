@@ -35,14 +35,14 @@ func (a *Author) secretBallot(poll, voter record.ID, marks []int, why string) ([
 	return fieldRecord(proposal.KindSecretBallot, b), err
 }
 
-var secretEffects = []effectSpec{{
+var secretEffects = []EffectSpec{{
 	kind: proposal.EffectTrustees, group: rulesGroup, title: reason.New("propose/trustees"),
 	fields: []field{trusteesField()},
 }}
 
 // trusteesField is a list of members' computers. A phone syncs too rarely, and its browser may discard the secrets.
 func trusteesField() field {
-	f := seatsField(members)
+	f := seatsField(MemberStatuses)
 	f.Label = reason.New("form/trustees")
 	f.syntax = []string{",NAME,NAME,NAME"}
 	f.choices = trusteeChoices

@@ -17,7 +17,7 @@ const anyRecipient = "anyone"
 
 // recipientField is whom a budget pays.
 func recipientField() field {
-	person := personField(traders).labelled(reason.New("form/recipient"))
+	person := personField(TraderStatuses).labelled(reason.New("form/recipient"))
 	f := person
 	f.choices = func(v *desk.View) []Choice {
 		return append(person.choices(v), Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})

@@ -30,7 +30,7 @@ func (cmd RecordTaxReturn) Doubts(v *desk.View) []*reason.Reason {
 	if err != nil {
 		return nil
 	}
-	return v.TaxBooks(days.Unit).Breaks(days)
+	return v.NewTaxBooks(days.Unit).Breaks(days)
 }
 
 func (cmd RecordTaxReturn) days(v *desk.View) (invoice.ReturnDays, error) {
@@ -38,7 +38,7 @@ func (cmd RecordTaxReturn) days(v *desk.View) (invoice.ReturnDays, error) {
 	switch {
 	case err != nil:
 	case cmd.Basis == "":
-		days.ByPayment = v.TaxBooks(days.Unit).UsesPaymentDays()
+		days.ByPayment = v.NewTaxBooks(days.Unit).UsesPaymentDays()
 	case cmd.Basis == "invoice", cmd.Basis == "payment":
 		days.ByPayment = cmd.Basis == "payment"
 	default:
@@ -52,7 +52,7 @@ func (cmd RecordTaxReturn) Records(a *Author) ([]Unsigned, error) {
 	if err != nil {
 		return nil, err
 	}
-	books := a.TaxBooks(days.Unit)
+	books := a.NewTaxBooks(days.Unit)
 	if days.Last > a.Today() {
 		return nil, reason.New("tax/not-ended", days.Last.String())
 	}
@@ -87,7 +87,7 @@ func (cmd WithdrawTaxReturn) Records(a *Author) ([]Unsigned, error) {
 	if err != nil {
 		return nil, err
 	}
-	books := a.TaxBooks(unit)
+	books := a.NewTaxBooks(unit)
 	r, err := books.Find(cmd.Return)
 	if err != nil {
 		return nil, err

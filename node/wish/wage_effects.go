@@ -44,7 +44,7 @@ func (cmd ProposePayRate) Records(a *Author) ([]Unsigned, error) {
 const classScope = "class/"
 
 // wageEffects describes the effect that sets a rate of pay. Only the page about pay offers it.
-var wageEffects = []effectSpec{{
+var wageEffects = []EffectSpec{{
 	kind: proposal.EffectPayRate, title: reason.New("propose/pay-rate"),
 	fields: []field{
 		scannedBy(scanLeadingAmount, bodyField(

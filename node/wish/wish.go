@@ -18,7 +18,7 @@ import (
 // A command may also have these methods:
 //
 //   - WorksBeforeUpgrade() bool, if it is no new business. It must then sign what every version of the rules accepts.
-//   - PrivateNote() [PrivateNote], if a message can go with it.
+//   - PrivateNote(*Author) ([]Unsigned, error), if a sealed message can follow its records.
 type Command interface {
 	Records(*Author) ([]Unsigned, error)
 }
@@ -66,6 +66,23 @@ func (a *Author) Permitted(cmd Command) ([]Unsigned, error) {
 		}
 	}
 	return records, nil
+}
+
+// recordsOf returns the records of cmd, followed by its private note if it has one. If that cannot be sealed, the
+// whole command is refused.
+func (a *Author) recordsOf(cmd Command) ([]Unsigned, error) {
+	all, err := a.gatedRecords(cmd)
+	noted, hasNote := cmd.(interface {
+		PrivateNote(*Author) ([]Unsigned, error)
+	})
+	if err != nil || !hasNote {
+		return all, err
+	}
+	note, err := noted.PrivateNote(a)
+	if err != nil {
+		return nil, err
+	}
+	return append(all, note...), nil
 }
 
 // checkRecord returns an error if s cannot be signed or would be rejected.

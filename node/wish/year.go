@@ -62,7 +62,7 @@ func (cmd WithdrawYearSignature) Records(a *Author) ([]Unsigned, error) {
 }
 
 // yearEffects describes the effects that concern financial years.
-var yearEffects = []effectSpec{{
+var yearEffects = []EffectSpec{{
 	kind: proposal.EffectAccounts, group: moneyGroup, title: reason.New("propose/accounts"),
 	fields: []field{offering(adoptableYears, bodyField(FormField{
 		Name: "year", Input: InputOne, Label: reason.New("form/year"), Empty: reason.New("form/no-audited-year"),

@@ -29,10 +29,10 @@ func addDeviceless(ana *nodetest.House, names ...string) *nodetest.House {
 
 func passProposals(h *nodetest.House, cmd wish.Command) {
 	h.Does(cmd)
-	for _, p := range h.See().Open() {
+	for _, p := range h.See().OpenProposals() {
 		h.Votes(p.ID, proposal.Yes)
 	}
-	h.Await("the decisions", func(v *desk.View) bool { return len(v.Open()) == 0 })
+	h.Await("the decisions", func(v *desk.View) bool { return len(v.OpenProposals()) == 0 })
 }
 
 func TestOpeningSheetGuessesOnlyWhatIsLikely(t *testing.T) {

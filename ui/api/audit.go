@@ -240,7 +240,7 @@ func auditedRecord(c *coop.Coop, id string) (*Signed, error) {
 	if err != nil {
 		return nil, err
 	}
-	shown := pr.signedRecord(pr.Signed([]record.ID{found})[0])
+	shown := pr.signedRecord(pr.SignedRecord([]record.ID{found})[0])
 	return &shown, nil
 }
 

@@ -204,11 +204,11 @@ func leaverCredits(pr *Presenter) (all []LeaverCredit) {
 
 func proposedBankAccounts(pr *Presenter) []ProposedBankAccount {
 	all := []ProposedBankAccount{}
-	for _, p := range pr.Open() {
+	for _, p := range pr.OpenProposals() {
 		for _, e := range p.Effects {
 			if e.Kind == proposal.EffectOutside {
 				b := proposal.BodyOf[bank.AccountBody](e)
-				details := pr.BankDetails(b.Details)
+				details := pr.BankDetailsOf(b.Details)
 				all = append(all, ProposedBankAccount{p.ID, b.Name, details.Holder, details.IBAN})
 			}
 		}
@@ -219,7 +219,7 @@ func proposedBankAccounts(pr *Presenter) []ProposedBankAccount {
 func describeBankAccount(pr *Presenter, a desk.BankAccount) BankAccount {
 	out := BankAccount{ID: a.ID, Name: a.Name, Kind: string(a.Kind), Unit: a.Unit, Currency: a.Currency,
 		Balance: pr.amount(pr.State.Bank.Held(pr.State.Ledger, a.ID, bank.MaxDay), a.Unit),
-		IBAN:    pr.BankDetails(a.Details).IBAN, Waiting: a.Waiting}
+		IBAN:    pr.BankDetailsOf(a.Details).IBAN, Waiting: a.Waiting}
 	if a.Reconciled != 0 {
 		out.Reconciled = a.Reconciled.String()
 	}

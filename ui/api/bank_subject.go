@@ -36,7 +36,7 @@ type bankAccountRow struct {
 
 func bankAccountRows(pr *Presenter, p *rowPage) error {
 	for _, a := range desk.BankAccounts(pr.State) {
-		details := pr.BankDetails(a.Details)
+		details := pr.BankDetailsOf(a.Details)
 		p.add(bankAccountRow{describeBankAccount(pr, a), details.Holder, details.BIC})
 	}
 	return nil

@@ -73,7 +73,7 @@ func getTopUp(pr *Presenter, q TopUpRequest) (out TopUpResponse, err error) {
 		}
 		out.Amount = pr.amount(n, a.Unit)
 	}
-	details := pr.BankDetails(a.Details)
+	details := pr.BankDetailsOf(a.Details)
 	// Another program may have written the details, and a line break in them would shift the fields of the code.
 	out.Holder, out.BIC = text.Line(details.Holder), statement.NormalizeAccount(details.BIC)
 	if !statement.ValidIBAN(details.IBAN) {
@@ -115,7 +115,7 @@ func topUpAccount(pr *Presenter, typed string) (desk.BankAccount, error) {
 		return desk.FindBankAccount(pr.State, typed)
 	}
 	for _, a := range all {
-		if pr.BankDetails(a.Details).IBAN != "" {
+		if pr.BankDetailsOf(a.Details).IBAN != "" {
 			return a, nil
 		}
 	}

@@ -289,7 +289,7 @@ func billedDays(b invoice.Bill, items []hours.Item) (all []BilledDay) {
 // payTo describes the bank details in a document or, if it has none, today's. Without a reference there is no code.
 func payTo(pr *Presenter, doc record.ID, unit string, amount int64, reference string) *PayTo {
 	account := pr.InvoiceAccount(unit)
-	details := cmp.Or(pr.BankDetails(doc), pr.BankDetails(account.Details))
+	details := cmp.Or(pr.BankDetailsOf(doc), pr.BankDetailsOf(account.Details))
 	if details.IBAN == "" {
 		return nil
 	}

@@ -18,7 +18,7 @@ func TestFeesOutlastCorrectionsAndArchiving(t *testing.T) {
 	k.wantBilled("two months", k.draftTotal(""), "47.60")
 	id := k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-01"})
 	k.do(wish.SaveClient{Client: "Elm", Archived: new(true)})
-	elm, _ := desk.FindClient(k.ana.See().State, "Elm")
+	elm, _ := desk.FindClientIn(k.ana.See().State, "Elm")
 	k.wantBilled("the warning", k.ana.See().FeeWarning(elm.ID).Code, "billing/fees-dropped")
 	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
 	k.wantBilled("the cancelled month", k.draftTotal(""), "23.80")

@@ -56,7 +56,7 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 			}
 			issue()
 			s := k.ana.See().State
-			elm, _ := desk.FindClient(s, "Elm")
+			elm, _ := desk.FindClientIn(s, "Elm")
 			owed := -s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: elm.ID}).Balance
 			k.wantBilled("cents owed", owed, fmt.Sprint(11900*(worked[0]+worked[1])))
 		})

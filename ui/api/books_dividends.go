@@ -83,7 +83,7 @@ type distribution struct {
 }
 
 func allDistributions(pr *Presenter) (all []distribution) {
-	for _, p := range pr.Open() {
+	for _, p := range pr.OpenProposals() {
 		env := pr.State.BooksEnv()
 		env.Act, env.Opened = p.ID, p.Since
 		for i, e := range p.Effects {

@@ -33,7 +33,7 @@ func proposedBankDetails(pr *Presenter, e proposal.Effect) *BankDetails {
 	if e.Kind != proposal.EffectOutside {
 		return nil
 	}
-	if details := pr.BankDetails(proposal.BodyOf[bank.AccountBody](e).Details); details != (desk.BankDetails{}) {
+	if details := pr.BankDetailsOf(proposal.BodyOf[bank.AccountBody](e).Details); details != (desk.BankDetails{}) {
 		return new(BankDetails(details))
 	}
 	return nil

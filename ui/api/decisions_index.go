@@ -12,7 +12,7 @@ import (
 // The result must not be modified.
 func proposalsWithStatus(pr *Presenter, status proposal.Status) []rankedID {
 	if status == proposal.StatusOpen { // the state has an index of these
-		open := convertAll(pr.Open(), func(p *proposal.Proposal) rankedID { return rankedID{p.Opened, p.ID} })
+		open := convertAll(pr.OpenProposals(), func(p *proposal.Proposal) rankedID { return rankedID{p.Opened, p.ID} })
 		slices.SortFunc(open, rankedID.compare)
 		return open
 	}

@@ -64,7 +64,7 @@ func getPrivateDetails(pr *Presenter, q WhoRequest) (out PersonDetailsResponse, 
 }
 
 func describePrivateDetails(pr *Presenter, person record.ID) PersonDetails {
-	details, err := pr.PrivateDetails(person)
+	details, err := pr.PrivateDetailsOf(person)
 	out := PersonDetails{Who: pr.who(person), PrivateDetails: details}
 	if err != nil {
 		out.Unreadable = pr.localize(reason.Of(err))

@@ -55,7 +55,7 @@ func getHost(pr *Presenter, _ Nothing) (HostResponse, error) {
 		{Kind: proposal.EffectBylaw, Name: member.HostName, Text: out.Name},
 		{Kind: proposal.EffectTellers, Keys: people.Tellers},
 	}))
-	for _, p := range pr.Open() {
+	for _, p := range pr.OpenProposals() {
 		if _, ok := desk.ClauseSetBy(p.Effects, member.HostName); ok {
 			out.Proposal = idOf(p.ID)
 		}

@@ -91,7 +91,7 @@ func getRecord(pr *Presenter, q IDRequest) (RecordResponse, error) {
 		return RecordResponse{}, err
 	}
 	reach := pr.ReachOf(id)
-	signed := pr.Signed([]record.ID{id})[0]
+	signed := pr.SignedRecord([]record.ID{id})[0]
 	out := RecordResponse{
 		Signed: pr.signedRecord(signed), Depth: signed.Depth, Previous: idOf(signed.Prev),
 		Parents: nonNil(signed.Parents), Fields: []Field{}, Waits: pr.localize(pr.WaitsFor(id)),
@@ -109,7 +109,7 @@ func getRecord(pr *Presenter, q IDRequest) (RecordResponse, error) {
 // is the record that ended the tied poll. Unlike [RecordRoute], it does not name the holders, who may be many.
 func (pr *Presenter) Provenance(proposal record.ID) (_ Signed, holders int) {
 	id := pr.State.Proposals.PollOf(proposal).Began
-	return pr.signedRecord(pr.Signed([]record.ID{id})[0]), len(pr.ReachOf(id).Held)
+	return pr.signedRecord(pr.SignedRecord([]record.ID{id})[0]), len(pr.ReachOf(id).Held)
 }
 
 func (pr *Presenter) field(f coop.Field) Field {

@@ -24,7 +24,7 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 		out.Cautions = appendEach(out.Cautions, i.olderRuleCautions(out, countable), i.localize)
 		return
 	}
-	floor := i.FloorText(&i.State.Acts, i.p)
+	floor := i.FloorTextOf(&i.State.Acts, i.p)
 	warn := func(applies bool, what *reason.Reason) {
 		if applies {
 			out.Warnings = append(out.Warnings, i.localize(what))

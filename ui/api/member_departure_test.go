@@ -26,8 +26,8 @@ func TestDeathIsRecordedInACoopOfTwo(t *testing.T) {
 	if err := k.ana.ClockOK(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	k.ana.Await("the wait for Bo", func(v *desk.View) bool { return len(v.Open()) == 1 })
-	k.ana.Does(wish.CloseProposal{Proposal: k.ana.See().Open()[0].ID.String()})
+	k.ana.Await("the wait for Bo", func(v *desk.View) bool { return len(v.OpenProposals()) == 1 })
+	k.ana.Does(wish.CloseProposal{Proposal: k.ana.See().OpenProposals()[0].ID.String()})
 	k.ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 
 	var register []string

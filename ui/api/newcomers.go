@@ -47,7 +47,7 @@ type (
 )
 
 func listNewcomers(pr *Presenter, _ Nothing) (NewcomersResponse, error) {
-	requests, hidden := desk.Shown(pr.PendingJoins())
+	requests, hidden := desk.WithoutFlood(pr.PendingJoins())
 	out := NewcomersResponse{Newcomers: convertAll(requests, pr.joinRequest), Hidden: hidden}
 	out.Carried = pr.forwardedRequests()
 	return out, nil

@@ -153,7 +153,7 @@ func listPeers(pr *Presenter, _ Nothing) (PeersResponse, error) {
 		}
 	}
 	out.Heard, out.Behind = pr.localize(pr.HeardOf()), pr.devicesBehind()
-	for _, s := range pr.Signed(pr.View.Kept()) {
+	for _, s := range pr.SignedRecord(pr.View.Kept()) {
 		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), pr.localize(pr.Says(s.Record))})
 	}
 	return out, nil

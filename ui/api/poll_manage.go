@@ -49,7 +49,7 @@ func fillManagement(pr *Presenter, out *Poll, p proposal.Proposal) {
 	if c, _ := pr.PendingChange(p); c.Kind != "" {
 		out.Request = new(describe(c, true))
 	}
-	if date, ok := pr.ChosenDate(p); ok {
+	if date, ok := pr.ChosenDateOf(p); ok {
 		out.Date = &ChosenDate{Start: date.Start.UTC(), WholeDay: date.WholeDay, Meeting: pr.item(date.Meeting)}
 		out.Date.Secretary = pr.optionalWho(date.Secretary)
 	}

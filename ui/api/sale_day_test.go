@@ -223,7 +223,7 @@ func TestLeftoversOnOfferExcludeAConcurrentSale(t *testing.T) {
 	o, _ := desk.FindOrder(k.ana.See().State, id)
 	onOffer := func() int64 {
 		seen := desk.SeenItem{Title: "Rye", Per: 1, Order: o.ID, Code: "rye"}
-		q, err := k.ana.See().Quote([]desk.SaleItem{{Quantity: 1, Seen: seen}})
+		q, err := k.ana.See().NewQuote([]desk.SaleItem{{Quantity: 1, Seen: seen}})
 		if err != nil {
 			t.Fatal(err)
 		}

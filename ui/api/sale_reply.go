@@ -164,7 +164,7 @@ func (w replyWriter) payment(x sale.Sale, advance bool) string {
 		transfer = reason.New("reply/transfer-now", reference)
 	}
 	for _, a := range desk.BankAccounts(w.State) {
-		if d := w.BankDetails(a.Details); a.Unit == x.Unit && d.IBAN != "" {
+		if d := w.BankDetailsOf(a.Details); a.Unit == x.Unit && d.IBAN != "" {
 			return w.say(transfer) + ":\n" +
 				strings.TrimSpace(text.Line(d.Holder)+"\n"+text.Line(d.IBAN)+"\n"+text.Line(d.BIC))
 		}

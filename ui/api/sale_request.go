@@ -151,7 +151,7 @@ func describeRequest(pr *Presenter, r desk.Request) CustomerRequest {
 
 // fillQuote prices a request that has no sale, and tries whether the rules would accept one.
 func (out *CustomerRequest) fillQuote(pr *Presenter, r desk.Request) {
-	q, err := pr.Quote(r.Items)
+	q, err := pr.NewQuote(r.Items)
 	if pr.Repeats(r) {
 		q.Notes = append(q.Notes, reason.New("request/repeated"))
 	}

@@ -147,7 +147,7 @@ func (pr *Presenter) MembersProposal(guests []string) (wish.OpenProposal, error)
 }
 
 func (pr *Presenter) checklist() *Checklist {
-	list := pr.View.Checklist()
+	list := pr.View.ChecklistOf()
 	if len(list.Steps) == 0 {
 		return nil
 	}

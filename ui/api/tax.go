@@ -131,7 +131,7 @@ func getTaxReport(pr *Presenter, q TaxReportRequest) (out TaxReportResponse, err
 		return out, err
 	}
 	days := invoice.ReturnDays{Unit: q.Unit, First: first, Last: last, ByPayment: q.Basis == "payment"}
-	books := pr.TaxBooks(q.Unit)
+	books := pr.NewTaxBooks(q.Unit)
 	r := books.Report(days)
 	figures := r.Figures()
 	sums := taxFigures(pr, figures, q.Unit)

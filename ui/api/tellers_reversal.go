@@ -109,8 +109,9 @@ func (pr *Presenter) revertedRecord(id record.ID, what *reason.Reason, fate desk
 // revertedPayment offers a repair only for a payment that a member signed. Any other follows from an order, a deal or
 // the like, and is repeated there.
 func (pr *Presenter) revertedPayment(p desk.RevertedPayment, fate desk.Fate) RevertedPayment {
-	out := RevertedPayment{RevertedRecord: pr.revertedRecord(p.ID, p.Describe(fate), fate), From: pr.who(p.From),
-		To: pr.who(p.To), Amount: pr.amount(p.Amount, p.Unit), Unit: p.Unit}
+	out := RevertedPayment{RevertedRecord: pr.revertedRecord(p.ID, p.DescribeRevertedPayment(fate), fate),
+		From: pr.who(p.From),
+		To:   pr.who(p.To), Amount: pr.amount(p.Amount, p.Unit), Unit: p.Unit}
 	ref, signed := pr.Coop.History().Find(p.ID)
 	if !signed {
 		return out
@@ -126,7 +127,8 @@ func (pr *Presenter) revertedPayment(p desk.RevertedPayment, fate desk.Fate) Rev
 }
 
 func (pr *Presenter) revertedDecision(p desk.RevertedDecision, fate desk.Fate) RevertedDecision {
-	out := RevertedDecision{RevertedRecord: pr.revertedRecord(p.ID, p.Describe(fate), fate), Title: p.Body.Title,
+	out := RevertedDecision{RevertedRecord: pr.revertedRecord(p.ID, p.DescribeRevertedDecision(fate), fate),
+		Title:  p.Body.Title,
 		Status: string(p.Status), Effects: convertAll(p.Body.Effects, pr.effect),
 		Exists: pr.State.Proposals.Proposals.Has(p.ID)}
 	if fate == desk.FateLost && pr.Me.Full() {

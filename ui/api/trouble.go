@@ -108,14 +108,14 @@ func getTrouble(pr *Presenter, q IDRequest) (Trouble, error) {
 		return Trouble{}, err
 	}
 	out := pr.trouble(t)
-	for _, s := range pr.Signed(t.Evidence) {
+	for _, s := range pr.SignedRecord(t.Evidence) {
 		e := pr.signedRecord(s)
 		if t.Kind == coop.TroubleLate {
 			e.Problem = pr.localize(reason.New("trouble/after-decision")) // it is valid, but not counted
 		}
 		out.Evidence = append(out.Evidence, e)
 	}
-	out.Others = appendEach(out.Others, pr.Signed(t.Others), pr.signedRecord)
+	out.Others = appendEach(out.Others, pr.SignedRecord(t.Others), pr.signedRecord)
 	for _, f := range t.Fields {
 		out.Fields = append(out.Fields, Mismatch{f.Field, f.Here, f.There})
 	}

@@ -120,7 +120,7 @@ func listWages(pr *Presenter, _ Nothing) (WagesResponse, error) {
 	for i, m := range pr.PayMonths() {
 		l, entered := s.Wages.Latest(wage.ListID(m))
 		if !entered {
-			l = pr.PayList(m).List
+			l = pr.NewPayList(m).List
 		}
 		if entered || len(l.Slips) > 0 || i == 0 {
 			out.Months = append(out.Months, pr.payMonth(l))
@@ -343,7 +343,7 @@ func (pr *Presenter) payFigures(l desk.PayList, worker record.ID, x paySums) Pay
 func (pr *Presenter) warnOfWages(out *CommandResult) {
 	for _, l := range pr.State.Wages.Waiting.All() {
 		if l.Record == out.ID {
-			out.Warnings = appendEach(out.Warnings, pr.PayList(l.Month()).Doubts(), pr.localize)
+			out.Warnings = appendEach(out.Warnings, pr.NewPayList(l.Month()).Doubts(), pr.localize)
 		}
 	}
 }

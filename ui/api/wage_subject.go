@@ -36,7 +36,7 @@ type wageRow struct {
 func wageRows(pr *Presenter, p *rowPage) error {
 	rank := func(l wage.List) int64 { return int64(l.Day) }
 	return eachInPage(p, pr.State.Wages.Booked, rank, func(_ record.ID, booked wage.List) error {
-		l := pr.PayList(booked.Month())
+		l := pr.NewPayList(booked.Month())
 		l.List = booked
 		slips, _ := pr.paySlips(l)
 		for _, slip := range slips {

@@ -198,7 +198,7 @@ func TestSalaryEndsWithTheDeparture(t *testing.T) {
 	bo := k.bo.See().Me.ID
 	k.boLeaves()
 	wantStrings(t, k.slips("2020-01"), "Bo (left) 0:00 2000.00 0.00")
-	later := func(v *desk.View) int64 { return v.PayList(year.MonthOf(v.Today()) + 2).WorkOf(bo).Earned }
+	later := func(v *desk.View) int64 { return v.NewPayList(year.MonthOf(v.Today()) + 2).WorkOf(bo).Earned }
 	k.wantBilled("a later month", nodetest.Ask(k.ana.House, later), "0")
 }
 
@@ -298,7 +298,7 @@ func TestLeaveEndsWithTheDeparture(t *testing.T) {
 	k.do(wish.AddHours{Who: "Bo", Hours: "2", Kind: "leave", Day: (today - 2).String()})
 	k.do(wish.AddHours{Who: "Bo", Hours: "4", Kind: "leave", Day: (today + 40).String()})
 	owed := func(v *desk.View) []int64 {
-		return []int64{desk.UnlistedPayOf(v, bo, "euro"), v.PayList(year.MonthOf(today + 40)).WorkOf(bo).Earned}
+		return []int64{desk.UnlistedPayOf(v, bo, "euro"), v.NewPayList(year.MonthOf(today + 40)).WorkOf(bo).Earned}
 	}
 	k.wantBilled("before", nodetest.Ask(k.ana.House, owed), "[6000 4000]")
 	k.boLeaves()

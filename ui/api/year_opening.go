@@ -154,7 +154,7 @@ func proposedOpening(pr *Presenter, e proposal.Effect) *OpeningSheet {
 		return nil
 	}
 	isThis := func(o proposal.Effect) bool { return bytes.Equal(o.Body, e.Body) }
-	open, b := pr.Open(), proposal.BodyOf[year.OpeningBody](e)
+	open, b := pr.OpenProposals(), proposal.BodyOf[year.OpeningBody](e)
 	at := slices.IndexFunc(open, func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, isThis) })
 	out := pr.openingSheet(b, at >= 0)
 	if at >= 0 {

@@ -105,7 +105,7 @@ func TestDiscreetPagesHideImportedBalancesAfterTheVote(t *testing.T) {
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, all...)
 	ana.Does(wish.MoveIn{From: "timeoverflow", File: []byte("N,Name,Email,Balance\n1,Ana,,63000\n")})
 	nodetest.AwaitSame(all...)
-	id := ana.See().Open()[0].ID
+	id := ana.See().OpenProposals()[0].ID
 	const table = `class="num">Opening balance</th>`
 	if !strings.Contains(bo.Get("/decisions/"+id.String()), table) {
 		t.Error("a voter does not see the balances")

@@ -66,7 +66,7 @@ var (
 	paying = reviewedForm{"/money/pay?to=Bo&unit=euro", "amount", "4.40", "sign", "payment",
 		func(v *desk.View) int { return len(v.State.Ledger.Pending(v.Me.ID)) }}
 	proposing = reviewedForm{"/decisions/new?what=poll", "title", "A bell for the door", "open", "decision",
-		func(v *desk.View) int { return len(v.Open()) }}
+		func(v *desk.View) int { return len(v.OpenProposals()) }}
 )
 
 // review fills in the form and waits for its review.

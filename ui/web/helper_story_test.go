@@ -44,7 +44,7 @@ func TestMembersWithoutDevicesTakePart(t *testing.T) {
 
 // voteFor has Ana and Bo pass the only open proposal.
 func (y everyone) voteFor() {
-	id := nodetest.Ask(y.ana.House, func(v *desk.View) record.ID { return v.Open()[0].ID })
+	id := nodetest.Ask(y.ana.House, func(v *desk.View) record.ID { return v.OpenProposals()[0].ID })
 	for _, voter := range []webtest.Tab{y.ana, y.bo} {
 		voter.Open("/decisions/" + id.String())
 		y.submit(voter, "vote", "option", "yes")

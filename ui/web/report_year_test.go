@@ -57,7 +57,7 @@ func (y *treasurersYear) submit(tab webtest.Tab, do string, fields ...string) {
 func (y *treasurersYear) pass() {
 	y.t.Helper()
 	open := func(v *desk.View) (id string) {
-		for _, p := range v.Open() {
+		for _, p := range v.OpenProposals() {
 			id = p.ID.String()
 		}
 		return id

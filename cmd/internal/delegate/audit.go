@@ -165,7 +165,7 @@ func (p *pass) report(a *audit) {
 	r.Votes = nil
 	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
 	err := p.hub.node.Read(p.ctx, func(v *desk.View) {
-		for _, open := range v.Open() {
+		for _, open := range v.OpenProposals() {
 			if v.AwaitsVote(*open) {
 				r.Votes = latest(append(r.Votes, open.Title))
 			}

@@ -85,12 +85,12 @@ func BenchmarkTargetStep(b *testing.B) {
 func isConfirmed(v *desk.View) bool { return v.State.Provisional() == 0 }
 
 // largeNetwork returns a delegate who is the teller on both sides, and an address. The other co-ops book by hand.
-func largeNetwork(b *testing.B) (c *computer, payee string) {
+func largeNetwork(b *testing.B) (c *delegateComputer, payee string) {
 	r := &ring{t: b, street: nodetest.NewStreet()}
 	r.teller = nodetest.FoundWith(b, r.street, start.FoundAs{Name: "Ring", As: "Valley", Template: "network"})
 	home := nodetest.FoundWith(b, r.street, start.FoundAs{Name: "Valley", As: "Dan", Bylaws: []string{"credit-limit/hour=99"}})
 	pass(wish.ProposeNetwork{Code: networkOf(b, r.teller).Code, Limit: "99", Delegates: []string{"Dan"}}, home)
-	c = (&computer{home: home, hub: r.teller}).restart()
+	c = (&delegateComputer{home: home, hub: r.teller}).restart()
 	posters := []*house{home}
 	for i := range 19 {
 		posters = append(posters, r.admit(r.teller, fmt.Sprint("Bank ", i)))

@@ -19,16 +19,16 @@ import (
 )
 
 // makeSole makes a bank's only officer its only delegate, and returns her computer.
-func (r *ring) makeSole(b *bank) *computer {
+func (r *ring) makeSole(b *bank) *delegateComputer {
 	b.pass(wish.ProposeNetwork{Delegates: []string{b.officer.Name}})
-	c := (&computer{home: b.officer, hub: b.seat}).restart()
+	c := (&delegateComputer{home: b.officer, hub: b.seat}).restart()
 	b.delegates = append(b.delegates, c)
 	r.settle()
 	return c
 }
 
 // finishByHand returns the code of the error with which a computer refuses a manual step, or "".
-func (c *computer) finishByHand(t *testing.T, payment record.ID, returns bool) string {
+func (c *delegateComputer) finishByHand(t *testing.T, payment record.ID, returns bool) string {
 	process := api.Process{ReadNetwork: func(ctx context.Context, _ string, _ record.ID, read func(*desk.View)) error {
 		return c.hub.Read(ctx, read)
 	}}
@@ -200,7 +200,7 @@ func TestEachPaymentEndsOnceWithASoleCoordinator(t *testing.T) {
 			r.street.Part(h)
 			answer(h, 2)
 		}
-		for _, c := range []*computer{olga, r.banks[0].delegates[dice.IntN(2)]} {
+		for _, c := range []*delegateComputer{olga, r.banks[0].delegates[dice.IntN(2)]} {
 			if dice.IntN(4) > 0 {
 				_, _, err := c.restart().Step(t.Context())
 				must(t, err)

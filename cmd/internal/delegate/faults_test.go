@@ -165,7 +165,7 @@ func TestSecondDelegateReportsFalsePayments(t *testing.T) {
 
 	club := nodetest.FoundWith(t, r.street, start.FoundAs{Name: "Club", As: "Eve"})
 	pass(wish.ProposeNetwork{Code: networkOf(t, valley.seat).Code, Limit: "5", Delegates: []string{"Eve"}}, club)
-	_, _, err := (&computer{home: club, hub: valley.delegates[1].hub}).restart().Step(t.Context())
+	_, _, err := (&delegateComputer{home: club, hub: valley.delegates[1].hub}).restart().Step(t.Context())
 	nodetest.Refuse(t, err, "outside/other-home")
 }
 
@@ -219,7 +219,7 @@ func TestOfficerStandsInAndACoopLeaves(t *testing.T) {
 	r.wantEnd(valley, tooFine, network.NoFit)
 	r.wantBalance(hill, "Dan", 0)
 	r.wantTask("task/network-request", hill.officer)
-	must(t, (&computer{home: hill.officer, hub: hill.seat}).restart().Sync(t.Context()))
+	must(t, (&delegateComputer{home: hill.officer, hub: hill.seat}).restart().Sync(t.Context()))
 	r.settle()
 	r.wantBalance(hill, "Dan", 100)
 

@@ -130,7 +130,7 @@ func (r *ring) replaceDelegate(b *bank) {
 	b.seat.Does(wish.RevokeDevice{Device: old.hub.Name})
 	old.home.Close()
 	old.hub.Close()
-	b.delegates[1] = (&computer{home: next, hub: r.addDevice(b, "new")}).restart()
+	b.delegates[1] = (&delegateComputer{home: next, hub: r.addDevice(b, "new")}).restart()
 	r.settle()
 }
 

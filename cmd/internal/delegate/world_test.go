@@ -38,17 +38,17 @@ type ring struct {
 type bank struct {
 	name, mark    string
 	officer, seat *house // the officer is the teller at home, and keeps the recovery phrase for the network
-	delegates     []*computer
+	delegates     []*delegateComputer
 	byDrive       bool
 }
 
-// computer is a delegate's.
-type computer struct {
+// delegateComputer is a delegate's.
+type delegateComputer struct {
 	home, hub *house
 	*delegate.Carrier
 }
 
-func (c *computer) restart() *computer {
+func (c *delegateComputer) restart() *delegateComputer {
 	c.Carrier = delegate.New(c.home.Node, c.hub.Node)
 	return c
 }
@@ -77,7 +77,7 @@ func newRing(t testing.TB, names ...string) *ring {
 		})
 		pass(wish.ProposeWithoutDevice{Names: []string{"Pia " + b.mark}, Helpers: []string{b.officer.Name}}, b.officer)
 		for j, first := range []string{"Dan ", "Eve "} {
-			c := &computer{home: r.admit(b.officer, first+b.mark), hub: r.addDevice(b, fmt.Sprint(name, j))}
+			c := &delegateComputer{home: r.admit(b.officer, first+b.mark), hub: r.addDevice(b, fmt.Sprint(name, j))}
 			b.delegates = append(b.delegates, c.restart())
 		}
 		people := []string{b.delegates[0].home.Name, b.delegates[1].home.Name}
@@ -195,7 +195,7 @@ func (r *ring) spread(teller *house, others []*house, byDrive bool) {
 }
 
 // settle lets the delegates work until none has anything to sign.
-func (r *ring) settle(absent ...*computer) {
+func (r *ring) settle(absent ...*delegateComputer) {
 	r.t.Helper()
 	for range 200 {
 		r.exchange()

@@ -12,16 +12,16 @@ import (
 	"coop/ui/web"
 )
 
-// A computer is a [Group] as the web UI of one data folder sees it. It implements
+// A thisComputer is a [Group] as the web UI of one data folder sees it. It implements
 // [web.Computer], [web.Upgrader] and [web.Sampler].
-type computer struct {
+type thisComputer struct {
 	group  *Group
 	dir    string // the absolute path of that folder, or "" for the list of co-ops
 	onOpen func() // if not nil, is called when the user has opened a folder
 }
 
 // Homes returns the folders that have a co-op, and those that failed to open.
-func (c computer) Homes() (all []web.Home) {
+func (c thisComputer) Homes() (all []web.Home) {
 	c.group.mu.Lock()
 	failed := maps.Clone(c.group.openErrors)
 	c.group.mu.Unlock()
@@ -54,7 +54,7 @@ func describeUpgrade(h *web.Home) {
 
 // Open opens one of the listed folders, that of the co-op's network, or a free one
 // if dir is "". A browser cannot open any other path.
-func (c computer) Open(ctx context.Context, dir, passphrase string) (address string, err error) {
+func (c thisComputer) Open(ctx context.Context, dir, passphrase string) (address string, err error) {
 	if dir == "" {
 		dir, err = c.group.host.FreeDir()
 	} else if !c.isNetworkDir(dir) && !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir }) {
@@ -66,7 +66,7 @@ func (c computer) Open(ctx context.Context, dir, passphrase string) (address str
 	return c.open(ctx, dir, passphrase)
 }
 
-func (c computer) open(ctx context.Context, dir, passphrase string) (string, error) {
+func (c thisComputer) open(ctx context.Context, dir, passphrase string) (string, error) {
 	address, err := c.group.Open(ctx, dir, passphrase)
 	if err == nil && c.onOpen != nil {
 		c.onOpen()
@@ -74,7 +74,7 @@ func (c computer) open(ctx context.Context, dir, passphrase string) (string, err
 	return address, err
 }
 
-func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (string, error) {
+func (c thisComputer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (string, error) {
 	if !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir && h.Upgrade != nil }) {
 		return "", reason.New("home/gone")
 	}
@@ -90,11 +90,11 @@ func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (
 	return c.open(ctx, start.CurrentDir(dir), "")
 }
 
-func (c computer) Folder() string { return c.dir }
+func (c thisComputer) Folder() string { return c.dir }
 
 // Notices returns what stops if one of the listed folders is opened. The list of co-ops that is shown first also has
 // what [Group.TakeOver] has left undone.
-func (c computer) Notices() []error {
+func (c thisComputer) Notices() []error {
 	notices := c.group.noticesOfOldRules(c.group.host.KnownDirs())
 	if c.dir != "" {
 		return notices

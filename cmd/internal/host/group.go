@@ -33,7 +33,7 @@ type Group struct {
 	runError   error            // why the first background node failed; guarded by mu
 
 	notices      []error // see [Group.Notices]; guarded by mu
-	keepProblems []error // see [computer.KeepProblems]; guarded by mu
+	keepProblems []error // see [thisComputer.KeepProblems]; guarded by mu
 }
 
 // NewGroup returns a group whose nodes run until ctx ends. A background node uses
@@ -64,7 +64,7 @@ func (g *Group) serveUI(dataDir *keys.DataDir) (*webUI, error) {
 	if err != nil {
 		return nil, err
 	}
-	return g.host.serveUI(dataDir, computer{group: g, dir: dir})
+	return g.host.serveUI(dataDir, thisComputer{group: g, dir: dir})
 }
 
 // Open returns a link into the web UI of a data folder. If no process runs the
@@ -168,7 +168,7 @@ func (g *Group) Choose(show func(address string)) (timedOut bool, err error) {
 		return false, err
 	}
 	chosen := make(chan struct{})
-	c := computer{group: g, onOpen: sync.OnceFunc(func() { close(chosen) })}
+	c := thisComputer{group: g, onOpen: sync.OnceFunc(func() { close(chosen) })}
 	ui := newWebUI(l, web.NewChoice(g.host.Log), c)
 	defer ui.close()
 	show(ui.address(""))

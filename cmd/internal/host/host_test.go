@@ -190,7 +190,7 @@ func TestGroupOpensOnlyListedFolders(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	g := h.NewGroup(ctx, func(string) Network { return loopback }, nil)
-	c := computer{group: g}
+	c := thisComputer{group: g}
 	_, err := c.Open(ctx, t.TempDir(), "")
 	wantCode(t, err, "home/gone")
 

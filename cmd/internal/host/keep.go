@@ -116,7 +116,7 @@ func (g *Group) startService(s desktop.Service, dirs []string) {
 }
 
 // Habits returns the state of the menu entry and of the start at login.
-func (c computer) Habits() web.Habits {
+func (c thisComputer) Habits() web.Habits {
 	session := c.group.host.Session
 	m, err := session.Menu()
 	return web.Habits{
@@ -126,7 +126,7 @@ func (c computer) Habits() web.Habits {
 }
 
 // Take installs or removes the menu entry and the start at login, where they differ from want.
-func (c computer) Take(ctx context.Context, want web.Habits) (err error) {
+func (c thisComputer) Take(ctx context.Context, want web.Habits) (err error) {
 	have := c.Habits()
 	switch {
 	case want.Menu && !have.Menu:
@@ -155,7 +155,7 @@ func (h *Host) placedSession() (desktop.Session, error) {
 	return session, err
 }
 
-func (c computer) addMenu(ctx context.Context) error {
+func (c thisComputer) addMenu(ctx context.Context) error {
 	session, err := c.group.host.placedSession()
 	if err != nil {
 		return err
@@ -167,7 +167,7 @@ func (c computer) addMenu(ctx context.Context) error {
 	return m.Install(ctx)
 }
 
-func (c computer) removeMenu() error {
+func (c thisComputer) removeMenu() error {
 	m, err := c.group.host.Session.Menu()
 	if err != nil {
 		return err
@@ -177,7 +177,7 @@ func (c computer) removeMenu() error {
 
 // addLogin installs the entry for all folders, which replaces those of single folders that have no flags. A folder
 // outside the root gets an entry of its own.
-func (c computer) addLogin(ctx context.Context) error {
+func (c thisComputer) addLogin(ctx context.Context) error {
 	h := c.group.host
 	session, err := h.placedSession()
 	if err != nil {
@@ -203,7 +203,7 @@ func (c computer) addLogin(ctx context.Context) error {
 }
 
 // removeLogin removes the entries that run the folder. Their nodes go on running.
-func (c computer) removeLogin(ctx context.Context) error {
+func (c thisComputer) removeLogin(ctx context.Context) error {
 	h := c.group.host
 	for _, s := range h.Session.Services() {
 		if s.Dir == c.dir || (s.Dir == desktop.AllFolders && h.isInRoot(c.dir)) {
@@ -219,12 +219,12 @@ func (c computer) removeLogin(ctx context.Context) error {
 }
 
 // CanKeepRunning reports whether the pages may offer to keep Coop running.
-func (c computer) CanKeepRunning() bool {
+func (c thisComputer) CanKeepRunning() bool {
 	return c.group.host.Session.HasDesktop() && c.group.host.isInRoot(c.dir)
 }
 
 // KeepsAllRunning reports whether every co-op on the computer starts at login, also a new one.
-func (c computer) KeepsAllRunning() bool {
+func (c thisComputer) KeepsAllRunning() bool {
 	_, found := c.group.host.loginPlan().find(desktop.AllFolders)
 	return found
 }
@@ -233,7 +233,7 @@ func (c computer) KeepsAllRunning() bool {
 const declinedFile = "keep-running-declined"
 
 // HasDeclined reports whether the user has chosen not to keep Coop running.
-func (c computer) HasDeclined() bool {
+func (c thisComputer) HasDeclined() bool {
 	root, _ := c.group.host.Root() // it holds c.dir
 	_, err := os.Stat(filepath.Join(string(root), declinedFile))
 	return err == nil
@@ -247,9 +247,9 @@ func (h *Host) recordDeclined() error {
 	return desktop.ExplainWrite(string(root), os.WriteFile(filepath.Join(string(root), declinedFile), nil, 0o600))
 }
 
-// KeepRunning applies the user's answer, in place of an earlier one. What fails is left in [computer.KeepProblems], and
-// does not hold up the rest.
-func (c computer) KeepRunning(ctx context.Context, on bool, language string) {
+// KeepRunning applies the user's answer, in place of an earlier one. What fails is left in [thisComputer.KeepProblems],
+// and does not hold up the rest.
+func (c thisComputer) KeepRunning(ctx context.Context, on bool, language string) {
 	var problems []error
 	switch {
 	case on:
@@ -264,7 +264,7 @@ func (c computer) KeepRunning(ctx context.Context, on bool, language string) {
 
 // keepRunning sets up the start at login, the menu and reminders. If the user has done so before, only this folder's
 // reminders are new: they may have changed the rest since.
-func (c computer) keepRunning(ctx context.Context, language string) (problems []error) {
+func (c thisComputer) keepRunning(ctx context.Context, language string) (problems []error) {
 	h := c.group.host
 	reminded := []string{c.dir}
 	if !c.KeepsAllRunning() {
@@ -288,22 +288,22 @@ func (c computer) keepRunning(ctx context.Context, language string) (problems []
 	return problems
 }
 
-// KeepProblems returns what the latest call of [computer.KeepRunning] could not do.
-func (c computer) KeepProblems() []error {
+// KeepProblems returns what the latest call of [thisComputer.KeepRunning] could not do.
+func (c thisComputer) KeepProblems() []error {
 	c.group.mu.Lock()
 	defer c.group.mu.Unlock()
 	return c.group.keepProblems
 }
 
 // IsRunning reports whether a process runs the node of a folder.
-func (computer) IsRunning(dir string) bool { return IsRunning(dir) }
+func (thisComputer) IsRunning(dir string) bool { return IsRunning(dir) }
 
 // maxStopRequests limits the wait for other processes to acknowledge that they will stop.
 const maxStopRequests = 20 * time.Second
 
 // StopAll asks the group's nodes to stop. If the user started this process, it also asks the others that they started.
 // It returns the names of the co-ops that go on running.
-func (c computer) StopAll(ctx context.Context) (left []string) {
+func (c thisComputer) StopAll(ctx context.Context) (left []string) {
 	h := c.group.host
 	defer c.group.stop()
 	if !slices.Contains(h.KnownDirs(), c.dir) {

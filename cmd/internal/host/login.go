@@ -64,7 +64,7 @@ func (g *Group) AwaitUser(dirs []string, language string, show func(address stri
 	if err != nil {
 		return err
 	}
-	ui := newWebUI(l, web.NewChoice(g.host.Log), computer{group: g})
+	ui := newWebUI(l, web.NewChoice(g.host.Log), thisComputer{group: g})
 	defer ui.close()
 	show(ui.address(""))
 	ctx, cancel := context.WithCancel(g.ctx)

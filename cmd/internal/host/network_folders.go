@@ -76,7 +76,7 @@ func (h *Host) networkReader(
 
 // Network returns the folder of the network with a name, or "", and its node if the group runs that. Without a name it
 // returns the folder that the pages made last.
-func (c computer) Network(name string) (dir string, hub *node.Node) {
+func (c thisComputer) Network(name string) (dir string, hub *node.Node) {
 	dir, _ = seatDirs(c.dir)
 	if name != "" {
 		dirs, _ := namedDirs(c.dir, name) // c.dir is absolute
@@ -94,16 +94,16 @@ func (c computer) Network(name string) (dir string, hub *node.Node) {
 }
 
 // FoundNetwork creates a network beside the co-op, and starts it.
-func (c computer) FoundNetwork(ctx context.Context, in start.FoundAs) (*node.Node, error) {
+func (c thisComputer) FoundNetwork(ctx context.Context, in start.FoundAs) (*node.Node, error) {
 	return c.addNetwork(ctx, c.group.host.founder(in))
 }
 
-// JoinNetwork is like [computer.FoundNetwork] for a network that exists.
-func (c computer) JoinNetwork(ctx context.Context, in start.JoinAs) (*node.Node, error) {
+// JoinNetwork is like [thisComputer.FoundNetwork] for a network that exists.
+func (c thisComputer) JoinNetwork(ctx context.Context, in start.JoinAs) (*node.Node, error) {
 	return c.addNetwork(ctx, c.group.host.joiner(in))
 }
 
-func (c computer) addNetwork(ctx context.Context, fill Filler) (*node.Node, error) {
+func (c thisComputer) addNetwork(ctx context.Context, fill Filler) (*node.Node, error) {
 	starter, ok := c.group.hubStarters.Load(c.dir)
 	if !ok {
 		return nil, reason.New("window/none")
@@ -122,7 +122,7 @@ func (c computer) addNetwork(ctx context.Context, fill Filler) (*node.Node, erro
 }
 
 // isNetworkDir reports whether dir is a network's folder beside the co-op's, which its pages may open.
-func (c computer) isNetworkDir(dir string) bool {
+func (c thisComputer) isNetworkDir(dir string) bool {
 	latest, _ := seatDirs(c.dir)
 	_, running := groupNodes.Load(dir)
 	return c.dir != "" && (dir == latest || (running && filepath.Dir(dir) == filepath.Dir(c.dir)))

@@ -106,7 +106,7 @@ func (g *Group) ConfirmOldRules(dirs []string, show func(notices []error, addres
 		return false, err
 	}
 	confirmed := make(chan struct{})
-	question := oldRulesQuestion{computer{group: g}, notices, sync.OnceFunc(func() { close(confirmed) })}
+	question := oldRulesQuestion{thisComputer{group: g}, notices, sync.OnceFunc(func() { close(confirmed) })}
 	ui := newWebUI(l, web.NewChoice(g.host.Log), question)
 	defer ui.close()
 	show(notices, ui.address(""))
@@ -125,9 +125,9 @@ func (g *Group) ConfirmOldRules(dirs []string, show func(notices []error, addres
 	return true, nil
 }
 
-// oldRulesQuestion is a [computer] whose list of co-ops gives way to a question.
+// oldRulesQuestion is a [thisComputer] whose list of co-ops gives way to a question.
 type oldRulesQuestion struct {
-	computer
+	thisComputer
 	notices []error
 	confirm func()
 }

@@ -164,7 +164,7 @@ func TestLoginWaitsWithAFolderWhoseWorkWouldStop(t *testing.T) {
 	if len(waiting) != 1 || waiting[0] != old || IsRunning(old) || !IsRunning(current) {
 		t.Fatalf("%v wait, want only %s", waiting, old)
 	}
-	if notices := (computer{group: g}).Notices(); len(notices) != 1 {
+	if notices := (thisComputer{group: g}).Notices(); len(notices) != 1 {
 		t.Errorf("the list of co-ops has the notices %v", notices)
 	}
 }

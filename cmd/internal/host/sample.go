@@ -57,12 +57,12 @@ func (s *sampleSlot) inUse() bool {
 }
 
 // OpenSample implements [web.Sampler].
-func (c computer) OpenSample(ctx context.Context, language string) (address string, err error) {
+func (c thisComputer) OpenSample(ctx context.Context, language string) (address string, err error) {
 	return c.OpenSampleOf(ctx, "", language)
 }
 
 // OpenSampleOf implements [web.TemplateSampler].
-func (c computer) OpenSampleOf(ctx context.Context, template, language string) (address string, err error) {
+func (c thisComputer) OpenSampleOf(ctx context.Context, template, language string) (address string, err error) {
 	s, err := c.openSample(ctx, template, language)
 	if err != nil {
 		return "", err
@@ -71,7 +71,7 @@ func (c computer) OpenSampleOf(ctx context.Context, template, language string) (
 }
 
 // openSample returns the group's sample if it is of the given kind, and otherwise replaces it. "" accepts any kind.
-func (c computer) openSample(ctx context.Context, template, language string) (_ *runningSample, err error) {
+func (c thisComputer) openSample(ctx context.Context, template, language string) (_ *runningSample, err error) {
 	if template != "" && sampleStories[template] == nil {
 		return nil, reason.New("founding/no-template", template, slices.Sorted(maps.Keys(sampleStories)))
 	}
@@ -90,7 +90,7 @@ func (c computer) openSample(ctx context.Context, template, language string) (_ 
 }
 
 // startSample builds the sample co-op and serves its two windows.
-func (c computer) startSample(ctx context.Context, template, language string) (_ *runningSample, err error) {
+func (c thisComputer) startSample(ctx context.Context, template, language string) (_ *runningSample, err error) {
 	removeAbandonedSamples()
 	dir, err := os.MkdirTemp("", samplePrefix)
 	if err != nil {
@@ -112,7 +112,7 @@ func (c computer) startSample(ctx context.Context, template, language string) (_
 }
 
 // serveSample starts the windows. Each must know the origins of both, so they listen first.
-func (c computer) serveSample(s *runningSample) error {
+func (c thisComputer) serveSample(s *runningSample) error {
 	var listeners []net.Listener
 	for i := range s.windows {
 		l, err := web.Listen(anyLoopbackPort)
@@ -130,8 +130,8 @@ func (c computer) serveSample(s *runningSample) error {
 		server := web.NewChoice(c.group.host.Log) // its cookies end with the browser
 		server.AttachSample(p.node, api.Process{Down: s.stop, Remove: s.stop})
 		s.windows[i] = newWebUI(l, server, sampleComputer{
-			computer: computer{group: c.group, dir: p.dataDir.Dir(), onOpen: c.onOpen},
-			origin:   c, sample: s, window: i,
+			thisComputer: thisComputer{group: c.group, dir: p.dataDir.Dir(), onOpen: c.onOpen},
+			origin:       c, sample: s, window: i,
 		})
 	}
 	return nil
@@ -172,8 +172,8 @@ func removeAbandonedSamples() {
 // sampleComputer is the computer of the sample's own pages. It implements
 // [web.Sample] and the tour, and has no desktop integration.
 type sampleComputer struct {
-	computer
-	origin computer // of the pages from which the sample was opened
+	thisComputer
+	origin thisComputer // of the pages from which the sample was opened
 	sample *runningSample
 	window int // the index of these pages among the sample's windows
 }

@@ -21,7 +21,7 @@ func BenchmarkTargetSampleOpens(b *testing.B) {
 			var used time.Duration
 			for b.Loop() {
 				before := processorTime(b)
-				address, err := computer{group: newGroup(b)}.OpenSampleOf(b.Context(), kind, "en")
+				address, err := thisComputer{group: newGroup(b)}.OpenSampleOf(b.Context(), kind, "en")
 				must(b, err)
 				signIn(b, address)
 				used += processorTime(b) - before

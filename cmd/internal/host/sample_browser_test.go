@@ -144,7 +144,7 @@ func (b *tab) addWords(frame string, line int, words string) {
 
 // openWelcome shows the welcome page of an empty data folder.
 func (b *tab) openWelcome(width, height int64) {
-	address, err := computer{group: newGroup(b.t)}.Open(b.t.Context(), "", "")
+	address, err := thisComputer{group: newGroup(b.t)}.Open(b.t.Context(), "", "")
 	must(b.t, err)
 	b.do(chromedp.EmulateViewport(width, height), chromedp.Navigate(address))
 }

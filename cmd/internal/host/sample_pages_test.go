@@ -96,7 +96,7 @@ func TestEveryPageOfASampleHasContent(t *testing.T) {
 	tier.Long(t)
 	for kind, minPages := range map[string]int{"food": 25, "worker": 25, "time-bank": 15} {
 		t.Run(kind, func(t *testing.T) {
-			address, err := computer{group: newGroup(t)}.OpenSampleOf(t.Context(), kind, "en")
+			address, err := thisComputer{group: newGroup(t)}.OpenSampleOf(t.Context(), kind, "en")
 			must(t, err)
 			alex := signIn(t, address)
 			paths := []string{"/"}
@@ -134,7 +134,7 @@ func TestOnlyTheTourCanFrameAndOnlyASample(t *testing.T) {
 	address, err := g.Open(t.Context(), dir, "")
 	must(t, err)
 	ana := signIn(t, address)
-	s, err := computer{group: g, dir: dir}.openSample(t.Context(), "worker", "en")
+	s, err := thisComputer{group: g, dir: dir}.openSample(t.Context(), "worker", "en")
 	must(t, err)
 	alex, bo := signIn(t, s.windows[0].address("")), signIn(t, s.windows[1].address(""))
 

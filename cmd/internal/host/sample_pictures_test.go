@@ -39,7 +39,7 @@ func TestSamplesArePictured(t *testing.T) {
 
 	b.do(chromedp.EmulateViewport(1280, 900))
 	for kind, pictures := range guidePictures {
-		s, err := computer{group: newGroup(t)}.openSample(t.Context(), kind, "en")
+		s, err := thisComputer{group: newGroup(t)}.openSample(t.Context(), kind, "en")
 		must(t, err)
 		b.do(chromedp.Navigate(s.windows[0].address("")))
 		if kind == defaultSample {

@@ -13,7 +13,7 @@ import (
 // This file gives the tour in the pages what it needs of a sample: two windows, and the plug of the second.
 
 // StartTour opens the sample like OpenSample, and unplugs Bo. It replaces a sample whose tour was played.
-func (c computer) StartTour(ctx context.Context, language string) (address string, err error) {
+func (c thisComputer) StartTour(ctx context.Context, language string) (address string, err error) {
 	s, err := c.openSample(ctx, "", language)
 	if err == nil && s.tourWasPlayed(ctx) {
 		s, err = c.replaceSample(ctx, s, language)
@@ -46,7 +46,7 @@ func (s *runningSample) tourWasPlayed(ctx context.Context) (played bool) {
 
 // replaceSample starts a sample of the same kind as old. It does not wait for the removal of old, whose pages may be
 // asking.
-func (c computer) replaceSample(ctx context.Context, old *runningSample, language string) (*runningSample, error) {
+func (c thisComputer) replaceSample(ctx context.Context, old *runningSample, language string) (*runningSample, error) {
 	slot := &c.group.sample
 	slot.mu.Lock()
 	defer slot.mu.Unlock()

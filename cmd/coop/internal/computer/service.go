@@ -22,7 +22,7 @@ func serviceCmd(t *cli.Terminal) *cobra.Command {
 	}, &cobra.Command{
 		Use: "remove", Short: "Stop starting Coop at login (your data is kept)", Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := service(t, *all)
+			s, err := desktopService(t, *all)
 			if err == nil && !s.Installed() {
 				err = checkNoRival(t, s) // which would keep the folder running
 			}
@@ -47,7 +47,7 @@ func installService(t *cli.Terminal, c *cobra.Command, all bool, flags []string)
 	if err := checkNoFromHome(up); err != nil {
 		return err
 	}
-	s, err := service(t, all || up.Flags().Changed("all"))
+	s, err := desktopService(t, all || up.Flags().Changed("all"))
 	if err == nil && s.Dir == desktop.AllFolders {
 		err = checkFlagsForAll(t, up)
 	}
@@ -83,8 +83,8 @@ func installService(t *cli.Terminal, c *cobra.Command, all bool, flags []string)
 	return nil
 }
 
-// service returns the login service of the data folder, or the one for all folders.
-func service(t *cli.Terminal, all bool) (s desktop.Service, err error) {
+// desktopService returns the login service of the data folder, or the one for all folders.
+func desktopService(t *cli.Terminal, all bool) (s desktop.Service, err error) {
 	if !desktop.HasServices() {
 		return s, cli.Failure(words.Unavailable, "add `coop up` to your system's startup programs",
 			"this computer does not have systemd")

@@ -15,7 +15,7 @@ import (
 // the dues that are in force when it closes, so another open vote can bring that about.
 func pastPeriodCautions(v *desk.View, effects []proposal.Effect) []*reason.Reason {
 	var underVote []proposal.Effect
-	for _, p := range v.Open() {
+	for _, p := range v.OpenProposals() {
 		underVote = append(underVote, p.Effects...)
 	}
 	first, backdates := backdatedStart(v, effects)

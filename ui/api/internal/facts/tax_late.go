@@ -24,7 +24,7 @@ func unfiledLateTax(v *desk.View, unit string) []report.LateTax {
 	if v.State.Years.AuditedUntil(v.State.People) == 0 {
 		return nil
 	}
-	books := v.TaxBooks(unit)
+	books := v.NewTaxBooks(unit)
 	return slices.DeleteFunc(report.BooksOf(&v.State.Acts, unit).LateTax(), func(c report.LateTax) bool {
 		_, filed := books.Covering(c.Day)
 		return filed
@@ -95,7 +95,7 @@ func ChangesClosedTax(v *desk.View, id record.ID) *reason.Reason {
 		}
 	}
 	unit, day := waitingTax(v, v.Load(ref))
-	if _, filed := v.TaxBooks(unit).Covering(day); day != 0 && day <= v.State.Years.FinalThrough() && !filed {
+	if _, filed := v.NewTaxBooks(unit).Covering(day); day != 0 && day <= v.State.Years.FinalThrough() && !filed {
 		return reason.New("tax/changes-closed", day.String())
 	}
 	return paying

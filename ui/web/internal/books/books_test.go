@@ -20,12 +20,12 @@ import (
 func newBooksCoop(t *testing.T) webtest.BooksCoop {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	c := webtest.BooksCoop{Ana: ana, Bo: others[0], Chi: others[1], Dee: others[2]}
-	decide(c, "office:Bo,auditor", "capital:basic,2 euro", "levy:Dues,dues,5 euro", "levy:Fee,trade,2.5% euro",
+	passVote(c, "office:Bo,auditor", "capital:basic,2 euro", "levy:Dues,dues,5 euro", "levy:Fee,trade,2.5% euro",
 		"levy:Idle money,demurrage,1% euro,treasury,10", "bylaw:offline-limit/euro=100")
 	return c
 }
 
-func decide(c webtest.BooksCoop, effects ...string) {
+func passVote(c webtest.BooksCoop, effects ...string) {
 	c.Sync()
 	nodetest.Decide(effects, c.Ana, c.Bo, c.Chi)
 	c.Sync()
@@ -56,7 +56,7 @@ func closePeriod(c webtest.BooksCoop) {
 // playYear closes two periods, of which the first is audited and pays a dividend, and lets Dilnoza leave in debt. It
 // returns the dividend's ID.
 func playYear(c webtest.BooksCoop) (dividend string) {
-	decide(c, "bylaw:period-first=219901")
+	passVote(c, "bylaw:period-first=219901")
 	c.Do(c.Bo, wish.BuyShares{Count: "5"})
 	c.Do(c.Bo, wish.ReturnShares{Count: "1"})
 	c.Do(c.Dee, wish.BuyShares{Count: "3"})
@@ -64,7 +64,7 @@ func playYear(c webtest.BooksCoop) (dividend string) {
 	buy(c, c.Chi, "10 euro")
 	closePeriod(c)
 	c.Do(c.Bo, wish.SignPeriod{Period: "1"})
-	decide(c, "dividend:20 euro,1,1,deals,50")
+	passVote(c, "dividend:20 euro,1,1,deals,50")
 	closePeriod(c)
 	c.Dee.Does(wish.Leave{Coop: "Willow Street"})
 	d, _ := c.Bo.Await("Dilnoza has left", func(v *desk.View) bool { return v.State.Books.Notices.Len() == 2 }).
@@ -137,8 +137,8 @@ func booksForms(t *testing.T, covered map[string]bool) {
 	c := newBooksCoop(t)
 	ana, bo := webtest.FormTrial{User: webtest.OpenAsMember(t, c.Ana), T: t, Covered: covered}, webtest.FormTrial{User: webtest.OpenAsMember(t, c.Bo), T: t, Covered: covered}
 	ana.Send("/books/periods", "propose", "first", "2199-01", "months", "3")
-	decide(c, "bylaw:period-months=12")
-	decide(c, "bylaw:period-first="+time.Now().UTC().Format("200601"))
+	passVote(c, "bylaw:period-months=12")
+	passVote(c, "bylaw:period-first="+time.Now().UTC().Format("200601"))
 	ana.Send("/books/periods/1", "close")
 	c.Sync()
 	webtest.WantText(t, bo.Get("/"), "wants to close period 1 early")

@@ -13,7 +13,7 @@ func TestDepreciationLowersTheEquityOfItsFund(t *testing.T) {
 	tier.Long(t)
 	c := newYearCoop(t)
 	c.Confirm(wish.EnterBankLine{Amount: "2000", Other: "treasury"})
-	decide(c, "fund:Roof,1100 euro")
+	passVote(c, "fund:Roof,1100 euro")
 	c.Confirm(wish.EnterBankLine{
 		Amount: "900", Out: true, Other: "Roof", EntryPurpose: wish.EntryPurpose{Categories: &[]string{"equipment"}},
 	})

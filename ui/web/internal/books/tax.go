@@ -158,7 +158,7 @@ func (d *taxPage) fillReport(pr *api.Presenter, r *kit.Request, q api.TaxReportR
 	d.Warnings = slices.DeleteFunc(slices.Clone(report.Warnings), func(w *api.Localized) bool {
 		return w.Code == "tax/changed-since"
 	})
-	books := pr.TaxBooks(report.Unit)
+	books := pr.NewTaxBooks(report.Unit)
 	for i := range 4 {
 		q := quarterOf(pr.Today().Time()).Add(-i)
 		_, isFiled := books.Covering(bank.DayOf(q.start))
@@ -217,7 +217,7 @@ func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 // usesPaymentDays reports whether the return for the first day of q went by day of payment, or else the latest one.
 func usesPaymentDays(pr *api.Presenter, q api.TaxReportRequest) bool {
 	unit, _ := desk.FindTaxUnit(pr.State, q.Unit)
-	books := pr.TaxBooks(unit)
+	books := pr.NewTaxBooks(unit)
 	if filed, err := books.Find(cmp.Or(q.From, pr.UsualBillingDay().String())); err == nil {
 		return filed.Filed.Days.ByPayment
 	}

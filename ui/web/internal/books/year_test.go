@@ -38,7 +38,7 @@ func newYearCoop(t *testing.T) webtest.BooksCoop {
 	}
 	c := webtest.BooksCoop{Ana: ana, Bo: join("Bo"), Chi: join("Chiara")}
 	nodetest.Decide([]string{"members:Bo,Chiara"}, ana)
-	decide(c, "office:Bo,auditor", "bylaw:offline-limit/euro=100")
+	passVote(c, "office:Bo,auditor", "bylaw:offline-limit/euro=100")
 	return c
 }
 
@@ -155,7 +155,7 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 	webtest.WantText(t, bo.Get(path), "cancelled that signature", "Awaiting audit")
 	webtest.WantText(t, bo.Get("/decisions/"+overtaken), "Before you vote: the figures for 2020 have changed")
 	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true})
-	decide(c, "accounts:2020")
+	passVote(c, "accounts:2020")
 
 	c.PayRent("2020-07-01", "7")
 	webtest.WantText(t, ana.Get(path), "Adopted by the members", "€130.42", "Signed by Bo")

@@ -66,7 +66,7 @@ func (d seatMovePage) ProposalPath() string {
 }
 
 func showSeatMove(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	move := pr.SeatMove()
+	move := pr.NextSeatMove()
 	d := seatMovePage{Step: move.Step, Tellers: describeSeats(pr, pr.State.Committed.People.Tellers)}
 	if move.Step != "" {
 		d.From, d.To = describeSeat(pr, move.From), describeSeat(pr, move.To)

@@ -228,7 +228,7 @@ func TestSeatFollowsToARestoredComputer(t *testing.T) {
 	webtest.WantText(t, a.Submit(form), "Ana · desk")
 	webtest.WantNoText(t, a.Get("/"), "Move teller role")
 	nodetest.AwaitSame(ana, bo)
-	vote := ana.See().Open()[0].ID
+	vote := ana.See().OpenProposals()[0].ID
 	ana.Votes(vote, "yes")
 	bo.Votes(vote, "yes")
 	awaitTellers(ana, ana)

@@ -55,7 +55,7 @@ func (c *hostedCoop) newMachine(t *testing.T, name string) {
 // pass has both members vote for the open proposal, and checks that all its effects apply.
 func (c *hostedCoop) pass(t *testing.T) {
 	t.Helper()
-	id := c.See().Open()[0].ID
+	id := c.See().OpenProposals()[0].ID
 	c.bo.Votes(id, proposal.Yes)
 	c.Votes(id, proposal.Yes)
 	nodetest.AwaitSame(c.House, c.bo)

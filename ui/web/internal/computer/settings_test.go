@@ -357,7 +357,7 @@ func moreTellersForm(t *testing.T, covered map[string]bool) {
 	}
 	webtest.WantText(t, a.Get("/sync"), "two must be on")
 	a.Send("/sync", "tellers")
-	if open := a.House.See().Open(); len(open) != 1 || len(open[0].Effects[0].Keys) != 3 ||
+	if open := a.House.See().OpenProposals(); len(open) != 1 || len(open[0].Effects[0].Keys) != 3 ||
 		slices.Contains(open[0].Effects[0].Keys, a.Others[2].See().Device) {
 		t.Errorf("want one proposal of the three computers that met, got %v", open)
 	}

@@ -103,7 +103,7 @@ func TestPagesExplainDelaysOfADrive(t *testing.T) {
 	bo.Sleep(2 * 24 * time.Hour)
 	webtest.WantText(t, b.Get("/sync"), "once your sync file has reached the tellers")
 	ana.Sleep(8 * 24 * time.Hour)
-	if save(a); len(ana.See().Open()) != 1 {
+	if save(a); len(ana.See().OpenProposals()) != 1 {
 		t.Error("the sole teller closed the vote before any drive had come")
 	}
 	ana.Sleep(7 * 24 * time.Hour)

@@ -48,7 +48,7 @@ func (d *meetingForm) fillFromPoll(pr *api.Presenter, poll, start string) error 
 	if err != nil {
 		return err
 	}
-	date, won := pr.ChosenDate(p)
+	date, won := pr.ChosenDateOf(p)
 	if !won {
 		return reason.New("date/no-winner")
 	}
@@ -82,7 +82,7 @@ func meetAsPolled(v *kit.Request) (string, error) {
 // meetingsOnChosenDay returns the meetings on the day that won a time poll. One may be the poll's under another title.
 func meetingsOnChosenDay(pr *api.Presenter, id record.ID) (all []api.Decision) {
 	p, _ := pr.State.Proposals.Proposals.Get(id)
-	date, won := pr.ChosenDate(p)
+	date, won := pr.ChosenDateOf(p)
 	if !won {
 		return nil
 	}

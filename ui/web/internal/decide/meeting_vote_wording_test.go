@@ -112,7 +112,7 @@ func TestAmendmentsFollowAMovedMotion(t *testing.T) {
 	got := nodetest.Ask(c.ana, func(v *desk.View) desk.FloorText {
 		old, _ := desk.FindProposal(v.State, motion)
 		moved, _ := v.State.Proposals.Proposals.Get(v.State.Proposals.PollOf(old.ID).Next)
-		return v.FloorText(&v.State.Acts, moved)
+		return v.FloorTextOf(&v.State.Acts, moved)
 	})
 	if got.Undecided != 1 || got.Unrecorded() == nil || !strings.HasPrefix(got.Text, "Shares 50.") {
 		t.Errorf("the moved motion has %+v, want one undecided amendment and one to take out", got)

@@ -100,7 +100,7 @@ func TestSecondTabStartsNoSecondUpgrade(t *testing.T) {
 	a.Submit(form)
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Submit(stale), "The upgrade is waiting for votes from", "Read and vote")
-	if open := nodetest.Ask(others[0], func(v *desk.View) int { return len(v.Open()) }); open != 1 {
+	if open := nodetest.Ask(others[0], func(v *desk.View) int { return len(v.OpenProposals()) }); open != 1 {
 		t.Errorf("%d proposals are open", open)
 	}
 }

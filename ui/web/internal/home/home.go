@@ -89,7 +89,7 @@ func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d.Awaited = awaitedTellers(pr)
 	if missed, ok := pr.MissedComputer(); ok {
 		d.OwnTellerAway = missed.Name
-		d.MovesSeat = pr.Restored() && pr.SeatMove().Step == desk.SeatBlocked
+		d.MovesSeat = pr.Restored() && pr.NextSeatMove().Step == desk.SeatBlocked
 	}
 	pr.Section(func() { d.NotificationsResponse, err = latestNotifications(pr) })
 	d.Keep = computer.KeepTaskOf(r)

@@ -179,7 +179,7 @@ func latestNotifications(pr *api.Presenter) (api.NotificationsResponse, error) {
 	for _, p := range pr.AwaitingAnswer() {
 		waits[p.ID] = true
 	}
-	for _, l := range pr.Unsettled() {
+	for _, l := range pr.UnsettledListings() {
 		waits[l.ID] = true
 	}
 	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})

@@ -21,7 +21,7 @@ func TestTasksAreDoneOrDismissedOnHome(t *testing.T) {
 	webtest.WantText(t, a.Post("/", "do", "propose-guests", "who", webtest.FieldValue(t, page, "who")), "Bo")
 	webtest.WantNoText(t, a.Get("/"), "New guests")
 
-	ana.Votes(nodetest.Ask(ana, func(v *desk.View) record.ID { return v.Open()[0].ID }), "yes")
+	ana.Votes(nodetest.Ask(ana, func(v *desk.View) record.ID { return v.OpenProposals()[0].ID }), "yes")
 	nodetest.AwaitSame(ana, others[0])
 	nodetest.Decide([]string{"budget:Bo,3 euro,Paint,0,0"}, ana, others[0])
 	page = a.Get("/")

@@ -32,7 +32,7 @@ func (v Translator) funcs() template.FuncMap {
 		"add": add, "sub": sub, "out": IsNegative, "some": IsNonzero,
 		"name": v.name, "names": v.names, "plain": PlainName, "mono": Monogram,
 		"quote": v.Quote, "isolated": Isolated, "brief": ShortenForCard, "prose": markdown.Render,
-		"sentence": v.Sentence, "icon": Icon, "command": command, "asset": assetPath, "link": v.link,
+		"sentence": v.Sentence, "icon": Icon, "command": commandHTML, "asset": assetPath, "link": v.link,
 		"helpAddress": func(reference string) string { return help.Embedded().Address(reference) },
 		"titled":      v.titled, "userTitle": v.userTitle,
 		"deliveryMark": v.deliveryMark, "waitingMark": v.waitingMark,
@@ -179,8 +179,8 @@ func Icon(id string) template.HTML {
 		`"/></svg>`)
 }
 
-// command marks up something to type in a terminal.
-func command(text string) template.HTML {
+// commandHTML marks up something to type in a terminal.
+func commandHTML(text string) template.HTML {
 	return template.HTML("<code>" + template.HTMLEscapeString(text) + "</code>")
 }
 

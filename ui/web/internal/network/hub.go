@@ -130,7 +130,7 @@ func (h *hubStatus) fill(hub *api.Presenter) {
 			h.Applicants = append(h.Applicants, n)
 		}
 	}
-	for _, p := range hub.Open() {
+	for _, p := range hub.OpenProposals() {
 		if len(p.Effects) == 1 && p.Effects[0].Kind == proposal.EffectMembers && hub.AwaitsVote(*p) {
 			var names []string
 			for _, who := range hub.People(p.Effects[0].Members) {

@@ -89,7 +89,7 @@ func mayEnter(pr *api.Presenter) bool {
 }
 
 func openTermsVote(pr *api.Presenter) *record.ID {
-	for _, p := range pr.Open() {
+	for _, p := range pr.OpenProposals() {
 		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectNetwork }) {
 			return &p.ID
 		}

@@ -98,7 +98,7 @@ func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 		return kit.Page{Redirect: "/suppliers"}, nil
 	}
 	var d newOrderPage
-	if d.Supplier, err = desk.FindSupplier(pr.State, r.FormValue("supplier")); err != nil {
+	if d.Supplier, err = desk.FindSupplierIn(pr.State, r.FormValue("supplier")); err != nil {
 		return out, err
 	}
 	d.orderChoices, d.Articles = choicesFor(pr, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)

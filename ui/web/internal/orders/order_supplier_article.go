@@ -25,7 +25,7 @@ func showCatalogueArticle(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	if d.Supplier, err = desk.FindSupplier(pr.State, r.PathValue("id")); err != nil {
+	if d.Supplier, err = desk.FindSupplierIn(pr.State, r.PathValue("id")); err != nil {
 		return out, err
 	}
 	out = kit.Page{Template: "supplier-article", Title: "Add an article", Style: orderStyle}

@@ -77,7 +77,7 @@ func postedCatalogue(v *kit.Request) (cmd wish.ImportCatalogue, err error) {
 		}
 	}
 	return cmd, cmp.Or(err, v.ReadView(func(pr *api.Presenter) error {
-		known, _ := desk.FindSupplier(pr.State, cmd.Supplier)
+		known, _ := desk.FindSupplierIn(pr.State, cmd.Supplier)
 		cmd.Unit = cmp.Or(cmd.Unit, known.Unit, shared.LikeliestCurrency(desk.Units(pr.State)))
 		return nil
 	}))

@@ -91,7 +91,7 @@ func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 	for _, m := range pr.ComingMeetings() {
 		agenda, _ := pr.MeetingText(m.Doc, m.Agenda) // the notice is still needed if that cannot be read
 		n := printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)}
-		for _, p := range pr.Open() {
+		for _, p := range pr.OpenProposals() {
 			if pr.State.Proposals.PollOf(p.ID).Meeting == m.ID {
 				n.Items = append(n.Items, pr.DisplayTitle(*p))
 			}

@@ -43,7 +43,7 @@ func onlyAddedVotes(pr *api.Presenter, report api.Trouble) bool {
 	if err != nil || t.More > len(t.Others) {
 		return false
 	}
-	for _, vote := range pr.Signed(append([]record.ID{t.ID}, t.Others...)) {
+	for _, vote := range pr.SignedRecord(append([]record.ID{t.ID}, t.Others...)) {
 		if added, _ := pr.AddedVotes(proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
 			return false
 		}

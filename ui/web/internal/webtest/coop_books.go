@@ -13,7 +13,7 @@ const BankIBAN = "DE89370400440532013000"
 // PassOpen has everyone vote for the open proposal, and returns the path of the account that it creates.
 func PassOpen(name string, all ...*nodetest.House) string {
 	nodetest.AwaitSame(all...)
-	id := nodetest.Ask(all[0], func(v *desk.View) string { return v.Open()[0].ID.String() })
+	id := nodetest.Ask(all[0], func(v *desk.View) string { return v.OpenProposals()[0].ID.String() })
 	for _, h := range all {
 		h.Does(wish.Vote{Proposal: id, Option: "yes"})
 	}
